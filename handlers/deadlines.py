@@ -1,24 +1,40 @@
 """Read the answer to a question for a time, which may be worded like the time of a reminder."""
 
 from contextlib import suppress
-from datetime import datetime, time
+from datetime import datetime, time, timedelta
 
 from handlers.intents.parsing.dates_and_times import (
     DAY,
     DEADLINE_HOURS,
     HOUR,
     MEETING_HOURS,
+    MINUTES,
     PART,
     REMINDER_TIMES,
+    SPAN,
+    TIMES,
+    VAGUE,
     choose_hour,
+    mark_times,
     read_deadline_time,
+    read_moment,
 )
 from handlers.intents.parsing.reminders import read_time_alone
-from models.shared.dates import LONGEST, end_of_day, local_date, parse_moment, to_local_time
+from handlers.intents.parsing.sentence import Sentence
+from models.shared.dates import (
+    LONGEST,
+    end_of_day,
+    local_date,
+    parse_moment,
+    round_up_to_minute,
+    to_local_time,
+)
 from models.shared.refusals import NotADate, Refusal
 from models.year.rules.steps import USUAL_HOUR
 
 _OF_DAYS = "|".join(word for word in REMINDER_TIMES if word not in (HOUR, PART))
+_NEEDS_NO_DEADLINE = rf"{DAY}|[0-9]\S*|nay|(?:in|sau) (?:{SPAN}|{MINUTES})|from now"
+"""A date in any form, and a length that is said to count from now."""
 
 
 def parse_deadline(text: str, now: datetime) -> datetime:
@@ -32,6 +48,44 @@ def parse_deadline(text: str, now: datetime) -> datetime:
         if deadline := _read_words(text, now, DEADLINE_HOURS):
             return deadline
         raise
+
+
+def read_extension(words: Sentence, present: datetime, now: datetime) -> datetime | None:
+    """Return the deadline that marked words give in place of `present`; None unless they name one.
+
+    A length counts from the present deadline, and an hour alone is on its day. Raises what
+    `read_moment` raises.
+    """
+    slots = [token.word for token in words.tokens if token.word in TIMES]
+    if VAGUE in slots or len(slots) != len(set(slots)):
+        return None
+
+    length = timedelta(days=sum(words.list_values(SPAN)), minutes=sum(words.list_values(MINUTES)))
+    says_more = words.text.startswith("+") or words.find(f"thêm {HOUR}|{HOUR} nữa")
+    if slots == [HOUR] and says_more:  # “2 giờ” is 2 hours, or two o'clock
+        (hour,) = words.list_values(HOUR)
+        length = timedelta(hours=hour.hour, minutes=hour.minute)
+    elif not length:
+        return read_moment(words, now, DEADLINE_HOURS, local_date(present))
+    elif DAY in slots or HOUR in slots:
+        return None
+
+    deadline = present + length
+    is_whole_day = deadline == end_of_day(local_date(deadline))
+    return deadline if is_whole_day else round_up_to_minute(deadline)
+
+
+def is_only_time(text: str) -> bool:
+    """Say whether a text is a time or a length alone, which elsewhere might put something off."""
+    return len(text) <= LONGEST and read_time_alone(text) is not None
+
+
+def parse_extension(text: str, present: datetime, now: datetime) -> datetime:
+    """Parse the answer to a question for a later deadline. Raises what `parse_deadline` raises."""
+    words = mark_times(Sentence.read(text[:LONGEST]))
+    stands_alone = present <= now or words.find(_NEEDS_NO_DEADLINE)
+    deadline = None if stands_alone else read_extension(words, present, now)
+    return deadline or parse_deadline(text, now)
 
 
 def rewrite_deadline(text: str, now: datetime) -> str:

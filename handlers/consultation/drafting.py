@@ -19,7 +19,7 @@ from handlers.consultation.criteria_articles import (
 )
 from handlers.consultation.docx_import_view import prepend_import_summary
 from handlers.consultation.first_draft import write_plan_text
-from handlers.deadlines import parse_deadline
+from handlers.deadlines import is_only_time, parse_deadline, parse_extension
 from handlers.documents.docx_draft_text import read_word_text
 from handlers.documents.stored_editions import in_cluster_language
 from handlers.field_kinds import ForOthers, OwnDraft, OwnValue
@@ -304,10 +304,11 @@ def extend_deadline(turn: Turn, consultation_id: int, comment_by: datetime) -> S
     return show_consultation(turn, consultation_id).with_notice(notice)
 
 
-@on.text("consult.extended", kind=ForOthers())
+@on.text("consult.extended", kind=ForOthers(claims=is_only_time))
 def extend_to_typed_deadline(turn: Turn, consultation_id: int) -> Screen:
     """Let the units comment until the typed deadline."""
-    return extend_deadline(turn, consultation_id, parse_deadline(turn.text, turn.written))
+    present = load_for_head(turn, consultation_id).draft.comment_by or turn.written
+    return extend_deadline(turn, consultation_id, parse_extension(turn.text, present, turn.written))
 
 
 @on.act("consult.put")

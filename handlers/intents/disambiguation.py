@@ -4,11 +4,11 @@ The classifier sees only the words. What waits for the writer, an open vote and 
 of two neighbouring things she means.
 """
 
-from handlers.intents.commands.free_text import find_meeting_kind
+from handlers.intents.commands.free_text import EVERYBODY, find_meeting_kind
 from handlers.intents.commands.vote_question import VOTE_VERB, cut_off_order
 from handlers.intents.definitions import ITEM, UNIT, load_intents, load_matcher
 from handlers.intents.facts import Facts
-from handlers.intents.follow_ups import speaks_of_self
+from handlers.intents.follow_ups import FILLERS, speaks_of_self
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.dates_and_times import DAY, HOUR
 from handlers.intents.parsing.periods import PERIOD
@@ -63,6 +63,12 @@ _FURTHER_MEETING = (
     "|(?:sơ|tổng) kết phong trào(?! thi đua)"
 )
 """“Họp rút kinh nghiệm sau tổng kết” (meet to learn from the conference) calls another meeting."""
+_RESULTS = (
+    "kết quả|(?:bảng )?(?:điểm|xếp hạng|tổng hợp)|thứ hạng"
+    "|results?|scores?|points|rankings?|standings|(?:score )?table"
+)
+_WHOSE_RESULTS = f"{PERIOD}|{VOTE_VERB}|thi đua|sơ kết|tổng kết|của|về|the|our|final|review|of"
+_ANNOUNCING = f"(?:thông )?báo|gửi|đến|tới|cho|announce|send|tell|to|units|now|please|{EVERYBODY}"
 _WHY = r"^(?:\S+ ){0,2}(?<!làm )(?<!thì )sao \w+ \w+"
 
 
@@ -74,6 +80,8 @@ def choose_neighbour(facts: Facts, sentence: Sentence, intent: str) -> str:
         return "quick_vote"
     if intent in load_intents() and sentence.find(_CHANGES_SCHEDULE) and facts.look_up("remind"):
         return "reminder_plan"
+    if intent == "announce" and _names_only_results(sentence):
+        intent = "next_stage" if facts.look_up("run") else "ranking"
     intent = _choose_by_subject(facts, sentence, intent)
     choose = _choose_among_questions if grammar.is_question(sentence) else _choose_among_orders
     return _choose_by_state(facts, sentence, choose(facts, sentence, intent))
@@ -93,6 +101,12 @@ def _choose_by_subject(facts: Facts, sentence: Sentence, intent: str) -> str:
         case "call_meeting" if _moves_called_meeting(facts, sentence):
             return "change_meeting"
     return intent
+
+
+def _names_only_results(sentence: Sentence) -> bool:
+    """Say whether all that an order announces is the name of the scores, or of a vote's result."""
+    rest = sentence.drop(f"{_ANNOUNCING}|{_RESULTS}|{_WHOSE_RESULTS}|{FILLERS}|[,;]")
+    return bool(sentence.find(_RESULTS)) and not rest.tokens
 
 
 def _choose_by_state(facts: Facts, sentence: Sentence, intent: str) -> str:

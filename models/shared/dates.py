@@ -45,6 +45,12 @@ def days_between(earlier: datetime, later: datetime) -> int:
     return (local_date(later) - local_date(earlier)).days
 
 
+def round_up_to_minute(moment: datetime) -> datetime:
+    """Round a moment up to a full minute."""
+    truncated = moment.replace(second=0, microsecond=0)
+    return truncated if truncated == moment else truncated + timedelta(minutes=1)
+
+
 def parse_moment(text: str, now: datetime, end_of_day_default: bool = True) -> datetime:
     """Parse a typed date and time into a UTC moment at or after `now`.
 

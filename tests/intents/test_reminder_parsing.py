@@ -16,6 +16,16 @@ from models.shared.text import fold_text
 NOW = datetime(2026, 11, 9, 8, 30, tzinfo=ZONE)  # a Monday
 UNITS = [MemberUnit(4, "Kho bạc Nhà nước", "Kho bạc", frozenset())]
 OWN = [
+    ("24/11 nhắc tôi mua hoa cho tiệc tối", "24/11 09:00", "mua hoa cho tiệc tối"),
+    ("mai nhắc tôi gọi anh Sáng", "10/11 09:00", "gọi anh Sáng"),
+    ("mai nhắc tôi đặt cơm trưa lúc 9h", "10/11 09:00", "đặt cơm trưa"),
+    ("9h mai nhắc tôi đặt cơm trưa", "10/11 09:00", "đặt cơm trưa"),
+    ("đặt cơm trưa, 9h mai nhắc tôi", "10/11 09:00", "đặt cơm trưa"),
+    ("mai nhắc tôi chuẩn bị họp buổi chiều", "10/11 09:00", "chuẩn bị họp buổi chiều"),
+    ("remind me tomorrow to plan the evening", "10/11 09:00", "plan the evening"),
+    ("mai nhắc tôi mua hoa vào buổi tối", "10/11 19:00", "mua hoa"),
+    ("nhắc tôi mua hoa chiều mai", "10/11 14:00", "mua hoa"),
+    ("mai nhắc tôi mua hoa đầu giờ chiều", "10/11 13:30", "mua hoa"),
     ("nhắc tôi sáng mai", "10/11 09:00", ""),
     ("đang họp, chiều nhắc lại nhé", "09/11 14:00", ""),
     ("3h chiều thứ sáu nhắc tôi xin chữ ký", "13/11 15:00", "xin chữ ký"),

@@ -8,11 +8,17 @@ import pytest
 
 from handlers.intents.parsing.dates_and_times import mark_times
 from handlers.intents.parsing.sentence import Sentence
-from handlers.intents.readers.voting.vote_steps import MAY_ORDER, VoteStep, read_step_order
+from handlers.intents.readers.voting.vote_steps import (
+    MAY_ORDER,
+    VoteStep,
+    list_fitting_votes,
+    read_step_order,
+)
 from models.shared.messaging_tables import Card
 from models.shared.text import fold_text
 from models.voting.rules.motion import Option, VotingForm
 from models.voting.tables import Motion, MotionState
+from tests.scoring.way import PeriodDriver
 from tests.voting.deciding.deciding_helpers import open_table_vote, open_table_vote_in_zalo
 from tests.voting.room import SparseSitting
 from tests.voting.sessions import SessionDriver
@@ -268,3 +274,81 @@ async def test_zalo_numbers_the_votes_that_she_may_mean(stage):
     assert f"2. {REPORT}" in await head.send("gia hạn biểu quyết thêm 10 phút")
     read_back = await head.send("2")
     assert (REPORT in read_back, "Giờ kết thúc mới" in read_back) == (True, True)
+
+
+@pytest.mark.parametrize(
+    ("text", "route"),
+    [
+        ("Hủy biểu quyết về đi tham quan Đà Lạt", "ask.offer"),
+        ("biểu quyết đi Đà Lạt, hủy đi", "ask.offer"),
+        ("gia hạn biểu quyết tham quan thêm 10 phút", "ask.offer"),
+        ("nhắc các đơn vị biểu quyết tham quan", "ask.offer"),
+        ("close the vote on the trip", "ask.offer"),
+        ("Hủy biểu quyết về hội thao", "voting.voiding"),
+        ("huy bieu quyet to chuc hoi thao giup toi", "voting.voiding"),
+        ("gia hạn biểu quyết hội thao thêm 10 phút", "voting.later"),
+    ],
+)
+async def test_an_order_that_names_another_vote_is_asked_about(stage, text, route):
+    head = await stage.head()
+    sitting = SparseSitting(stage)
+    sitting.add(form=VotingForm.OPEN, title="Tổ chức hội thao cụm")
+    sitting.open()
+    await stage.later(minutes=2)
+    await head.send("/start")
+
+    await head.send(text)
+
+    assert get_route(stage, head).partition(":")[0] == route
+    assert ("Không thấy cuộc biểu quyết nào" in head.card) == (route == "ask.offer")
+
+
+def test_the_usual_orders_name_no_other_vote():
+    for text in (text for step in filter(None, ORDERS) for text in ORDERS[step]):
+        order = read_step_order(mark_times(Sentence.read(text)), [TABLE_VOTE])
+        assert list_fitting_votes(order, [TABLE_VOTE]) == [TABLE_VOTE], text
+
+
+async def test_a_typed_length_counts_from_the_closing_time(stage):
+    head = await stage.head()
+    review = await open_table_vote(stage)  # it closes at 16:00 on 10/11
+
+    for text, hour in (
+        ("+30 minutes", "16:30"),
+        ("+30 phút", "16:30"),
+        ("30p", "16:30"),
+        ("2 hours", "18:00"),
+        ("+2 giờ", "18:00"),
+        ("1 tiếng rưỡi nữa", "17:30"),
+        ("19h", "19:00"),
+        ("20h ngày 10.11", "20:00"),
+    ):
+        await head.tap_data(f"voting.more:{review.running[0].id}")
+        await head.send(text)
+        assert f"{hour} ngày 10/11/2026" in head.card, text
+
+
+@pytest.mark.parametrize(
+    ("text", "is_published"),
+    [
+        ("announce the results", True),
+        ("announce the ranking to all units", True),
+        ("thông báo kết quả cho các đơn vị", True),
+        ("announce: the results", False),
+        ("announce that the results come on Friday", False),
+    ],
+)
+async def test_announcing_the_results_leads_to_publishing_them(stage, text, is_published):
+    head = await stage.head()
+    period = PeriodDriver(stage)
+    period.submit_all()
+    period.close()
+    period.appraise_all()
+    period.open()
+    await stage.later(days=4)
+    period.agree()
+    await head.send("/start")
+
+    await head.send(text)
+
+    assert head.buttons[0].endswith("Công bố") == is_published, (head.card, head.buttons)

@@ -77,7 +77,11 @@ def mark_times(sentence: Sentence) -> Sentence:
             SPAN,
             _count_days,
         )
-        .mark(rf"(?P<count>{NUMBER}|nửa) (?P<unit>phút|tiếng)", MINUTES, _count_minutes)
+        .mark(
+            rf"{_COUNT} (?P<unit>phút|ph?|tiếng)(?P<half> rưỡi)?",
+            MINUTES,
+            _count_minutes,
+        )
         .mark(r"(?:tuần|tháng) (?:sau|tới)|(?:vài|ít|dăm) (?:ba )?(?:ngày|hôm)", VAGUE, str)
         .mark(_OF_OTHER_CALENDAR, VAGUE, lambda _: _OF_OTHER_CALENDAR)
     )
@@ -124,7 +128,7 @@ def _count_days(match: re.Match[str]) -> int | None:
 
 def _count_minutes(match: re.Match[str]) -> int:
     count = _read_count(match)
-    return count if fold_text(match["unit"]).startswith("ph") else count * 60 or 30
+    return count if fold_text(match["unit"]).startswith("p") else _count_delay(match)
 
 
 def read_moment(
@@ -274,7 +278,6 @@ def mark_reminder_times(sentence: Sentence) -> Sentence:
     )
     timed = (
         mark_times(sentence)
-        .mark(r"([0-9]{1,3}) (?:p|ph)", MINUTES, lambda match: int(match[1]))
         .mark(r"(?:^|(?<=trưa )|(?<=tối )|(?<=đêm )|(?<=xhour ))nay", DAY, lambda _: "hôm nay")
         .mark(r"(?:hôm )?mốt(?<!mot)", DAY, lambda _: "ngày kia")
         .mark(r"đầu tháng ([0-9]{1,2})", DAY, lambda match: f"1/{match[1]}")

@@ -21,6 +21,7 @@ from handlers.intents.parsing.several_times import Shortened, shorten_counts, sh
 from models.people.queries.members import MemberUnit
 from models.reminders.requested import Matter
 from models.shared.leftovers import find_leftovers, list_second_thoughts
+from models.shared.text import fold_text
 
 
 @dataclass(frozen=True, slots=True)
@@ -146,6 +147,14 @@ _TIME = "|".join(times.REMINDER_TIMES)
 _LINK = r"vào|hồi|lúc|khoảng|tầm|đúng|đến|ngày|hôm|sau|độ|chừng|at|on|in|for(?= xday| xhour)"
 _JOINT = f"{_LINK}|,|và|and|hoặc|hay"
 _TIME_PHRASE = rf"(?:(?:{_LINK}) )*(?:{_TIME})(?: (?:(?:{_JOINT}) )*(?:{_TIME}))*(?: nữa| sau)?"
+_OWN_PART = (
+    rf"(?!(?:{_TIME}|{_JOINT}|[;:]|lại|rồi) )\S+ (?P<part>{times.PART})"
+    rf"(?! (?:{times.DAY}|{times.HOUR}|{times.REPEATED}))"
+)
+"""A part of the day that follows one of her own words, and belongs to no day or hour."""
+_PART_ENDING_CLAUSE = f"(?!(?:{_OPENING}) ){_OWN_PART}(?= [,;])"
+_ONLY_A_TIME = re.compile("(?:dau|cuoi|het|sau|an|in) ")
+"""“Đầu giờ chiều” and “in the evening” are never the name of a thing."""
 _TIME_BEFORE_VERB = rf"(?P<time>{_TIME_PHRASE})(?: (?:{_OPENING}))*$"
 _COURTESIES_AT_END = rf"(?:[,;]|thì|nhớ)(?: (?:{_OPENING}))*$"
 _CALENDAR_DATE = re.compile(r"[0-9]/[0-9]|ng[aà]y [0-9]", re.IGNORECASE)
@@ -456,6 +465,18 @@ def read_pause(sentence: Sentence) -> Sentence | None:
     return timed.extract(match) if match and _is_pause(timed) else None
 
 
+def _unmark_own_words(words: Sentence, pattern: str) -> Sentence:
+    """Make plain words of the parts of the day that match, as “trưa” is in “đặt cơm trưa”."""
+    tokens = list(words.tokens)
+    for match in compile_pattern(pattern).finditer(words.line):
+        index = words.locate(match, "part")[0]
+        token = tokens[index]
+        typed = words.text[token.start : token.end].lower()
+        if not _ONLY_A_TIME.match(fold_text(typed)):
+            tokens[index] = token._replace(word=typed.split()[-1], value=None)
+    return replace(words, tokens=tuple(tokens))
+
+
 def _take_time(before: Sentence, after: Sentence) -> tuple[Sentence, Sentence, Sentence]:
     """Return the reminder's time, and the words before and after the verb without it.
 
@@ -463,7 +484,7 @@ def _take_time(before: Sentence, after: Sentence) -> tuple[Sentence, Sentence, S
     after “vào” or “lúc”; otherwise it belongs to the words: “8h mai nhắc tôi họp lúc 14h”.
     """
     when = before.cut(0, 0)
-    parts = [before, after]
+    parts = [_unmark_own_words(before, _PART_ENDING_CLAUSE), _unmark_own_words(after, _OWN_PART)]
     places = (
         # In “đi vắng hết tuần, thứ hai nhắc tôi” the first day ends its own clause.
         (0, rf"(?:{times.DAY}|{times.VAGUE}) , (?=.*{times.DAY}){_TIME_BEFORE_VERB}"),

@@ -6,7 +6,7 @@ from typing import Any
 
 from handlers import on
 from handlers.arguments import PageNumber
-from handlers.deadlines import parse_deadline
+from handlers.deadlines import is_only_time, parse_deadline, parse_extension
 from handlers.field_kinds import ForOthers, OwnDraft
 from handlers.people.reminder_receipt import say_units_reminded
 from handlers.route import decode_moment, encode_moment
@@ -247,10 +247,11 @@ def ask_new_deadline(turn: Turn, period_id: int, due_at: datetime | None = None)
     return _add_warning(turn, period, screen, due_at)
 
 
-@on.text("cross.move", kind=ForOthers())
+@on.text("cross.move", kind=ForOthers(claims=is_only_time))
 def read_new_deadline(turn: Turn, period_id: int) -> Screen:
     """Read the typed deadline back for confirmation."""
-    due_at = parse_deadline(turn.text, turn.written)
+    present = _load_progress(turn, _load_period(turn, period_id)).due_at
+    due_at = parse_extension(turn.text, present, turn.written)
     if due_at <= turn.now:
         raise DateInPast(due_at)
     # Show the moment as the confirming button will carry it.

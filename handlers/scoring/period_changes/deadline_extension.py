@@ -5,7 +5,7 @@ from datetime import datetime
 from typing import Any
 
 from handlers import on
-from handlers.deadlines import parse_deadline
+from handlers.deadlines import is_only_time, parse_extension
 from handlers.field_kinds import ForOthers
 from handlers.scoring.period_changes import deadline_extension_view as view
 from handlers.scoring.period_changes.common import (
@@ -102,10 +102,11 @@ def _preview_grant(turn: Turn, sheet_id: int, due_at: datetime, reason: str) -> 
     return view.confirm_deadline_extension(status, due_at, reason, warning, turn.t)
 
 
-@on.text("extension.date", kind=ForOthers())
+@on.text("extension.date", kind=ForOthers(claims=is_only_time))
 def read_extension_deadline(turn: Turn, sheet_id: int) -> Screen:
     """Read a typed deadline."""
-    return _preview_grant(turn, sheet_id, parse_deadline(turn.text, turn.written), "")
+    present = sheet_status(_open_sheet(turn, sheet_id), turn.now).due_at
+    return _preview_grant(turn, sheet_id, parse_extension(turn.text, present, turn.written), "")
 
 
 @on.show("extension.confirm", holds=_describe_reason)

@@ -10,7 +10,7 @@ from markupsafe import Markup
 from handlers import on
 from handlers.arguments import PageNumber
 from handlers.criteria.criteria import list_editable_years, show_draft
-from handlers.deadlines import parse_deadline
+from handlers.deadlines import is_only_time, parse_deadline, parse_extension
 from handlers.field_kinds import ForOthers
 from handlers.formatting import format_table_title, period_name
 from handlers.scoring.period_changes.common import read_period_state
@@ -342,10 +342,11 @@ def ask_new_deadline(turn: Turn, period_id: int) -> Screen:
     return view.ask_new_deadline(_load_period(turn, period_id), turn.now, turn.t)
 
 
-@on.text("period.move", kind=ForOthers())
+@on.text("period.move", kind=ForOthers(claims=is_only_time))
 def read_new_deadline(turn: Turn, period_id: int) -> Screen:
     """Read the typed deadline back for confirmation."""
-    return confirm_new_deadline(turn, period_id, parse_deadline(turn.text, turn.written))
+    present = _load_period(turn, period_id).due_at
+    return confirm_new_deadline(turn, period_id, parse_extension(turn.text, present, turn.written))
 
 
 @on.show("period.sure")

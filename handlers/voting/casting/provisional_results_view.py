@@ -7,7 +7,7 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.screen import Button, button, join_lines
-from handlers.voting.open_votes.opening_plan import round_up_to_minute
+from models.shared.dates import round_up_to_minute
 from models.voting.queries.witnessing import HandList, find_asked_last
 
 

@@ -16,7 +16,6 @@ from handlers.screen import (
     compose,
     join_lines,
 )
-from handlers.voting.open_votes.opening_plan import round_up_to_minute
 from handlers.voting.open_votes.progress_view import (
     TITLE,
     describe_vote,
@@ -25,6 +24,7 @@ from handlers.voting.open_votes.progress_view import (
 )
 from handlers.voting.words import format_deadline, format_numbered_title, join_unit_names
 from handlers.year.layout_parts import list_warnings
+from models.shared.dates import round_up_to_minute
 from models.shared.topic_names import turnout_topic
 from models.voting.queries.open_votes import OnRoll, VoteBoard, VoteProgress
 from models.voting.rules.motion import VotingForm

@@ -9,7 +9,7 @@ from markupsafe import Markup
 
 from handlers import on
 from handlers.arguments import PageNumber
-from handlers.deadlines import parse_deadline
+from handlers.deadlines import is_only_time, parse_deadline, parse_extension
 from handlers.field_kinds import ForOthers, OwnDraft
 from handlers.people.consent import request_consent
 from handlers.route import decode_moment
@@ -468,10 +468,11 @@ def ask_extension(turn: Turn, motion_id: int) -> Screen:
     return extend_or_end_view.ask_later_closing_time(state, turn.now, turn.t)
 
 
-@on.text("voting.later", kind=ForOthers())
+@on.text("voting.later", kind=ForOthers(claims=is_only_time))
 def take_typed_extension(turn: Turn, motion_id: int) -> Screen:
     """Read the typed closing time back."""
-    return confirm_extension(turn, motion_id, parse_deadline(turn.text, turn.written))
+    present = _load_board(turn, motion_id).progress.closes_at
+    return confirm_extension(turn, motion_id, parse_extension(turn.text, present, turn.written))
 
 
 @on.show("voting.later")

@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 from typing import Any
 from zlib import crc32
 
+from models.shared.dates import round_up_to_minute
 from models.voting.actions.opening import SHORTEST
 from models.voting.queries.opening import MotionToOpen, Opening
 
@@ -55,12 +56,6 @@ class OpeningPlan:
             return self.until
         end = now.replace(second=0, microsecond=0) + timedelta(minutes=self.minutes)
         return max(end, round_up_to_minute(now + SHORTEST))
-
-
-def round_up_to_minute(moment: datetime) -> datetime:
-    """Round a moment up to a full minute."""
-    truncated = moment.replace(second=0, microsecond=0)
-    return truncated if truncated == moment else truncated + timedelta(minutes=1)
 
 
 def get_vote_opening_plan(kept: Mapping[str, Any], session_id: int) -> OpeningPlan | None:

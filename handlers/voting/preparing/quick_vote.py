@@ -23,7 +23,7 @@ from models.people import access
 from models.people.access import Right
 from models.people.queries.members import member_units
 from models.shared.dates import end_of_day
-from models.shared.refusals import StaleCard, UnknownButton
+from models.shared.refusals import Refusal, StaleCard, UnknownButton
 from models.voting.actions.open_votes import LONGEST
 from models.voting.actions.quick_vote import add_quick_vote
 from models.voting.queries.agenda import find_meeting_of_vote, find_running_meeting
@@ -53,13 +53,17 @@ from models.voting.rules.quick_vote import (
     convert_to_plurality,
     convert_to_poll,
     has_unclear_options,
-    split_off_deadline,
-    split_off_duration,
-    split_off_missed_deadline,
+    list_typed_lines,
     split_off_poll_request,
     split_question,
 )
-from models.voting.rules.stated_terms import split_off_terms
+from models.voting.rules.typed_terms import (
+    TypedLines,
+    holds_only_terms,
+    list_numbered_lines,
+    read_typed_terms,
+    sort_lines,
+)
 
 _WORKING_DAYS = (1, 3)
 """The deadlines on offer for a remote vote."""
@@ -155,20 +159,23 @@ def preview_typed_question(
     if split_off_poll_request(turn.text) == ("", True):
         return choose_answer_count(turn, cluster_id, minutes, is_poll=True)
 
-    text = _revise_draft(earlier.text, turn.text, is_new=is_new, takes_options=takes_options)
+    text = _revise_draft(turn, earlier.text, is_new=is_new, takes_options=takes_options)
     if text is None:
         notice = turn.t("The question is unchanged. To change it, send the whole question.")
         return ask_question(turn, cluster_id, minutes).with_notice(notice)
 
     # Another wording may ask for another number of options.
-    if not text.startswith(split_draft(earlier.text)[0]):
+    title, options = split_draft(earlier.text)
+    if not text.startswith(title):
         earlier = earlier._replace(seats=1, is_proposal=False)
-    return preview_question(turn, earlier._replace(text=text), minutes)
+    lines = sort_lines(text, [*options, *list_numbered_lines(turn.text)], turn.now)
+    return _preview_lines(turn, earlier, lines, minutes, None)
 
 
-def _revise_draft(draft: str, text: str, *, is_new: bool, takes_options: bool) -> str | None:
+def _revise_draft(turn: Turn, draft: str, *, is_new: bool, takes_options: bool) -> str | None:
     """Return the draft after a further text; None if the text leaves it as it is."""
-    if not split_off_terms(text).text:
+    text = turn.text
+    if holds_only_terms(text, turn.now):
         return f"{draft}\n{text}"
     if draft and takes_options and (further := read_further_options(draft, text)):
         return add_options(draft, further)
@@ -193,37 +200,62 @@ def drop_options(turn: Turn, cluster_id: int, minutes: int, count: int) -> Scree
     return _render_preview(turn, question, minutes)
 
 
-def preview_question(
-    turn: Turn, question: QuickQuestion, minutes: int, until: datetime | None = None
-) -> Screen:
-    """Read back a question under a new stamp; the terms that it states are taken out of it."""
-    _require_head(turn, question.cluster_id)
-    terms = split_off_terms(question.text)
-    text, asks_for_poll = split_off_poll_request(terms.text)
-    text, duration = split_off_duration(text)
-    text, deadline = split_off_deadline(text, turn.now)
-    text, missed = split_off_missed_deadline(text, turn.now)
+@on.show("quick.lines")
+def settle_doubted_lines(turn: Turn, cluster_id: int, minutes: int, are_terms: bool) -> Screen:
+    """Read the question back with its doubted lines as terms, or else as options."""
+    _require_head(turn, cluster_id)
+    question = _find_question(turn, cluster_id)
+    if question is None or not question.doubted:
+        return ask_question(turn, cluster_id, minutes)
 
+    title, *options = list_typed_lines(question.text)
+    count = len(options) - question.doubted if are_terms else len(options)
+    lines = TypedLines(title, options[:count], doubted=(), terms=options[count:])
+    return _preview_lines(turn, question, lines, minutes, None)
+
+
+def preview_question(
+    turn: Turn, question: QuickQuestion, minutes: int, until: datetime | None
+) -> Screen:
+    """Read back a new question; the terms that it states are taken out of it."""
+    return _preview_lines(turn, question, sort_lines(question.text, (), turn.now), minutes, until)
+
+
+def _preview_lines(
+    turn: Turn, question: QuickQuestion, lines: TypedLines, minutes: int, until: datetime | None
+) -> Screen:
+    """Read back these lines under a new stamp, with the terms that they state."""
+    _require_head(turn, question.cluster_id)
+    asked = read_typed_terms(lines.question, turn.now)
+    closing = read_typed_terms("\n".join(lines.terms), turn.now)
+    text = "\n".join([asked.text, *lines.options, *lines.doubted]).strip()
     question = question._replace(
         text=add_alternatives(text),
         stamp=_make_stamp(turn),
-        is_secret=terms.is_secret or question.is_secret,
-        majority=terms.majority or question.majority,
+        is_secret=closing.is_secret or asked.is_secret or question.is_secret,
+        majority=closing.majority or asked.majority or question.majority,
         is_plurality=True,
+        doubted=len(lines.doubted),
     )
+    asks_for_poll = closing.is_poll or asked.is_poll
     if asks_for_poll and not question.is_secret:  # only a press gives up a wish for secrecy
         question = question._replace(is_poll=True)
-    until = deadline or until
-    if until and until > turn.now + LONGEST:  # a day that has just passed is read as next year's
-        missed = ClosingTooLate(LONGEST.days)
-    if missed:
-        return _ask_deadline(turn, question, minutes).with_notice(missed.said(turn.t))
-    if duration:
-        minutes = duration
-    elif until:
-        question = question._replace(until=encode_moment(until))
+
+    deadline = closing.deadline or asked.deadline or until
+    if isinstance(deadline, datetime) and deadline > turn.now + LONGEST:
+        deadline = ClosingTooLate(LONGEST.days)  # a day that has just passed is read as next year's
+    if isinstance(deadline, Refusal):
+        return _ask_deadline(turn, question, minutes).with_notice(deadline.said(turn.t))
+    if isinstance(deadline, datetime):
+        question = question._replace(until=encode_moment(deadline))
         minutes = 0
-    return _render_preview(turn, question, minutes)
+    elif deadline:
+        minutes = deadline
+
+    screen = _render_preview(turn, question, minutes)
+    if not (lines.options and lines.terms):
+        return screen
+    return screen.with_notice(view.name_closing_terms(lines.terms, turn.t))
 
 
 def _make_stamp(turn: Turn) -> str:
@@ -326,6 +358,9 @@ def _render_preview(turn: Turn, question: QuickQuestion, minutes: int) -> Screen
         until = end_of_day(turn.today + timedelta(minutes=minutes))
         question = question._replace(until=encode_moment(until))
         minutes = 0
+
+    if question.doubted:
+        return view.ask_option_or_term(question, minutes, turn.t)
 
     title, options = split_question(question.text)
     if len(options) == 1:

@@ -77,6 +77,8 @@ class QuickQuestion(NamedTuple):
     """Without a `majority`, the most votes win. A read-back of 0.8.0 has promised a majority."""
     is_proposal: bool = False
     """The head wants a yes or a no, even if the words sound like a choice."""
+    doubted: int = 0
+    """How many of its last lines could be options as well as terms."""
 
     @property
     def closes_at(self) -> datetime | None:
@@ -118,6 +120,33 @@ def ask_for_options(
         expects="text",
         kept={"quick": list(question)},
     )
+
+
+def ask_option_or_term(question: QuickQuestion, minutes: int, t: Translator) -> Screen:
+    """Ask whether the last lines are options, or terms of this very vote."""
+    args = (question.cluster_id, minutes)
+    doubted = question.text.splitlines()[-question.doubted :]
+    layout = Layout(
+        t("Is “%(words)s” an option, or a rule of this vote?", words="”, “".join(doubted)),
+        body=quote(question.text),
+        section=t("Quick vote"),
+    )
+    answers = (
+        button(t("An option"), "quick.lines", *args, 0),
+        button(t("A rule of this vote"), "quick.lines", *args, 1),
+    )
+    return compose(
+        layout,
+        (answers, make_home_row(t)),
+        route=pack("quick.new", *args),
+        asks=pack("quick.typed", *args, 0, 1),
+        kept={"quick": list(question)},
+    )
+
+
+def name_closing_terms(lines: Sequence[str], t: Translator) -> Markup:
+    """Say which lines below the options were taken as terms."""
+    return t("“%(words)s” is a rule of this vote, not an option.", words="”, “".join(lines))
 
 
 def ask_next_option(

@@ -1,16 +1,13 @@
 """Quick votes (*biểu quyết nhanh*): the typed question and the rules it is voted by."""
 
 import re
-from contextlib import suppress
+from collections.abc import Sequence
 from dataclasses import replace
-from datetime import datetime
 from typing import NamedTuple
 
 from models.criteria.rules.settings import BallotRules
 from models.scoring.rules.appraiser_replies import is_confirmation
-from models.shared.dates import parse_moment
 from models.shared.leftovers import NAME
-from models.shared.refusals import NotADate, Refusal
 from models.shared.text import allow_bare_letters, fold_text
 from models.voting.refusals import SingleOption
 from models.voting.rules.motion import (
@@ -50,14 +47,11 @@ _USUAL_ANSWER = re.compile(
     r"|khong (?:co )?y kien|phieu trang|no opinion|abstain)\W*"
 )
 """What the ballot of a vote of approval says anyway, without diacritics."""
-_DEADLINE = re.compile(
-    r"(?<=[,;.?\n])\s*(?:(?:th[ờo]i )?h[ạa]n(?! n[ộo]p)(?: bi[ểe]u quy[ếe]t)?|deadline)"
-    r"(?P<words>[ :][^?\n]+)$",
-    re.IGNORECASE,
+DEADLINE_CLAUSE = (
+    r"\s*(?:(?:th[ờo]i )?h[ạa]n(?! n[ộo]p)(?: bi[ểe]u quy[ếe]t)?|deadline)(?P<words>[ :][^?\n]+)$"
 )
 """“Hạn nộp …” says when something is due, and so belongs to the question."""
-_DURATION = re.compile(r"[ :]+(?:trong )?(\d{1,4}) ?(phut|tieng)(?: nua)?\W*")
-"""Without diacritics. “2 giờ” is a time of day, and days are read as dates."""
+_DEADLINE = re.compile(rf"(?<=[,;.?\n]){DEADLINE_CLAUSE}", re.IGNORECASE)
 _SEVERAL = re.compile(
     allow_bare_letters(
         r"(?:^|(?<=[?:])|[,;.–-]| ?\() *\(?(?:mỗi đơn vị )?(?:được |có thể |cho (?:phép )?)?"
@@ -227,35 +221,6 @@ def _lists_options_of(question: str, text: str) -> bool:
     return bool(before and _ANY_DIVIDER.match(after))
 
 
-def split_off_deadline(text: str, now: datetime) -> tuple[str, datetime | None]:
-    """Split “Góp 2 triệu, hạn 17h thứ sáu” into question and deadline, if that can still be met."""
-    if clause := _DEADLINE.search(text.rstrip()):
-        with suppress(Refusal):
-            return text[: clause.start()].rstrip(",;\n"), parse_moment(f"hạn{clause['words']}", now)
-    return text, None
-
-
-def split_off_missed_deadline(text: str, now: datetime) -> tuple[str, Refusal | None]:
-    """Split off a deadline that has passed or does not exist, and return what is wrong with it."""
-    if clause := _DEADLINE.search(text.rstrip()):
-        try:
-            parse_moment(f"hạn{clause['words']}", now)
-        except NotADate:  # “hạn chế …” belongs to the question
-            return text, None
-        except Refusal as refusal:
-            return text[: clause.start()].rstrip(",;\n"), refusal
-    return text, None
-
-
-def split_off_duration(text: str) -> tuple[str, int]:
-    """Split “Góp 2 triệu, hạn 10 phút” into question and minutes; 0 if it names none."""
-    clause = _DEADLINE.search(text.rstrip())
-    if clause and (span := _DURATION.fullmatch(" " + fold_text(clause["words"]))):
-        minutes = int(span[1]) * (1 if span[2] == "phut" else 60)
-        return text[: clause.start()].rstrip(",;\n"), minutes
-    return text, 0
-
-
 def add_alternatives(text: str) -> str:
     """Put the alternatives of “Họp ở Huế hay Vinh?” below it."""
     match = _ALTERNATIVES.fullmatch(text.strip())
@@ -274,11 +239,17 @@ def add_alternatives(text: str) -> str:
     return "\n".join([text.strip(), *(name[:1].upper() + name[1:] for name in names)])
 
 
-def split_vote_lines(text: str) -> list[str]:
-    """Split a text into lines. In a single one, options may follow a question mark or a colon."""
+def list_typed_lines(text: str) -> list[str]:
+    """List the lines of a text, except empty ones and the thanks at its end."""
     lines = [line for line in text.splitlines() if line.strip()]
     if len(lines) > 1 and _CLOSING_LINE.fullmatch(fold_text(lines[-1])):
         lines.pop()
+    return lines
+
+
+def split_vote_lines(text: str) -> list[str]:
+    """Split a text into lines. In a single one, options may follow a question mark or a colon."""
+    lines = list_typed_lines(text)
     if len(lines) != 1:
         return lines
 
@@ -360,12 +331,16 @@ def has_unclear_options(text: str) -> bool:
     return bool(has_list or " / " in first or has_alternatives)
 
 
-def _split_question(lines: list[str]) -> tuple[str, list[str]]:
-    """Return the question and the options. A question reaches to its only question mark."""
+def count_question_lines(lines: Sequence[str]) -> int:
+    """Count the lines of the question, which reaches to the text's only question mark."""
     marked = [count for count, line in enumerate(lines, 1) if "?" in line]
     length = marked[0] if len(marked) == 1 else 1
-    if any(_BULLET.match(line) for line in lines[1:length]):  # the mark is part of an option
-        length = 1
+    is_mark_in_option = any(_BULLET.match(line) for line in lines[1:length])
+    return 1 if is_mark_in_option else length
+
+
+def _split_question(lines: list[str]) -> tuple[str, list[str]]:
+    length = count_question_lines(lines)
     question = " ".join(line.strip() for line in lines[:length])
     return question, [_BULLET.sub("", line) for line in lines[length:]]
 

@@ -52,7 +52,11 @@ _MAJORITY_CLAUSE = _compile_clause(
 )
 
 _SECRET = _compile(rf"\b(?:{_SECRECY}|giấu tên|không (?:ghi tên|công khai)|secret (?:vote|poll))\b")
-_NAMED = _compile(r"\b(?:(?:bỏ phiếu|biểu quyết) công khai|giơ tay)\b|^công khai$")
+_NAMED = _compile(r"\b(?:(?:bỏ phiếu|biểu quyết) công khai|giơ tay|show of hands)\b|^công khai$")
+_MANNER = _compile(
+    r"\b(?:cách|hình thức|phương (?:thức|pháp)|thế nào|kiểu|tỷ lệ|tỉ lệ|đa số|quy tắc"
+    r"|how|way|method|format|rule|majority)\b"
+)
 _STATED_SHARE = _compile(_ANY_SHARE)
 _HALF = r"quá bán\b|(?:by|needs a|absolute) majority"
 _MAJORITY = _compile(
@@ -82,8 +86,13 @@ _DEADLINE = _compile(
     r"|chốt(?= (?:lúc |trước )?[0-9]+ ?[hg:])"
     r"|(?:trả lời|bỏ phiếu|biểu quyết) (?:trước|trong|đến))\b(?P<when>[^,;?)\n]*)"
 )
-_MINUTES_IN = {"phut": 1, "tieng": 60, "gio": 60, "ngay": 24 * 60}
-_SPAN = re.compile(rf"\b(?:trong|han):? ([0-9]+) ?({'|'.join(_MINUTES_IN)})\W*$")
+_MINUTES_IN = {"phut": 1, "min": 1, "minute": 1, "tieng": 60, "gio": 60, "hour": 60, "ngay": 1440}
+_SPAN = re.compile(
+    rf"(?:^|\b(?:trong|han|in|deadline):? )([0-9]{{1,4}}) ?({'|'.join(_MINUTES_IN)})s?"
+    r"(?: nua)?\W*$"
+)
+_ALSO_MOMENTS = ("gio", "ngay")
+"""“Hạn 2 giờ” is a time of day, and days are read as dates."""
 
 
 class StatedTerms(NamedTuple):
@@ -116,6 +125,17 @@ def split_off_terms(text: str) -> StatedTerms:
 def mentions_majority_or_seats(text: str) -> bool:
     """Say whether a text speaks of a majority, or of how many options are chosen."""
     return bool(_MAJORITY.search(text) or _SEATS.search(text))
+
+
+def speaks_of_manner(text: str) -> bool:
+    """Say whether a text speaks of how something is done or decided."""
+    return any(pattern.search(text) for pattern in (_MANNER, _NAMED, _SECRET, _MAJORITY))
+
+
+def read_minutes(words: str) -> int:
+    """Return the minutes of “10 phút” or “2 hours”; 0 for any other words."""
+    span = _SPAN.fullmatch(fold_text(words).lstrip(" :"))
+    return int(span[1]) * _MINUTES_IN[span[2]] if span and span[2] not in _ALSO_MOMENTS else 0
 
 
 def quote_majority(text: str) -> str:
@@ -157,9 +177,12 @@ def list_unbound_terms(content: MotionContent, *, is_secret: bool, units: int = 
 
     A majority is compared by the votes that it takes of so many `units`.
     """
-    text = "\n".join([content.title, *(option.label for option in content.options)])
-    matches = [*(_NAMED if is_secret else _SECRET).finditer(text)]
-    matches += (x for x in _MAJORITY.finditer(text) if not has_majority(content.terms, x[0], units))
+    labels = [option.label for option in content.options]
+    text = "\n".join([content.title, *labels])
+    is_choice_of_manner = _MANNER.search(content.title) or sum(map(speaks_of_manner, labels)) > 1
+    own = content.title if is_choice_of_manner else text
+    matches = [*(_NAMED if is_secret else _SECRET).finditer(own)]
+    matches += (x for x in _MAJORITY.finditer(own) if not has_majority(content.terms, x[0], units))
     matches += _DEADLINE.finditer(text)
     if content.options or "," in text:  # the candidates may stand in the title
         matches += (x for x in _SEATS.finditer(text) if _read_seats(x) != content.terms.seats)

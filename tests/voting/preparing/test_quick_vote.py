@@ -13,9 +13,8 @@ from models.voting.rules.motion import USUAL_BALLOT, MotionKind, VotingForm, che
 from models.voting.rules.quick_vote import (
     amend_question,
     parse_question,
-    split_off_deadline,
-    split_off_duration,
 )
+from models.voting.rules.typed_terms import read_typed_terms
 from models.voting.tables import Motion, MotionState, ReviewSession
 from tests.documents.minutes.count_minutes_helpers import numbered, said_in
 from tests.meetings.meetings import living
@@ -331,7 +330,7 @@ async def test_a_time_sets_the_deadline_and_is_no_part_of_the_question(stage, te
     ["Lùi hạn đến 30/11", "Góp 2 triệu, hạn nộp 30/11", "Góp quỹ, hạn 30/11?", "Vay, hạn mức 2 tỷ"],
 )
 def test_a_deadline_that_is_voted_on_stays_in_the_question(question):
-    assert split_off_deadline(question, FRIDAY) == (question, None)
+    assert read_typed_terms(question, FRIDAY) == (question, False, "", False, None)
 
 
 @pytest.mark.parametrize(
@@ -353,7 +352,7 @@ async def test_a_duration_is_no_part_of_the_question(stage, request_words, words
 
 @pytest.mark.parametrize("question", ["Phát biểu 10 phút", "Họp, hạn 2 giờ", "Nói, hạn 5 phút?"])
 def test_a_duration_that_is_no_deadline_stays_in_the_question(question):
-    assert split_off_duration(question) == (question, 0)
+    assert not isinstance(read_typed_terms(question, FRIDAY).deadline, int)
 
 
 @pytest.mark.slow

@@ -18,6 +18,7 @@ from models.voting.rules.stated_terms import (
     names_deadline,
     split_off_terms,
 )
+from models.voting.rules.typed_terms import sort_lines
 from models.voting.tables import Motion
 from tests.record.record_helpers import checked
 from tests.voting.sessions import USUAL, SessionDriver
@@ -48,7 +49,8 @@ def test_a_clause_binds_wherever_it_stands():
     ("text", "words"),
     [
         ("Chọn 2 đơn vị tham luận?\nKho bạc\nHải quan\nThống kê", ["Chọn 2 đơn vị"]),
-        ("Bầu thế nào?\nGiơ tay\nBỏ phiếu kín", ["Bỏ phiếu kín"]),
+        ("Bầu thế nào?\nGiơ tay\nBỏ phiếu kín", []),
+        ("Họp ở đâu?\nHuế\nVinh (giấu tên)", ["giấu tên"]),
         ("Góp 2 triệu nếu 75% đơn vị đồng ý?", ["75% đơn vị đồng ý"]),
         ("Họp ở đâu? (hạn cuối đợt)\nHuế\nVinh", ["hạn cuối đợt"]),
         ("Sửa quy chế, phải được 2/3 số xã tán thành", ["2/3 số xã tán thành"]),
@@ -311,3 +313,83 @@ def test_an_absolute_majority_in_a_title_means_five_of_eight_votes():
     content = replace(content, title="Góp 2 triệu nếu quá bán?", terms=USUAL)
 
     assert find_wanted_majority(content, 8).needed(8) == 5
+
+
+@pytest.mark.in_ci
+@pytest.mark.parametrize(
+    ("lines", "options", "doubted", "terms"),
+    [
+        ("How?|Secret ballot|Show of hands|By rotation", 3, 0, 0),
+        ("Which?|2/3 majority|Consensus|By lot", 3, 0, 0),
+        ("Which?|1. By lot|2. By rotation|3. Secret ballot", 3, 0, 0),
+        ("Where?|Hue|Vinh|Secret ballot|Deadline: 10 minutes", 2, 0, 2),
+        ("Where?|Hue|Vinh|Deadline: 17:00 20/11|Thanks a lot", 4, 0, 0),
+        ("Họp ở đâu?|Huế|Vinh|Hạn 17h thứ sáu|Trân trọng", 2, 0, 1),
+        ("Họp ở đâu?|Huế|Vinh|Hạn chế đi xa", 3, 0, 0),
+        ("Có đổi hình thức khen thưởng không?|Bỏ phiếu kín", 0, 0, 1),
+        ("Bầu thế nào?|1. Giơ tay|2. Luân phiên|Bỏ phiếu kín", 2, 0, 1),
+        ("Bầu thế nào?|Giơ tay|Luân phiên|Bỏ phiếu kín|Hạn 10 phút", 2, 1, 1),
+        ("Which exam format?|Essay|Oral|Multiple choice", 2, 1, 0),
+        ("Which?|Consensus|2/3 majority", 1, 1, 0),
+        ("Chọn hạn nào?|Hạn 17h thứ sáu|Hạn 17h thứ bảy", 1, 1, 0),
+    ],
+)
+def test_each_line_is_an_option_a_term_or_asked_about(lines, options, doubted, terms):
+    found = sort_lines(lines.replace("|", "\n"), (), datetime(2026, 11, 9, 2, tzinfo=UTC))
+
+    assert tuple(map(len, found[1:])) == (options, doubted, terms)
+
+
+def test_no_line_is_lost_or_moved():
+    rng = Random(6)  # noqa: S311 - seeded
+    lines = ["Huế", "Giơ tay", "Bỏ phiếu kín", "1. Secret ballot", "2/3 majority", "hạn 5 phút"]
+    for _ in range(200):
+        typed = [rng.choice(["Bầu thế nào?", "Ở đâu?"]), *rng.sample(lines, rng.randrange(6))]
+        found = sort_lines("\n".join(typed), (), datetime(2026, 11, 9, 2, tzinfo=UTC))
+
+        assert [found.question, *found.options, *found.doubted, *found.terms] == typed
+
+
+async def test_terms_among_the_options_stay_options_and_closing_ones_bind(stage):
+    head = await stage.head()
+    SessionDriver(stage)
+    await head.send("/vote How?\nSecret ballot\n2/3 majority\nBy lot\nDeadline: 10 minutes")
+    assert "“Deadline: 10 minutes” là quy định" in head.card
+
+    await head.tap("Mở biểu quyết công khai")
+    [motion] = stage.rows(Motion)
+
+    assert [x["label"] for x in motion.options] == ["Secret ballot", "2/3 majority", "By lot"]
+    assert read_terms(motion.terms).is_plurality
+    assert (motion.closes_at - motion.opened_at).seconds // 60 == 10
+
+
+@pytest.mark.parametrize(
+    ("answer", "form", "options"), [("a", VotingForm.OPEN, 3), ("b", VotingForm.SECRET, 2)]
+)
+async def test_in_zalo_a_line_that_could_be_either_is_asked_about(stage, answer, form, options):
+    (head,) = await join_without_page(stage, "Cục Thuế")
+    SessionDriver(stage)
+    asked = await head.send("/bieuquyet Bầu thế nào?\nLuân phiên\nBốc thăm\nBỏ phiếu kín")
+    assert "“Bỏ phiếu kín” là một phương án" in asked
+
+    await head.send(answer)
+    await head.send("mở")
+    [motion] = stage.rows(Motion)
+
+    assert (motion.form, len(motion.options)) == (form, options)
+
+
+async def test_an_option_stays_one_when_further_lines_follow(stage):
+    head = await stage.head()
+    SessionDriver(stage)
+    await head.send("/bieuquyet Chọn gì?\n1. Luân phiên\n2. Bốc thăm\n3. Bỏ phiếu kín")
+    await head.send("Chỉ định")
+    await head.tap("Bỏ phương án cuối")
+    await head.send("cần 2/3 đồng ý")
+    await head.tap("Là quy định")
+    await head.tap("Mở biểu quyết công khai")
+    [motion] = stage.rows(Motion)
+
+    assert [x["label"] for x in motion.options] == ["Luân phiên", "Bốc thăm", "Bỏ phiếu kín"]
+    assert read_terms(motion.terms).thresholds[0].needed(8) == 6

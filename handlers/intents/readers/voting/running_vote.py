@@ -2,8 +2,10 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
-from datetime import datetime, timedelta
 
+from markupsafe import Markup
+
+from handlers.deadlines import read_extension
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.definitions import UNIT
@@ -11,16 +13,6 @@ from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import LastQuestion
 from handlers.intents.interpretation import read_as_intent
 from handlers.intents.parsing import grammar
-from handlers.intents.parsing.dates_and_times import (
-    DAY,
-    DEADLINE_HOURS,
-    HOUR,
-    MINUTES,
-    SPAN,
-    TIMES,
-    VAGUE,
-    read_moment,
-)
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.readers.voting.vote_steps import (
@@ -29,6 +21,7 @@ from handlers.intents.readers.voting.vote_steps import (
     MISTAKE,
     StepOrder,
     VoteStep,
+    list_fitting_votes,
     read_step_order,
 )
 from handlers.intents.replies import serve_requests
@@ -36,12 +29,10 @@ from handlers.intents.request import LONGEST, extract_meaningful_words
 from handlers.layout import Entry, Layout
 from handlers.navigation import make_home_row
 from handlers.route import get_route_name, pack, unpack
-from handlers.screen import compose, to_plain_text
+from handlers.screen import Screen, compose, to_plain_text
 from handlers.turn import Turn
 from handlers.voting.casting.ballot_routes import opens_blank_ballot
 from handlers.voting.conference.chair_routes import is_chair_step
-from handlers.voting.open_votes.opening_plan import round_up_to_minute
-from models.shared.dates import local_date
 from models.voting.queries.open_votes import VoteProgress, list_finished_votes, load_vote_board
 from models.voting.rules.coded_choice import find_named_title
 from models.voting.rules.motion import VotingForm
@@ -69,11 +60,17 @@ def serve_order_for_open_vote(turn: Turn, place: TypingPlace) -> Reply | None:
     if order is None or (not order.names_vote and _has_own_subject(turn, place)):
         return None
 
-    votes = _list_meant_votes(facts, place.route)
+    fitting = list_fitting_votes(order, facts.votes)
+    if not fitting:
+        routes = [_make_route(turn, order, vote) for vote in facts.votes]
+        question = turn.t("I found no open vote by that name. Do you mean one of these?")
+        return _ask_which_vote(turn, question, facts.votes, routes)
+
+    votes = [vote for vote in _list_meant_votes(facts, place.route) if vote in fitting] or fitting
     if order.step is VoteStep.REMIND:
         return _propose_reminder(facts, order, votes, place)
     if order.step is VoteStep.COUNT:
-        return _find_count(facts, votes, place)
+        return _find_count(facts, order, votes, place)
     return _lead_to_step(turn, votes, [_make_route(turn, order, vote) for vote in votes])
 
 
@@ -145,12 +142,17 @@ def _lead_to_step(turn: Turn, votes: Sequence[VoteProgress], routes: Sequence[st
     """Return the only vote's route, or ask which vote is meant."""
     if len(routes) == 1:
         return routes[0]
+    return _ask_which_vote(turn, turn.t("Which vote do you mean?"), votes, routes)
 
+
+def _ask_which_vote(
+    turn: Turn, question: Markup, votes: Sequence[VoteProgress], routes: Sequence[str]
+) -> Screen:
     entries = tuple(
         Entry(to_plain_text(vote.title, _TITLE_LENGTH), to=route)
         for vote, route in zip(votes, routes, strict=True)
     )
-    layout = Layout(turn.t("Which vote do you mean?"), entries=entries)
+    layout = Layout(question, entries=entries)
     return compose(layout, (make_home_row(turn.t),), route="ask.offer")
 
 
@@ -160,31 +162,15 @@ def _make_route(turn: Turn, order: StepOrder, vote: VoteProgress) -> str:
     if order.step is not VoteStep.EXTEND:
         return pack("voting.show", vote.motion_id)
 
-    closes_at = _read_closing_time(turn, order.words, vote.closes_at)
+    closes_at = read_extension(order.words, vote.closes_at, turn.written)
     if closes_at is None:
         return pack("voting.more", vote.motion_id)
     return pack("voting.later", vote.motion_id, closes_at)
 
 
-def _read_closing_time(turn: Turn, words: Sentence, present: datetime) -> datetime | None:
-    """Return the closing time that an extension names; None unless it names exactly one.
-
-    A duration counts from the present closing time. Raises what `read_moment` raises.
-    """
-    slots = [token.word for token in words.tokens if token.word in TIMES]
-    if VAGUE in slots or len(slots) != len(set(slots)):
-        return None
-
-    delay = timedelta(days=sum(words.list_values(SPAN)), minutes=sum(words.list_values(MINUTES)))
-    if slots == [HOUR] and words.find(f"thêm {HOUR}"):  # “2 giờ” is 2 hours, or two o'clock
-        (hour,) = words.list_values(HOUR)
-        return round_up_to_minute(present + timedelta(hours=hour.hour, minutes=hour.minute))
-    if delay:
-        return None if {DAY, HOUR} & {*slots} else round_up_to_minute(present + delay)
-    return read_moment(words, turn.written, DEADLINE_HOURS, local_date(present))
-
-
-def _find_count(facts: Facts, meant: Sequence[VoteProgress], place: TypingPlace) -> Reply | None:
+def _find_count(
+    facts: Facts, order: StepOrder, meant: Sequence[VoteProgress], place: TypingPlace
+) -> Reply | None:
     """Lead to the screen that offers the count, or says what it waits for.
 
     Unless the text names a vote, one that can be counted comes before the one on screen. There is
@@ -194,7 +180,7 @@ def _find_count(facts: Facts, meant: Sequence[VoteProgress], place: TypingPlace)
     if any(vote.form is VotingForm.PAPER for vote in meant):
         return None if _is_label(turn, place) else _lead_to_route(turn, "voting.show", meant)
 
-    votes = meant if _find_named_vote(facts) else facts.votes
+    votes = meant if order.subject or _find_named_vote(facts) else facts.votes
     boards = [load_vote_board(turn.session, turn.me, vote.motion_id, turn.now) for vote in votes]
     ready = [board for board in boards if board.can_end]
     if not ready:

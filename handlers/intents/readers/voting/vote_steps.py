@@ -1,6 +1,7 @@
 """Read which step of an open vote the head's words order: cancel, extend, count or remind.
 
-An order is about the vote if it names the vote, or if it names nothing at all.
+An order is about a vote if it has a word for one, or if it names nothing at all. Its other words
+must then be those of that vote's question.
 """
 
 from collections.abc import Sequence
@@ -39,6 +40,8 @@ class StepOrder:
     names_vote: bool
     is_mistake: bool = False
     """It says that the vote was opened by mistake."""
+    subject: tuple[str, ...] = ()
+    """The words by which it says which vote is meant."""
 
 
 _VOTE = (
@@ -110,6 +113,8 @@ _OF_VOTERS = (
     f"{EVERYBODY}|{COUNTED_UNITS}|họ|ai|các|những|mấy|đơn vị|xã|trường|bên|kia|còn(?: thiếu)?|chưa"
     "|gửi|them|those|units?|rest|others|remaining|missing|who|ha(?:ve|s)(?:nt)?|not|yet|send|up"
 )
+_PLAIN = f"{_OPENED_BY_MISTAKE}|{_ANY_VERB}|{_VOTE}|{_OF_VOTERS}|{_OF_TIME}|{FILLERS}"
+_LINKS = "về|việc|vụ|chuyện|nội dung|và|là|đã|bị|about|of|in|and|is|was|off|whether"
 _OF_SCORES = frozenset({"points", "sheet", "table", "rank"})
 _OTHER_MATTERS = _OF_SCORES | {
     *("submit", "self_score", "item", "named_item", "criteria", "evidence", "period", "appraise"),
@@ -150,7 +155,35 @@ def read_step_order(sentence: Sentence, votes: Sequence[VoteProgress]) -> StepOr
     if step is VoteStep.COUNT and order.find(f"{DAY}|{HOUR}"):  # it may ask for an extension
         step = VoteStep.SHOW
     words = sentence.cut(sentence.tokens.index(order.tokens[0]))
-    return StepOrder(step, words, names_vote, is_mistake)
+    return StepOrder(step, words, names_vote, is_mistake, _list_subject_words(step, clauses))
+
+
+def _list_subject_words(step: VoteStep, clauses: Sequence[Sentence]) -> tuple[str, ...]:
+    """List what the clauses that name a vote say of it, beside its step, voters and time."""
+    words: list[str] = []
+    for clause in clauses:
+        if clause.find(_VOTE) and (first := clause.find(f"{_ANY_VERB}|{_VOTE}")):
+            named = clause.cut(clause.locate(first)[0]).drop(f"{_PLAIN}|{MISTAKE}|{_LINKS}")
+            if step is VoteStep.REMIND:  # its units are those to remind
+                named = named.drop(UNIT)
+            words += (named.text[token.start : token.end] for token in named.tokens)
+    return tuple(words)
+
+
+def list_fitting_votes(order: StepOrder, votes: Sequence[VoteProgress]) -> list[VoteProgress]:
+    """List the votes whose question or options account for all words of an order's subject."""
+    return [vote for vote in votes if _has_words(vote, order.subject)]
+
+
+def _has_words(vote: VoteProgress, subject: Sequence[str]) -> bool:
+    wording = " ".join([vote.title, *(option.label for option in vote.options)])
+    own = set(extract_meaningful_words(wording))
+    matters = _list_voted_matters([vote])
+    return all(
+        own.issuperset(extract_meaningful_words(word))
+        or _list_matters(Sentence.read(word)) & matters
+        for word in subject
+    )
 
 
 def _choose_step(steps: Sequence[VoteStep]) -> VoteStep | None:
@@ -165,8 +198,7 @@ def _choose_step(steps: Sequence[VoteStep]) -> VoteStep | None:
 
 def _is_plain(words: Sentence) -> bool:
     """Say whether words name nothing but a step, the vote, its voters and its time."""
-    known = f"{_OPENED_BY_MISTAKE}|{_ANY_VERB}|{_VOTE}|{_OF_VOTERS}|{_OF_TIME}|{FILLERS}"
-    return not words.drop(known).tokens
+    return not words.drop(_PLAIN).tokens
 
 
 def _is_about_vote(step: VoteStep, order: Sentence, votes: Sequence[VoteProgress]) -> bool:
