@@ -27,6 +27,7 @@ from handlers.i18n import load_cluster_translator
 from handlers.turn import Turn
 from models.people.actions.channels.zalo_group import record_posting
 from models.people.rules.zalo_posts import (
+    MEETING_CHECKED_EVERY,
     POST_RULES,
     VOTE_POST_LENGTH,
     Batch,
@@ -44,8 +45,6 @@ HOLD = timedelta(minutes=2)
 RETRY_AFTER = tuple(timedelta(minutes=minutes) for minutes in (1, 5, 15, 60))
 """The pauses after unanswered attempts. From the last one on, the group counts as not reached."""
 QUOTA_RETRY_AFTER = timedelta(hours=6)
-MEETING_CHECKED_EVERY = timedelta(minutes=15)
-"""A checkpoint waits for the end of the meeting."""
 
 
 class MessageSection(NamedTuple):
@@ -176,10 +175,10 @@ def _select_posts(
         if not is_open or not is_post_wanted(post.kind, now - post.made_at, muted):
             post.due_at = None
             continue
-        topic = POST_RULES[post.kind].topic
-        if topic and morning > now:
+        rule = POST_RULES[post.kind]
+        if rule.topic and morning > now:
             post.due_at = post.not_before = morning
-        elif topic is PostTopic.CHECKPOINTS and find_running_meeting(session, cluster.id, now):
+        elif rule.waits_for_closing and find_running_meeting(session, cluster.id, now):
             post.due_at = now + MEETING_CHECKED_EVERY
         else:
             ready.append(post)
@@ -208,7 +207,7 @@ def _fill_message(
 
 
 def _choose_batch(written: Sequence[MessageSection], now: datetime) -> Batch | None:
-    """Return the batch to send. Results go before a new vote or a checkpoint, which stand last."""
+    """Return the batch to send. Results go before a new vote or other news, which stand last."""
     due = next((section.batch for section in written if _is_any_due(section.posts, now)), None)
     has_results = any(section.batch is Batch.RESULTS for section in written)
     return Batch.RESULTS if has_results and due in (Batch.VOTES, Batch.NEWS) else due

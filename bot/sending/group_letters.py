@@ -9,12 +9,13 @@ from handlers.home.groups.posts import SUBJECT_PARAMS, is_post_wanted
 from models.people.actions.channels.telegram_group import migrate_group
 from models.people.outbox import GROUP_NEWS, make_group_key
 from models.people.queries.zalo_group import load_group
-from models.people.rules.zalo_posts import POST_RULES, find_daytime
+from models.people.rules.zalo_posts import MEETING_CHECKED_EVERY, POST_RULES, find_daytime
 from models.people.tables import Cluster
 from models.scoring.queries.progress_board import cluster_of_group
 from models.shared.messaging_tables import IS_WAITING, Letter, LetterState
 from models.shared.topic_names import list_topic_ids, turnout_topic
 from models.voting.actions.vote_messages import repost_open_calls
+from models.voting.queries.agenda import find_running_meeting
 from models.voting.tables import Motion
 
 EDIT_PAUSE = timedelta(seconds=5)
@@ -24,7 +25,7 @@ REMINDER_EDIT_PAUSE = timedelta(seconds=30)
 
 
 def hold_back_news(session: Session, letter: Letter, now: datetime) -> bool:
-    """Drop unwanted news, or defer it until the morning; return False if it may be sent now."""
+    """Drop unwanted news, or defer it past a night or a meeting; False if it may be sent now."""
     if letter.params.get("is_edit"):
         return False
     kind = letter.params["kind"]
@@ -33,8 +34,10 @@ def hold_back_news(session: Session, letter: Letter, now: datetime) -> bool:
     if not is_wanted or cluster.archived_at or _is_superseded(session, letter, now):
         letter.state = LetterState.DROPPED
         return True
-    if POST_RULES[kind].topic:
-        letter.not_before = find_daytime(now)
+    rule = POST_RULES[kind]
+    if rule.topic:
+        waits = rule.waits_for_closing and find_running_meeting(session, cluster.id, now)
+        letter.not_before = find_daytime(now + MEETING_CHECKED_EVERY if waits else now)
         letter.held_until = None  # a hold that a crash has left would pass for sending all night
     return letter.not_before > now
 
@@ -97,8 +100,6 @@ def requeue_vote_cards(session: Session, topics: Iterable[str], now: datetime) -
     postponed = {topic_by_id[locked] for locked in topic_by_id.keys() - {x.id for x in posts}}
     for post in posts:
         is_reminder = post.kind == GROUP_NEWS
-        if not (is_reminder or "checkpoint" in post.params):
-            continue  # an edit would erase the hashes that 0.5.0 posted
         if post.state is LetterState.WAITING and post.held_until:
             postponed.add(topic_by_id[post.id])
         elif post.state is LetterState.SENT:

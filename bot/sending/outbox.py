@@ -211,7 +211,8 @@ def _carry_out(blank: Turn, letter: Letter) -> Letter | None:
 
 def waits_for_daytime(letter: Letter, now: datetime) -> bool:
     """Say whether a letter and its notification keep out of their reader's quiet hours."""
-    return letter.kind in DAYTIME_LETTERS and not is_promised_now(letter, now)
+    is_personal = letter.person_id is not None
+    return is_personal and letter.kind in DAYTIME_LETTERS and not is_promised_now(letter, now)
 
 
 def _prepare_letter(blank: Turn, letter: Letter) -> OutgoingLetter | None:

@@ -1,12 +1,11 @@
-"""Screens and texts of the record: its overview, its milestones and the group's checkpoints."""
+"""Screens and texts of the record: its overview, its milestones and its checkpoints."""
 
-from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 
 from markupsafe import Markup
 
-from handlers.formatting import bot_button, explain_extension
+from handlers.formatting import explain_extension
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Figure, Layout
 from handlers.navigation import make_home_row
@@ -23,8 +22,6 @@ from handlers.screen import (
 from models.record.queries import ChainHead
 from models.record.rules import SHORT
 from models.voting.queries.record import PER_PAGE, RecordEntryView, RecordState
-from models.voting.queries.results import Result
-from models.voting.tables import MotionState
 
 VERIFIER = "kiem-tra-nhat-ky.py"
 TITLE = 80
@@ -83,40 +80,14 @@ def format_checkpoint(seq: int, head: str) -> Markup:
     return Markup("<code>{}:{}</code>").format(seq, head[:SHORT])
 
 
-def describe_checkpoint(head: ChainHead | None, t: Translator) -> str:
-    """Word a checkpoint as plain text, for mail and Zalo; nothing while the record is empty."""
-    if head is None:
-        return ""
-    return t("Checkpoint of %(year)s: %(mark)s", year=head.year, mark=head.mark).striptags()
-
-
-def describe_recorded_terms(head: ChainHead, today: date, t: Translator) -> Markup:
-    """Give the checkpoint that covers the terms of a vote."""
-    return t("Terms recorded as %(mark)s", mark=_format_mark(head, today, t))
-
-
-def describe_recorded_result(
-    head: ChainHead | None, today: date, t: Translator, votes: Sequence[Result] = ()
-) -> Markup:
-    """Give the checkpoint that covers a result. If all `votes` are void, it speaks of none."""
-    are_void = votes and all(vote.state is MotionState.VOID for vote in votes)
-    if head is None or are_void:
-        return describe_recorded_event(head, today, t)
-    return t("Result recorded as %(mark)s", mark=_format_mark(head, today, t))
-
-
-def describe_recorded_event(head: ChainHead | None, today: date, t: Translator) -> Markup:
-    """Give a checkpoint without saying what it covers; nothing while the record is empty."""
+def describe_checkpoint(head: ChainHead | None, today: date, t: Translator) -> Markup:
+    """Give a checkpoint with its purpose, and its year if that is not the reader's present one."""
     if head is None:
         return Markup()
-    return t("Recorded as %(mark)s", mark=_format_mark(head, today, t))
-
-
-def _format_mark(head: ChainHead, today: date, t: Translator) -> str:
-    """Name the year beside a checkpoint if its reader would look in another year's record."""
-    if head.year == t.year_kind.year_of(today):
-        return head.mark
-    return t("%(mark)s (record of %(year)s)", mark=head.mark, year=head.year)
+    mark = head.mark
+    if head.year != t.year_kind.year_of(today):
+        mark = t("%(mark)s (record of %(year)s)", mark=mark, year=head.year)
+    return t("Code to check later that nothing was altered: %(mark)s", mark=mark)
 
 
 def name_export(cluster: str, year: int) -> str:
@@ -193,13 +164,3 @@ def verifier_caption(name: str, state: RecordState, t: Translator) -> Markup:
         command,
         t("The checkpoint is best taken from a message that you kept: in the group, Zalo or mail."),
     )
-
-
-def render_checkpoint(entry: RecordEntryView, year: int, bot_name: str, t: Translator) -> Screen:
-    """Render a silent checkpoint message, which nobody can alter once the group has it."""
-    layout = Layout(
-        t("Record of %(year)s, entry No. %(seq)s", year=year, seq=entry.seq),
-        context=describe_milestone(entry, t),
-        body=t("Recorded as %(mark)s", mark=format_checkpoint(entry.seq, entry.hash)),
-    )
-    return compose(layout, ((bot_button(bot_name, t),),), silent=True)

@@ -14,7 +14,7 @@ from markupsafe import escape
 from handlers.i18n import Translator
 from handlers.layout import Layout
 from handlers.meetings.meeting_letters_view import format_meeting_kind
-from handlers.record.record_view import describe_recorded_event
+from handlers.record.record_view import describe_checkpoint
 from handlers.reminders.letters import (
     find_implied_cluster,
     find_letter_link,
@@ -27,7 +27,7 @@ from handlers.screen import Screen, join_lines, to_plain_text
 from handlers.turn import Turn
 from models.meetings.tables import Meeting
 from models.people.queries.members import unit_names
-from models.voting.queries.record import find_head_for_letter
+from models.voting.queries.record import find_letter_checkpoint
 
 MAX_ALERT_LENGTH = 300
 """The characters of one line of a notification: what a phone shows of it."""
@@ -109,13 +109,13 @@ def sum_up_letters(turn: Turn, letters: Letters, told: Collection[str] = ()) -> 
     if not ranked:
         return None
     first = ranked[0]
-    heads = (find_head_for_letter(turn.session, *letter) for letter in reversed(letters))
+    heads = (find_letter_checkpoint(turn.session, *letter) for letter in reversed(letters))
     head = next(filter(None, heads), None)
     link = turn.page.rstrip("/") + url_of(first.route) if turn.page and first.route else turn.page
     return Alert(
         cluster=first.cluster,
         what=to_plain_text(first.headline.removesuffix("."), MAX_ALERT_LENGTH),
-        checkpoint=describe_recorded_event(head, turn.today, turn.t).striptags(),
+        checkpoint=describe_checkpoint(head, turn.today, turn.t).striptags(),
         link=link,
         also=_join_further_lines(ranked, turn.t),
         route=first.route,

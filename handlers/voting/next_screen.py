@@ -97,7 +97,9 @@ def show_vote(turn: Turn, motion_id: int) -> Screen:
         turn.session, vote.session_id, vote.opening, turn.now
     )
     state = add_last_call(turn.session, state, turn.now)
-    screen = progress_view.render_turnout_board(state, turn.now, turn.t, is_reminded=is_reminded)
+    screen = progress_view.render_turnout_board(
+        state, turn.now, turn.t, is_reminded=is_reminded, by_zalo=turn.by_zalo
+    )
     if state.may_run:
         ballot = ballot_state(turn.session, turn.me, motion_id, turn.now)
         # At a meeting the chair's screen asks for her vote, and this one only repeats it.
@@ -176,4 +178,4 @@ def _show_last_results(turn: Turn, session_id: int, votes: Sequence[VoteProgress
     rows = (*screen.rows, make_home_row(turn.t))
     screen = replace(screen, rows=rows, route=pack("voting.run", session_id, 0))
     screen = add_consequences(turn, screen, last.motion_id)
-    return add_own_checkpoint(turn, screen, last.motion_id, together)
+    return add_own_checkpoint(turn, screen, last.motion_id)

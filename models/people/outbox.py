@@ -161,9 +161,22 @@ def enqueue_group_letter(
 
     It is rendered in the cluster's language, and dropped if the cluster has no group by then.
     """
+    return enqueue_group_letter_at(session, now, now, kind, key, cluster_id, params)
+
+
+def enqueue_group_letter_at(
+    session: Session,
+    now: datetime,
+    not_before: datetime,
+    kind: str,
+    key: str,
+    cluster_id: int,
+    params: Mapping[str, Any],
+) -> bool:
+    """Do `enqueue_group_letter` for a letter that is sent from `not_before` on."""
     if kind in POST_RULES:
-        enqueue_group_post(session, now, kind, key, cluster_id, **params)
-    return _insert_group_letter(session, now, now, kind, key, cluster_id, params)
+        enqueue_group_post(session, not_before, kind, key, cluster_id, **params)
+    return _insert_group_letter(session, now, not_before, kind, key, cluster_id, params)
 
 
 def make_group_key(kind: str, key: str, cluster_id: int) -> str:

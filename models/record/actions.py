@@ -7,7 +7,7 @@ from typing import Any
 from sqlmodel import Session, col, select
 
 from models.people.access import Actor, Right, has_right
-from models.people.outbox import enqueue_group_letter, invalidate_screens
+from models.people.outbox import invalidate_screens
 from models.people.tables import Cluster, Unit
 from models.record.rules import CHECKED_TIMES, FIRST, hash_entry, to_canonical_json
 from models.record.tables import RecordEntry
@@ -23,15 +23,11 @@ def append_entry(
     facts: Mapping[str, Any],
     now: datetime,
     me: Actor | None = None,
-    *,
-    told: bool = True,
 ) -> RecordEntry:
     """Add an entry to the cluster's record of a year, chained to the last one.
 
-    Call it late in the transaction: it locks the chain until the end. With `told`, the entry's
-    number and hash are posted in the cluster's group, where nobody can take them back.
-
-    If the clock has been put back, the entry gets the time of the last one.
+    Call it late in the transaction: it locks the chain until the end. If the clock has been put
+    back, the entry gets the time of the last one.
     """
     # Whoever adds to the cluster's record waits here, so that no number is given twice.
     code = session.execute(
@@ -69,17 +65,6 @@ def append_entry(
     )
     session.add(entry)
     invalidate_screens(session, cluster_topic(cluster_id), but=me.chat if me else None)
-    if told:
-        enqueue_group_letter(
-            session,
-            now,
-            "checkpoint",
-            f"{year}:{seq}",
-            cluster_id,
-            cluster=cluster_id,
-            year=year,
-            seq=seq,
-        )
     return entry
 
 

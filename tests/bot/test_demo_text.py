@@ -44,9 +44,9 @@ async def test_the_readme_quotes_the_english_tour_in_its_order():
     assert tour.index("steps 3 to 5") < tour.index("step 6 of 6")
     assert tour.count("agreed and locked") == 2
     assert "Telegram\n  │ The results have been published" in tour, "a new message, and no edit"
-    assert [summary.count(part) for part in ("Passed", "100 points", "recorded as", "http")] == [
-        1
-    ] * 4
+    assert [
+        summary.count(part) for part in ("Passed", "100 points", "nothing was altered", "http")
+    ] == [1] * 4
 
 
 @pytest.mark.before_release

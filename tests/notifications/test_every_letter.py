@@ -317,8 +317,8 @@ def test_only_a_meetings_mail_has_its_venue_and_only_a_published_result_its_tota
 
 
 def test_a_checkpoint_comes_with_results_only(wordings):
-    mails = {name: texts.mail for name, texts in wordings.items() if "Đã vào sổ" in texts.mail}
+    mails = {name: texts.mail for name, texts in wordings.items() if "Mã đối chiếu" in texts.mail}
 
     assert {"ballot-results", "stage:agreed", "stage:published"} <= mails.keys()
     assert not mails.keys() & {"stage:closed", *DATED.split()}
-    assert all(mail.count("Đã vào sổ") == 1 for mail in mails.values())
+    assert all(mail.count("Mã đối chiếu") == 1 for mail in mails.values())

@@ -105,6 +105,7 @@ class CountRules(VoteRules):
             for letter in letters
             if letter.kind in ("ballot-results", "hands-counted")
             and letter.params.get("is_own")
+            and "checkpoint" in letter.params
             and (letter.params["agenda"], letter.params["opening"])
             == (motion.session_id, motion.opening)
         ]

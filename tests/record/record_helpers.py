@@ -16,12 +16,12 @@ def cluster_of(session, code=CLUSTER):
     return session.exec(select(Cluster).where(Cluster.code == code)).one()
 
 
-def adding(stage, kind="handover", facts=FACTS, *, year=2026, code=CLUSTER, me=None, told=True):
+def adding(stage, kind="handover", facts=FACTS, *, year=2026, code=CLUSTER, me=None):
     """An entry, as a transaction's work."""
 
     def work(session):
         cluster = cluster_of(session, code)
-        append_entry(session, cluster.id, year, kind, facts, stage.clock(), me, told=told)
+        append_entry(session, cluster.id, year, kind, facts, stage.clock(), me)
 
     return work
 

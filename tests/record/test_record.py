@@ -1,4 +1,4 @@
-"""The record: only ever added to, told in the group, and checked by somebody who shares no code."""
+"""The record: only ever added to, and checked by somebody who shares no code."""
 
 import json
 from datetime import timedelta
@@ -6,10 +6,14 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError
+from sqlmodel import select
 
 from bot.playground.telegram.user_actions import migrate_to_supergroup, set_member
+from models.meetings.actions.checkpoint import send_checkpoint
+from models.meetings.tables import Meeting, MeetingKind
 from models.people.access import load_person_as_actor
 from models.people.outbox import enqueue_group_letter
+from models.people.tables import Person
 from models.record.actions import append_entry
 from models.record.rules import FIRST, to_canonical_json
 from models.record.tables import RecordEntry
@@ -18,7 +22,7 @@ from models.shared.dates import end_of_working_day
 from models.shared.messaging_tables import Card, Letter, LetterState
 from models.voting.queries.record import record_state
 from tests.bot.group_helpers import Group, linked
-from tests.databases import OTHER_CLUSTER
+from tests.databases import CLUSTER, OTHER_CLUSTER
 from tests.record.record_helpers import FACTS, add, adding, checked, cluster_of, exported
 from tests.scoring.one_moment_helpers import together
 from tests.scoring.way import PeriodDriver
@@ -106,7 +110,6 @@ async def test_an_entry_that_is_rolled_back_leaves_no_gap(either_stage):
     add(either_stage)
 
     assert "2 mục" in checked(either_stage)
-    assert len(either_stage.rows(Letter, kind="checkpoint")) == 2
 
 
 async def test_two_at_one_moment_follow_each_other(postgresql_stage):
@@ -181,70 +184,70 @@ async def test_agreeing_publishing_and_reopening_a_table_are_entries(either_stag
 # -- the group ------------------------------------------------------------------------------------
 
 
+CODE = "không bị sửa: "
+
+
 def told(group):
     """Checkpoints that the group has received."""
-    return [post.data["text"] for post in group.posts if "Đã vào sổ" in post.data["text"]]
+    return [post.data["text"] for post in group.posts if CODE in post.data["text"]]
 
 
 def letters(stage):
     return [(row.state, row.error) for row in stage.rows(Letter) if row.person_id is None]
 
 
-async def test_a_milestone_is_told_in_the_group_with_its_number_and_hash(stage):
-    _, group = await linked(stage)
-    card = group.card
-    add(stage)
-    await stage.settle()
-    row = stage.rows(RecordEntry)[0]
-    (words,) = told(group)
-    buttons = group.posts[-1].data["reply_markup"]["inline_keyboard"]
+def close_meeting(stage, code=CLUSTER, year=2026, *, has_entry=True):
+    """Hold a meeting that nobody attends, and have its checkpoint sent."""
 
-    assert "Hai đơn vị xác nhận bàn giao" in words
-    assert "mục số 1\n" in words
-    assert words.endswith(f"Đã vào sổ: 1:{row.hash[:16]}")
-    assert [button.get("url") for line in buttons for button in line] == [
-        "https://t.me/thidua_playground_bot?start"
-    ]
-    assert letters(stage) == [(LetterState.SENT, None)]
-    assert group.card == card
-    assert not stage.rows(Card, chat_id=group.chat.id)[0].buried
-    await stage.later(seconds=5)
-    assert len(told(group)) == 1
+    def work(session):
+        now = stage.clock()
+        meeting = Meeting(
+            cluster_id=cluster_of(session, code).id,
+            year=year,
+            kind=next(iter(MeetingKind)),
+            title="Họp cụm",
+            starts_at=now,
+            answer_by=now,
+            made_at=now,
+            made_by=session.exec(select(Person.id)).first(),
+            roll_opened_at=now,
+            closed_at=now,
+        )
+        session.add(meeting)
+        session.flush()
+        send_checkpoint(session, meeting, now)
+        if has_entry:
+            adding(stage, year=year, code=code)(session)
+
+    stage.do(work)
 
 
-async def test_of_several_notices_that_wait_the_last_speaks_for_all(either_stage):
+async def test_a_closing_gives_the_group_the_last_entrys_code(either_stage):
     _, group = await linked(either_stage)
-    for _ in range(25):
-        add(either_stage)
-    add(either_stage, year=2027)
-    await either_stage.settle()
     add(either_stage)
+    await either_stage.later(hours=5)
+    assert letters(either_stage) == []
+
+    close_meeting(either_stage)
     await either_stage.settle()
 
-    assert [words.splitlines()[0] for words in told(group)] == [
-        "Nhật ký năm 2026, mục số 25",
-        "Nhật ký năm 2027, mục số 1",
-        "Nhật ký năm 2026, mục số 26",
+    mark = f"2:{either_stage.rows(RecordEntry)[1].hash[:16]}"
+    assert told(group) == [
+        f"Cuộc họp đã kết thúc\n\nMã đối chiếu, để sau này kiểm tra số liệu không bị sửa: {mark}"
     ]
-    last = either_stage.rows(RecordEntry, seq=25)[0]
-    assert "26 mục" in checked(either_stage, f"25:{last.hash[:16]}")
+    assert "2 mục" in checked(either_stage, mark)
 
 
-async def test_without_a_group_the_notice_is_dropped_and_the_record_stands(stage):
-    add(stage)
-    await stage.settle()
-
-    assert letters(stage) == [(LetterState.DROPPED, None)]
-    assert "1 mục" in checked(stage)
-
-
-async def test_an_entry_announced_elsewhere_sends_no_letter(stage):
+async def test_a_meeting_that_has_recorded_nothing_gets_no_code(stage):
     _, group = await linked(stage)
-    add(stage, told=False)
+    add(stage)
+    await stage.later(minutes=1)
+
+    close_meeting(stage, has_entry=False)
     await stage.settle()
 
-    assert not told(group)
-    assert not letters(stage)
+    assert told(group) == []
+    assert letters(stage) == [(LetterState.DROPPED, None)]
 
 
 async def test_the_group_reads_its_clusters_language(stage):
@@ -254,10 +257,10 @@ async def test_the_group_reads_its_clusters_language(stage):
         cluster_of(session).locale = "en"
 
     stage.do(english)
-    add(stage)
+    close_meeting(stage)
     await stage.settle()
 
-    assert "Handover confirmed" in group.posts[-1].data["text"]
+    assert "The meeting is over" in group.posts[-1].data["text"]
     assert not told(group)
 
 
@@ -265,13 +268,13 @@ async def test_a_group_that_throws_the_bot_out_gets_nothing_and_holds_up_nobody(
     head, group = await linked(either_stage)
     bot, chat = either_stage.world.bot_id, group.chat
     chat.members[bot] = "kicked"  # and the update that says so is still on its way
-    add(either_stage)
+    close_meeting(either_stage)
     await either_stage.settle()
     states = letters(either_stage)
     chat.members[bot] = "member"
     set_member(either_stage.world, chat, bot, "kicked", by=head.user_id)
     await either_stage.settle()
-    add(either_stage)
+    close_meeting(either_stage)
     await either_stage.settle()
 
     assert states == [(LetterState.DEAD, "forbidden")]
@@ -284,12 +287,12 @@ async def test_the_notice_follows_a_group_that_has_become_a_supergroup(either_st
     new = migrate_to_supergroup(either_stage.world, group.chat)
     old = group.chat
     group.chat = either_stage.world.chats[new]
-    add(either_stage)  # before the bot has heard of it
+    close_meeting(either_stage)  # before the bot has heard of it
     await either_stage.settle()
     await either_stage.later(seconds=5)
 
     assert len(told(group)) == 1
-    assert not [post for post in old.posts.values() if "Đã vào sổ" in post.data.get("text", "")]
+    assert not [post for post in old.posts.values() if CODE in post.data.get("text", "")]
     assert letters(either_stage) == [(LetterState.SENT, None)]
 
 
@@ -298,11 +301,11 @@ async def test_a_notice_with_a_bug_is_put_aside_and_the_others_go(stage):
 
     def owed(session):
         enqueue_group_letter(
-            session, stage.clock(), "checkpoint", "x", cluster_of(session).id, cluster=1
+            session, stage.clock(), "meeting-checkpoint", "x", cluster_of(session).id, cluster=1
         )
 
     stage.do(owed)
-    add(stage)
+    close_meeting(stage)
     await stage.settle()
 
     assert letters(stage) == [(LetterState.DEAD, "KeyError"), (LetterState.SENT, None)]
@@ -313,7 +316,7 @@ async def test_the_same_notice_is_owed_once(either_stage):
     def owed(session):
         cluster = cluster_of(session).id
         return enqueue_group_letter(
-            session, either_stage.clock(), "checkpoint", "x", cluster, cluster=1
+            session, either_stage.clock(), "meeting-checkpoint", "x", cluster, cluster=1
         )
 
     assert [either_stage.do(owed), either_stage.do(owed)] == [True, False]
@@ -329,17 +332,17 @@ async def test_notices_of_two_clusters_reach_their_own_groups(stage):
         cluster_of(session, OTHER_CLUSTER).group_chat_id = theirs.chat.id
 
     stage.do(link)
-    add(stage)
-    add(stage, code=OTHER_CLUSTER, year=2027)
+    close_meeting(stage)
+    close_meeting(stage, OTHER_CLUSTER, 2027)
     await stage.settle()
 
-    assert ["Nhật ký năm 2026" in words for words in told(group)] == [True]
-    assert ["Nhật ký năm 2027" in words for words in told(theirs)] == [True]
+    assert ["2027" in words for words in told(group)] == [False]
+    assert ["2027" in words for words in told(theirs)] == [True]
 
 
 async def test_pages_of_milestones_come_last_first(stage):
     for _ in range(14):
-        add(stage, told=False)
+        add(stage)
 
     def shown(page):
         return stage.do(lambda session: record_state(session, cluster_of(session), 2026, page))

@@ -101,8 +101,8 @@ async def test_a_year_without_entries_says_so_and_has_nothing_to_download(stage)
 async def test_years_and_pages_are_turned(stage):
     phone = await stage.joins("Cục Hải quan")
     for _ in range(8):
-        add(stage, told=False)
-    add(stage, year=2027, told=False)
+        add(stage)
+    add(stage, year=2027)
     await opens(stage, phone)
 
     assert "8. " in phone.card

@@ -79,7 +79,7 @@ def test_every_routine_message_has_a_date_and_no_checkpoint(year):
     texts = [one.text for one in year.messages if {*one.kinds} <= ROUTINE]
 
     assert texts
-    assert [text for text in texts if not DAY.search(text) or "Kết quả đã vào sổ" in text] == []
+    assert [text for text in texts if not DAY.search(text) or "Mã đối chiếu" in text] == []
 
 
 @on_each_channel

@@ -136,3 +136,27 @@ async def test_the_chairs_own_call_does_not_replace_the_list_from_which_she_is_c
     await notified(stage)
 
     assert "Bế mạc" in await chair.send(key)
+
+
+async def test_a_unit_marked_absent_is_called_once_and_its_code_still_works(either_stage):
+    stage = either_stage
+    chair, delegate, meeting = await enter_hall(stage)
+    await chair.send("vắng Kho bạc")
+    await chair.send("điểm danh")
+    await notified(stage)
+    code = delegate.key("Có mặt")
+
+    await stage.later(seconds=125)
+    await chair.send("/bieuquyet Họp ngày 10/12?")
+    await chair.choose("Việc khác")
+    await chair.send("MỞ")
+    await notified(stage)
+    for _ in range(3):
+        await stage.later(seconds=125)
+    await stage.later(minutes=45)
+    await notified(stage)
+    assert sum("Điểm danh" in text for text in delegate.received) == 1
+
+    await delegate.send(code)
+
+    assert meeting.unit("Kho bạc") in [stay.unit_id for stay in stage.rows(Presence)]

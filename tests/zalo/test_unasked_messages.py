@@ -17,7 +17,7 @@ from tests.voting.sessions import SessionDriver
 from tests.voting.witnesses import confirm_waiting_hands
 from tests.zalo.zalo_chat_helpers import join_without_page, notified, start
 
-CHECKPOINT = "Kết quả đã vào sổ"
+CHECKPOINT = "Mã đối chiếu"
 
 
 async def decide(sitting, title):

@@ -165,7 +165,7 @@ async def test_a_year_in_which_only_the_head_has_joined(stage):
     assert sum(TITLE in post for post in group.posts) == 3
     assert any(re.search(r"🏆 .*\n1\. Cục Thuế.*\n2\. .*: 983", post) for post in group.posts)
     (ranking,) = [post for post in group.posts if "🏆" in post]
-    assert len(re.findall(r"\d+:[0-9a-f]{16}", ranking.partition("🏆")[2])) == 1
+    assert "Mã đối chiếu" not in ranking.partition("🏆")[2], "the vote's code covers it"
     assert sum("đầu năm 2027" in post for post in group.posts) == 4
     assert sum("Thông qua: 8/8" in post for post in group.posts) == 2
     assert len(group.posts) <= 17
@@ -174,7 +174,7 @@ async def test_a_year_in_which_only_the_head_has_joined(stage):
     assert not [text for text in head.texts if BY_HAND in text]
 
 
-async def test_a_vote_is_posted_with_its_link_then_its_outcome_each_with_a_checkpoint(stage):
+async def test_a_vote_is_posted_with_its_link_then_its_outcome_with_a_checkpoint(stage):
     _, _, group = await link_group(stage)
     sitting = SessionDriver(stage)
     motion = sitting.add(title="Thông qua kế hoạch")
@@ -183,7 +183,7 @@ async def test_a_vote_is_posted_with_its_link_then_its_outcome_each_with_a_check
 
     assert opened.startswith("🗳 Thông qua kế hoạch\n")
     assert "Nhận phiếu đến 09:30 ngày 09/11/2026." in opened
-    assert f"Mở: {PAGE}/s/ballot.show:{motion}\n\nThể lệ đã vào sổ: 1:" in opened
+    assert opened.endswith(f"Mở: {PAGE}/s/ballot.show:{motion}")
 
     sitting.cast(motion, "Kho bạc", "no")
     status = await group.ask("ai chưa bỏ phiếu")
@@ -200,7 +200,7 @@ async def test_a_vote_is_posted_with_its_link_then_its_outcome_each_with_a_check
     result = await group.wait(seconds=1)
 
     assert result.startswith("📊 Thông qua kế hoạch\nThông qua: 7/8 đồng ý, 1 không đồng ý.")
-    assert "Kết quả đã vào sổ: 2:" in result
+    assert "không bị sửa: 2:" in result
     assert await group.wait(hours=5) == ""
     assert len(group.posts) == before + 1
 
@@ -223,10 +223,10 @@ async def test_the_head_asks_for_a_vote_in_the_group_and_others_learn_who_can(st
 
     assert call.startswith("🗳 Họp ngày 13/12?")
     assert "trả lời tin nhắn riêng của bot." in call
-    assert not re.search("http|vào sổ", call)
+    assert not re.search("http|đối chiếu", call)
 
 
-async def test_a_meetings_posts_are_short_and_need_no_checkpoint_after_them(either_stage):
+async def test_a_meeting_posts_only_its_results_and_one_code_at_its_closing(either_stage):
     stage, (_, _, group) = either_stage, await link_group(either_stage)
     room = Room(stage)
     await group.wait(minutes=1)
@@ -237,9 +237,6 @@ async def test_a_meetings_posts_are_short_and_need_no_checkpoint_after_them(eith
         room.open()
         await group.wait(seconds=1)
 
-        assert re.search("🗳.*Đề nghị.*Nhận phiếu đến", group.posts[-1], re.DOTALL)
-        assert PAGE not in group.posts[-1]  # a show of hands has no ballot to open
-
         for motion in motions:
             room.by(enter_remaining_hands, motion, ["yes"])
             room.count_or_ask(motion)
@@ -247,12 +244,13 @@ async def test_a_meetings_posts_are_short_and_need_no_checkpoint_after_them(eith
     posts = group.posts[before:]
     print(group.transcript())
 
-    assert [post[0] for post in posts] == ["🗳", "📊"] * 3
+    assert [post[0] for post in posts] == ["📊"] * 3
     assert max(map(measure_markup, posts)) <= 600
 
     room.by(rollcall.end_meeting, stage.rows(Meeting)[0].id)
 
-    assert [post.count("đã vào sổ") for post in posts] == [1] * 6
+    assert not any("đối chiếu" in post for post in posts)
+    assert re.fullmatch(r"Cuộc họp đã kết thúc\n\nMã .*: \d+:\w{16}", await group.wait(minutes=1))
     assert await group.wait(hours=5) == ""
 
 

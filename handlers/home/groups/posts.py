@@ -20,7 +20,7 @@ from handlers.home.groups.vote_posts import (
 )
 from handlers.home.groups.vote_posts_view import link_to_table
 from handlers.on import GROUP_LETTERS
-from handlers.record.record_view import describe_checkpoint, render_checkpoint
+from handlers.record.record_view import describe_checkpoint
 from handlers.reminders.public_duties_view import describe_public_duties, format_link
 from handlers.reminders.reminders import load_public_duties
 from handlers.reminders.restore_notice import render_loss
@@ -39,7 +39,7 @@ from models.people.rules.zalo_posts import (
     find_daytime,
 )
 from models.people.tables import Cluster
-from models.record.queries import find_chain_head
+from models.record.queries import MEETING_CHECKPOINT, find_chain_head
 from models.reminders.queries import list_public_duties
 from models.reminders.rules.group_reminders import find_topic
 from models.scoring.queries.score_table.published import (
@@ -53,11 +53,6 @@ from models.shared.refusals import Refusal
 from models.voting.queries.conferences.scoring_session import takes_objections_until_count
 from models.voting.queries.group_votes import find_last_counted_motion
 from models.voting.queries.open_votes import list_open_vote_progress
-from models.voting.queries.record import (
-    is_covered_in_telegram,
-    is_covered_in_zalo,
-    load_record_entry,
-)
 from models.voting.rules.motion import VotingForm
 from models.year.queries.calendar import year_calendar
 from models.year.rules.steps import YearStep
@@ -104,9 +99,7 @@ def _link_answer_to_table(turn: Turn, params: Params) -> Rows:
 def write_ranking(turn: Turn, params: Params) -> Screen | None:
     """Post a published ranking above its checkpoint; only the checkpoint if results are muted."""
     table = load_public_table(turn.session, params["period"], turn.today)
-    checkpoint = (
-        Markup() if _only_publishes(turn, params) else format_queued_checkpoint(turn, params)
-    )
+    checkpoint = format_queued_checkpoint(turn, params)
     is_muted = PostTopic.RESULTS in load_group(turn.session, params["cluster"]).muted
     if is_muted or table.stage is not Stage.PUBLISHED:
         return Screen(checkpoint, silent=True) if checkpoint else None
@@ -114,16 +107,6 @@ def write_ranking(turn: Turn, params: Params) -> Screen | None:
     text = join_paragraphs(view.describe_table(table, turn.page, turn.t), checkpoint)
     is_night = find_daytime(turn.now) > turn.now
     return Screen(text, link_to_table(table.period_id, turn.bot_name, turn.t), silent=is_night)
-
-
-def _only_publishes(turn: Turn, params: Params) -> bool:
-    """Say whether the group has a checkpoint of everything but the publication itself."""
-    if "checkpoint" not in params:
-        return False
-    record = turn.session, params["cluster"], params["year"]
-    entry = load_record_entry(*record, params["seq"])
-    is_covered = is_covered_in_telegram if is_in_telegram(turn) else is_covered_in_zalo
-    return bool(entry and entry.kind == "table-published" and is_covered(*record, entry.seq - 1))
 
 
 def is_post_wanted(kind: str, age: timedelta, muted: Collection[PostTopic]) -> bool:
@@ -145,14 +128,6 @@ def write_post(turn: Turn, cluster_id: int, kind: str, params: Params) -> Markup
     except Refusal:
         return Markup()
     return letter.text if letter else Markup()
-
-
-def _write_checkpoint(turn: Turn, cluster_id: int, params: Params) -> Markup:
-    entry_key = cluster_id, params["year"], params["seq"]
-    entry = load_record_entry(turn.session, *entry_key)
-    if entry is None or is_covered_in_zalo(turn.session, *entry_key):
-        return Markup()
-    return render_checkpoint(entry, params["year"], turn.bot_name, turn.t).text
 
 
 def _write_greeting(turn: Turn, cluster_id: int, _params: Params) -> Markup:
@@ -268,7 +243,7 @@ def describe_topic(turn: Turn, cluster_id: int, topic: PostTopic) -> Markup:
             describe_last_result(turn, cluster_id),
             table and view.describe_table(table, turn.page, t),
         )
-    return join_lines(describe_checkpoint(find_chain_head(session, cluster_id), t))
+    return describe_checkpoint(find_chain_head(session, cluster_id), turn.today, t)
 
 
 def _describe_open_votes(turn: Turn, cluster_id: int) -> Markup:
@@ -285,8 +260,8 @@ def merge_posts(
 ) -> list[tuple[list[int], str, Params]]:
     """Merge waiting posts (id, kind, parameters) so that nothing is said twice.
 
-    All reminders become one, as do the news of one meeting or table, and the last checkpoint of a
-    year covers the earlier ones. Each result has the ids of the posts that it stands for.
+    All reminders become one, as do the news of one meeting or table. A meeting's checkpoint comes
+    last. Each result has the ids of the posts that it stands for.
     """
     merged: dict[object, tuple[list[int], str, Params]] = {}
     for post_id, queued_kind, queued_params in posts:
@@ -301,12 +276,14 @@ def merge_posts(
             everything = things is None or "thing" not in params
             news: Params = {"things": None if everything else [*things, params["thing"]]}
             news = {**news, "topics": topics}
+        elif kind == "ballot-opened":  # a call that still waits says all that its reminder would
+            news = before or params
         else:  # whoever has not read the invitation yet needs no word of its change
             news = before if before.get("news") == "called" else {**before, **params}
         if PostTopic.CHECKPOINTS not in topics:
             news = {name: value for name, value in news.items() if name != "checkpoint"}
         merged[key] = [*ids, post_id], kind, news
-    return sorted(merged.values(), key=lambda post: post[1] == "checkpoint")
+    return sorted(merged.values(), key=lambda post: post[1] == MEETING_CHECKPOINT)
 
 
 def _treat_as_opening(kind: str, params: Params, topics: Sequence[PostTopic]) -> tuple[str, Params]:
@@ -314,7 +291,8 @@ def _treat_as_opening(kind: str, params: Params, topics: Sequence[PostTopic]) ->
     subject, *numbers = params.get("thing", "").split(":")
     if kind != "due" or subject != "ballot" or PostTopic.VOTES not in topics:
         return kind, params
-    return "ballot-opened", {"agenda": int(numbers[0]), "opening": int(numbers[1])}
+    opening = {"agenda": int(numbers[0]), "opening": int(numbers[1])}
+    return "ballot-opened", {**opening, "is_reminder": True}
 
 
 SUBJECT_PARAMS = {
@@ -323,7 +301,6 @@ SUBJECT_PARAMS = {
     "conference": "conference",
     "table": "period",
     "ranking": "period",
-    "checkpoint": "year",
 }
 """For each kind, the parameter that is equal in posts of which one is enough."""
 _WRITERS: Mapping[str, Callable[[Turn, int, Params], Markup]] = {
@@ -335,6 +312,5 @@ _WRITERS: Mapping[str, Callable[[Turn, int, Params], Markup]] = {
     "meeting-eve": _write_meeting_eve,
     "conference": _write_conference,
     "table": _write_table,
-    "checkpoint": _write_checkpoint,
     "backup-restored": _write_restore,
 }

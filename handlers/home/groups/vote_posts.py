@@ -9,7 +9,9 @@ from markupsafe import Markup
 from handlers import on
 from handlers.formatting import bold, bot_button, small
 from handlers.home.groups import vote_posts_view as view
-from handlers.record.record_view import describe_recorded_result, describe_recorded_terms
+from handlers.record.record_view import (
+    describe_checkpoint,
+)
 from handlers.reminders.public_duties_view import format_link
 from handlers.route import pack
 from handlers.screen import Rows, Screen, join_lines, join_paragraphs
@@ -17,7 +19,7 @@ from handlers.turn import Turn
 from handlers.voting.outcome.results_letters import select_announced
 from handlers.voting.voters_view import list_voter_lines
 from handlers.voting.words import explain_restored_vote, format_title
-from models.record.queries import ChainHead
+from models.record.queries import read_checkpoint
 from models.shared.refusals import PrivateOnly, UnknownButton
 from models.voting.actions.casting import cast_vote
 from models.voting.queries.conferences.scoring_session import takes_objections_until_count
@@ -59,25 +61,23 @@ def write_call(turn: Turn, params: Params) -> Screen | None:
     t = turn.t
     opened = opened_together(session, params["agenda"], params["opening"], turn.now)
     votes = [vote for vote in opened if vote.is_open]
-    is_card = is_in_telegram(turn) and "checkpoint" in params
+    is_reminder = params.get("is_reminder")
+    is_card = is_in_telegram(turn) and not is_reminder
     notes = list_voter_lines(find_opening_notes(session, params["agenda"], params["opening"]), t)
-    head = _read_queued_checkpoint(params)
-    ending = join_paragraphs(notes, head and small(describe_recorded_terms(head, turn.today, t)))
     outlasts_voting = is_card or params.get("is_edit")
     if not votes:
-        return _render_ended_call(turn, opened, ending) if outlasts_voting else None
+        return _render_ended_call(turn, opened, notes) if outlasts_voting else None
     if votes[0].is_restored:
         title = format_title(votes[0].group_title or votes[0].title, votes[0].round, t)
         stopped = join_lines(title, explain_restored_vote(t))
-        return Screen(join_paragraphs(stopped, ending)) if outlasts_voting else None
-    is_reminder = "seq" not in params
+        return Screen(join_paragraphs(stopped, notes)) if outlasts_voting else None
     objections = not is_reminder and _invite_objections(turn, votes)
     shows_turnout = is_card or any(vote.voted for vote in votes)
     text = join_paragraphs(
         join_lines(view.describe_call(votes, _choose_size(turn), t), objections),
         shows_turnout and view.describe_turnout(votes, t),
         not is_in_telegram(turn) and _say_where_to_vote(turn, votes),
-        ending,
+        notes,
     )
     choices = view.list_choice_buttons(votes[0], t) if is_card and len(opened) == 1 else ()
     rows = choices or view.link_to_ballot(votes, turn.bot_name, t)
@@ -85,7 +85,7 @@ def write_call(turn: Turn, params: Params) -> Screen | None:
     return Screen(text, (*rows, *scores), thread=_find_topic(turn, params))
 
 
-def _render_ended_call(turn: Turn, votes: Sequence[VoteProgress], ending: Markup) -> Screen:
+def _render_ended_call(turn: Turn, votes: Sequence[VoteProgress], notes: Markup) -> Screen:
     """Render a call without its buttons. The results have a post of their own.
 
     A count that is annulled with another one has no such post, and is told here.
@@ -101,7 +101,7 @@ def _render_ended_call(turn: Turn, votes: Sequence[VoteProgress], ending: Markup
         view.describe_call(votes, view.IN_TELEGRAM, t),
         bold(t("Voting has ended")),
         view.describe_results(annulled, view.IN_TELEGRAM, t),
-        ending,
+        notes,
     )
     return Screen(text)
 
@@ -149,15 +149,10 @@ def _say_where_to_vote(turn: Turn, votes: Sequence[VoteProgress]) -> Markup:
     return turn.t("To vote, answer the bot's private message.")
 
 
-def _read_queued_checkpoint(params: Params) -> ChainHead | None:
-    """Return the checkpoint that was queued with a post, so that no edit reads the record anew."""
-    return ChainHead(params["year"], params["checkpoint"]) if "checkpoint" in params else None
-
-
-def format_queued_checkpoint(turn: Turn, params: Params, votes: Sequence[Result] = ()) -> Markup:
-    """Format the checkpoint of a post with a ranking or these votes; nothing if it has none."""
-    head = _read_queued_checkpoint(params)
-    return small(describe_recorded_result(head, turn.today, turn.t, votes)) if head else Markup()
+def format_queued_checkpoint(turn: Turn, params: Params) -> Markup:
+    """Format the checkpoint of a post with a result or a ranking; nothing if it has none."""
+    head = read_checkpoint(params)
+    return small(describe_checkpoint(head, turn.today, turn.t)) if head else Markup()
 
 
 @on.act("group.vote", idempotent=True)
@@ -193,7 +188,7 @@ def write_results(turn: Turn, params: Params) -> Screen | None:
     if not results:
         return None
     text = join_paragraphs(
-        _describe_results(turn, params, results), format_queued_checkpoint(turn, params, results)
+        _describe_results(turn, params, results), format_queued_checkpoint(turn, params)
     )
     return Screen(text, ((bot_button(turn.bot_name, turn.t),),), thread=_find_topic(turn, params))
 

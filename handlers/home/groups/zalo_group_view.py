@@ -34,7 +34,7 @@ _TOPICS = {
     ),
     PostTopic.CHECKPOINTS: (
         N_("The record's checkpoint"),
-        N_("Usually below other news. With it any unit can show that nothing was changed."),
+        N_("With a remote result and after a meeting, to check later that nothing was altered."),
     ),
 }
 _PROBLEMS = {

@@ -42,7 +42,7 @@ from handlers.screen import (
 from models.criteria.rules.settings import Layer
 from models.honours.rules.honours import strip_honour_prefix
 from models.scoring.queries.score_table.scores import ScoreTable, TableItem, TableRow
-from models.scoring.rules.stages import Stage
+from models.scoring.rules.stages import Stage, TableApproval
 from models.shared.text import lower_article
 
 PER_PAGE = 10
@@ -75,12 +75,13 @@ def render_table(
     period_id = state.period.period_id
     listed = select_page(state.rows, page, PER_PAGE, "ranking.show", period_id)
     is_provisional = state.ranked and not state.is_agreed
+    is_published = state.stage is Stage.PUBLISHED
     details = join_paragraphs(
         join_lines(*(_explain_row(row, state, t) for row in listed.rows)),
         join_lines(
             format_legend(state, t),
             any(row.honour for row in listed.rows) and t("→ shows the proposed honour"),
-            has_usual_method(state) and describe_method(state, t),
+            not is_published and has_usual_method(state) and describe_method(state, t),
         ),
     )
     own = next((row for row in state.rows if row.unit_id == own_unit_id), None)
@@ -104,6 +105,7 @@ def render_table(
         ),
         details=Details(t("Details"), details) if details else None,
         section=t("Scoring results"),
+        keeps_list=is_published,
     )
     files = (
         make_secondary_button(t("🖼 Picture"), "ranking.picture", period_id),
@@ -231,8 +233,9 @@ def _qualify_table(state: ScoreTable, t: Translator) -> Markup:
     """Say how far the table is agreed, by which unusual method, and what could still change it."""
     provisional = not state.stage.is_fixed
     approval = describe_approval(state.approval, state.version, t)
+    is_settled = state.stage is Stage.PUBLISHED and state.approval is TableApproval.APPROVED
     return join_lines(
-        approval and bold(approval),
+        approval and not is_settled and bold(approval),
         not has_usual_method(state) and describe_method(state, t),
         provisional
         and not state.ranked

@@ -10,6 +10,7 @@ from handlers import on
 from handlers.deadlines import parse_deadline
 from handlers.field_kinds import ForOthers
 from handlers.i18n import Translator
+from handlers.record.record_view import describe_checkpoint
 from handlers.route import pack
 from handlers.scoring.layouts import add_entries, list_warnings
 from handlers.scoring.missing_sheets import split_missing_sheets
@@ -36,6 +37,7 @@ from models.criteria.rules.settings import Layer
 from models.people import access as people_access
 from models.people.access import Right, may_in_review
 from models.people.queries.consent import needs_second_office
+from models.record.queries import read_checkpoint
 from models.reminders.queries import own_duties
 from models.scoring import access
 from models.scoring.access import OpenSheet
@@ -315,6 +317,7 @@ def write_stage_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
         total, rank = _find_own_result(turn, period, own)
         is_again = was_published_again(turn.session, period.id)
         letter = view.render_published_letter(state, turn.t, total, rank, replaces_earlier=is_again)
+        letter = _add_checkpoint(turn, letter, params)
     approval = find_approval(turn.session, period) if reached_stage.is_fixed else TableApproval.NONE
     if approval.needs_vote and reached_stage is Stage.LOCKED:
         letter = view.render_table_agreed_letter(state, turn.t, is_agreed=False)
@@ -340,6 +343,14 @@ def _find_own_result(
     [unit_id] = unit_ids
     total = load_agreed_totals(turn.session, period.id).get(unit_id)
     return total, find_agreed_rank(turn.session, period, unit_id)
+
+
+def _add_checkpoint(turn: Turn, letter: Screen, params: Mapping[str, Any]) -> Screen:
+    checkpoint = describe_checkpoint(read_checkpoint(params), turn.today, turn.t)
+    if not checkpoint or letter.layout is None:
+        return letter
+    layout = replace(letter.layout, footnote=checkpoint)
+    return replace(letter, layout=layout, text=layout.to_text())
 
 
 def _is_latest_step(period: Period, params: Mapping[str, Any]) -> bool:

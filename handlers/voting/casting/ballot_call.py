@@ -7,6 +7,7 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.layout import Layout, Status
+from handlers.scoring.layouts import join_with_dots
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines, join_paragraphs
 from handlers.turn import Turn
 from handlers.voting.casting import choice_view
@@ -116,9 +117,9 @@ def add_own_ballot(turn: Turn, board: Screen, state: BallotState) -> Screen:
 def ask_for_own_choice(turn: Turn, state: BallotState) -> Markup:
     """Say whose ballot the choices on the head's screen are."""
     cuts_labels = not (turn.by_page or turn.by_zalo)
+    whose = turn.t("Voting on behalf of %(unit)s", unit=state.mine[0].name)
     return join_lines(
-        turn.t("Voting on behalf of %(unit)s", unit=state.mine[0].name),
-        choice_view.ask_for_one(state, turn.t),
+        join_with_dots(whose, choice_view.ask_for_one(state, turn.t)),
         cuts_labels and choice_view.list_long_names(list_choice_buttons(turn, state)),
     )
 

@@ -29,6 +29,7 @@ from handlers.voting.open_votes import opening_view as view
 from handlers.voting.open_votes.decided_matter_view import render_reason_question
 from handlers.voting.open_votes.opening_plan import OpeningPlan, get_vote_opening_plan
 from handlers.voting.open_votes.opening_warnings import needs_roll_call
+from handlers.voting.open_votes.progress_view import render_vote_options
 from handlers.voting.words import join_unit_names, warn_of_printing
 from models.people import access
 from models.people.access import Right
@@ -426,6 +427,15 @@ def _load_board(turn: Turn, motion_id: int) -> VoteBoard:
 def show_turnout(turn: Turn, motion_id: int) -> Screen:
     """Show who has voted and who has not; once the vote has ended, its result."""
     return show_vote(turn, motion_id)
+
+
+@on.show("voting.options")
+def show_vote_options(turn: Turn, motion_id: int) -> Screen:
+    """Show an open vote's rules and rare acts; once the vote has ended, its result."""
+    state = load_vote_board(turn.session, turn.me, motion_id, turn.now)
+    if not state.progress.is_open:
+        return show_vote(turn, motion_id)
+    return render_vote_options(state, turn.now, turn.t)
 
 
 @on.show("voting.follow")

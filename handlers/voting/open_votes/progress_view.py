@@ -9,7 +9,7 @@ from markupsafe import Markup
 from handlers import layout as parts
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Figure, Layout, Status
-from handlers.navigation import list_ways_back, make_home_row
+from handlers.navigation import list_ways_back, make_back_row, make_home_row
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
@@ -44,6 +44,7 @@ from models.voting.queries.open_votes import OnRoll, VoteBoard, VoteProgress
 from models.voting.queries.results import Result
 from models.voting.queries.witnessing import HandList, find_asked_last
 from models.voting.rules.motion import Absent, VotingForm
+from models.voting.rules.turnout import count_voters_needed
 from models.voting.rules.voting_method import allows_hands
 from models.voting.tables import MotionState
 
@@ -62,45 +63,74 @@ _ROUND_UP = timedelta(seconds=59)
 
 
 def render_turnout_board(
-    state: VoteBoard, now: datetime, t: Translator, *, is_reminded: bool
+    state: VoteBoard, now: datetime, t: Translator, *, is_reminded: bool, by_zalo: bool
 ) -> Screen:
-    """Show who has not voted, and what the head can do next; `is_reminded`: a moment ago."""
+    """Show who has voted, how many are needed and until when; `is_reminded`: a moment ago."""
     progress = state.progress
     if not progress.is_open:
         return render_ended_vote(state, t)
     is_paper = progress.form is VotingForm.PAPER
-    entitled = len(progress.roll)
     listed = NO_WORDS if is_paper else _describe_missing_units(state, t)
     steps = list_next_steps(state, now, t, is_reminded=is_reminded)
     # Above many steps, the list would push the cancellation off a small phone.
     is_short = len(listed) <= ABOVE_BUTTONS and sum(map(len, steps)) <= _STEPS_BELOW_LIST
-    counting_note = (
-        t("Two tellers from different units count the ballots at the meeting.")
-        if is_paper
-        else t("Nobody can see any choices or totals until voting ends.")
-    )
-    rules = join_lines(
-        describe_current_quorum(progress, state.present, t),
-        describe_passing(progress.method, progress.terms, entitled, t),
-        counting_note,
-    )
     layout = replace(
         lay_out_turnout(state, t),
-        body=join_lines(_describe_deadline(progress, now, t), is_short and listed),
+        body=join_lines(_explain_ending(progress, now, t), is_short and listed),
         entries=(*list_vote_warnings(state, now, t), *warn_of_doubts(state.doubted, t)),
         footnote=join_lines(explain_wait(state, now, t), not is_short and listed),
-        details=Details(t("Voting rules"), rules),
     )
     if not progress.takes_votes(now):
         layout = replace(layout, status=None, ends_at=None)
-    rows = (
-        *steps,
-        *_list_other_actions(state, now, t),
-        _list_board_exits(progress, t),
-    )
+    elif not is_paper:
+        due = format_deadline(progress.closes_at, now, t)
+        layout = replace(layout, due=due, figure=_make_needed_figure(state, t))
+
+    more = as_links(button(t("More options"), "voting.options", progress.motion_id))
+    if by_zalo:  # which has a “More options” of its own, for links and details
+        more = _list_rare_acts(state, now, t)
+        layout = replace(layout, details=Details(t("Voting rules"), _describe_rules(state, t)))
+    rows = (*steps, *more, _list_board_exits(progress, t))
     route = pack("voting.show", progress.motion_id)
     return compose(
         layout, rows, route=route, topic=turnout_topic(progress.motion_id), listed=listed
+    )
+
+
+def _make_needed_figure(state: VoteBoard, t: Translator) -> Figure:
+    """Return the turnout, with the number that the vote needs until that is reached."""
+    progress = state.progress
+    entitled = len(progress.roll)
+    needed = count_voters_needed(progress.method, progress.terms, entitled, state.present)
+    caption = t("/%(all)s units have voted", all=entitled)
+    if progress.voted < needed and not progress.terms.is_poll:
+        caption = t("/%(all)s units have voted; %(needed)s needed", all=entitled, needed=needed)
+    return Figure(str(progress.voted), caption)
+
+
+def render_vote_options(state: VoteBoard, now: datetime, t: Translator) -> Screen:
+    """Show an open vote's rules, and the acts that are seldom needed."""
+    motion_id = state.progress.motion_id
+    return compose(
+        replace(describe_vote(state, t), body=_describe_rules(state, t)),
+        (*_list_rare_acts(state, now, t), make_back_row(t, "voting.show", motion_id)),
+        route=pack("voting.options", motion_id),
+        topic=turnout_topic(motion_id),
+    )
+
+
+def _describe_rules(state: VoteBoard, t: Translator) -> Markup:
+    progress = state.progress
+    counting = join_lines(
+        t("Nobody can see any choices or totals until voting ends."),
+        t("Votes are counted when time is up, or earlier by the chair once everyone has voted."),
+    )
+    if progress.form is VotingForm.PAPER:
+        counting = t("Two tellers from different units count the ballots at the meeting.")
+    return join_lines(
+        describe_current_quorum(progress, state.present, t),
+        describe_passing(progress.method, progress.terms, len(progress.roll), t),
+        counting,
     )
 
 
@@ -167,15 +197,13 @@ def is_short_of_votes(state: VoteBoard) -> bool:
 def _explain_missing(state: VoteBoard, t: Translator) -> Markup:
     if is_short_of_votes(state):
         return t("Wait for more units, or end this vote and hold it again another way.")
-    if not state.missing:
-        return NO_WORDS
-    if state.waits_for_absent:
+    if state.missing and state.waits_for_absent:
         return t(
             "Absent, but still entitled to vote: %(units)s. If they do not vote, the count starts "
             "automatically when time is up.",
             units=join_unit_names(state.missing, t),
         )
-    return t("Votes are counted when time is up, or earlier by the chair once everyone has voted.")
+    return NO_WORDS
 
 
 def _explain_notice(hand_list: HandList, now: datetime, t: Translator) -> Markup:
@@ -253,7 +281,8 @@ def _describe_unit_state(unit: OnRoll, awaited: set[OnRoll], t: Translator) -> M
     return t("not at the meeting")
 
 
-def _describe_deadline(progress: VoteProgress, now: datetime, t: Translator) -> Markup:
+def _explain_ending(progress: VoteProgress, now: datetime, t: Translator) -> Markup:
+    """Say how a vote ends that has no closing time ahead."""
     if progress.is_interrupted:
         return NO_WORDS
     if progress.form is VotingForm.PAPER:
@@ -262,7 +291,7 @@ def _describe_deadline(progress: VoteProgress, now: datetime, t: Translator) -> 
             when=t.moment(progress.opened_at),
         )
     if progress.takes_votes(now):
-        return t("⏰ Open %(until)s", until=format_deadline(progress.closes_at, now, t))
+        return NO_WORDS
     return t(
         "⏰ Voting closed at %(when)s; the votes are being counted.",
         when=t.moment(progress.closes_at),
@@ -403,7 +432,7 @@ def list_hand_steps(state: VoteBoard, t: Translator) -> list[Button]:
     return [button(label, "hands.all", progress.motion_id), by_unit]
 
 
-def _list_other_actions(state: VoteBoard, now: datetime, t: Translator) -> Rows:
+def _list_rare_acts(state: VoteBoard, now: datetime, t: Translator) -> Rows:
     """List the links to written opinions, more time, an early end and voiding."""
     progress = state.progress
     links = dict[str, str]()

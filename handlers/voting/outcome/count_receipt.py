@@ -1,10 +1,9 @@
 """Give whoever has ended a vote all that its result's letter says, so that she needs none."""
 
-from collections.abc import Sequence
 from dataclasses import replace
 
 from handlers.layout import Layout
-from handlers.record.record_view import describe_recorded_result
+from handlers.record.record_view import describe_checkpoint
 from handlers.screen import Rows, Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
 from handlers.voting.outcome.result_sentence import describe_sequel
@@ -34,7 +33,7 @@ def add_count_receipt(turn: Turn, screen: Screen, result: Result) -> Screen:
     layout = screen.layout or Layout("", body=screen.text)
     layout = replace(layout, body=join_paragraphs(layout.body, particulars))
     rows = (*screen.rows[:-1], *_offer_sharing(turn, result), *screen.rows[-1:])
-    return _add_checkpoint(turn, replace(screen, layout=layout, rows=rows), checkpoint, [result])
+    return _add_checkpoint(turn, replace(screen, layout=layout, rows=rows), checkpoint)
 
 
 def _offer_sharing(turn: Turn, result: Result) -> Rows:
@@ -45,12 +44,10 @@ def _offer_sharing(turn: Turn, result: Result) -> Rows:
     return ((make_share_button(results, turn.t),),)
 
 
-def add_own_checkpoint(
-    turn: Turn, screen: Screen, motion_id: int, results: Sequence[Result]
-) -> Screen:
+def add_own_checkpoint(turn: Turn, screen: Screen, motion_id: int) -> Screen:
     """End the results of an opening with their checkpoint, for the person who has ended it."""
     checkpoint = _find_checkpoint(turn, motion_id)
-    return _add_checkpoint(turn, screen, checkpoint, results) if checkpoint else screen
+    return _add_checkpoint(turn, screen, checkpoint) if checkpoint else screen
 
 
 def _find_checkpoint(turn: Turn, motion_id: int) -> ChainHead | None:
@@ -58,8 +55,6 @@ def _find_checkpoint(turn: Turn, motion_id: int) -> ChainHead | None:
     return find_own_count_checkpoint(turn.session, motion, turn.me.person_id)
 
 
-def _add_checkpoint(
-    turn: Turn, screen: Screen, checkpoint: ChainHead, results: Sequence[Result]
-) -> Screen:
-    recorded = describe_recorded_result(checkpoint, turn.today, turn.t, results)
-    return replace(extend_letter(screen, footnote=recorded), stays=True)
+def _add_checkpoint(turn: Turn, screen: Screen, checkpoint: ChainHead) -> Screen:
+    footnote = describe_checkpoint(checkpoint, turn.today, turn.t)
+    return replace(extend_letter(screen, footnote=footnote), stays=True)

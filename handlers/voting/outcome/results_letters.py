@@ -3,9 +3,11 @@
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from markupsafe import Markup
+
 from handlers import on
 from handlers.layout import Layout
-from handlers.record.record_view import describe_recorded_result
+from handlers.record.record_view import describe_checkpoint
 from handlers.route import get_route_name
 from handlers.screen import Screen, compose, join_lines
 from handlers.turn import Turn
@@ -14,9 +16,11 @@ from handlers.voting.outcome import results_letters_view
 from handlers.voting.words import extend_letter
 from models.meetings.queries.meeting import meeting_for
 from models.people.access import Right
-from models.record.queries import ChainHead, find_chain_head
+from models.people.tables import Cluster
+from models.record.queries import MEETING_CHECKPOINT, read_checkpoint
 from models.shared.messaging_tables import Card
 from models.voting.queries.motion import may_in_session, session_for
+from models.voting.queries.record import find_letter_checkpoint
 from models.voting.queries.results import (
     ENDED,
     Result,
@@ -41,20 +45,10 @@ def write_results_letter(turn: Turn, params: Params) -> Screen | None:
     organises = may_in_session(turn.me, agenda, Right.PREPARE)
     screen = results_letters_view.render_results_letter(results, together, turn.t, shares=organises)
     screen = add_consequences(turn, screen, together[-1].motion_id)
-    if turn.by_zalo and params.get("checkpoint_follows"):
-        return screen
     if "motion" not in params and any(result.is_annulled for result in together):
         return screen  # its checkpoint covers the count; the annulment's letter has the later one
-    head = _find_checkpoint(turn, params, results)
-    recorded = describe_recorded_result(head, turn.today, turn.t, together)
-    return extend_letter(screen, footnote=recorded)
-
-
-def _find_checkpoint(turn: Turn, params: Params, results: SessionResults) -> ChainHead | None:
-    """Find the checkpoint that was queued with a result. Up to 0.9.4, none was."""
-    if "checkpoint" in params:
-        return ChainHead(params["year"], params["checkpoint"])
-    return find_chain_head(turn.session, results.cluster_id, results.year)
+    checkpoint = describe_checkpoint(read_checkpoint(params), turn.today, turn.t)
+    return extend_letter(screen, footnote=checkpoint)
 
 
 def _has_receipt(turn: Turn, params: Params, results: Sequence[Result]) -> bool:
@@ -71,16 +65,32 @@ def _has_receipt(turn: Turn, params: Params, results: Sequence[Result]) -> bool:
 
 
 @on.letter("meeting-checkpoint", daytime=True)
-def write_meeting_checkpoint(turn: Turn, params: Params) -> Screen:
-    """Give a member in Zalo the checkpoint that covers all results of a meeting."""
-    results = session_results(turn.session, turn.me, params["agenda"])
-    head = find_chain_head(turn.session, results.cluster_id, results.year)
+def write_meeting_checkpoint(turn: Turn, params: Params) -> Screen | None:
+    """Give a member the checkpoint that covers all that a meeting has decided."""
+    meeting = meeting_for(turn.session, turn.me, params["meeting"])
+    body = _describe_meeting_checkpoint(turn, params)
+    if not body:
+        return None
     title = turn.t("The meeting is over")
-    body = describe_recorded_result(head, turn.today, turn.t, results.ended)
-    if meeting_for(turn.session, turn.me, params["meeting"]).closed_at:
+    if meeting.closed_at:
         # Not a button: of the letters that share a message in Zalo, only the last keeps its own.
         body = join_lines(body, turn.t("To read what was decided, send “meeting minutes”."))
-    return compose(Layout(title, context=results.cluster_name, body=body), matter=title)
+    cluster = turn.session.get_one(Cluster, meeting.cluster_id)
+    # A silent letter would stay out of mail and Zalo; in Telegram the results have rung already.
+    is_silent = not (turn.by_page or turn.by_zalo)
+    return compose(Layout(title, context=cluster.name, body=body), matter=title, silent=is_silent)
+
+
+@on.group_letter("meeting-checkpoint")
+def write_closing_post(turn: Turn, params: Params) -> Screen | None:
+    """Give the cluster's group the checkpoint of a meeting."""
+    body = _describe_meeting_checkpoint(turn, params)
+    return compose(Layout(turn.t("The meeting is over"), body=body), silent=True) if body else None
+
+
+def _describe_meeting_checkpoint(turn: Turn, params: Params) -> Markup:
+    head = find_letter_checkpoint(turn.session, MEETING_CHECKPOINT, params)
+    return describe_checkpoint(head, turn.today, turn.t)
 
 
 @on.follow_up("ballot-results")

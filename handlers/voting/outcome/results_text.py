@@ -2,7 +2,7 @@
 
 from handlers import on
 from handlers.layout import Layout
-from handlers.record.record_view import describe_recorded_result
+from handlers.record.record_view import describe_checkpoint
 from handlers.screen import Screen, button, compose, join_paragraphs
 from handlers.turn import Turn
 from handlers.voting.outcome import results_letters_view
@@ -22,7 +22,7 @@ def share_results(turn: Turn, session_id: int) -> Screen:
     message = join_paragraphs(
         results.title,
         results_letters_view.render_results_letter(results, results.ended, t).text,
-        describe_recorded_result(head, turn.today, t, results.ended),
+        describe_checkpoint(head, turn.today, t),
     )
     body = t("Copy this message into the cluster's Zalo group, with its last line.")
     back = button(t("📊 See the results"), "results.list", session_id, 0)

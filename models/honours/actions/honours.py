@@ -291,9 +291,7 @@ def _announce(
         {"unit": codes[x.unit_id], "code": x.code, "rank": x.rank, "ballot": _seal(session, x)}
         for x in made
     ]
-    # The group has just been told the checkpoint of a vote's count.
-    told = any(row.motion_id is None for row in made)
-    append_entry(session, *key, "honours", {"proposals": proposals}, now, me, told=told)
+    append_entry(session, *key, "honours", {"proposals": proposals}, now, me)
     for row in made:
         if not (row.motion_id and is_provisional(session, row.motion_id)):
             # Whoever has counted the vote has its result before her.

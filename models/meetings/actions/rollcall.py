@@ -7,9 +7,10 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from sqlalchemy import ColumnElement, func, update
+from sqlalchemy import func
 from sqlmodel import Session, col, select
 
+from models.meetings.actions.checkpoint import send_checkpoint
 from models.meetings.actions.meeting import invalidate_meeting_screens, log_meeting_change
 from models.meetings.actions.stand_in_consent import put_requests_to_hall
 from models.meetings.queries.begun_meeting import is_of_present_sitting
@@ -44,7 +45,6 @@ from models.people.tables import Role
 from models.shared import audit_verbs
 from models.shared.audit import Audit
 from models.shared.dates import local_date
-from models.shared.messaging_tables import IS_WAITING, Letter
 from models.shared.refusals import DateInPast
 from models.shared.text import many_lines, one_line
 
@@ -318,19 +318,8 @@ def end_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) -> 
         new["was_left_open"] = True
     log_meeting_change(session, me, meeting, audit_verbs.MEETING_ENDED, now, new=new)
     invalidate_meeting_screens(session, me, meeting)
-    session.execute(
-        update(Letter)
-        .where(IS_WAITING, is_checkpoint_letter(meeting.id))
-        .values(not_before=now)
-        .execution_options(synchronize_session=False)
-    )
+    send_checkpoint(session, meeting, now)
     recheck_reminders(session, meeting.cluster_id, now)
-
-
-def is_checkpoint_letter(meeting_id: int) -> ColumnElement[bool]:
-    """Return the condition for the letters that call a meeting over, and give its checkpoint."""
-    is_of_meeting: ColumnElement[bool] = col(Letter.params)["meeting"].as_integer() == meeting_id
-    return (col(Letter.kind) == "meeting-checkpoint") & is_of_meeting
 
 
 def _was_left_open(session: Session, meeting: Meeting, now: datetime) -> bool:

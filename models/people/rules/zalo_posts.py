@@ -36,6 +36,8 @@ VOTE_POST_LENGTH = 300
 """Posts about votes or their results share a message up to this many characters."""
 REPLY_LASTS, NEWS_LASTS = timedelta(hours=1), timedelta(days=3)
 """A post that could not be sent for this long is dropped."""
+MEETING_CHECKED_EVERY = timedelta(minutes=15)
+"""How often a post that waits for the end of a meeting is looked at."""
 
 
 class PostRule(NamedTuple):
@@ -45,6 +47,11 @@ class PostRule(NamedTuple):
     wait: timedelta
     """How long it waits for other news, to share one message with it."""
     batch: Batch = Batch.NEWS
+
+    @property
+    def waits_for_closing(self) -> bool:
+        """Whether it is kept back during a meeting, like all but replies, results and lots."""
+        return self.topic is not None and self.batch not in (Batch.RESULTS, Batch.LOTS)
 
 
 _BRIEFLY = timedelta(seconds=20)
@@ -65,7 +72,7 @@ POST_RULES = {
     "table": PostRule(PostTopic.RESULTS, _A_WHILE),
     "ranking": PostRule(PostTopic.RESULTS, _BRIEFLY, Batch.RESULTS),
     "written-up": PostRule(PostTopic.RESULTS, _BRIEFLY, Batch.RESULTS),
-    "checkpoint": PostRule(PostTopic.CHECKPOINTS, timedelta(hours=4)),
+    "meeting-checkpoint": PostRule(PostTopic.CHECKPOINTS, _BRIEFLY, Batch.RESULTS),
 }
 
 

@@ -22,7 +22,7 @@ from models.people.queries.members import (
 )
 from models.people.rules.consent import ConsentState
 from models.record.actions import append_entry
-from models.record.queries import find_chain_head
+from models.record.queries import find_chain_head, is_table_covered
 from models.record.rules import hash_value
 from models.record.tables import RecordEntry
 from models.scoring import access
@@ -128,9 +128,9 @@ def record_step(
 ) -> None:
     """Append to the record that the last agreed table was published or reopened.
 
-    The entry is posted in the group. Does nothing for a table that was agreed before the record
-    existed. Call it late in the transaction. `version` names that table if the period has got a new
-    one since, and `more` are further facts of the entry.
+    Does nothing for a table that was agreed before the record existed. Call it late in the
+    transaction. `version` names that table if the period has got a new one since, and `more` are
+    further facts of the entry.
     """
     agreed = session.get(TableVersion, (period.id, version or period.version))
     facts = _about(period, json.loads(agreed.content)) if agreed else {}
@@ -537,6 +537,7 @@ def _moved(
     key = f"{verb}:{period.id}:{period.version}"
     until = {"until": new["until"]} if "until" in new else {}
     thread = {"thread": f"period:{period.id}", **(delivery or {})}
+    checkpoint = _make_checkpoint_params(session, period)
     enqueue_letters(
         session,
         now,
@@ -548,22 +549,32 @@ def _moved(
         version=period.version,
         **until,
         **thread,
+        **checkpoint,
     )
-    _tell_groups(session, period, key, now)
+    _tell_groups(session, period, key, checkpoint, now)
     _refresh(session, me, period, now)
 
 
-def _tell_groups(session: Session, period: Period, key: str, now: datetime) -> None:
-    """Post that the table can be checked, or its published ranking with the last checkpoint."""
+def _make_checkpoint_params(session: Session, period: Period) -> dict[str, Any]:
+    """Return the parameters of the checkpoint of a published ranking that no other covers."""
+    record = period.cluster_id, period.year
+    if period.stage is not Stage.PUBLISHED or is_table_covered(session, *record):
+        return {}
+    head = find_chain_head(session, *record)
+    return head.to_params() if head else {}
+
+
+def _tell_groups(
+    session: Session, period: Period, key: str, checkpoint: Mapping[str, Any], now: datetime
+) -> None:
+    """Post that the table can be checked, or its published ranking."""
     cluster_id = period.cluster_id
     if period.stage is Stage.REVIEW:
         enqueue_group_news(
             session, now, "table", key, cluster_id, period=period.id, stage=period.stage.value
         )
     elif period.stage is Stage.PUBLISHED:
-        params: dict[str, Any] = {"cluster": cluster_id, "period": period.id}
-        if head := find_chain_head(session, cluster_id, period.year):
-            params |= {"year": head.year, "seq": head.seq, "checkpoint": head.mark}
+        params = {"cluster": cluster_id, "period": period.id, **checkpoint}
         enqueue_group_letter(session, now, "ranking", key, cluster_id, **params)
 
 

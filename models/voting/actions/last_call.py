@@ -74,7 +74,7 @@ def _shorten_vote(
     year = find_year(session, motion)
     ballot_id = manifest["ballot"]
     ending = {"ballot": earlier["ballot"], "why": CONTINUED + ballot_id}
-    append_entry(session, motion.cluster_id, year, "void", ending, now, me, told=False)
+    append_entry(session, motion.cluster_id, year, "void", ending, now, me)
     opening = {"ballot": ballot_id, "manifest": manifest, "manifest_hash": hash_value(manifest)}
     append_entry(session, motion.cluster_id, year, "opened", opening, now, me)
 

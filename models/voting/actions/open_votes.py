@@ -31,13 +31,12 @@ from models.shared.topic_names import (
 )
 from models.voting.actions.corrections.voted_scores import release_voted_item
 from models.voting.actions.vote_messages import (
+    arrange_checkpoint,
     keep_hand_messages,
-    make_checkpoint_params,
     make_result_params,
     outdate_opening_letters,
     outdate_turnout_letters,
     outdate_witness_requests,
-    schedule_checkpoint,
 )
 from models.voting.queries.corrections import find_year
 from models.voting.queries.full_turnout import FullTurnout
@@ -114,7 +113,7 @@ def extend_vote(
     """Give a vote more time.
 
     Who: the cluster's head. When: it is open and its time is not over. Does: moves the closing time
-    later, writes it into the record, tells the group and the voters who have not voted. The same
+    later, writes it into the record, tells the voters who have not voted. The same
     time again changes nothing. Refuses: NotForYou, NotYourCluster, VoteClosed, VoteVoid,
     NotOpenYet, NoSooner, ClosingTooLate.
     """
@@ -130,13 +129,7 @@ def extend_vote(
 
 
 def record_extension(
-    session: Session,
-    me: Actor | None,
-    motion: Motion,
-    closes_at: datetime,
-    now: datetime,
-    *,
-    told: bool = True,
+    session: Session, me: Actor | None, motion: Motion, closes_at: datetime, now: datetime
 ) -> None:
     """Move a locked vote's closing time, and write that into the record."""
     motion.closes_at = closes_at
@@ -144,16 +137,14 @@ def record_extension(
     motion.unheard_units = []
     year = find_year(session, motion)
     facts = {"ballot": get_ballot_id(motion), "closes_at": closes_at.isoformat()}
-    append_entry(session, motion.cluster_id, year, "extended", facts, now, me, told=told)
+    append_entry(session, motion.cluster_id, year, "extended", facts, now, me)
 
 
 def record_unheard_units(session: Session, motion: Motion, kind: str, now: datetime) -> None:
     """Write into the record which units a locked vote is "held" for, or ends with as "unheard"."""
     codes = map_unit_codes(session, motion.unheard_units)
     facts = {"ballot": get_ballot_id(motion), "units": sorted(codes.values())}
-    append_entry(
-        session, motion.cluster_id, find_year(session, motion), kind, facts, now, told=False
-    )
+    append_entry(session, motion.cluster_id, find_year(session, motion), kind, facts, now)
 
 
 def tell_of_extension(
@@ -253,13 +244,13 @@ def queue_results(
     if alone:
         key = f"{key}:{motion.id}"
         params = {**params, "motion": motion.id}
-    params |= make_checkpoint_params(session, motion)
+    params |= arrange_checkpoint(session, motion, now)
     readers = result_readers(session, motion, now)
     by_hand = [] if alone else _list_people_counted_by_hand(session, motion, now)
     others = [person for person in readers if person not in (*by_hand, but)]
     # While other votes of the opening run, its message still leads to their ballots.
     thread = {} if alone else make_result_params(session, motion)
-    delivery = thread | schedule_checkpoint(session, motion, readers, now) | {"author": author}
+    delivery = thread | {"author": author}
     enqueue_letters(session, now, "hands-counted", key, by_hand, **params, **delivery)
     enqueue_letters(session, now, "ballot-results", key, others, **params, **delivery)
     enqueue_group_letter(session, now, "ballot-counted", key, motion.cluster_id, **params)

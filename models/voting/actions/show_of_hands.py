@@ -307,7 +307,7 @@ def leave_time_to_replace(
     if motion.closes_at is None or motion.closes_at >= earliest:
         return
     closes_at = earliest.replace(second=0, microsecond=0) + timedelta(minutes=1)
-    record_extension(session, me, motion, closes_at, now, told=False)
+    record_extension(session, me, motion, closes_at, now)
 
 
 def _announce(

@@ -7,16 +7,13 @@ from typing import Any
 from sqlalchemy import ColumnElement, update
 from sqlmodel import Session, col, select
 
-from models.meetings.actions.rollcall import is_checkpoint_letter
-from models.meetings.rules import LONGEST_MEETING
-from models.people.outbox import enqueue_letter_at, make_group_key
-from models.people.tables import Account, Mandate
-from models.record.rules import SHORT
-from models.shared.dates import local_date
+from models.meetings.actions.checkpoint import promise_checkpoint
+from models.people.outbox import make_group_key
+from models.people.tables import Mandate
+from models.record.queries import find_chain_head
 from models.shared.messaging_tables import Letter, LetterState
 from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.motion import list_opened_together
-from models.voting.queries.record import find_record_head
 from models.voting.rules.motion import VotingForm
 from models.voting.tables import Motion, MotionState, ReviewSession
 
@@ -52,17 +49,6 @@ def make_opening_params(
         return {}
     delay = {"notify_within": _HANDS_NOTIFIED_WITHIN} if is_quiet else {}
     return _name_thread(session, opened[0], **delay)
-
-
-def make_checkpoint_params(session: Session, motion: Motion) -> dict[str, Any]:
-    """Return the parameters with which a message about a vote carries the last checkpoint.
-
-    That of a call is longer, so that nobody can prepare two sets of terms which share it.
-    """
-    year = session.get_one(ReviewSession, motion.session_id).year
-    seq, head = find_record_head(session, motion.cluster_id, year)
-    digits = 2 * SHORT if motion.state is MotionState.OPEN else SHORT
-    return {"year": year, "seq": seq, "checkpoint": f"{seq}:{head[:digits]}"}
 
 
 def repost_open_calls(session: Session, cluster_id: int, now: datetime) -> None:
@@ -148,30 +134,15 @@ def make_result_params(session: Session, motion: Motion) -> dict[str, Any]:
     return _name_thread(session, motion, edits_within=_RESULT_EDITS_WITHIN, notify_within=delay)
 
 
-def schedule_checkpoint(
-    session: Session, motion: Motion, readers: Collection[int], now: datetime
-) -> dict[str, int]:
-    """Queue one checkpoint for the end of a running meeting, for a result's readers in Zalo.
-
-    Returns the parameter which tells the result's letter that this checkpoint follows.
-    """
+def arrange_checkpoint(session: Session, motion: Motion, now: datetime) -> dict[str, Any]:
+    """Return the parameters of a result's checkpoint; none if its meeting's will cover it."""
+    agenda = session.get_one(ReviewSession, motion.session_id)
     meeting = find_running_meeting(session, motion.cluster_id, now)
-    if meeting is None:
+    is_at_meeting = meeting and (meeting.id, meeting.year) == (agenda.meeting_id, agenda.year)
+    if meeting and is_at_meeting and promise_checkpoint(session, meeting, now):
         return {}
-    is_sent = col(Letter.state) != LetterState.WAITING
-    if session.exec(select(Letter.id).where(is_checkpoint_letter(meeting.id), is_sent)).first():
-        return {}  # the meeting has gone on, so this result needs a checkpoint of its own
-
-    in_zalo = select(Account.person_id).where(
-        col(Account.person_id).in_(readers), Account.channel == "zalo"
-    )
-    params = {"meeting": meeting.id, "agenda": motion.session_id}
-    last_day_end = meeting.ends_at or now
-    goes_on = local_date(last_day_end) > local_date(now)
-    at = (last_day_end if goes_on else now) + LONGEST_MEETING
-    for person in sorted(set(session.exec(in_zalo))):
-        enqueue_letter_at(session, now, at, "meeting-checkpoint", str(meeting.id), person, params)
-    return {"checkpoint_follows": True}
+    head = find_chain_head(session, motion.cluster_id, agenda.year)
+    return head.to_params() if head else {}
 
 
 def make_table_params(*, is_closing: bool) -> dict[str, int]:

@@ -305,7 +305,8 @@ async def test_a_running_vote_can_be_cancelled_without_scrolling(stage, tmp_path
     await hall.follow("Mở bình xét")
 
     async with use_phone(stage, "home.show", tmp_path) as finger:
-        for route in (f"chair.show:{hall.meeting.id}", f"voting.show:{hall.open_motions[0].id}"):
+        motion_id = hall.open_motions[0].id
+        for route in (f"chair.show:{hall.meeting.id}", f"voting.options:{motion_id}"):
             await finger.open(route)
             await finger.take_picture()
             await expect(finger.card.get_by_text("Hủy biểu quyết")).to_be_in_viewport(ratio=0.99)

@@ -186,9 +186,7 @@ async def test_a_letter_that_names_a_changed_voter_is_not_spared(stage, monkeypa
         change = {"unit": "c77-u2", "from": "2026-11-01", "how": "invitation"}
         cluster_id = hall.room.cluster_id
         hall.room.by(
-            lambda s, me, now: append_entry(
-                s, cluster_id, 2026, "voter-changed", change, now, me, told=False
-            )
+            lambda s, me, now: append_entry(s, cluster_id, 2026, "voter-changed", change, now, me)
         )
         hall.open_vote()
         await hall.tabs[1].wait_for_news(follow="screen")

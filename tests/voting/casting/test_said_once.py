@@ -77,4 +77,4 @@ async def test_a_quick_votes_result_has_its_checkpoint_too(stage):
     await stage.later(seconds=2)
 
     assert count_messages(head, RESULT) == 1
-    assert count_messages(head, "Kết quả đã vào sổ") == 1
+    assert count_messages(head, "Mã đối chiếu") == 1

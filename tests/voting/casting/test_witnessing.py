@@ -126,7 +126,7 @@ async def test_several_votes_take_one_press_one_tap_and_one_message(stage):
     assert hall.states == {MotionState.CLOSED}
     assert hall.list_messages("Hải quan") == ["ballot-open", "witness-asked", "hands-counted"]
     assert sum("Nội dung 1" in text for text in hall.customs.texts) == 1
-    assert "Đơn vị mình được tính theo giơ tay: Đồng ý.\nKết quả đã vào sổ: " in hall.customs.text
+    assert "Đơn vị mình được tính theo giơ tay: Đồng ý." in hall.customs.text
     assert hall.customs.text.count("8/8 đồng ý") == 4
     assert hall.customs.text.count("8/8 phiếu là giơ tay") == 1
 

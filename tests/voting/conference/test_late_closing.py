@@ -244,7 +244,7 @@ async def test_a_result_after_the_meeting_was_called_over_has_its_own_code_in_za
     await notified(stage)
 
     assert IS_OVER not in member.last
-    assert "đã vào sổ" in member.last.lower()
+    assert "Mã đối chiếu" in member.last
 
 
 async def begin_two_days(stage, *, by_zalo=True):

@@ -10,8 +10,10 @@ from models.elections.actions.election import record_elected_term
 from models.honours.actions.honours import forward_proposals
 from models.honours.tables import HonourProposal
 from models.meetings.actions import rollcall
+from models.meetings.actions.rollcall import end_meeting
 from models.meetings.tables import Meeting, Presence
 from models.people.tables import OfficeTerm, Role
+from models.record.tables import RecordEntry
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period
 from models.shared.dates import local_date
@@ -293,24 +295,25 @@ async def test_a_further_round_falls_with_its_first(stage, is_opened):
 
 
 @pytest.mark.telegram
-async def test_an_annulled_result_keeps_no_code_of_its_count(stage):
+async def test_a_meetings_code_covers_the_annulment_of_a_result(stage):
     room, _, treasury, _ = await open_room(stage)
     motion = room.add(form=VotingForm.OPEN)
     room.open()
     room.by(enter_remaining_hands, motion, ["yes"])
     room.count_or_ask(motion)
     await stage.later(minutes=31)
-    [counted] = list_codes(treasury)
-
     deny(room, motion, "Hải quan")
     await stage.later(minutes=31)
+    assert list_codes(treasury) == []
 
-    [annulled] = list_codes(treasury)
-    assert annulled > counted
+    room.meeting.by(end_meeting, room.meeting.id)
+    await stage.later(minutes=1)
+
+    assert list_codes(treasury) == [stage.rows(RecordEntry, kind="void")[0].seq]
 
 
 def list_codes(phone):
-    return [int(number) for number in re.findall(r"vào sổ: (\d+):", "\n".join(phone.texts))]
+    return [int(number) for number in re.findall(r"bị sửa: (\d+):", "\n".join(phone.texts))]
 
 
 async def test_a_member_that_voted_itself_sees_the_result_after_the_count(stage):

@@ -4,7 +4,6 @@ from datetime import timedelta
 
 import pytest
 from sqlalchemy import update
-from sqlmodel import select
 
 from bot.playground.telegram.user_actions import migrate_to_supergroup
 from bot.sending.group_letters import hold_back_news, requeue_vote_cards
@@ -13,7 +12,7 @@ from models.people.tables import Role
 from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.tables import EvidenceKind
 from models.shared.dates import to_local_time
-from models.shared.messaging_tables import GroupPost, Letter, LetterState, ZaloGroup
+from models.shared.messaging_tables import Letter, LetterState, ZaloGroup
 from models.shared.topic_names import turnout_topic
 from models.voting.actions.open_votes import extend_vote
 from models.voting.actions.score_table_votes import lock_table, publish_table
@@ -27,8 +26,7 @@ in_both_chats = pytest.mark.parametrize("chats", [InTelegram, InZalo])
 
 SCORE = "Kho bạc Nhà nước: 980"
 PASSED = "Thông qua: 8/8"
-RECORDED = "Kết quả đã vào sổ: "
-RECORDED_VOID = "Đã vào sổ: "
+RECORDED = "không bị sửa: "
 OBJECTIONS = "Nhận ý kiến đến khi kiểm phiếu."
 
 
@@ -56,13 +54,13 @@ async def test_a_member_and_the_group_get_three_messages_each(either_stage, chat
     assert SCORE in ballot
     assert "Đơn vị mình đạt 980 điểm" in rank
     assert "Thông qua khi có 6/8" in call
-    assert call.endswith(f"Thể lệ đã vào sổ: {vote.read_code('opened', 32)}")
+    assert RECORDED not in call + rank
     assert (SCORE in call, PASSED in call) == (False, False)
     for text in (result, group_result, heads_result):
         assert PASSED in text
         assert RECORDED + vote.read_code("table-agreed") in text
     assert SCORE in ranking
-    assert "vào sổ" not in ranking
+    assert RECORDED not in ranking
 
 
 async def test_an_ended_call_loses_its_buttons(stage):
@@ -193,7 +191,7 @@ async def test_a_supergroup_gets_the_call_but_no_waiting_edit_of_the_reminder(st
     await vote.wait(minutes=1)
 
     [call] = [post for post in vote.group.posts if "một phiếu" in post.data["text"]]
-    assert "Thể lệ đã vào sổ" in call.data["text"]
+    assert list_buttons(call)[0]["text"] == "Đồng ý"
 
 
 async def test_a_reminder_that_a_crash_defers_to_the_morning_holds_up_no_edit(stage):
@@ -265,7 +263,7 @@ async def test_everybody_hears_once_of_a_vote_without_a_quorum(stage, chats):
     for reader in (vote.head_reads, vote.member_reads, vote.group_reads):
         [result] = select_texts(reader, vote.read_code("void"))
         assert "0/8" in result
-        assert RECORDED_VOID + vote.read_code("void") in result
+        assert RECORDED + vote.read_code("void") in result
 
 
 async def test_the_head_s_board_does_not_call_a_vote_without_a_quorum_cancelled(stage):
@@ -289,7 +287,7 @@ async def test_everybody_hears_once_why_a_vote_is_cancelled(stage, chats):
     for reader in (vote.head_reads, vote.member_reads, vote.group_reads):
         [result] = select_texts(reader, vote.read_code("void"))
         assert "Thiếu điểm thưởng" in result
-        assert RECORDED_VOID + vote.read_code("void") in result
+        assert RECORDED + vote.read_code("void") in result
 
 
 @in_both_chats
@@ -318,7 +316,9 @@ async def test_a_table_without_a_vote_keeps_its_post_and_its_checkpoint(stage, c
     vote.review.by(publish_table, vote.period_id)
     await vote.wait(minutes=1)
 
-    assert vote.group_reads.texts[-1].endswith(RECORDED + vote.read_code("table-published"))
+    code = RECORDED + vote.read_code("table-published")
+    assert vote.group_reads.texts[-1].endswith(code)
+    assert code in vote.member_reads.texts[-1]
 
 
 async def test_a_zalo_group_that_gets_no_calls_is_told_of_the_table(stage):
@@ -331,41 +331,14 @@ async def test_a_zalo_group_that_gets_no_calls_is_told_of_the_table(stage):
 
 
 @in_both_chats
-async def test_an_extension_keeps_its_own_checkpoint(stage, chats):
+async def test_an_extension_brings_no_code(stage, chats):
     vote = await chats(stage).begin()
     await vote.open_vote()
 
     vote.review.by(extend_vote, vote.motion.id, vote.motion.closes_at + timedelta(hours=1))
     await vote.wait(hours=4)
 
-    assert vote.group_reads.texts[-1].endswith(f"Đã vào sổ: {vote.read_code('extended')}")
-
-
-@in_both_chats
-async def test_results_that_an_earlier_version_queued_arrive_with_a_code(stage, chats):
-    vote = await chats(stage).begin()
-    await vote.open_vote()
-    await vote.let_all_vote()
-    vote.review.close_early(vote.motion.id)
-
-    def restore_old_parameters(session):
-        for letter in session.exec(select(Letter).filter_by(kind="ballot-results")):
-            params = {name: letter.params[name] for name in ("agenda", "opening", "author")}
-            letter.params = {**params, "checkpoint_of": 1}
-        # The group's result used to end before the lock, which had a post of its own.
-        for table in (Letter, GroupPost):
-            for post in session.exec(select(table).filter_by(kind="ballot-counted")):
-                post.params = {**post.params, "seq": 2, "checkpoint": before_lock}
-
-    before_lock = vote.read_code("closed")
-    stage.do(restore_old_parameters)
-    await vote.wait(minutes=1)
-    await vote.wait(hours=4)
-
-    lock = vote.read_code("table-agreed")
-    assert PASSED in select_texts(vote.member_reads, lock)[0]
-    assert PASSED in select_texts(vote.group_reads, before_lock)[0]
-    assert len(select_texts(vote.group_reads, lock)) == 1
+    assert select_texts(vote.group_reads, RECORDED) == []
 
 
 async def test_the_head_who_counts_is_told_what_another_entered_for_her_unit(stage):

@@ -14,7 +14,7 @@ from tests.record.record_helpers import checked
 from tests.voting.sessions import SessionDriver
 
 
-async def test_the_call_follows_the_vote_and_both_posts_end_with_a_checkpoint(either_stage):
+async def test_the_call_follows_the_vote_and_only_the_result_ends_with_a_checkpoint(either_stage):
     stage = either_stage
     _, group = await linked(stage)
     sitting = SessionDriver(stage)
@@ -38,12 +38,13 @@ async def test_the_call_follows_the_vote_and_both_posts_end_with_a_checkpoint(ei
     sitting.close_early(motion)
     await stage.later(seconds=5)
     opened, closed = stage.rows(RecordEntry)
-    checkpoints = [post.data["text"].split()[-1] for post in group.posts[1:]]
+    call, result = (post.data["text"] for post in group.posts[1:])
 
     assert "Cờ thi đua" not in group.card
     assert sitting.motion(motion).manifest_hash in opened.body
-    assert checkpoints == [f"1:{opened.hash[:32]}", f"2:{closed.hash[:16]}"]
-    assert "2 mục" in checked(stage, *checkpoints)
+    assert call.endswith("Đã kết thúc")
+    assert result.endswith(f"không bị sửa: 2:{closed.hash[:16]}")
+    assert "2 mục" in checked(stage, result.split()[-1])
 
 
 async def test_several_motions_are_one_notice_and_a_void_one_leaves_the_card(stage):
@@ -57,7 +58,6 @@ async def test_several_motions_are_one_notice_and_a_void_one_leaves_the_card(sta
 
     _, call = group.posts
 
-    assert group.last.endswith(f"3:{stage.rows(RecordEntry)[-1].hash[:32]}")
     assert "Biểu quyết có ghi tên" in group.last
     assert "Bỏ phiếu giấy." in group.last
     assert list_buttons(call)[0]["url"].endswith(f"?start=vote_{table}")
@@ -88,7 +88,6 @@ async def test_thirty_motions_fit_into_one_notice_with_all_that_is_listed(stage)
 
     assert group.last.count("🗳") == 24
     assert "… và 6 nội dung khác" in group.last
-    assert group.last.endswith(f"30:{stage.rows(RecordEntry)[-1].hash[:32]}")
     assert "… và 27 nội dung khác" in group.card
 
 

@@ -81,14 +81,14 @@ async def test_a_conference_costs_one_message_for_each_vote_on_every_channel(sta
     added = [after - earlier for after, earlier in zip(count_messages(), before, strict=True)]
     votes = len(stage.rows(Motion))
     assert votes == 4
-    # Zalo cannot edit or delete. It ends with the one checkpoint, which the page keeps.
+    # Zalo cannot edit or delete. Each channel ends with the one checkpoint.
     # One unit is asked to witness. The other stood for deputy, and is only shown its hands again.
     # The quick vote is one by phone, so Zalo also gets its ballot.
     # Each channel also tells of the published result.
-    assert added == [votes + 2, votes + 3, votes + 3]
+    assert added == [votes + 3, votes + 3, votes + 3]
     alerts = zalo.received[before[2] :]
     assert sum("được tính theo giơ tay" in text for text in alerts[:-1]) == votes + 1
-    assert [text for text in alerts if "Kết quả đã vào sổ" in text] == alerts[-1:]
+    assert [text for text in alerts if "Mã đối chiếu" in text] == alerts[-1:]
     assert read_checkpoint(stage, hall.votes) in alerts[-1]
     assert "Thông qua" not in alerts[-1]
     assert sum("Đã có kết quả chính thức" in text for text in telegram.texts) == 1
@@ -167,7 +167,7 @@ async def test_a_hand_that_is_counted_before_any_warning_alerts_with_the_result(
 
     assert member.card_id > called
     assert "được tính theo giơ tay" in member.card
-    assert read_checkpoint(stage, room) in member.card
+    assert read_checkpoint(stage, room) not in member.card
 
 
 @checked_first
@@ -203,7 +203,7 @@ async def test_zalo_is_warned_at_once_and_gets_the_checkpoint_of_an_unclosed_mee
 
     assert len(zalo.received) == before + 2
     assert zalo.last.startswith("Thông qua: 8/8 đồng ý.")
-    assert "Kết quả đã vào sổ" not in zalo.last
+    assert "Mã đối chiếu" not in zalo.last
 
     await stage.later(hours=12)
     await stage.later(hours=12)

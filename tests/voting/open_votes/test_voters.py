@@ -104,10 +104,10 @@ async def test_results_carry_a_checkpoint_by_mail_and_in_the_text_to_paste(stage
     await stage.settle()
     await stage.later(**GATHERED_BY)
     await head.tap("Tin để gửi vào nhóm")
-    letter, pasted = (text for text in head.texts if "Kết quả đã vào sổ" in text)
+    letter, pasted = (text for text in head.texts if "Mã đối chiếu" in text)
 
     for text in (stage.notifiers[AddressKind.MAIL].arrived[-1].text, letter, pasted):
-        (mark,) = re.findall(r"vào sổ: (2:[0-9a-f]{16})", text)
+        (mark,) = re.findall(r"bị sửa: (2:[0-9a-f]{16})", text)
         assert "ĐẠT" in checked(stage, mark)
 
 

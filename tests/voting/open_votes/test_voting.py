@@ -112,7 +112,7 @@ async def test_the_head_opens_everything_by_one_press_and_follows_it(either_stag
     assert "Bỏ phiếu kín" in living(head)
     assert "0/8 đơn vị đã bỏ phiếu" in living(head)
     assert "Chưa bỏ phiếu (8)" in living(head)
-    assert "Chưa đủ số đơn vị biểu quyết (tối thiểu 2/3 = 6 đơn vị)" in living(head)
+    assert "/8 đơn vị đã bỏ phiếu, cần 6" in living(head)
     assert "đến 09:00 hôm nay" in living(head)
 
     sitting.cast_all(honour, "yes", "no", "abstain", None, "yes", "no")
@@ -507,6 +507,7 @@ async def test_the_head_gives_more_time_by_button_and_by_typing(stage):
     motion = sitting.add()
     sitting.open(minutes=60)
     await head.tap_data(f"voting.show:{motion}")
+    await head.tap("Thêm")
     await head.tap("⏰ Gia hạn")
     await head.tap("+15 phút", settle=False)
     await head.tap("+15 phút", settle=False)
@@ -516,6 +517,7 @@ async def test_the_head_gives_more_time_by_button_and_by_typing(stage):
     assert "gia hạn đến 09:45" in living(head)
     assert [entry.kind for entry in stage.rows(RecordEntry)] == ["opened", "extended"]
 
+    await head.tap("Thêm")
     await head.tap("⏰ Gia hạn")
     await head.send("09:00")
 
@@ -530,6 +532,7 @@ async def test_the_head_gives_more_time_by_button_and_by_typing(stage):
 
     assert "đến 17:00 hôm nay" in living(head)
 
+    await head.tap("Thêm")
     await head.tap("⏰ Gia hạn")
     await head.send("01/03/2027")
     await head.tap("✅ Gia hạn")
@@ -548,6 +551,7 @@ async def test_an_end_of_day_stays_an_end_of_day(stage):
     assert sitting.motion(motion).closes_at == end_of_day(local_date(stage.clock()))
 
     await head.tap("Nội dung 1")
+    await head.tap("Thêm")
     await head.tap("⏰ Gia hạn")
     await head.tap("+15 phút")
 
@@ -661,6 +665,7 @@ async def test_the_head_declares_it_void_with_a_reason_once(stage):
     sitting.open()
     sitting.cast_all(motion, "yes")
     await head.tap_data(f"voting.show:{motion}")
+    await head.tap("Thêm")
     await head.tap("Hủy biểu quyết")
     await head.send("sai")
 
@@ -957,7 +962,7 @@ async def test_the_deputy_reads_the_board_and_changes_nothing(stage):
     await deputy.tap_data(f"voting.show:{motion}")
 
     assert "0/8 đơn vị đã bỏ phiếu" in living(deputy)
-    assert buttons(deputy) == ["◀️ Các nội dung", "🏠 Trang chính"]
+    assert buttons(deputy) == ["Thêm", "◀️ Các nội dung", "🏠 Trang chính"]
 
     await deputy.tap("◀️ Các nội dung")
 

@@ -445,6 +445,7 @@ async def test_the_head_enters_what_an_absent_unit_has_written(either_stage):
     sitting.cast(motion, "Hải quan", "yes")
     await stage.later(seconds=2)
     await head.tap_data(f"voting.show:{motion}")
+    await head.tap("Thêm")
     await head.tap("📄 Ý kiến bằng văn bản")
 
     assert "Chưa bỏ phiếu, chưa có ý kiến: 7" in living(head)

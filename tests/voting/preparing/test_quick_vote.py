@@ -1,5 +1,6 @@
 """Quick votes: from a typed question to the record."""
 
+import re
 from datetime import datetime, timedelta
 from random import Random
 
@@ -442,3 +443,27 @@ def test_a_closing_courtesy_is_no_option():
     content = parse("Họp ở đâu?\nHuế\nVinh\nTrân trọng!")
 
     assert [option.label for option in content.options] == ["Huế", "Vinh"]
+
+
+OTHERS = ("Kho bạc", "Hải quan", "Thống kê", "Ngân hàng", "thị trường", "Dự trữ", "Bảo hiểm")
+
+
+@pytest.mark.telegram
+@pytest.mark.parametrize("question", ["Họp ngày 10/12?", "Họp ở đâu?\nHà Nội\nHuế"])
+async def test_the_heads_open_vote_fits_six_lines_with_rare_acts_behind_more(stage, question):
+    head = await stage.head()
+    for unit in OTHERS:
+        await stage.joins(unit)
+    await head.send(f"/bieuquyet {question}")
+    await head.tap("Mở biểu quyết công khai")
+
+    lines = [line for line in head.card.splitlines() if line]
+    assert len(lines) == 6
+    assert re.fullmatch(r"0/8 đơn vị đã bỏ phiếu, cần \d", lines[3])
+    assert "hạn 16:00" in lines[2]
+    assert "Hủy biểu quyết" not in head.buttons
+
+    await head.tap("Thêm")
+
+    assert "không ai xem được lựa chọn" in head.card
+    assert {"⏰ Gia hạn", "Hủy biểu quyết"} <= set(head.buttons)

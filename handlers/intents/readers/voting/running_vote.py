@@ -39,7 +39,7 @@ from models.voting.rules.motion import VotingForm
 
 _SCREENS_OF_ONE_VOTE = (
     *("ballot.show", "ballot.vote"),
-    *("voting.show", "voting.waiting", "voting.later", "voting.ending"),
+    *("voting.show", "voting.options", "voting.waiting", "voting.later", "voting.ending"),
 )
 _SCREENS_OF_VOTES = (*_SCREENS_OF_ONE_VOTE, "ballot.list", "voting.run", "voting.ending_all")
 _SCREENS_WITHOUT_DRAFT = ("ballot.show", "ballot.list", "voting.show", "voting.run")

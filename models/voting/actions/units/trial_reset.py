@@ -84,7 +84,7 @@ def restart_cluster(
         "successor": successor.code,
         "consent": consent.given_as if consent else "none",
     }
-    last_entry = append_entry(session, cluster_id, year, RESTARTED, facts, now, me, told=False)
+    last_entry = append_entry(session, cluster_id, year, RESTARTED, facts, now, me)
     request_id = consent.id if consent else None
     _pass_set_up(session, cluster_id, successor.id, request_id)
     _copy_terms(session, cluster_id, successor.id, today)

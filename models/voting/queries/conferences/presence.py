@@ -6,11 +6,12 @@ from datetime import datetime
 from sqlmodel import Session, col, select
 
 from models.meetings.rules import is_among_guests
-from models.meetings.tables import Meeting, Presence, is_after_last_day
+from models.meetings.tables import Invitee, Meeting, Presence, is_after_last_day
 from models.people.queries.members import list_review_speakers
 from models.people.tables import Person
 from models.shared.dates import local_date
 from models.voting.queries.motion import map_meeting_voters
+from models.voting.tables import ReviewSession
 
 
 def find_people_in_room(session: Session, meeting: Meeting, now: datetime) -> set[int]:
@@ -59,3 +60,12 @@ def map_stays_of_others(
         for unit_id, stay in named.items()
         if not is_among_guests(names[voters[unit_id]], stay.name)
     }
+
+
+def is_roll_taken(session: Session, meeting_id: int) -> bool:
+    """Say whether the missing units count as absent: most were ticked in, or voting has begun."""
+    invited = session.exec(select(Invitee.unit_id).filter_by(meeting_id=meeting_id)).all()
+    stays = select(Presence.unit_id).filter_by(meeting_id=meeting_id, person_id=None)
+    ticked = set(session.exec(stays))
+    openings = session.exec(select(ReviewSession.openings).filter_by(meeting_id=meeting_id))
+    return any(openings.all()) or 2 * len(ticked) > len(invited)
