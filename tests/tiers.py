@@ -97,6 +97,7 @@ CI = {
         "voting/open_votes": "old_buttons",
     },
     "a self-assessment is lost or scored wrongly": {
+        "bot": "answered_screen",
         "criteria": "csv_import english_tables own_table_import",
         "criteria/rules": "scoring summing totals typed_answers",
         "criteria/rules/transcript": "transcript_full_scale",

@@ -25,6 +25,7 @@ from bot.sending.letter_threads import (
 from bot.sending.page_letters import find_page_letter_id, store_page_letter
 from bot.sending.screen_json import serialize_screen
 from handlers.i18n import choose_translator, load_cluster_translator
+from handlers.intents.letter_replies import list_reply_routes
 from handlers.reminders.letters import write_letter
 from handlers.routing_tables import (
     DAYTIME_LETTERS,
@@ -47,6 +48,7 @@ from models.reminders.requested import REQUESTED_KINDS, is_promised_now
 from models.shared.dates import local_date
 from models.shared.messaging_tables import (
     IS_WAITING,
+    REPLY_ROUTES,
     Card,
     GroupPost,
     Lease,
@@ -258,6 +260,8 @@ def _hold_letter(
         letter.state = LetterState.DROPPED
         return None
     letter.held_until = turn.now + HOLD
+    if routes := list_reply_routes([button.to for button in screen.buttons]):
+        letter.params = {**letter.params, REPLY_ROUTES: routes}
     letter.tells = [list(duty) for duty in screen.tells]
     # Marked open before sending, so that a duty done meanwhile is noticed.
     letter.open = bool(letter.tells)

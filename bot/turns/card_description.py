@@ -1,5 +1,6 @@
 """Describes a card and a file as plain values, since handlers know neither `Card` nor `Event`."""
 
+from datetime import timedelta
 from functools import partial
 
 from bot.sending.screen_json import restore_buttons
@@ -8,6 +9,7 @@ from bot.turns.events import Event, FileRef
 from bot.turns.waiting_inputs import load_waiting, shows_waiting_input
 from handlers.intents.conversation_keys import CONVERSATION_KEYS, Conversation
 from handlers.intents.current_screen import TypingPlace
+from handlers.on import ACTS, HOLDING, OVERVIEWS, SCREEN_SUBJECTS
 from handlers.route import get_route_name
 from handlers.routing_tables import ROUTES
 from handlers.sheet_messages.message import SentFile, ShownScreen
@@ -15,6 +17,9 @@ from handlers.turn import Turn
 from handlers.voting.conference.back_to_chair import strip_return_route
 from models.shared.messaging_tables import Card
 from models.shared.stored_screen import StoredScreen
+
+SCREEN_KEPT_FOR = timedelta(hours=3)
+"""After this time she no longer has her screen in mind, and a reply may start afresh."""
 
 
 def describe_card(turn: Turn, card: Card) -> ShownScreen:
@@ -52,7 +57,7 @@ def describe_place(
         actions=actions,
         has_waiting_input=shown.has_waiting_input,
         is_covered=is_covered(turn, card),
-        is_notification=bool(screen.get("zalo", {}).get("is_notification")),
+        is_notification=is_notification(screen),
         awaits_file=bool(shown.takes),
         reply_route=last_reply.route if last_reply else "",
         is_in_telegram=not (turn.by_page or turn.by_zalo),
@@ -72,6 +77,23 @@ def is_covered(turn: Turn, card: Card) -> bool:
     if turn.by_zalo:
         return bool(card.screen.get("zalo", {}).get("is_covered"))
     return card.buried and not turn.by_page
+
+
+def is_notification(screen: StoredScreen) -> bool:
+    """Say whether a screen is news in Zalo, whose card has the route of what the news is about."""
+    return bool(screen.get("zalo", {}).get("is_notification"))
+
+
+def awaits_input(card: Card) -> bool:
+    """Say whether a card asks for a text or a file, or reads back what a press would confirm."""
+    if card.asks or card.takes:
+        return True
+
+    name = get_route_name(card.route)
+    acts = [button for button in restore_buttons(card.screen) if get_route_name(button.to) in ACTS]
+    if not acts or name in OVERVIEWS:
+        return False
+    return name in HOLDING or name in SCREEN_SUBJECTS or any(act.style for act in acts)
 
 
 def describe_file(file: FileRef) -> SentFile:

@@ -42,6 +42,14 @@ class Deliver:
 
 
 @dataclass(frozen=True, slots=True, repr=False)
+class Answer:
+    """The text answers a letter: it is for the field `asks` of a screen that she has not opened."""
+
+    route: str
+    asks: str
+
+
+@dataclass(frozen=True, slots=True, repr=False)
 class Direct:
     """The event goes to its own handler: it is a press, a command, a form, a file or an answer."""
 
@@ -49,4 +57,4 @@ class Direct:
     """The sheet and item that take the file or the answer; without one, the card takes it."""
 
 
-Meaning = Press | Open | Say | Deliver | Direct
+Meaning = Press | Open | Say | Deliver | Answer | Direct

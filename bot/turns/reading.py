@@ -10,6 +10,7 @@ from markupsafe import Markup
 
 from bot.sending.screen_json import restore_buttons
 from bot.turns import quotes
+from bot.turns.answered_screen import find_answered_card
 from bot.turns.card_description import (
     describe_card,
     describe_file,
@@ -19,12 +20,12 @@ from bot.turns.card_description import (
 )
 from bot.turns.card_rendering import render_card_route
 from bot.turns.events import Event
-from bot.turns.meaning import Deliver, Direct, Meaning, Open, Press, Say
+from bot.turns.meaning import Answer, Deliver, Direct, Meaning, Open, Press, Say
 from handlers.advertised import find_advertised
+from handlers.home.concerned_seat import select_seat_of_sheet
 from handlers.home.typed_codes import is_meant_as_code
 from handlers.intents.conversation import interpret_text
 from handlers.intents.current_screen import Reply, TypingPlace
-from handlers.intents.readers.voting.typed_votes import leave_finished_ballot
 from handlers.intents.readers.voting.unchanged_screens import (
     explain_unchanged_screen,
     explain_unread_text,
@@ -34,7 +35,7 @@ from handlers.intents.typed_confirmations import TypedPress, confirm_joining
 from handlers.route import get_route_name
 from handlers.routing_tables import COMMANDS, ROUTES
 from handlers.screen import Screen
-from handlers.sheet_messages.message import Destination, Handling, ShownScreen
+from handlers.sheet_messages.message import Destination, Handling, ShownScreen, is_sheet_field
 from handlers.sheet_messages.pastes import find_paste_destination
 from handlers.sheet_messages.routing import find_destination
 from handlers.turn import Turn
@@ -76,6 +77,19 @@ def _read_text(turn: Turn, event: Event, card: Card) -> Meaning:
     if not turn.is_seated:  # a stranger can only present a code, and confirm it
         return _find_joining_press(turn, event, card) or Direct()
 
+    answered = find_answered_card(turn, event, card)
+    if answered is card:
+        return _read_text_at(turn, event, card)
+
+    answer = Answer(answered.route, answered.asks)
+    if answered.asks and not is_sheet_field(answered.asks):  # only points have readers of their own
+        return answer
+    turn = select_seat_of_sheet(replace(turn, kept={}), answered.route)
+    meaning = _read_text_at(turn, event, answered)
+    return answer if answered.asks and isinstance(meaning, Direct) else meaning
+
+
+def _read_text_at(turn: Turn, event: Event, card: Card) -> Meaning:
     shown = describe_card(turn, card)
     destination = _find_text_destination(turn, event, card, shown)
     if destination and destination.handling is not Handling.ANSWER:
@@ -141,9 +155,9 @@ def _read_text_on_card(turn: Turn, event: Event, place: TypingPlace) -> Meaning 
     typed = replace(turn, text=event.text)
     try:
         with quotes.refuse_forwarded_changes(turn, event):
-            reply = interpret_text(typed, leave_finished_ballot(turn, place))
+            reply = interpret_text(typed, place)
     except NotUnderstood:
-        if (reply := explain_unread_text(turn, place)) is None:
+        if (reply := explain_unread_text(typed, place)) is None:
             raise
     if reply is None:
         return None

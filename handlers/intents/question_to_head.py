@@ -158,7 +158,7 @@ def _describe_reply(turn: Turn, inquiry_id: int) -> UnsavedInput | None:
     return describe_text(_find_unsent(turn, pack("ask.drafted", inquiry_id)), turn.t)
 
 
-@on.show("ask.inquiry", holds=_describe_reply)
+@on.show("ask.inquiry", holds=_describe_reply, takes_reply="text")
 def show_inquiry(turn: Turn, inquiry_id: int) -> Screen:
     """Show a question with its reply; ask the head for one."""
     return _render_inquiry(turn, inquiry_id, _find_unsent(turn, pack("ask.drafted", inquiry_id)))

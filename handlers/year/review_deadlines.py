@@ -41,7 +41,7 @@ def parse_review_code(code: str) -> PeriodCode:
     return PeriodCode(code)
 
 
-@on.show("schedule.day")
+@on.show("schedule.day", takes_reply="date")
 def ask_conference_day(turn: Turn, cluster_id: int, code: str = "", year: int = 0) -> Screen:
     """Ask the head for the day of a conference: of the review that is named, or of any."""
     _require_head(turn, cluster_id)

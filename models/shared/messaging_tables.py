@@ -130,6 +130,8 @@ class LetterState(StrEnum):
 
 NOT_NOTIFIED = "not notified"
 """The error of a letter that has reached a page, while its notification could not leave."""
+REPLY_ROUTES = "reply_routes"
+"""The parameter in which a sent letter notes the screens that take a typed reply to it."""
 
 
 class Letter(Table, table=True):

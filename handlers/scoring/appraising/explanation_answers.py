@@ -27,7 +27,7 @@ from models.scoring.refusals import AnsweredAlready, PointsNeeded
 from models.scoring.rules.typed_points import Ruling
 
 
-@on.show("appraisal.exchange", about={"dispute"})
+@on.show("appraisal.exchange", about={"dispute"}, takes_reply="text")
 def show_explanation(turn: Turn, exchange_id: int) -> Screen:
     """Show a unit's explanation to the appraiser who is to answer it."""
     return view.render_explanation(*load_exchange(turn, exchange_id), turn.t)

@@ -137,7 +137,7 @@ def _load_exchange(
     return load_exchange_with_item(turn.session, load_own_appraisal, turn.me, exchange_id, turn.now)
 
 
-@on.show("explaining.question")
+@on.show("explaining.question", takes_reply="text")
 def show_question(turn: Turn, exchange_id: int) -> Screen:
     """Show the unit a question of the appraiser."""
     return view.render_question(*_load_exchange(turn, exchange_id), turn.t)

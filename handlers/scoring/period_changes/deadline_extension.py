@@ -79,7 +79,7 @@ def _open_sheet(turn: Turn, sheet_id: int) -> OpenSheet:
     return opened
 
 
-@on.show("extension.date")
+@on.show("extension.date", takes_reply="date")
 def ask_date(turn: Turn, sheet_id: int) -> Screen:
     """Ask the head until when one unit may hand in."""
     opened = _open_sheet(turn, sheet_id)

@@ -159,7 +159,7 @@ def list_periods(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
     return view.render_periods(seat.cluster_id, periods, page, turn.t)
 
 
-@on.show("period.due")
+@on.show("period.due", takes_reply="date")
 def ask_deadline(turn: Turn, cluster_id: int, year: int, code: PeriodCode) -> Screen:
     """Ask for the deadline, unless the year lacks criteria or the period adds up shorter ones."""
     access.require(turn.me, cluster_id, Right.OPEN_SCORING, year)

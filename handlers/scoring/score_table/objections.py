@@ -125,7 +125,7 @@ def _load_objection(turn: Turn, exchange_id: int) -> tuple[Objection, OpenSheet]
     return objection, opened
 
 
-@on.show("objections.objection", about={"dispute"})
+@on.show("objections.objection", about={"dispute"}, takes_reply="text")
 def show_objection(turn: Turn, exchange_id: int) -> Screen:
     """Show one objection with the item's points; whoever appraises the sheet may answer it."""
     objection, opened = _load_objection(turn, exchange_id)

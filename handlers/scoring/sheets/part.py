@@ -65,7 +65,7 @@ def add_follow_ups(screen: Screen, follow_ups: Rows) -> Screen:
     return replace(screen, rows=(*rows, *follow_ups, back), unasked=True)
 
 
-@on.show("sheet.next")
+@on.show("sheet.next", takes_reply="points")
 def show_first_step(turn: Turn, sheet_id: int) -> Screen:
     """Show the first thing that is still open; the overview, if that has something to say."""
     sheet = load_sheet(turn, sheet_id)

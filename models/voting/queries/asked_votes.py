@@ -32,22 +32,22 @@ def list_asked_votes(session: Session, me: Actor, now: datetime) -> list[int]:
     return list(dict.fromkeys(session.scalars(_ASKED, values)))
 
 
-def find_unanswered_letter_kind(
+def find_unanswered_letter(
     session: Session, me: Actor, chat_id: int, now: datetime, message_id: int
-) -> str:
-    """Return the kind of the last letter sent since the actor used a chat; empty if none was.
+) -> Letter | None:
+    """Return the last letter that was sent since the actor used a chat, if any.
 
     With the id of her Telegram message, only the letters above that message count.
     """
     used_at = select(Card.used_at).where(Card.chat_id == chat_id).scalar_subquery()
     is_earlier = _stands_above(chat_id, message_id) if message_id else col(Letter.sent_at) <= now
     query = (
-        select(Letter.kind)
+        select(Letter)
         .where(Letter.person_id == me.person_id, col(Letter.sent_at) >= used_at, is_earlier)
         .order_by(col(Letter.sent_at).desc(), col(Letter.id).desc())
         .limit(1)
     )
-    return session.exec(query).first() or ""
+    return session.exec(query).first()
 
 
 def _stands_above(chat_id: int, message_id: int) -> ColumnElement[bool]:
@@ -88,18 +88,20 @@ def is_last_letter_unseen(session: Session, chat_id: int) -> bool:
     return letter is not None and letter.seen_at is None
 
 
+def find_letter_of_message(
+    session: Session, me: Actor, chat_id: int, message_id: int
+) -> Letter | None:
+    """Return the actor's letter that a message of a chat shows, if it shows one."""
+    query = select(Letter).filter_by(person_id=me.person_id, chat_id=chat_id, message_id=message_id)
+    return session.exec(query.order_by(col(Letter.id).desc())).first()
+
+
 def list_votes_of_message(
     session: Session, me: Actor, chat_id: int, message_id: int, now: datetime
 ) -> list[int]:
     """List the votes to which a message has called the actor; none for any other message."""
-    query = select(Letter).where(
-        Letter.person_id == me.person_id,
-        Letter.chat_id == chat_id,
-        Letter.message_id == message_id,
-        col(Letter.kind).in_(CALLS),
-    )
-    letter = session.exec(query).first()
-    if letter is None:
+    letter = find_letter_of_message(session, me, chat_id, message_id)
+    if letter is None or letter.kind not in CALLS:
         return []
     votes = opened_together(session, letter.params["agenda"], letter.params["opening"], now)
     return [vote.motion_id for vote in votes]

@@ -18,7 +18,9 @@ from models.voting.rules.typed_choice import (
     drop_words,
     find_named_choice,
     fold_letters,
+    is_agreement,
     normalize_answer,
+    read_yes_or_no,
     states_condition,
 )
 
@@ -158,6 +160,12 @@ def read_named_choices(
     if not choices or may_be_signed:
         return []
     return choices if only_states_codes(typed, spans, labels, choices, unit_names) else []
+
+
+def is_yes_or_no(text: str) -> bool:
+    """Say whether a message agrees, disagrees or abstains, and adds at most a reason."""
+    labels = {answer: answer for answer in ANSWERS}
+    return bool(read_yes_or_no(text) or is_agreement(text) or read_named_choices(text, labels))
 
 
 def _find_opinions(statement: str) -> dict[tuple[int, int], str]:

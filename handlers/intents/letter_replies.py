@@ -1,0 +1,84 @@
+"""Which texts answer a letter, although its reader has not pressed its button.
+
+A letter only leads to the screen that asks. That screen declares `takes_reply=` (`handlers/on.py`).
+"""
+
+from collections.abc import Sequence
+from typing import assert_never
+
+from handlers.deadlines import parse_deadline
+from handlers.home.typed_codes import is_meant_as_code
+from handlers.intents.follow_ups import LastQuestion
+from handlers.intents.parsing import grammar
+from handlers.intents.parsing.splitting import read_message
+from handlers.intents.request import extract_meaningful_words
+from handlers.on import LETTER_REPLIES
+from handlers.route import get_route_name, is_ballot_route, pack, unpack
+from handlers.scoring.sheets.typed_lines import MAX_TYPED_LENGTH
+from handlers.turn import Turn
+from models.scoring.rules.typed_figures import rewrite_colon_pairs, split_figure_list
+from models.shared.refusals import NotADate, Refusal
+from models.voting.queries.asked_votes import list_asked_votes
+
+
+def list_reply_routes(routes: Sequence[str]) -> list[str]:
+    """List the screens that take a reply, among those to which a letter's buttons lead.
+
+    A call to vote has none, since a choice must never become a field's answer.
+    """
+    if any(map(is_ballot_route, routes)):
+        return []
+    return [route for route in dict.fromkeys(routes) if get_route_name(route) in LETTER_REPLIES]
+
+
+def find_replied_route(turn: Turn, routes: Sequence[str], *, is_quoted: bool) -> str:
+    """Return the screen at which the text is read; empty unless just one of these fits."""
+    fitting = [route for route in routes if _fits(turn, route, is_quoted=is_quoted)]
+    if len(fitting) != 1:
+        return ""
+
+    name, args = unpack(fitting[0])
+    # She has seen no part of the sheet, so a number is read as at its overview.
+    return pack("sheet.show", *args) if LETTER_REPLIES[name] == "points" else fitting[0]
+
+
+def _fits(turn: Turn, route: str, *, is_quoted: bool) -> bool:
+    match kind := LETTER_REPLIES.get(get_route_name(route)):
+        case "points":
+            return _states_points(turn)
+        case "date":
+            return _states_date(turn)
+        case "text":
+            return is_quoted or _has_no_other_use(turn)
+        case None:  # the letter was sent by an earlier release
+            return False
+    assert_never(kind)
+
+
+def _states_points(turn: Turn) -> bool:
+    has_colon_pairs = rewrite_colon_pairs(turn.text) != turn.text
+    return bool(
+        has_colon_pairs or split_figure_list(turn.text) or turn.parse_pairs(MAX_TYPED_LENGTH)
+    )
+
+
+def _states_date(turn: Turn) -> bool:
+    try:
+        parse_deadline(turn.text, turn.written)
+    except Refusal as refusal:  # the field says what is wrong with a day such as 31/11
+        return not isinstance(refusal, NotADate)
+    return True
+
+
+def _has_no_other_use(turn: Turn) -> bool:
+    """Say whether a text is no request, code or answer for her sheet, and cannot be a vote."""
+    if _states_points(turn) or is_meant_as_code(turn.text):
+        return False
+    if list_asked_votes(turn.session, turn.me, turn.now):
+        return False
+
+    words = extract_meaningful_words(turn.text)
+    is_control = grammar.match_control_phrase(words) not in (None, grammar.ControlWord.YES_OR_NO)
+    if is_control or grammar.is_question_or_command(turn.text, words):
+        return False
+    return not read_message(turn, turn.text, LastQuestion())[0].is_understood
