@@ -45,6 +45,8 @@ class Names:
     """The clusters' short names, for buttons on which the full ones do not fit."""
     seats: Sequence[Seat] = ()
     """The reader's."""
+    left_out: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    """For each duty to close self-scoring, by its key: the units that have no sheet."""
 
     def name_owner(self, duty: Duty) -> str:
         """Name the unit and the cluster that a duty is of, as far as the reader has several."""
@@ -209,7 +211,6 @@ def _name_year_step(duty: Duty, _names: Names, t: Translator) -> Markup:
             "Show the units the score table for %(period)s", period=_name_period(duty, t)
         ),
         Begin.AGREE: t("Agree on the score table for %(period)s", period=_name_period(duty, t)),
-        Begin.VOTE: t("Open the vote on the scores: %(period)s", period=_name_period(duty, t)),
         Begin.APPRAISE: t("Begin the appraisal: %(period)s", period=_name_period(duty, t)),
     }[Begin(begin)]
 
@@ -332,7 +333,7 @@ def _describe_sheet_cutoff(duty: Duty, until: datetime, t: Translator) -> Markup
 
 def format_duty_deadline(duty: Duty, now: datetime, t: Translator) -> Markup:
     """Format a duty's deadline and the time left; for a meeting, its start."""
-    if duty.is_late_advice(now) and duty.to_begin == Begin.VOTE:
+    if duty.is_late_advice(now) and duty.to_begin == Begin.CLOSE:
         return Markup()
     if duty.is_inquiry and duty.since:
         return t("Asked on %(day)s", day=t.day(duty.since, now))
@@ -440,8 +441,6 @@ def _find_beginning_route(duty: Duty, begin: str) -> tuple[str, ...]:
         return ("period.due", cluster, str(duty.about["year"]), _find_period_to_open(duty).value)
     if begin == Begin.MEETING:
         return ("meeting.new", cluster, CONFERENCE_OF[YearStep(duty.about["code"])].value)
-    if begin == Begin.VOTE:
-        return ("decide.list", cluster)
     if begin in (Begin.CLOSE, Begin.APPRAISE):
         return ("agreeing.close", duty.ref)
     if duty.about.get("must_close"):

@@ -12,7 +12,11 @@ from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
 from handlers.navigation import make_home_row
 from handlers.reminders.duty_view import name_shared_duty
-from handlers.reminders.schedules_view import list_schedule_hours, name_schedule_days
+from handlers.reminders.schedules_view import (
+    explain_days_off,
+    list_schedule_hours,
+    name_schedule_days,
+)
 from handlers.reminders.timing_view import name_rhythm
 from handlers.route import pack
 from handlers.screen import (
@@ -221,6 +225,9 @@ def _write_footnote(wording: _Wording) -> Markup:
     sentences: list[str] = []
     if wording.shared_time:
         sentences.append(t("Reminders go out at %(time)s.", time=wording.shared_time))
+    days_off = (reminder.day_off for line in _list_lines(overview) for reminder in line)
+    if overview.is_of_cluster and (why := explain_days_off(days_off, t)):
+        sentences.append(why)
     if any(map(_list_sent, _list_lines(overview))):
         sentences.append(
             t("Units that have finished are left out.")

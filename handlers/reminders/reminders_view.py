@@ -25,6 +25,7 @@ from handlers.reminders.duty_view import (
 from handlers.reminders.public_duties_view import PublicDuties, describe_public_duties
 from handlers.reminders.public_wording import PublicTranslator
 from handlers.route import pack
+from handlers.scoring.missing_sheets import warn_of_unranked
 from handlers.screen import (
     Button,
     Screen,
@@ -38,7 +39,7 @@ from models.reminders.duties.head_duties import Begin
 from models.reminders.rules.group_reminders import is_public
 from models.reminders.rules.plan import ReminderItem, find_most_urgent_tone, sort_by_urgency
 from models.reminders.rules.schedule import SNOOZE_HOURS, Tone, find_next_morning
-from models.shared.dates import ZONE
+from models.shared.dates import ZONE, days_between
 from models.shared.duties import Duty, DutyKind
 from models.year.rules.steps import YearStep
 
@@ -108,6 +109,7 @@ def render_reminder(state: Reminder, now: datetime, t: Translator) -> Screen:
         footnote=join_lines(
             more > 0 and t.n("And %(count)s more thing.", "And %(count)s more things.", more),
             late and t("This reminder is late: it was due at %(when)s.", when=t.moment(late)),
+            _explain_early_day(state, now, t),
         ),
     )
     silent = find_most_urgent_tone(state.items) is Tone.CALM
@@ -203,8 +205,28 @@ def _lay_out_own(duty: Duty, names: Names, now: datetime, t: Translator) -> Layo
             progress=card.progress if duty.about.get("done") else None,
             body=join_lines(warn_of_unsubmitted_sheet(duty, t), describe_cutoff(duty, now, t)),
         )
-    body = join_lines(card.body, _explain_duty(duty, t))
+    body = join_lines(card.body, _warn_of_left_out(duty, names, t), _explain_duty(duty, t))
     return replace(card, title=t("Reminder: %(what)s", what=what), body=body)
+
+
+def _warn_of_left_out(duty: Duty, names: Names, t: Translator) -> Markup:
+    """Name the units that closing would leave without a rank; a notification only counts them."""
+    units = names.left_out.get(duty.key, ())
+    if not (units and isinstance(t, PublicTranslator)):
+        return warn_of_unranked(units, t)
+    return t.n(
+        "%(count)s unit has no sheet and will not be ranked.",
+        "%(count)s units have no sheet and will not be ranked.",
+        len(units),
+    )
+
+
+def _explain_early_day(state: Reminder, now: datetime, t: Translator) -> Markup:
+    """Say why a reminder comes before the day that the head has chosen for it."""
+    slot = state.items[0].slot
+    if slot.day_off is None or state.sender or days_between(slot.at, now):
+        return Markup()
+    return t("This comes early, because %(day)s is a day off.", day=t.day(slot.day_off, now))
 
 
 def _link_to_all_duties(own: Sequence[Duty], t: Translator) -> Button | None:
@@ -228,8 +250,8 @@ def _explain_duty(duty: Duty, t: Translator) -> str:
 
 
 def _explain_beginning(duty: Duty, t: Translator) -> str:
-    if duty.to_begin == Begin.VOTE:
-        return t("No more sheets are awaited. You can open the vote now, or at the meeting.")
+    if duty.to_begin == Begin.CLOSE and duty.is_done_by_vote:
+        return t("The appraisal comes next. To vote on the scores without one, send /vote.")
     if duty.to_begin == Begin.OPEN and duty.is_done_by_vote:
         return t("The units see the table once you open it, or put it to the vote.")
     if duty.to_begin == Begin.APPRAISE:
@@ -251,7 +273,10 @@ def _make_entry(duty: Duty, names: Names, now: datetime, t: Translator) -> Entry
         card.title,
         status=card.status and replace(card.status, label=card.due or card.status.label),
         note=join_parts(
-            card.context, card.figure.to_text() if card.figure else "", *card.body.splitlines()
+            card.context,
+            card.figure.to_text() if card.figure else "",
+            *card.body.splitlines(),
+            _warn_of_left_out(duty, names, t),
         ),
         to=action.to,
         short=action.label,

@@ -12,7 +12,11 @@ from handlers.layout import Layout
 from handlers.navigation import make_back_row
 from handlers.reminders.overview import show_overview
 from handlers.reminders.plan_view import format_moment
-from handlers.reminders.schedules_view import list_schedule_hours, name_schedule_days
+from handlers.reminders.schedules_view import (
+    explain_days_off,
+    list_schedule_hours,
+    name_schedule_days,
+)
 from handlers.route import pack
 from handlers.screen import Screen, button, compose, join_lines
 from handlers.turn import Turn
@@ -110,9 +114,11 @@ def _describe_next(planned: Sequence[Planned], now: datetime, t: Translator) -> 
     if not in_time:
         return t("No reminder is planned by this schedule at present.")
 
-    moments = list(dict.fromkeys(x.at for x in in_time if x.thing == in_time[0].thing))
+    nearest = [x for x in in_time if x.thing == in_time[0].thing]
+    moments = list(dict.fromkeys(x.at for x in nearest))
     if len(set(map(t.time, moments))) == 1:
         dates = t.joined([t.day(at, now) for at in moments])
     else:
         dates = t.joined([format_moment(at, now, t) for at in moments])
-    return t("Next: %(dates)s.", dates=dates)
+    days_off = explain_days_off((x.slot.day_off for x in nearest), t)
+    return join_lines(t("Next: %(dates)s.", dates=dates), days_off)

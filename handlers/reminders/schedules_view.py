@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import date
 
 from markupsafe import Markup
 
@@ -381,3 +382,11 @@ def confirm_reset(state: ScheduleState, usual: ReminderSchedule, t: Translator) 
 
 AUDIENCE_BY_INITIAL = {audience.value[0]: audience for audience in Audience}
 """In a payload, one letter stands for each group of recipients."""
+
+
+def explain_days_off(days: Iterable[date | None], t: Translator) -> Markup:
+    """Say why the reminders of these chosen days come earlier; empty if there are none."""
+    moved = [t.short_date(day) for day in sorted({day for day in days if day})]
+    if not moved:
+        return Markup()
+    return t("Reminders that fall on a day off (%(days)s) come earlier.", days=t.joined(moved))

@@ -24,7 +24,6 @@ from models.scoring.queries.sent_appraisals import IS_UNSENT
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import (
     NOT_CANCELLED,
-    REVIEWS,
     CrossTask,
     Exchange,
     ExchangeKind,
@@ -149,11 +148,8 @@ def _has_begun(duty: _Ended) -> bool:
             Period, NOT_CANCELLED, id=duty.subject, stage=Stage.APPRAISAL
         )
     if duty.detail in _LEFT_STAGES:
-        conditions = [col(Period.stage).not_in(_LEFT_STAGES[duty.detail]), NOT_CANCELLED]
-        if duty.detail == Begin.CLOSE:  # in a review, this was reminded as the vote on the table
-            is_put_to_vote = col(Period.voted_version).is_not(None)
-            conditions.append(is_put_to_vote | col(Period.code).not_in(REVIEWS))
-        return duty.has(Period, *conditions, id=duty.subject)
+        has_left = col(Period.stage).not_in(_LEFT_STAGES[duty.detail])
+        return duty.has(Period, has_left, NOT_CANCELLED, id=duty.subject)
     if duty.detail in {*YearStep}:
         calendar = year_calendar(session, duty.cluster_id, duty.subject, duty.now)
         return calendar.get_conference(YearStep(duty.detail)).link is not None

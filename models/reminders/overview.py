@@ -52,7 +52,8 @@ class ComingReminder:
     """A reminder that a schedule will send, unless the head has skipped it."""
 
     at: datetime
-    is_skipped: bool = False
+    is_skipped: bool
+    day_off: date | None
 
 
 @dataclass(frozen=True, slots=True)
@@ -327,5 +328,6 @@ def _list_by_day(planned: Iterable[Planned]) -> tuple[ComingReminder, ...]:
     """Keep each day's first reminder: people in another time zone get theirs at another hour."""
     by_day: dict[date, ComingReminder] = {}
     for reminder in sorted(planned, key=lambda reminder: (reminder.held, reminder.at)):
-        by_day.setdefault(local_date(reminder.at), ComingReminder(reminder.at, reminder.held))
+        coming = ComingReminder(reminder.at, reminder.held, reminder.slot.day_off)
+        by_day.setdefault(local_date(reminder.at), coming)
     return tuple(by_day[day] for day in sorted(by_day))

@@ -33,6 +33,7 @@ from tests.voting.deciding.deciding_helpers import RemoteReview, order_vote
 from tests.voting.sessions import SessionDriver
 from tests.year.calendar_helpers import Year
 from tests.year.following import find_main, jump_to
+from tests.zalo.zalo_chat_helpers import join_without_page, notified
 
 
 def lock_table(stage, *, is_voted=True, **period):
@@ -191,7 +192,7 @@ def test_only_a_vote_that_passed_waives_the_conference(either_stage, choice, sta
 
 
 @pytest.mark.parametrize("has_conference", [False, True])
-async def test_once_the_sheets_are_in_the_head_is_reminded_once_of_the_vote(stage, has_conference):
+async def test_once_the_sheets_are_in_the_head_is_reminded_once_to_go_on(stage, has_conference):
     head = await stage.head()
     if has_conference:
         set_conference(stage)
@@ -199,15 +200,33 @@ async def test_once_the_sheets_are_in_the_head_is_reminded_once_of_the_vote(stag
     [duty] = Year(stage, 2026).rung_for("close")
     await run_on(stage, *local_date(duty.due_at).timetuple()[:3])
     await stage.later(minutes=1)
-    assert head.data("Mở biểu quyết bảng điểm").endswith("decide.list:1")
+    assert head.data("Chốt tự chấm").endswith("agreeing.close:1")
 
     await stage.later(days=8)
-    [reminder] = [text for text in head.texts if "Mở biểu quyết bảng điểm" in text]
-    assert "Chốt tự chấm" not in reminder
+    [reminder] = [text for text in head.texts if "Kính nhắc" in text and "Chốt tự chấm" in text]
+    assert "không xếp hạng" not in reminder
 
 
-@pytest.mark.parametrize(("is_voted", "outcome"), [(True, "Đã xong"), (False, "Không nhắc nữa")])
-async def test_the_reminder_of_the_vote_is_done_only_once_that_is_opened(stage, is_voted, outcome):
+@pytest.mark.parametrize("is_in_zalo", [False, True])
+async def test_her_reminder_names_who_is_left_out_and_leads_where_home_does(stage, is_in_zalo):
+    head = (await join_without_page(stage, "Cục Thuế"))[0] if is_in_zalo else await stage.head()
+    PeriodDriver(stage).submit_all(but=(1,))
+    jump_to(stage, 2026, 12, 4)
+    [duty] = Year(stage, 2026).rung_for("close")
+    await run_on(stage, *local_date(duty.due_at).timetuple()[:3])
+    await notified(stage)
+    reminder = head.last if is_in_zalo else head.texts[-1]
+
+    assert "Chốt tự chấm điểm" in reminder
+    assert "không xếp hạng: Cục Thống kê" in reminder
+    assert "/bieuquyet" in reminder
+
+    await head.send("menu" if is_in_zalo else "/start")
+    assert "Chốt tự chấm điểm" in (head.last if is_in_zalo else head.card).splitlines()[0]
+
+
+@pytest.mark.parametrize("is_voted", [True, False])
+async def test_the_reminder_to_close_is_done_by_the_vote_too(stage, is_voted):
     head = await stage.head()
     review = RemoteReview(stage)
     [duty] = Year(stage, 2026).rung_for("close")
@@ -219,11 +238,11 @@ async def test_the_reminder_of_the_vote_is_done_only_once_that_is_opened(stage, 
         review.way.close()
     await stage.later(minutes=5)
 
-    assert sum(f"{outcome}: Mở biểu quyết bảng điểm" in text for text in head.texts) == 1
+    assert sum("Đã xong: Chốt tự chấm điểm" in text for text in head.texts) == 1
 
 
 @pytest.mark.parametrize("days_off", [0, 1, 7])
-async def test_the_advice_to_vote_outlasts_an_outage_and_is_not_repeated(stage, days_off):
+async def test_the_advice_to_close_outlasts_an_outage_and_is_not_repeated(stage, days_off):
     head = await stage.head()
     set_conference(stage, date(2026, 12, 18))
     PeriodDriver(stage).submit_all()
@@ -231,18 +250,17 @@ async def test_the_advice_to_vote_outlasts_an_outage_and_is_not_repeated(stage, 
     for days in (-1, days_off):
         await run_on(stage, *(local_date(duty.due_at) + timedelta(days=days)).timetuple()[:3])
         await stage.later(minutes=1)
-    [advice] = [
-        x for text in head.texts for x in text.splitlines() if "Mở biểu quyết bảng điểm" in x
-    ]
+    lines = (x for text in head.texts if "Kính nhắc" in text for x in text.splitlines())
+    [advice] = [x for x in lines if "Chốt tự chấm điểm" in x]
     when = "Cần làm" if days_off else "hôm nay · Dự kiến: thứ Tư 25/11"
-    assert advice == f"Mở biểu quyết bảng điểm Tổng kết năm 2026 · ⏳ {when}"
+    assert advice == f"Chốt tự chấm điểm Tổng kết năm 2026 · ⏳ {when}"
 
     told = len(head.texts)
     await run_on(stage, 2026, 12, 17)
     await stage.later(minutes=1)
     [later] = [text for text in head.texts[told:] if "Kính nhắc" in text]
     assert Year(stage, 2026).rung_for("close") == [duty]
-    assert "Mở biểu quyết bảng điểm" not in later
+    assert "Chốt tự chấm điểm" not in later
 
 
 def test_no_vote_is_advised_if_no_unit_has_submitted(stage):

@@ -1,5 +1,6 @@
 """Reads the letters that wait for a person in Zalo, and orders them as news."""
 
+import re
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
@@ -18,6 +19,8 @@ from handlers.turn import Turn
 from models.reminders.duties.ballots import read_duty_session
 from models.shared.messaging_tables import Letter
 
+_TOLD_IN_FULL = re.compile("/meeting:|/begin:[0-9]+:close/")
+"""The keys of a meeting, and of the closing of self-scoring, which names the units left out."""
 _CALLS = (
     "opened",
     "reminder",
@@ -120,7 +123,8 @@ def _is_mere_call(turn: Turn, letter: Letter) -> bool:
     A letter that names other units, concerns a meeting or is to be passed on is sent in full.
     """
     own = tuple(f"/{seat.unit_id}" for seat in turn.me.everywhere)
-    is_own = all(key.endswith(own) and "/meeting:" not in key for key, _ in letter.tells or ())
+    keys = [key for key, _ in letter.tells or ()]
+    is_own = all(key.endswith(own) and not _TOLD_IN_FULL.search(key) for key in keys)
     return letter.kind in _CALLS and is_own and "pass_on" not in letter.params
 
 

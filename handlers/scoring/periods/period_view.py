@@ -15,7 +15,7 @@ from handlers.formatting import (
     period_of,
 )
 from handlers.i18n import Translator
-from handlers.layout import Details, Entry, Layout, Status
+from handlers.layout import Entry, Layout, Status
 from handlers.navigation import make_back_row, make_home_row
 from handlers.paging import select_page
 from handlers.route import pack
@@ -294,7 +294,7 @@ def render_preview(
 ) -> Screen:
     """Show the terms of the period; each leads to its change."""
     args = (plan.cluster_id, plan.year, plan.code.value, plan.due_at)
-    late = describe_late_terms(plan.late_per_day, plan.late_cap, plan.closes_at, plan.grace_days, t)
+    late = describe_late_terms(plan, t)
     unjoined = plan.missing and t(
         "Nobody has joined yet from: %(units)s. You can still invite them after opening.",
         units=t.joined(plan.missing),
@@ -360,15 +360,13 @@ def _cycle_grace_days(days: int) -> int:
     return (days // 5 + 1) * 5 % GRACE_BELOW
 
 
-def describe_late_terms(
-    per_day: Decimal, cap: Decimal, closes_at: datetime, grace_days: int, t: Translator
-) -> Markup:
+def describe_late_terms(period: PeriodPlan | PeriodState, t: Translator) -> Markup:
     """Say until when a late sheet is taken, what it costs, and what a missing one means."""
-    when = t.moment(closes_at)
-    if not grace_days:
-        sentences = [t("Sheets will not be accepted after the deadline.")]
-    elif per_day:
-        cost = describe_late_cost(per_day, cap, t)
+    when = t.moment(period.closes_at)
+    if period.closes_at <= period.due_at:
+        sentences = [t("Sheets will not be accepted after %(when)s.", when=when)]
+    elif period.late_per_day:
+        cost = describe_late_cost(period.late_per_day, period.late_cap, t)
         sentences = [t("Late sheets are taken until %(when)s.", when=when), cost]
     else:
         sentences = [t("Late sheets are taken until %(when)s, without a penalty.", when=when)]
@@ -460,12 +458,9 @@ def render_opened_letter(
 ) -> Screen:
     """Announce that the period is open; with `now`, also how many days are left."""
     layout = _lay_out_announcement(period.cluster_name, period_of(period, t), period.due_at, t, now)
-    late = describe_late_terms(
-        period.late_per_day, period.late_cap, period.closes_at, period.grace_days, t
-    )
+    late = describe_late_terms(period, t)
     rows = _offer_sheet_or_board(period, sheet_id, t("📋 Start self-scoring"), t)
-    layout = replace(layout, details=Details(t("If a sheet is late"), late))
-    return compose(layout, rows, duty=f"sheet:{period.period_id}")
+    return compose(replace(layout, footnote=late), rows, duty=f"sheet:{period.period_id}")
 
 
 def _offer_sheet_or_board(

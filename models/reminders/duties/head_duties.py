@@ -74,10 +74,8 @@ class Begin(StrEnum):
     """All sheets are appraised: the units are shown the score table."""
     AGREE = "agree"
     """The time for objections is over: the table is agreed."""
-    VOTE = "vote"
-    """What a reminder names in place of a review's `CLOSE`."""
     APPRAISE = "appraise"
-    """What a second reminder names, if she has neither closed the scoring nor opened that vote."""
+    """What a second reminder names, if she has neither closed the scoring nor opened the vote."""
 
 
 _HANDED_IN = col(Sheet.state) == SheetState.SUBMITTED
@@ -368,23 +366,15 @@ def _find_appraisal_day(schedule: Schedule, closed_at: datetime) -> datetime | N
     return schedule.propose_deadline(Milestone.APPRAISAL, usual, closed_at)
 
 
-def redirect_to_vote(duties: Iterable[Duty]) -> Iterator[Duty]:
-    """Yield duties as they are reminded: a step that the vote does is only advice.
-
-    In place of closing, the head is offered the vote, and later the appraisal.
-    """
+def soften_to_advice(duties: Iterable[Duty]) -> Iterator[Duty]:
+    """Yield duties as they are reminded: a step that the vote would also do is only advice."""
     for duty in duties:
-        if not duty.is_done_by_vote:
-            yield duty
-        elif duty.to_begin == Begin.OPEN:
-            yield replace(duty, is_suggested=True)
-        else:
-            yield replace(duty, about={**duty.about, "begin": Begin.VOTE.value}, is_suggested=True)
-            yield from _advise_appraising(duty)
+        yield replace(duty, is_suggested=True) if duty.is_done_by_vote else duty
+        yield from _advise_appraising(duty)
 
 
 def _advise_appraising(closing: Duty) -> Iterator[Duty]:
-    """Yield the advice to appraise, for the eve of its day, but after the offer of the vote."""
+    """Yield the advice to appraise, for the eve of its day, but after the advice to close."""
     due_at = closing.about.get("appraise_by")
     if due_at is None:
         return

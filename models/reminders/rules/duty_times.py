@@ -15,7 +15,7 @@ from models.reminders.rules.schedule import (
     list_reminder_times,
     list_times_on,
 )
-from models.shared.dates import days_between
+from models.shared.dates import days_between, is_working, local_date
 from models.shared.duties import Duty, DutyKind
 
 JUST_TOLD = timedelta(hours=12)
@@ -46,7 +46,15 @@ def list_duty_times(duty: Duty, schedules: Schedules, zone: str) -> tuple[Remind
     is_told_once = duty.is_optional or duty.is_done_by_vote
     if schedule.days == USUAL[duty.kind].days or is_told_once:
         return _drop_needless_times(duty, schedule, steps, zone)
-    return tuple(slot for slot in steps if duty.since is None or slot.at > duty.since)
+    coming = (slot for slot in steps if duty.since is None or slot.at > duty.since)
+    return tuple(_note_day_off(slot, duty, schedule) for slot in coming)
+
+
+def _note_day_off(slot: ReminderTime, duty: Duty, schedule: ReminderSchedule) -> ReminderTime:
+    """Note the chosen day of a reminder that a day off has brought forward."""
+    chosen = local_date(duty.due_at) - timedelta(days=slot.days)
+    is_moved = slot.days >= 0 and days_between(slot.at, duty.due_at) not in schedule.days
+    return replace(slot, day_off=chosen) if is_moved and not is_working(chosen) else slot
 
 
 def _is_weekly(duty: Duty) -> bool:

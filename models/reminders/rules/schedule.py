@@ -112,6 +112,8 @@ class ReminderTime:
     days: int
     tone: Tone
     audience: frozenset[Audience]
+    day_off: date | None = None
+    """The day that the head has chosen, if offices are closed then and it comes earlier."""
 
 
 _USUAL_HOUR = 9

@@ -220,7 +220,7 @@ async def test_the_grace_button_goes_round_and_what_it_says_holds(stage):
     await head.tap("Cho nộp muộn: 10 ngày")
     await head.tap("Cho nộp muộn: 15 ngày")
 
-    assert "Sau hạn nộp, không tiếp nhận" in head.card
+    assert ", không tiếp nhận bảng tự chấm" in head.card
     assert "Nộp muộn:" not in head.card
     assert "Bảng tiêu chí" in head.buttons
 
