@@ -350,6 +350,11 @@ class Config(BaseSettings):
         }
         return [channel for channel, is_set in channels.items() if is_set]
 
+    def list_chats(self) -> list[str]:
+        """Return the names of the chats that have a bot."""
+        chats = {"Telegram": self.telegram_token, "Zalo": self.has_zalo}
+        return [chat for chat, is_set in chats.items() if is_set]
+
     @property
     def has_bot(self) -> bool:
         """Whether members can come through Zalo or Telegram."""

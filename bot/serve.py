@@ -1,10 +1,10 @@
 """Runs the server. Each channel starts independently, and one working channel is enough."""
 
 import asyncio
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from contextlib import AsyncExitStack
 from dataclasses import replace
-from datetime import datetime, timedelta
+from datetime import timedelta
 from functools import partial
 from typing import TYPE_CHECKING
 
@@ -15,6 +15,7 @@ from sqlalchemy.exc import SQLAlchemyError
 from bot.admin.admin_request import AdminVisits, Services
 from bot.admin.routes import list_admin_routes
 from bot.admin.settings_reload import Bind, serve_with_stored_settings
+from bot.admin.welcome import Welcome, offer_start_in_chat, starts_in_chat
 from bot.app import App
 from bot.backups.schedule import run_backup_jobs
 from bot.ballot_key_store import KeyStore
@@ -68,8 +69,6 @@ if TYPE_CHECKING:
 RETRY_SECONDS = 3.0
 PRELOAD_AFTER = timedelta(seconds=1)
 """Those who have waited for the start are answered first."""
-Welcome = Callable[[Database, datetime], None]
-"""Prints the set-up link. It lasts half an hour, so the clock must have been corrected first."""
 
 
 def make_callbacks(app: App) -> Callbacks:
@@ -167,8 +166,8 @@ async def _greet(app: App, config: Config, telegram: "Connection | None", welcom
     try:
         if timekeeper and timekeeper.clock.is_fresh:
             await app.database.run(partial(redate_future_restore, now=app.clock()))
-        if config.web_listen:
-            welcome(app.database, app.clock())
+        if not await starts_in_chat(app, config):
+            welcome.print_link(app.database, app.clock())
     except SQLAlchemyError as error:  # the start waits for the database
         log_error("start", error)
 
@@ -258,13 +257,12 @@ async def _serve(
     _watch_channels(app, telegram, notifiers, clock)
     # An administrator who chooses the mail server could read the sign-in codes.
     app.dispatcher.mail_signs_in = config.is_fixed("mail")
-    visits = AdminVisits(database, clock)
     admin = Services(
         config=config,
         database=database,
         store=store,
         clock=clock,
-        visits=visits,
+        visits=AdminVisits(database, clock),
         bot_name=lambda: app.ways.username,
         notifier_contacts=app.dispatcher.notifier_contacts,
     )
@@ -313,6 +311,7 @@ async def _serve(
                 await stack.enter_async_context(
                     receive_zalo_messages(notifiers, door, zalo_webhook, lease)
                 )
+                await stack.enter_async_context(offer_start_in_chat(app, config, welcome))
                 if telegram is not None:
                     await telegram.listen(_make_noting_callbacks(app, config), stop, hook)
                 await stop.wait()

@@ -78,7 +78,7 @@ CI = {
         "secrecy": "secrecy secrecy_attacks secrecy_schema secrecy_talks",
     },
     "somebody acts or reads without the right": {
-        "admin": "sign_in",
+        "admin": "sign_in start_in_chat",
         "authorization": "admin_pages grids matrix pin_tries text_fields",
         "bot/backups": "sign_outs",
         "page/server": "http",

@@ -2,7 +2,6 @@
 
 import asyncio
 from collections.abc import Sequence
-from dataclasses import replace
 from functools import partial
 
 from starlette.responses import Response
@@ -12,22 +11,16 @@ from bot.admin.unit_grid import UnitForm
 from bot.files.inspection import inspect_upload
 from bot.files.worker_pool import Workers
 from handlers.documents.readers.rows import read_rows
-from handlers.people.representatives_view import make_placeholder_name
+from handlers.people.listed_units import complete_units
 from models.admin.actions.clusters import NewCluster, check_unit_count, create_cluster
 from models.admin.queries.clusters import find_namesake
 from models.admin.refusals import ClusterNameTaken
-from models.admin.rules.unit_list import (
-    Cells,
-    ListedUnit,
-    add_short_names,
-    split_pasted,
-)
+from models.admin.rules.unit_list import Cells, split_pasted
 from models.people.rules.beginning import (
     list_beginnings,
     read_beginning,
 )
 from models.people.rules.unit_change import NAME_LIMIT
-from models.people.tables import NAME_AT_MOST
 from models.shared.dates import local_date
 from models.shared.text import one_line
 
@@ -63,13 +56,11 @@ async def take_form(visit: Visit) -> Response:
     form = UnitForm.restore(visit.typed)
     if form.apply_changes(visit.typed) or visit.get("update"):
         return _show_units(visit, form)
-    named = add_short_names(list(form.units.values()))
-    units = [_check_unit(visit, unit) for unit in named]
     new = NewCluster(
         name=name,
         council=council,
         year=first.year,
-        units=units,
+        units=complete_units(list(form.units.values()), visit.t),
         locale=visit.t.locale,
         year_kind=first.year_kind,
         first_step=first.step,
@@ -91,14 +82,3 @@ def _read_file(name: str, content: bytes) -> Sequence[Cells]:
         else workers.run(inspect_upload, name, content, "").kind
     )
     return [row.cells for row in workers.run(read_rows, content, kind) if not row.hidden]
-
-
-def _check_unit(visit: Visit, unit: ListedUnit) -> ListedUnit:
-    return replace(
-        unit,
-        name=one_line(unit.name, NAME_LIMIT),
-        short_name=one_line(unit.short_name, NAME_LIMIT),
-        person=one_line(
-            unit.person or make_placeholder_name(unit.short_name, visit.t), NAME_AT_MOST
-        ),
-    )

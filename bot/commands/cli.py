@@ -13,7 +13,7 @@ from typing import Annotated
 import typer
 
 from bot import __version__
-from bot.commands.admin import administering, print_first_link
+from bot.commands.admin import administering, print_first_link, print_start_code
 from bot.commands.backup import backups
 from bot.commands.help_translation import HELP_OPTIONS, Commands
 from bot.commands.import_export import clusters, criteria
@@ -194,12 +194,13 @@ def run_bot(
 
                     database.upgrade()
                     prepare_keys(config, database, adopt=adopt_folders)
+                from bot.admin.welcome import Welcome
                 from bot.commands.multi_process_checks import join_installation
                 from bot.serve import serve_until_stopped
                 from bot.telegram.interface import TokenUnknownError
+            welcome = Welcome(partial(print_first_link, config), partial(print_start_code, config))
             try:
                 with join_installation(config, adopt=adopt_folders), note_listening_address(config):
-                    welcome = partial(print_first_link, config)
                     run_server(serve_until_stopped(config, webhook, welcome))
             except TokenUnknownError:
                 unknown = t(

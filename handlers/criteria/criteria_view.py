@@ -430,6 +430,11 @@ def confirm_adoption(
     check = replace(
         warn(added, t("View"), pack("rules.show", set_id)), short=t("Grades, honours, votes")
     )
+    notified = t.n(
+        "%(count)s representative will be notified and can read it.",
+        "%(count)s representatives will be notified and can read it.",
+        people,
+    )
     layout = Layout(
         t(
             "Have the members agreed to version %(number)s of the %(year)s criteria table?",
@@ -449,11 +454,7 @@ def confirm_adoption(
             *list_rule_entries(table, t),
             *list_scoring_entries(list_proposals(table.data), set_id, t),
         ),
-        footnote=t.n(
-            "%(count)s representative will be notified and can read it.",
-            "%(count)s representatives will be notified and can read it.",
-            people,
-        ),
+        footnote=notified if people else "",
     )
     yes = button(
         t("✅ Yes, adopt it"), "criteria.adopt", *table.key, style="" if repairs else "primary"

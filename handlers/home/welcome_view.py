@@ -44,8 +44,8 @@ def render_no_seat(t: Translator) -> Screen:
 def say_no_cluster_exists(t: Translator) -> Markup:
     """Tell the first writer, who is likely the bot's owner, how to set it up."""
     return t(
-        "No cluster has been set up yet. If you run this bot, open the set-up link that it printed "
-        "when it started. The command “thidua admin” prints another."
+        "No cluster has been set up yet. If you run this bot, use the link or code that it "
+        "printed when it started. The command “thidua admin” prints another."
     )
 
 

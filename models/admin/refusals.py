@@ -48,6 +48,14 @@ class ClusterNameTaken(Refusal):
     words = "There is already a cluster called “%(name)s”. Please choose another name."
 
 
+class ClusterExists(Refusal):
+    words = "A cluster has been set up meanwhile, so yours was not created."
+
+
+class NoSuchOption(Refusal):
+    words = "Please choose one of the options below."
+
+
 class ClusterHasHistory(Refusal):
     words = "This cluster has been used, so it can only be archived, not removed."
 

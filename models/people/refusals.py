@@ -27,6 +27,10 @@ class WrongInvitation(Refusal):
     )
 
 
+class WrongStartCode(WrongInvitation):
+    words = "This code is wrong, used or expired. The command “thidua admin” prints a new one."
+
+
 class InvitationOver(Refusal):
     words = "This invitation has been used or has expired. Please ask the sender for a new code."
 

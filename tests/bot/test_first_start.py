@@ -18,7 +18,7 @@ async def test_the_owner_is_told_where_the_set_up_link_is(empty_url):
     await stage.end()
 
     assert replies == {chat.last}
-    assert "liên kết thiết lập" in chat.last
+    assert "Bot chưa có cụm nào" in chat.last
 
 
 async def test_once_a_cluster_exists_a_stranger_is_asked_for_her_code(stage):
@@ -26,4 +26,4 @@ async def test_once_a_cluster_exists_a_stranger_is_asked_for_her_code(stage):
     await stranger.send("/start")
 
     assert "mã tham gia" in stranger.card
-    assert "liên kết thiết lập" not in stranger.card
+    assert "Bot chưa có cụm nào" not in stranger.card

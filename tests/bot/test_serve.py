@@ -9,6 +9,7 @@ import httpx
 import pytest
 
 from bot import serve as server
+from bot.admin.welcome import Welcome
 from bot.clock import system_clock
 from bot.config import Config
 from bot.playground.server import serve
@@ -42,7 +43,8 @@ async def run_server(stage, folder, monkeypatch, platform, **settings):
     def welcome(_database, now):
         welcomed.append(now)
 
-    serving = server._serve(None, welcome, config.placed(folder), stop, bind_socket)
+    printers = Welcome(print_link=welcome, print_code=lambda *_: None)
+    serving = server._serve(None, printers, config.placed(folder), stop, bind_socket)
     task = asyncio.create_task(serving)
     try:
         await sees(lambda: started or task.done())

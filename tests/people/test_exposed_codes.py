@@ -5,8 +5,11 @@ from random import Random
 import pytest
 
 from models.people.actions.signing_in.devices import create_sign_in_code
-from models.people.actions.signing_in.exposed_codes import hash_possible_codes
-from models.people.actions.signing_in.invitation_codes import CODE_LETTERS, hash_code
+from models.people.actions.signing_in.invitation_codes import (
+    CODE_LETTERS,
+    hash_code,
+    hash_possible_codes,
+)
 from models.people.tables import Invitation, NotificationAddress
 from models.shared.messaging_tables import ZaloGroup
 from tests.bot import group_helpers as telegram

@@ -9,7 +9,7 @@ from handlers.home.groups import telegram_group_view as view
 from handlers.i18n import Translator, load_cluster_translator
 from handlers.screen import Screen
 from handlers.turn import Turn
-from models.people.access import Right, has_right
+from models.people.access import Right, has_right, require
 from models.people.actions.channels import telegram_group as act
 from models.people.queries.delivery_settings import find_group_restriction
 from models.people.refusals import NotForYou
@@ -27,6 +27,13 @@ def show_group_status(turn: Turn) -> Screen:
     if cluster is not None:
         return _show_status(turn, cluster)
     return view.render_link_offer(turn.kept.get("by") or turn.user_id, turn.t)
+
+
+@on.show("group.explain")
+def explain_linking(turn: Turn, cluster_id: int) -> Screen:
+    """Tell the head how her group is linked."""
+    require(turn.me, cluster_id, Right.RUN)
+    return view.render_link_steps(cluster_id, turn.bot_name, turn.t)
 
 
 @on.act("group.link", in_group=True)

@@ -10,6 +10,8 @@ from handlers.formatting import bold, bot_button, small
 from handlers.home.groups.vote_posts_view import UNITS_ROOM, name_missing_units
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
+from handlers.navigation import make_home_row
+from handlers.route import pack
 from handlers.scoring.periods.progress_board_view import format_progress
 from handlers.screen import (
     NAMES_SHOWN,
@@ -165,6 +167,17 @@ def render_link_offer(added_by: int, t: Translator) -> Screen:
         route="group.status",
         kept={"by": added_by},
     )
+
+
+def render_link_steps(cluster_id: int, bot_name: str, t: Translator) -> Screen:
+    """Say how the bot is added to a group, with the button that does it."""
+    steps = t(
+        "Add the bot to your Telegram group, and press “Link this group to the cluster” there. "
+        "The group then gets reminders, votes and results."
+    )
+    add = replace(_make_appoint_button(bot_name, t), label=t("Add to a group").unescape())
+    layout = Layout(t("The cluster's group"), body=steps)
+    return compose(layout, ((add,), make_home_row(t)), route=pack("group.explain", cluster_id))
 
 
 def add_pin_request(status: Screen, bot_name: str, t: Translator) -> Screen:

@@ -15,6 +15,8 @@ from handlers.layout import Entry, Figure, ProgressBar, Status
 from handlers.screen import Button, button
 from models.autopilot.queries.reviews import Review
 from models.people.queries.logins import list_unrepresented_units
+from models.people.queries.zalo_group import load_group
+from models.people.tables import Cluster
 from models.scoring.actions.period import DEFAULT_GRACE_DAYS
 from models.scoring.tables import PeriodCode
 from models.year.queries.calendar_state import STEP_OF, YearCalendar
@@ -111,7 +113,8 @@ def list_year_setup_tasks(here: Situation) -> Iterator[Task]:
     if calendar.scores(PeriodCode.YEAR_END):
         steps.insert(0, _check_table(here))
     if action := next((link for done, _, link in steps if not done), None):
-        yield _make_checklist(t("Preparing %(year)s", year=year), steps, action, t=t)
+        checklist = _make_checklist(t("Preparing %(year)s", year=year), steps, action, t=t)
+        yield _offer_group(here, checklist)
 
 
 def _check_table(situation: Situation) -> Check:
@@ -137,6 +140,20 @@ def _check_invitations(situation: Situation) -> Check:
         else t("Representatives: %(done)s of %(all)s units have joined", done=joined, all=units),
         button(t("👥 Invite representatives"), "people.inviting", situation.cluster_id),
     )
+
+
+def _offer_group(here: Situation, checklist: Task) -> Task:
+    """Offer to link a group between the invitations and the first date. A cluster may have none."""
+    turn = here.turn
+    if turn.by_page or _has_dates(here.calendar):
+        return checklist
+    cluster = turn.session.get_one(Cluster, here.cluster_id)
+    is_linked = cluster.group_chat_id or load_group(turn.session, cluster.id).is_linked
+    are_invited, _, _ = _check_invitations(here)
+    if is_linked or not are_invited:
+        return checklist
+    route = "zalo.show" if turn.by_zalo else "group.explain"
+    return replace(checklist, links=(button(here.t("Link your group"), route, cluster.id),))
 
 
 def _make_checklist(
@@ -204,4 +221,5 @@ def make_setup_task(here: Situation, code: PeriodCode, schedule: Schedule) -> Ta
     actions = [action for done, _, action in steps if not done]
     meanwhile = [] if schedule.conference_at else actions[1:2]
     links = dict.fromkeys(link for link in (*meanwhile, table[2]) if link != actions[0])
-    return _make_checklist(period_name(code, year, t), steps, actions[0], *links, t=t)
+    checklist = _make_checklist(period_name(code, year, t), steps, actions[0], *links, t=t)
+    return _offer_group(here, checklist)

@@ -84,6 +84,9 @@ def play_seats(play):
     play.edit(Invitation, 2, made_by=ROLES["head"])
     play.stranger.press(*answers[1:], case="heads-code", keep=False)
 
+    play.stranger.type("start.answer", "Cụm 2", keep=False)
+    play.stranger.press("start.choose:head:0", "start.change:name", "start.create", keep=False)
+
     head.press("units.ask:1:end:2")
     head.press("units.change:*", case="joined", keep=False)
     head.type("units.name:1:add:0:0", "Sở Nội vụ")

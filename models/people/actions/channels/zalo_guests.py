@@ -8,10 +8,12 @@ from sqlmodel import Session, col, select
 from models.people.actions.joining import load_invitation_for_code
 from models.people.actions.signing_in.invitation_codes import extract_invitation_code
 from models.people.actions.signing_in.logins import extract_sign_in_code, load_link_offer
+from models.people.actions.signing_in.start_codes import use_start_code
 from models.people.queries.consent import is_waiting
+from models.people.queries.members import has_any_cluster
 from models.people.queries.zalo_consent import number_chat
 from models.people.rules.consent import WAITS_FOR
-from models.people.tables import AddressKind, ConsentRequest
+from models.people.tables import AddressKind, ConsentRequest, StartCode
 from models.shared.dates import local_date
 from models.shared.messaging_tables import ZaloGuest
 from models.shared.tables import insert_new
@@ -23,11 +25,14 @@ GUEST_LASTS = WAITS_FOR + timedelta(days=1)
 def admit_guest(session: Session, kind: AddressKind, address: str, text: str, now: datetime) -> str:
     """Keep the address from which a valid code has come, and return the code; empty for none.
 
-    Anybody may try an invitation or a sign-in code; the caller counts wrong ones with
+    Anybody may try a start, invitation or sign-in code; the caller counts wrong ones with
     `count_wrong_code`. Raises WrongInvitation, InvitationOver, TooManyTries.
     """
     chat = number_chat(kind, address)
-    if code := extract_invitation_code(text):
+    code = extract_invitation_code(text)
+    if code and not has_any_cluster(session):
+        use_start_code(session, chat, code, now)
+    elif code:
         load_invitation_for_code(session, chat, code, now, local_date(now))
     elif code := extract_sign_in_code(text):
         load_link_offer(session, chat, code, now, local_date(now))
@@ -44,7 +49,7 @@ def renew_guest(session: Session, chat: int, now: datetime) -> bool:
 
 
 def delete_old_guests(session: Session, now: datetime) -> None:
-    """Delete the addresses of guests who neither write nor wait for consent to their seats."""
+    """Delete the addresses of silent guests who neither wait for consent nor have a draft."""
     requests = select(ConsentRequest).join(
         ZaloGuest, col(ZaloGuest.chat_id) == ConsentRequest.user_id
     )
@@ -55,5 +60,7 @@ def delete_old_guests(session: Session, now: datetime) -> None:
         if is_waiting(session, request, yesterday)
     ]
 
+    founders = select(StartCode.user_id).where(col(StartCode.user_id).is_not(None))
     is_silent = col(ZaloGuest.heard_at) < now - GUEST_LASTS
-    session.execute(delete(ZaloGuest).where(is_silent, col(ZaloGuest.chat_id).not_in(waiting)))
+    chat = col(ZaloGuest.chat_id)
+    session.execute(delete(ZaloGuest).where(is_silent, chat.not_in(waiting), chat.not_in(founders)))

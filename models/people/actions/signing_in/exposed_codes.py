@@ -1,6 +1,5 @@
 """Spend the codes that somebody has sent to a group, where any reader could use them."""
 
-import re
 from collections import defaultdict
 from collections.abc import Collection, Iterable
 from datetime import datetime
@@ -11,7 +10,12 @@ from sqlmodel import Session, col, select
 from models.people.actions.audit_log import log_action
 from models.people.actions.channels import notification_addresses, zalo_group
 from models.people.actions.signing_in import devices
-from models.people.actions.signing_in.invitation_codes import CODE_LENGTH, CODE_LETTERS, hash_code
+from models.people.actions.signing_in.invitation_codes import (
+    CODE_LENGTH,
+    hash_code,
+    hash_possible_codes,
+)
+from models.people.actions.signing_in.start_codes import revoke_start_codes
 from models.people.outbox import enqueue_letters, invalidate_screens
 from models.people.queries.members import office_people
 from models.people.tables import (
@@ -27,29 +31,20 @@ from models.shared.dates import local_date
 from models.shared.messaging_tables import ZaloGroup
 from models.shared.topic_names import cluster_topic
 
-_RUN = re.compile(f"[{CODE_LETTERS}]+")
-
 Exposed = defaultdict[int, defaultdict[str, list[int]]]
 """For each cluster: the mandates whose `invitations` or `personal` codes, or its `links`."""
 
 
-def hash_possible_codes(text: str, length: int) -> set[str]:
-    """Hash every stretch of a text that could be a code of this length.
-
-    Codes are accepted whatever their case, dashes and spaces, so a reader is not held up by those.
-    """
-    runs = _RUN.findall("".join(filter(str.isalnum, text.upper())))
-    return {hash_code(run[at : at + length]) for run in runs for at in range(len(run) - length + 1)}
-
-
 def spend_exposed_codes(session: Session, text: str, now: datetime) -> bool:
-    """End the valid invitation, sign-in and linking codes in a text; say whether there were any.
+    """End the valid start, invitation, sign-in and linking codes in a text; say if there were any.
 
     The group need not be linked. The head of each cluster concerned gets one letter. Repeating it
     changes nothing.
     """
     exposed: Exposed = defaultdict(lambda: defaultdict(list))
-    invited = _revoke_invitations(session, hash_possible_codes(text, CODE_LENGTH), now)
+    hashes = hash_possible_codes(text, CODE_LENGTH)
+    had_start_code = bool(hashes) and revoke_start_codes(session, hashes)
+    invited = _revoke_invitations(session, hashes, now)
     owners = [
         *_end_sign_in_codes(session, hash_possible_codes(text, devices.CODE_LENGTH), now),
         *_end_zalo_codes(
@@ -58,7 +53,7 @@ def spend_exposed_codes(session: Session, text: str, now: datetime) -> bool:
     ]
     linking = _end_link_codes(session, hash_possible_codes(text, zalo_group.CODE_LENGTH), now)
     if not (invited or owners or linking):
-        return False
+        return had_start_code
     seats = select(Mandate).where(
         col(Mandate.id).in_(invited)
         | (col(Mandate.person_id).in_(owners) & valid_on(Mandate, local_date(now)))

@@ -3,6 +3,7 @@
 import hashlib
 import re
 from datetime import datetime, timedelta
+from random import Random
 
 from sqlmodel import Session
 
@@ -18,6 +19,7 @@ CODE_LETTERS = "23456789ABCDEFGHJKMNPQRSTVWXYZ"
 
 
 CODE_LENGTH = 10
+_RUN = re.compile(f"[{CODE_LETTERS}]+")
 _AS_ISSUED = re.compile(rf"(?<!\w)[{CODE_LETTERS}]{{5}}-[{CODE_LETTERS}]{{5}}(?!\w)")
 _PRINTED = re.compile(rf"(?<!\w)[{CODE_LETTERS}]{{5}}\s?[-–—]?\s?[{CODE_LETTERS}]{{5}}(?!\w)")
 
@@ -26,6 +28,12 @@ MAX_TRIES = 5
 
 
 TRY_WINDOW = timedelta(hours=1)
+
+
+def draw_code(rng: Random) -> str:
+    """Return a new random code, as it is printed."""
+    code = "".join(rng.choice(CODE_LETTERS) for _ in range(CODE_LENGTH))
+    return f"{code[:5]}-{code[5:]}"
 
 
 def _letters(code: str) -> str:
@@ -59,6 +67,15 @@ def extract_invitation_code(text: str) -> str:
 def hash_code(code: str) -> str:
     """Hash a code for storage, ignoring case, dashes and spaces."""
     return hashlib.sha256(_letters(code).encode()).hexdigest()
+
+
+def hash_possible_codes(text: str, length: int) -> set[str]:
+    """Hash every stretch of a text that could be a code of this length.
+
+    Codes are accepted whatever their case, dashes and spaces, so a reader is not held up by those.
+    """
+    runs = _RUN.findall(_letters(text))
+    return {hash_code(run[at : at + length]) for run in runs for at in range(len(run) - length + 1)}
 
 
 def _is_current(tries: WrongCode, now: datetime) -> bool:

@@ -1,0 +1,89 @@
+"""Start the first cluster in a chat: take the printed code, the answers and the confirmation."""
+
+from dataclasses import asdict, replace
+
+from handlers import on
+from handlers.home.first_cluster_form import (
+    FIRST_CLUSTER,
+    ClusterDraft,
+    describe_new_cluster,
+    load_draft,
+    map_choices,
+    read_choice,
+)
+from handlers.home.home import reload_person, show_home
+from handlers.screen import Screen
+from handlers.turn import Turn
+from models.admin.actions.first_cluster import start_first_cluster
+from models.admin.refusals import ClusterExists
+from models.people.actions.signing_in import start_codes
+from models.people.actions.signing_in.invitation_codes import extract_invitation_code
+from models.shared.refusals import UnknownButton
+
+
+def take_code(turn: Turn) -> Screen:
+    """Begin a draft if the text holds a start code; whoever has one goes on with it."""
+    code = extract_invitation_code(turn.text)
+    if code and load_draft(turn) is None:
+        start_codes.use_start_code(turn.session, turn.user_id, code, turn.now)
+    return show_home(turn)
+
+
+@on.text("start.answer")
+def take_answer(turn: Turn) -> Screen:
+    """Take a text as the answer to the open question. Without a draft, it may be a code."""
+    draft = load_draft(turn)
+    if draft is None or start_codes.holds_start_code(turn.session, turn.text):
+        return take_code(turn)
+    field = FIRST_CLUSTER.missing(draft)
+    if field is None:
+        return show_home(turn).with_notice(turn.t("Nothing has been done yet."))
+
+    choices = map_choices(field.name, draft, turn.today, turn.t)
+    answer = read_choice(turn.text, choices) if choices else turn.text
+    return _save_draft(turn, FIRST_CLUSTER.answered(draft, field.name, answer, turn.now))
+
+
+@on.act("start.choose", light=True)
+def choose_answer(turn: Turn, name: str, place: int) -> Screen:
+    """Take one of the answers that a question offers."""
+    draft = _require_draft(turn)
+    answers = list(map_choices(name, draft, turn.today, turn.t))
+    if not 0 <= place < len(answers):
+        raise UnknownButton
+    return _save_draft(turn, FIRST_CLUSTER.answered(draft, name, answers[place], turn.now))
+
+
+@on.act("start.change", light=True)
+def ask_again(turn: Turn, name: str) -> Screen:
+    """Drop an answer, so that its question comes again."""
+    field = FIRST_CLUSTER.field(name)
+    return _save_draft(turn, replace(_require_draft(turn), **{field.name: ""}))
+
+
+@on.act("start.create")
+def create_first_cluster(turn: Turn) -> Screen:
+    """Create the cluster that was read back, and show its head her home screen."""
+    if turn.is_seated:
+        return show_home(turn)  # pressed twice
+    draft = _require_draft(turn)
+    if FIRST_CLUSTER.missing(draft):
+        return show_home(turn)
+
+    new = describe_new_cluster(draft, turn.today)
+    start_first_cluster(turn.session, turn.user_id, new, turn.now, turn.rng)
+    turn = reload_person(turn)
+    return show_home(turn).with_notice(turn.t("✅ The cluster is set up, and you are its head."))
+
+
+def _require_draft(turn: Turn) -> ClusterDraft:
+    """Return the chat's draft. Raises ClusterExists, since nothing else ends one."""
+    draft = load_draft(turn)
+    if draft is None:
+        raise ClusterExists
+    return draft
+
+
+def _save_draft(turn: Turn, draft: ClusterDraft) -> Screen:
+    start_codes.save_answers(turn.session, turn.user_id, asdict(draft))
+    return show_home(turn)
