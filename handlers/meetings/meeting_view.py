@@ -131,7 +131,7 @@ def _find_status(meeting: ListedMeeting, now: datetime, t: Translator, *, counts
         return Status(t("cancelled"))
     if meeting.is_draft:
         return Status(t("being prepared"), "waiting")
-    if meeting.starts_at <= now:
+    if meeting.starts_at <= now or meeting.is_held:
         return Status(t("held") if meeting.is_held else t("no roll call"))
     if not counts:
         return Status(t("called"), "good")

@@ -46,6 +46,7 @@ from models.pledges.queries.agreement import (
     may_lead_signing,
     require_signing_leader,
 )
+from models.pledges.queries.ceremony import list_joint_signers
 from models.pledges.refusals import TooManyContents
 from models.pledges.rules.agreement import CONTENTS_AT_MOST, AgreementItem, read_contents
 from models.shared.dates import end_of_day, working_day_from
@@ -113,7 +114,8 @@ def list_signatures(turn: Turn, agreement_id: int, page: PageNumber = 0) -> Scre
     """List which units have signed, declined or not answered."""
     agreement = _load_agreement(turn, agreement_id)
     is_head = may_lead_signing(turn.me, agreement.cluster_id, agreement.year)
-    return view.render_signatures(agreement, page, turn.t, runs=is_head)
+    joint = list_joint_signers(turn.session, agreement, turn.today)
+    return view.render_signatures(agreement, joint, page, turn.t, runs=is_head)
 
 
 @on.show("agreement.paper", needs="file")
@@ -232,10 +234,13 @@ def sign_or_decline_agreement(
 
 @on.show("agreement.unit")
 def ask_signed_page(turn: Turn, agreement_id: int, unit_id: int) -> Screen:
-    """Ask the head for a page signed by hand; unit 0 stands for all that have not answered."""
+    """Ask the head for a page signed by hand; unit 0 stands for all that sign one page."""
     agreement = _load_agreement(turn, agreement_id)
     require_signing_leader(turn.me, agreement.cluster_id, agreement.year)
-    return view.ask_signed_page(agreement, unit_id, turn.t)
+    joint = list_joint_signers(turn.session, agreement, turn.today)
+    if not (unit_id or joint):
+        return list_signatures(turn, agreement_id)
+    return view.ask_signed_page(agreement, unit_id, joint, turn.t)
 
 
 @on.file("agreement.page", returns_to="chair")

@@ -245,8 +245,13 @@ def confirm_reservation_or_refusal(
     )
 
 
-def render_signatures(agreement: AgreementState, page: int, t: Translator, *, runs: bool) -> Screen:
-    """List each unit's answer and signed page; the head can record a signature on paper."""
+def render_signatures(
+    agreement: AgreementState, joint: Sequence[UnitWord], page: int, t: Translator, *, runs: bool
+) -> Screen:
+    """List each unit's answer and signed page; the head can record a signature on paper.
+
+    `joint` are the units for which one page would count.
+    """
     agreement_id = agreement.agreement_id
     may_record = runs and not agreement.replaced
     pager = select_page(agreement.units, page, UNITS_PER_PAGE, "agreement.units", agreement_id)
@@ -268,22 +273,19 @@ def render_signatures(agreement: AgreementState, page: int, t: Translator, *, ru
     rows = make_rows(
         *pager.turning,
         may_record
-        and len(_list_silent_units(agreement)) > 1
+        and len(joint) > 1
         and button(t("All others signed one page"), "agreement.unit", agreement_id, 0, role="link"),
         button(t("◀️ Back to the text"), "agreement.show", agreement_id, role="back"),
     )
     return compose(layout, rows, route=pager.route)
 
 
-def _list_silent_units(agreement: AgreementState) -> list[UnitWord]:
-    """List the units that have neither signed nor declined."""
-    return [unit for unit in agreement.units if unit.signed is None]
-
-
-def ask_signed_page(agreement: AgreementState, unit_id: int, t: Translator) -> Screen:
-    """Ask for the page that a unit has signed by hand; unit 0 stands for all silent units."""
+def ask_signed_page(
+    agreement: AgreementState, unit_id: int, joint: Sequence[UnitWord], t: Translator
+) -> Screen:
+    """Ask for the page that a unit has signed by hand; unit 0 stands for the `joint` signers."""
     args = (agreement.agreement_id, unit_id)
-    units = [agreement.unit(unit_id)] if unit_id else _list_silent_units(agreement)
+    units = [agreement.unit(unit_id)] if unit_id else joint
     instruction = (
         t("Please send a photo or scan of the page that the unit's leader has signed.")
         if unit_id

@@ -30,12 +30,12 @@ from handlers.voting.outcome.results_view import list_votes, name_verdict
 from handlers.voting.words import format_deadline, format_title
 from models.criteria.rules.items import parse_given_points
 from models.criteria.rules.kinds.rule import Compared
-from models.elections.queries.election import OFFICE_OF
 from models.scoring.queries.score_table.changes import map_earlier_points
 from models.scoring.queries.score_table.ranking import Objection, objections_in
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.shared.dates import local_date
 from models.shared.refusals import Refusal
+from models.voting.queries.conferences.attendees import count_absent_units
 from models.voting.queries.conferences.conference import Conference, Step
 from models.voting.queries.conferences.hall_screen import (
     choose_open_vote,
@@ -129,7 +129,11 @@ def render_hall_slide(
     if own is None and ended:
         last = max(ended, key=lambda vote: vote.closed_at or now)
         kind = next(held.kind for held in conference.steps if last in held.motions)
-        return replace(_render_results(load_motion_results(session, ended), t), step=kind)
+        results = tuple(
+            replace(result, absent_count=count_absent_units(session, conference.units, result))
+            for result in load_motion_results(session, ended)
+        )
+        return replace(_render_results(results, t), step=kind)
     return own or Slide(Layout(name_step(conference, step.kind, t)))
 
 
@@ -319,13 +323,14 @@ def _list_options(conference: Conference, motion: Motion, t: Translator) -> str:
 def _render_results(results: tuple[Result, ...], t: Translator) -> Slide:
     if len(results) > 1:
         entries = tuple(_summarize_result(result, t) for result in results)
-        return Slide(Layout(t("See the voting results"), entries=entries))
+        absent = results_words.describe_absentees(max(results, key=lambda x: x.absent_count), t)
+        return Slide(Layout(t("Voting results"), context=absent, entries=entries))
     (result,) = results
     entries = list_votes(result, _MAX_NAME_LENGTH, t)
     body = results_words.describe_outcome(result, t)
-    names_winner = result.kind in OFFICE_OF and result.passed
-    # The chart says the outcome, except who was elected.
-    if entries and result.method in (Method.APPROVE, Method.RANK) and not names_winner:
+    # The chart says the outcome, except for a candidate who stood alone.
+    is_charted = result.method is Method.RANK or not result.options
+    if entries and is_charted:
         needs = Markup("; ").join(results_words.describe_thresholds(result, t))
         body = needs and t("Needed to pass: %(needs)s", needs=needs)
     context = [
@@ -338,9 +343,9 @@ def _render_results(results: tuple[Result, ...], t: Translator) -> Slide:
         context.append(t("Percentages are of %(size)s %(base)s", size=size, base=name))
     layout = Layout(
         results_words.format_result_title(result, t),
-        context=Markup(" · ").join(context),
+        context=join_with_dots(*context, results_words.describe_absentees(result, t)),
         status=name_verdict(result, t),
-        body=body,
+        body=join_lines(body, results_words.describe_tie_break(result, t)),
         entries=_fold_unchosen(entries, t),
     )
     return Slide(layout)
@@ -370,6 +375,7 @@ def _summarize_result(result: Result, t: Translator) -> Entry:
         t("%(verdict)s, %(votes)s of %(size)s votes", verdict=name, votes=number, size=size)
         for name, number in votes
     )
+    note = join_with_dots(note, results_words.describe_tie_break(result, t))
     return replace(
         entry, note=note, progress=ProgressBar(votes[0][1], size) if len(votes) == 1 else None
     )

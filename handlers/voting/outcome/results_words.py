@@ -303,7 +303,7 @@ def _describe_success(result: Result, t: Translator) -> Markup:
 
 def _describe_order(result: Result, t: Translator) -> Markup:
     order = format_ranking(result, t)
-    if result.is_remote or result.is_preparatory:
+    if result.is_remote or result.is_preparatory or result.is_after_meeting:
         return t("The units' ranking: %(order)s.", order=order)
     return t("The meeting's ranking: %(order)s.", order=order)
 
@@ -314,7 +314,7 @@ def _describe_election(result: Result, t: Translator) -> Markup:
         "office": office_name(OFFICE_OF[result.kind], result.cluster_kind, t),
         "year": result.office_year,
     }
-    if result.is_remote or result.is_preparatory:
+    if result.is_remote or result.is_preparatory or result.is_after_meeting:
         return t("The units elect %(units)s as %(office)s for %(year)s.", **params)
     return t("The meeting elects %(units)s as %(office)s for %(year)s.", **params)
 
@@ -364,7 +364,52 @@ def _describe_failure(result: Result, t: Translator) -> Markup:
         if _is_among_units(result):
             return t("No candidate reached the required majority.")
         return t("No option reached the required majority.")
-    return t("The motion did not reach the required majority, and has not passed.")
+    return _describe_rejection(result, t)
+
+
+def _describe_rejection(result: Result, t: Translator) -> Markup:
+    """Say that a vote for or against has failed, and name whoever stood alone in it."""
+    if not result.options:
+        return t("The motion did not reach the required majority, and has not passed.")
+    name = result.names[result.options[0].key].name
+    if result.kind not in OFFICE_OF:
+        return t("%(name)s did not reach the required majority, and is not chosen.", name=name)
+    return t(
+        "%(unit)s did not reach the required majority, and is not elected as %(office)s for "
+        "%(year)s.",
+        unit=name,
+        office=office_name(OFFICE_OF[result.kind], result.cluster_kind, t),
+        year=result.office_year,
+    )
+
+
+def has_nominees(result: Result) -> bool:
+    """Say whether some units stood in a vote, unlike a free ballot that lists nearly all."""
+    if result.method is Method.RANK or not _is_among_units(result):
+        return False
+    if result.count is None:
+        return len(result.options) == 1
+    # A free ballot for the deputy leaves out the new head.
+    return len(result.options) < result.count.sizes.entitled - 1
+
+
+def name_nominees(result: Result, t: Translator) -> Markup:
+    """Name who stood in a vote whose figures are not given, unless its outcome names them."""
+    if not has_nominees(result) or (result.count and result.method is Method.APPROVE):
+        return Markup()
+    names = result.by_name([option.key for option in result.options])
+    return t("On the ballot: %(names)s", names="; ".join(names))
+
+
+def describe_absentees(result: Result, t: Translator) -> Markup:
+    """Say how many units were away from a meeting's vote; nothing if none was."""
+    if not result.absent_count:
+        return Markup()
+    return t.n(
+        "Absent from the vote: %(count)s unit",
+        "Absent from the vote: %(count)s units",
+        result.absent_count,
+    )
 
 
 def _is_among_units(result: Result) -> bool:
@@ -460,6 +505,8 @@ def _abbreviate_choice(result: Result, count: Count, t: Translator) -> Markup:
     if result.terms.is_poll:
         return _abbreviate_poll(result, count, t)
     winners = t.joined([result.names[key].short_name for key in result.elected])
+    if winners and result.kind in OFFICE_OF:
+        winners = t("%(unit)s is elected", unit=winners)
     further = {
         "run_off": t("run-off needed"),
         "second_round": t("second round needed"),
@@ -493,7 +540,10 @@ def _name_verdict(result: Result, t: Translator) -> Markup:
         return t("%(unit)s is not elected", unit=unit)
     if result.is_unapplied:
         return t("passed, but not applied")
-    return t("passed") if result.passed else t("not passed")
+    verdict = t("passed") if result.passed else t("not passed")
+    if result.options:
+        return Markup("{}: {}").format(result.names[result.options[0].key].short_name, verdict)
+    return verdict
 
 
 def _abbreviate_void(result: Result, t: Translator) -> Markup:

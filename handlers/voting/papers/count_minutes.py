@@ -87,6 +87,8 @@ def _add_count(paper: Official, result: Result, named: Sequence[NamedVote], t: T
         by_all = unanimous and count.sizes.cast == count.sizes.entitled
         if not by_all:
             _add_terms(paper, result, t)
+    if (count is None or result.few) and (nominees := results_words.name_nominees(result, t)):
+        paper.say(f"{to_paper_text(nominees)}.")
     for sentence in describe_last_calls(result, t):
         paper.say(sentence)
     outcome = to_paper_text(results_words.describe_outcome(result, t))

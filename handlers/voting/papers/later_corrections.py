@@ -34,7 +34,7 @@ def find_closing_table(session: Session, state: Minutes, table: ScoreTable) -> S
     if earlier is None:
         return None
     prepared = state.preparation.results if state.preparation else ()
-    votes = (*state.earlier_votes, *state.results, *prepared)
+    votes = (*state.prior_votes, *state.earlier_votes, *state.results, *prepared)
     passed = {x.table_version for x in votes if x.passed and 0 < x.table_version <= earlier.version}
     approval = TableApproval.OUTDATED if passed else TableApproval.NONE
     return replace(

@@ -10,6 +10,7 @@ from handlers.paging import select_page
 from handlers.screen import Button, Screen, button, compose, join_lines, join_paragraphs
 from handlers.voting.outcome.result_sentence import state_result
 from handlers.voting.outcome.results_words import format_result_title
+from handlers.voting.papers.resolution import introduce_prior_vote
 from models.voting.queries.minutes import Minutes
 
 _PAGE_LENGTH = 1600
@@ -30,6 +31,10 @@ def render_decisions(minutes: Minutes, page: int, t: Translator) -> Screen:
     ]
     if not decisions:
         decisions.append(t("Nothing was put to the vote."))
+    decisions += [
+        join_lines(introduce_prior_vote(result, t), state_result(result, t))
+        for result in minutes.prior_votes
+    ]
     if minutes.tasks:
         decisions.append(t("Agreed tasks: %(text)s", text=minutes.tasks))
     if minutes.conclusion:

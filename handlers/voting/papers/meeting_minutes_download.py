@@ -9,7 +9,6 @@ from handlers.arguments import PageNumber
 from handlers.documents.file_names import build_file_name
 from handlers.documents.paper_content import SUFFIXES, make_deferred_paper_file
 from handlers.documents.stored_editions import in_cluster_language
-from handlers.dossier.dossier_details_view import suggest_conclusion
 from handlers.meetings import rollcall_view as view
 from handlers.meetings.rollcall import load_roll_as_keeper
 from handlers.scoring.score_table.ranking import find_agreed_table
@@ -25,8 +24,7 @@ from models.dossier.rules.dossier import PaperKind
 from models.meetings.queries.rollcall import Roll, load_roll_call
 from models.meetings.tables import REVIEWED, MeetingKind
 from models.scoring.queries.score_table.scores import ScoreTable
-from models.scoring.rules.stages import TableApproval
-from models.voting.queries.minutes import Minutes, load_minutes, only_announces_results
+from models.voting.queries.minutes import Minutes, load_minutes
 from models.voting.rules.conference import StepKind
 from models.year.queries.half_years import Half
 
@@ -65,9 +63,7 @@ def make_minutes_pdf(turn: Turn, state: Roll) -> File:
 def _make_handouts(turn: Turn, state: Roll, *, with_annex: bool = False) -> list[File]:
     table = _find_reviewed_table(turn, state)
     corrected_on, sent_on = _find_correction_dates(turn, state)
-    return make_minutes_files(
-        turn, state, table, corrected_on, sent_on, with_annex=with_annex, is_handout=True
-    )
+    return make_minutes_files(turn, state, table, corrected_on, sent_on, with_annex=with_annex)
 
 
 def make_minutes_files(
@@ -78,12 +74,10 @@ def make_minutes_files(
     sent_on: date | None,
     *,
     with_annex: bool = False,
-    is_handout: bool = False,
 ) -> list[File]:
     """Return the minutes with these agreed points as Word and PDF.
 
-    With both dates they say that they correct the minutes that were sent. A handout proposes the
-    usual conclusion where none is written; the dossier's copy waits for the head to confirm it.
+    With both dates they say that they correct the minutes that were sent.
     """
     turn = in_cluster_language(turn, state.cluster_id)
     minutes = load_minutes(turn.session, state, turn.now)
@@ -92,15 +86,6 @@ def make_minutes_files(
     if table and state.kind is MeetingKind.PREPARATORY:
         minutes, table = _drop_conference_decisions(turn, minutes, table)
     closing_table = find_closing_table(turn.session, minutes, table) if table else None
-    shown = None if minutes.later_lock_at else closing_table or table
-    if is_handout and shown and shown.approval is TableApproval.APPROVED and state.closed_at:
-        review = Half(state.cluster_id, state.year, shown.period.code)
-        is_preparatory = state.kind is MeetingKind.PREPARATORY
-        only_announces = only_announces_results(turn.session, state.meeting_id)
-        usual = suggest_conclusion(
-            review, turn.t, is_preparatory=is_preparatory, only_announces=only_announces
-        )
-        minutes = replace(minutes, conclusion=minutes.conclusion or usual)
     paper = minutes_paper(
         minutes, turn.t, table, with_annex=with_annex, closing_table=closing_table
     )

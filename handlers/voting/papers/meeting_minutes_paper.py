@@ -1,7 +1,7 @@
 """A meeting's minutes (*biên bản*): a short body to sign, and an annex for checking it."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import count
 
@@ -25,7 +25,7 @@ from handlers.scoring.papers import score_table_words
 from handlers.scoring.papers.correction_words import describe_corrections
 from handlers.voting.conference.words import list_step_names
 from handlers.voting.papers.attendance import add_attendance, format_long_moment
-from handlers.voting.papers.corrections import add_reopenings
+from handlers.voting.papers.corrections import add_corrections, add_reopenings
 from handlers.voting.papers.later_corrections import (
     describe_corrected_totals,
     describe_dated_vote,
@@ -38,7 +38,9 @@ from handlers.voting.papers.preparatory_decisions import add_decisions
 from handlers.voting.papers.resolution import (
     add_resolutions,
     cite_checkpoint,
+    describe_votes,
     drop_table_versions,
+    introduce_prior_vote,
     list_vote_notes,
     make_programme_sort_key,
     number_criteria_votes,
@@ -88,6 +90,7 @@ def build_minutes_paper(
             paper.say(line)
     if state.preparation:
         add_decisions(paper, state.preparation, next(parts), t)
+    _add_prior_votes(paper, state, table, parts, t)
     if state.score_changes or state.table_events:
         paper.heading(f"{next(parts)}. {to_paper_text(t('POINTS CHANGED AT THE MEETING'))}")
         add_score_changes(paper, state, state.results, t)
@@ -123,6 +126,17 @@ def build_minutes_paper(
         ]
         add_audit_annex(paper, annex, t)
     return paper
+
+
+def _add_prior_votes(
+    paper: Official, state: Minutes, table: ScoreTable | None, parts: Iterator[str], t: Translator
+) -> None:
+    if state.prior_votes:
+        paper.heading(f"{next(parts)}. {to_paper_text(t('VOTED ON BEFORE THE MEETING'))}")
+    for vote in drop_table_versions(state.prior_votes, table.version if table else 0, t):
+        figures = describe_votes(vote, state.named.get(vote.motion_id, ()), t, with_form=True)
+        paper.say(f"- {to_paper_text(introduce_prior_vote(vote, t))} {figures}")
+        add_corrections(paper, t, vote)
 
 
 def _add_earlier_votes(
@@ -223,6 +237,9 @@ def _list_conclusions(state: Minutes, t: Translator) -> list[str]:
     kinds = {step.kind for step in held.steps}
     if StepKind.AGREEMENT in kinds:
         conclusions.append(_describe_signing(held, t))
+        if held.absent_signers:
+            units = "; ".join(held.absent_signers)
+            conclusions.append(t("Signed remotely, without attending: %(units)s.", units=units))
         if held.sign_by:
             conclusions.append(
                 t("The other units can sign until %(day)s.", day=t.date(held.sign_by))

@@ -5,6 +5,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from types import MappingProxyType
 
+from markupsafe import Markup
+
 from handlers.criteria.version_words import introduce_changes_in_minutes, list_criteria_changes
 from handlers.documents.paper_content import Official, to_paper_text
 from handlers.formatting import explain_extension
@@ -103,6 +105,15 @@ def format_question_heading(number: int | str, result: Result, t: Translator) ->
     return f"{number}. {to_paper_text(results_words.format_result_title(result, t))}"
 
 
+def introduce_prior_vote(result: Result, t: Translator) -> Markup:
+    """Give the subject and day of a vote that was counted before the meeting."""
+    return t(
+        "“%(title)s”, voted on outside the meeting and counted on %(day)s:",
+        title=to_paper_text(results_words.format_result_title(result, t)).removesuffix("."),
+        day=t.date(result.closed_at) if result.closed_at else "",
+    )
+
+
 def format_votes(result: Result, votes: int | str, t: Translator) -> str:
     """Return a number of votes: an open vote counts units, and only a secret one has ballots."""
     if result.form is VotingForm.OPEN:
@@ -168,7 +179,7 @@ def is_unanimous(result: Result) -> bool:
 def describe_votes(
     result: Result, named: Sequence[NamedVote], t: Translator, *, with_form: bool = False
 ) -> str:
-    """Word a vote's outcome and its figures, leaving out every zero except a poll's."""
+    """Word a vote's outcome and its figures, leaving out every zero but a poll's or nominee's."""
     figures = _describe_count(result, named, t, with_form=with_form)
     return " ".join([figures, *describe_last_calls(result, t)])
 
@@ -194,7 +205,16 @@ def _describe_count(
     tie_break = to_paper_text(results_words.describe_tie_break(result, t))
     if result.count is None or result.few or result.method is Method.COMMENT:
         # A lot is drawn in public, so it is stated even where the figures are withheld.
-        return f"{outcome.removesuffix('.')}{form}. {tie_break}".strip()
+        others = (
+            results_words.name_nominees(result, t),
+            results_words.describe_absentees(result, t),
+        )
+        sentences = (
+            f"{outcome.removesuffix('.')}{form}.",
+            tie_break,
+            *(f"{to_paper_text(other)}." for other in others if other),
+        )
+        return " ".join(filter(None, sentences))
     if result.method is Method.APPROVE and result.passed:
         sentence = t(
             "%(outcome)s, with %(votes)s in favour (%(share)s)",
@@ -204,15 +224,16 @@ def _describe_count(
         outcome = f"{to_paper_text(sentence)}{form}."
         keys = []
     elif result.method is Method.APPROVE:
+        outcome = f"{outcome.removesuffix('.')}{form}."
         keys = [YES]
     elif result.terms.is_poll:
         outcome = f"{outcome.removesuffix('.')}{form}. {to_paper_text(describe_poll_rule(t))}"
         keys = [*results_words.sort_option_keys(result)]
     else:
         outcome = f"{outcome.removesuffix('.')}{form}." if form else outcome
-        keys = [
-            key for key in results_words.sort_option_keys(result) if result.count.votes.get(key)
-        ]
+        keys = [*results_words.sort_option_keys(result)]
+        if not results_words.has_nominees(result):
+            keys = [key for key in keys if result.count.votes.get(key)]
     figures = [describe_option(result, key, t) for key in keys]
     figures += _list_other_ballots(result, named, t)
     text = f"{outcome} {'; '.join(figures)}.".strip() if figures else outcome
@@ -259,15 +280,10 @@ def _list_other_ballots(result: Result, named: Sequence[NamedVote], t: Translato
             units = "; ".join(vote.unit.name for vote in named if vote.marks == marks)
             figure = f"{to_paper_text(label)}: {format_votes(result, number, t)}"
             yield f"{figure} ({units})" if units else figure
-    silent = results_words.get_base_size(result) - count.sizes.cast - result.absent_count
-    if absent := result.absent_count:
-        yield to_paper_text(
-            t.n(
-                "Absent from the vote: %(count)s unit",
-                "Absent from the vote: %(count)s units",
-                absent,
-            )
-        )
+    if result.absent_count:
+        yield to_paper_text(results_words.describe_absentees(result, t))
+    expected = min(results_words.get_base_size(result), count.sizes.entitled - result.absent_count)
+    silent = expected - count.sizes.cast
     if silent > 0:
         yield to_paper_text(
             t.n("Did not vote: %(count)s unit", "Did not vote: %(count)s units", silent)

@@ -20,6 +20,7 @@ from models.pledges.queries.agreement import (
     find_current_agreement_id,
     require_signing_leader,
 )
+from models.pledges.queries.ceremony import list_joint_signers
 from models.pledges.refusals import (
     AgreementReplaced,
     CommentsBeforeSigning,
@@ -146,13 +147,13 @@ def record_paper_signature(
     """Record that a unit has signed on paper, with the scanned page.
 
     Who: the cluster's head. When: the unit has not signed. Does: stores a signature; with `unit_id`
-    0, one for each unit that has not answered. Refuses: NotForYou, NotYourCluster,
-    AgreementReplaced, SignedAlready.
+    0, one for each of `list_joint_signers`. Refuses: NotForYou, NotYourCluster, AgreementReplaced,
+    SignedAlready.
     """
     agreement = agreement_for(session, me, agreement_id, local_date(now))
     require_signing_leader(me, agreement.cluster_id, agreement.year)
-    silent = [unit.unit_id for unit in agreement.units if unit.signed is None]
-    for signer_id in [unit_id] if unit_id else silent:
+    joint = list_joint_signers(session, agreement, local_date(now))
+    for signer_id in [unit_id] if unit_id else [unit.unit_id for unit in joint]:
         _keep(
             session, me, agreement, signer_id, now, signed=True, sha256=sha256, file_name=file_name
         )

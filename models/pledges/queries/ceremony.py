@@ -1,16 +1,19 @@
-"""When and where an agreement is signed, and whose term as head it belongs to."""
+"""When, where and by whom an agreement is signed, and whose term as head it belongs to."""
 
+from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
+from operator import attrgetter
 
 from sqlmodel import Session, col, select
 
 from models.meetings.queries.meeting import find_start_time
-from models.meetings.tables import Meeting, MeetingKind
+from models.meetings.queries.rollcall import list_roll_units
+from models.meetings.tables import Meeting, MeetingKind, is_after_last_day
 from models.people.queries.year_kind import load_year_kind
 from models.people.rules.year_head import list_years_headed
 from models.people.tables import Office, OfficeTerm
-from models.pledges.queries.agreement import AgreementState
+from models.pledges.queries.agreement import AgreementState, UnitWord
 from models.shared.dates import local_date
 
 
@@ -39,16 +42,36 @@ def load_ceremony(session: Session, agreement: AgreementState, today: date) -> C
 def _find_signing_meeting(
     session: Session, agreement: AgreementState, today: date
 ) -> Meeting | None:
-    """Find the year's launch, or else the last year's closing conference, if units sign there."""
+    """Find the meeting at which the units sign, if they sign at one."""
+    for meeting in _list_occasions(session, agreement):
+        if _is_signed_on(agreement, local_date(find_start_time(meeting)), today):
+            return meeting
+    return None
+
+
+def list_joint_signers(session: Session, agreement: AgreementState, today: date) -> list[UnitWord]:
+    """List the units for which one signed page counts: those that have not answered.
+
+    A page from a meeting counts only for the units that were there.
+    """
+    silent = [unit for unit in agreement.units if unit.signed is None]
+    occasions = _list_occasions(session, agreement)
+    for meeting in sorted(occasions, key=attrgetter("starts_at"), reverse=True):
+        units = list_roll_units(session, meeting, today)
+        present = {unit.unit_id for unit in units if unit.here}
+        if present and not is_after_last_day(meeting, agreement.at):
+            return [unit for unit in silent if unit.unit_id in present]
+    return silent
+
+
+def _list_occasions(session: Session, agreement: AgreementState) -> Iterator[Meeting]:
+    """Yield the meetings that launch the agreement's year, then those that close the last one."""
     occasions = ((MeetingKind.SIGNING, agreement.year), (MeetingKind.YEAR_END, agreement.year - 1))
     for kind, year in occasions:
         query = select(Meeting).filter_by(
             cluster_id=agreement.cluster_id, kind=kind, year=year, cancelled_at=None
         )
-        for meeting in session.exec(query.order_by(col(Meeting.starts_at))).all():
-            if _is_signed_on(agreement, local_date(find_start_time(meeting)), today):
-                return meeting
-    return None
+        yield from session.exec(query.order_by(col(Meeting.starts_at))).all()
 
 
 def _is_signed_on(agreement: AgreementState, day: date, today: date) -> bool:

@@ -230,6 +230,7 @@ def test_units_that_were_never_there_together_are_no_quorum(held):
         units=units,
         reader_name="",
         is_closed_late=False,
+        reopens_on=None,
     )
 
     assert "cùng lúc có mặt nhiều nhất 1/8 đơn vị" in describe_meeting_quorum(

@@ -243,7 +243,7 @@ def test_minutes_name_only_those_who_accepted_voted_or_counted(flat):
     assert "Đại diện đơn vị" not in body
 
 
-def test_a_unit_that_was_only_ticked_is_represented_by_its_only_joined_leader(flat):
+def test_a_unit_that_was_only_ticked_is_not_represented_by_whoever_holds_its_code(flat):
     conference = Conference(flat)
     flat.do(lambda session: session.execute(delete(Account)).rowcount)
     conference.add_leader("Kho bạc", "Vũ Duy Nhất")
@@ -251,7 +251,8 @@ def test_a_unit_that_was_only_ticked_is_represented_by_its_only_joined_leader(fl
         conference.add_leader("Hải quan", name)
     body, _ = conference.read_minutes()
 
-    assert "Vũ Duy Nhất" in body
+    assert "Vũ Duy Nhất" not in body
+    assert "- Đại diện Kho bạc" in body
     assert "Vũ Thứ" not in body
     assert conference.name_leader("Dự trữ") not in body, "she is only in the roster"
 

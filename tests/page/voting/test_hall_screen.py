@@ -12,7 +12,7 @@ from lxml import html
 from models.meetings.actions import rollcall
 from models.meetings.actions.meeting import cancel_meeting
 from models.meetings.refusals import MeetingCancelled
-from models.meetings.tables import HallCode, Meeting
+from models.meetings.tables import HallCode, Meeting, Presence
 from models.people.actions.signing_in.invitation_codes import hash_code
 from models.voting.actions.conferences import hall_codes
 from models.voting.rules.motion import MotionKind, VotingForm
@@ -188,3 +188,18 @@ def test_a_cancelled_meeting_gets_no_code(flat):
         called.doing(make_code, "Cục Thuế")
 
     assert len(flat.rows(HallCode)) == 1
+
+
+async def test_a_result_names_its_defeated_candidate_and_counts_the_absent(stage, room, projector):
+    room.by(rollcall.mark_unit_departed, room.meeting_id, stage.rows(Presence)[-1].id)
+    stage.clock.advance(timedelta(minutes=1))
+    motion_id = room.add(MotionKind.HEAD, VotingForm.OPEN, options=room.unit_options(NAMES[4]))
+    room.open()
+    for unit in stage.rows(Presence, left_at=None):
+        room.cast(motion_id, dict(room.units())[unit.unit_id], "no")
+    await room.run_out(motion_id)
+
+    slide = await projector.read()
+
+    assert f"{NAMES[4]} không đạt tỷ lệ quy định nên không trúng cử" in slide
+    assert "Vắng mặt khi biểu quyết: 1 đơn vị" in slide

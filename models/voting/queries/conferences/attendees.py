@@ -11,14 +11,13 @@ from models.people.queries.members import Speaker, list_representatives
 from models.people.tables import Role
 from models.shared.dates import local_date
 from models.voting.queries.results import Result
-from models.voting.rules.motion import VotingForm
 from models.voting.tables import Elector, HandCheck, OpenVote, PaperCount, Turnout
 
 
 def find_attendees(
     session: Session, roll: Roll, motion_ids: Sequence[int]
 ) -> dict[int, tuple[Speaker, ...]]:
-    """Map each unit to who took part, else who accepted, else its proxy or only joined leader."""
+    """Map each unit to who took part, else who accepted, else its proxy; else to nobody."""
     people = list_representatives(session, roll.cluster_id, local_date(roll.starts_at))
     active = _list_active(session, roll, motion_ids)
     replies = select(Invitee.unit_id, Invitee.replied_by).where(
@@ -36,7 +35,6 @@ def find_attendees(
             [speaker for speaker in staff if (unit.unit_id, speaker.person_id) in active]
             or [speaker for speaker in staff if (unit.unit_id, speaker.person_id) in accepted]
             or [x for x in staff if x.role != Role.LEADER and (unit.unit_id, x.person_id) in voters]
-            or _find_only_leader(unit, staff)
         )
     return attendees
 
@@ -62,19 +60,17 @@ def find_units_with_stand_in(
     return frozenset(replaced - led)
 
 
-def count_absent_units(session: Session, roll: Roll, result: Result) -> int:
-    """Count the units in a vote's base that were away all through it and cast nothing."""
+def count_absent_units(session: Session, units: Sequence[RollUnit], result: Result) -> int:
+    """Count the entitled units that were away all through a meeting's vote, and cast nothing."""
     count = result.count
     opened_at = result.opened_at
     closed_at = result.closed_at
-    if not (count and count.needs and opened_at and closed_at and roll.attended):
+    if not (count and opened_at and closed_at and any(unit.stays for unit in units)):
         return 0
-    if result.is_after_meeting or result.form is VotingForm.PAPER:
+    if result.is_after_meeting:
         return 0
     electors = select(Elector.unit_id).filter_by(motion_id=result.motion_id, excluded=False)
     entitled = set(session.exec(electors))
-    if count.needs[0].size != len(entitled):
-        return 0
     voted = {
         unit_id
         for table in (OpenVote, Turnout)
@@ -82,18 +78,11 @@ def count_absent_units(session: Session, roll: Roll, result: Result) -> int:
     }
     present = {
         unit.unit_id
-        for unit in roll.units
+        for unit in units
         for stay in unit.stays
         if stay.span.since <= closed_at and (stay.span.until or closed_at) >= opened_at
     }
     return min(len(entitled - voted - present), len(entitled) - count.sizes.cast)
-
-
-def _find_only_leader(unit: RollUnit, staff: Sequence[Speaker]) -> list[Speaker]:
-    """Return the unit's one leader who has joined, unless its reply says that she stays away."""
-    leaders = [speaker for speaker in staff if speaker.role == Role.LEADER and speaker.joined]
-    stays_away = unit.reply in (Reply.SUBSTITUTE, Reply.EXCUSED)
-    return leaders if len(leaders) == 1 and not stays_away else []
 
 
 def _list_active(

@@ -333,9 +333,13 @@ def _are_criteria_adopted(_session: Session, _conference: Conference, step: Step
     return any(motion.result and read_count(motion.result).passed for motion in step.motions)
 
 
-def _has_every_unit_answered(_session: Session, conference: Conference, _step: Step) -> bool:
+def _have_those_present_answered(_session: Session, conference: Conference, _step: Step) -> bool:
     agreement = conference.agreement
-    return agreement is not None and all(unit.signed is not None for unit in agreement.units)
+    if agreement is None:
+        return False
+    silent = {unit.unit_id for unit in agreement.units if unit.signed is None}
+    present = {unit.unit_id for unit in conference.units if unit.here}
+    return not (silent & present if present else silent)
 
 
 def _was_held(_session: Session, conference: Conference, step: Step) -> bool:
@@ -349,7 +353,7 @@ _IS_DONE: dict[StepKind, Callable[[Session, Conference, Step], bool]] = {
     StepKind.HONOURS: _are_honours_proposed,
     StepKind.ELECTION: _is_decided,
     StepKind.CRITERIA: _are_criteria_adopted,
-    StepKind.AGREEMENT: _has_every_unit_answered,
+    StepKind.AGREEMENT: _have_those_present_answered,
     StepKind.OTHER: lambda _session, _conference, step: not (step.drafts or step.undecided),
     StepKind.CLOSE: lambda _session, conference, _step: conference.meeting.closed_at is not None,
 }

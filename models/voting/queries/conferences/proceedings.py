@@ -58,6 +58,8 @@ class Proceedings:
     """The agreement's deadline, if units still had time to sign it."""
     signed_names: tuple[str, ...] = ()
     """The units that had signed the agreement."""
+    absent_signers: tuple[str, ...] = ()
+    """Those of them that did not attend, and signed in the bot."""
     named_head: str = ""
     """The unit that was recorded as the next head without an election."""
     head_named_on: date | None = None
@@ -75,7 +77,8 @@ def read_proceedings(session: Session, meeting_id: int, until: datetime) -> Proc
     events = [HeldStep(StepKind.ROLL, since), *_list_events(session, conference, locks, until)]
     held = sorted((event for event in events if since <= event.at <= until), key=lambda x: x.at)
     units = conference.agreement.units if conference.agreement else ()
-    signed = tuple(unit.name for unit in units if unit.signed and unit.at and unit.at <= until)
+    signed = [unit for unit in units if unit.signed and unit.at and unit.at <= until]
+    absent = {unit.unit_id for unit in conference.units if not unit.stays}
     voted_offices, skipped_offices = _divide_offices(session, conference, until)
     named_head = _find_named_head(session, conference, until)
     named_at = find_naming_time(session, meeting.cluster_id, meeting.year) if named_head else None
@@ -89,7 +92,8 @@ def read_proceedings(session: Session, meeting_id: int, until: datetime) -> Proc
         skipped_offices=skipped_offices,
         reopenings=list_reopenings(session, meeting_id, until),
         sign_by=conference.agreement.find_open_deadline(until) if conference.agreement else None,
-        signed_names=signed,
+        signed_names=tuple(unit.name for unit in signed),
+        absent_signers=tuple(x.name for x in signed if x.unit_id in absent and not x.sha256),
         named_head=named_head,
         head_named_on=find_day_outside_meeting(meeting, named_at) if named_at else None,
     )

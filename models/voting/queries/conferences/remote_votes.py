@@ -1,4 +1,4 @@
-"""The remote votes that ended at a meeting."""
+"""The remote votes that a meeting's minutes give: those that ended at it, or before it."""
 
 from datetime import datetime
 
@@ -8,13 +8,33 @@ from models.meetings.tables import REVIEWED, Meeting
 from models.voting.queries.conferences.programme import find_review
 from models.voting.queries.due_decisions import find_review_of_vote
 from models.voting.queries.shortened_votes import list_shortened_votes
-from models.voting.tables import Motion, ReviewSession
+from models.voting.rules.score_motion import CHANGE
+from models.voting.tables import Motion, MotionState, ReviewSession
 
 
 def list_votes_ended_at(
     session: Session, meeting: Meeting, since: datetime, until: datetime | None
 ) -> list[Motion]:
     """List the votes on a meeting's review that it did not open, and that ended in these hours."""
+    return [
+        motion
+        for motion in _list_review_votes(session, meeting, since)
+        if motion.closed_at and since <= motion.closed_at <= (until or motion.closed_at)
+    ]
+
+
+def list_votes_counted_before(session: Session, meeting: Meeting, since: datetime) -> list[Motion]:
+    """List the remote votes on a meeting's table, honours and offices that were counted earlier."""
+    return [
+        motion
+        for motion in _list_review_votes(session, meeting, since)
+        if motion.state is MotionState.CLOSED and CHANGE not in motion.subject
+        if motion.closed_at and motion.closed_at < since
+    ]
+
+
+def _list_review_votes(session: Session, meeting: Meeting, since: datetime) -> list[Motion]:
+    """List the remote votes on a meeting's review that were opened before `since`."""
     if meeting.kind not in REVIEWED:
         return []
 
@@ -22,12 +42,9 @@ def list_votes_ended_at(
         select(Motion)
         .join(ReviewSession, col(ReviewSession.id) == Motion.session_id)
         .where(Motion.cluster_id == meeting.cluster_id, col(ReviewSession.meeting_id).is_(None))
-        .where(col(Motion.opened_at) < since, col(Motion.closed_at) >= since)
+        .where(ReviewSession.year >= meeting.year, col(Motion.opened_at) < since)
         .order_by(col(Motion.id))
     )
-    if until is not None:
-        query = query.where(col(Motion.closed_at) <= until)
-
     votes = []
     for motion in session.exec(query).all():
         review = find_review_of_vote(session, motion, since)
