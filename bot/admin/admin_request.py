@@ -13,6 +13,7 @@ from starlette.requests import Request
 from starlette.responses import RedirectResponse, Response
 from starlette.routing import Route
 
+from bot.admin.links import ROOT, SIGN_IN
 from bot.clock import Clock
 from bot.config import Config
 from bot.database import Database
@@ -32,8 +33,6 @@ from models.shared.refusals import Refusal
 from models.voting.actions.corrections.comparison import keep_decisions
 
 T = TypeVar("T")
-ROOT = "/quan-tri"
-SIGN_IN = "/vao"
 REFUSED = 422
 
 

@@ -4,11 +4,13 @@ from datetime import datetime
 
 from sqlmodel import Session
 
-from bot.admin.admin_request import ROOT, SIGN_IN
 from bot.config import Config
 from models.admin.actions.sign_in import list_keys, make_link, make_spare_link
 from models.admin.tables import AdminRole
 from models.people.queries.members import has_any_cluster
+
+ROOT = "/quan-tri"
+SIGN_IN = "/vao"
 
 
 def create_link(session: Session, config: Config, role: AdminRole, now: datetime) -> str:

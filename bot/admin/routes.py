@@ -18,7 +18,8 @@ from bot.admin import (
     settings,
     sign_in,
 )
-from bot.admin.admin_request import SIGN_IN, AdminPage, Services
+from bot.admin.admin_request import AdminPage, Services
+from bot.admin.links import SIGN_IN
 from models.admin.tables import AdminRole
 
 _admins_only = partial(AdminPage, needs=AdminRole.ADMIN)

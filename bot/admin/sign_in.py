@@ -4,8 +4,8 @@ from functools import partial
 
 from starlette.responses import Response
 
-from bot.admin.admin_request import SIGN_IN, Visit, redirect_to, respond_with_file
-from bot.admin.links import create_link, create_spare_link
+from bot.admin.admin_request import Visit, redirect_to, respond_with_file
+from bot.admin.links import SIGN_IN, create_link, create_spare_link
 from bot.page.signing_in.visitor_cookies import describe_browser
 from models.admin.actions.sign_in import end_key, list_keys, use_link, withdraw_key
 from models.admin.tables import AdminRole

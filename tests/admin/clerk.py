@@ -4,7 +4,8 @@ import contextlib
 
 from lxml import html
 
-from bot.admin.admin_request import ROOT, AdminVisits, Services
+from bot.admin.admin_request import AdminVisits, Services
+from bot.admin.links import ROOT
 from bot.admin.routes import list_admin_routes
 from bot.config import Config
 from bot.page.service import serve_page

@@ -3,7 +3,7 @@
 import pytest
 from playwright.async_api import expect
 
-from bot.admin.admin_request import ROOT
+from bot.admin.links import ROOT
 from models.admin.actions.broadcasts import send_notice
 from models.people.tables import Cluster
 from tests.admin.clerk import NAME, UNITS

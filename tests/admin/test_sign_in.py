@@ -6,8 +6,7 @@ from datetime import timedelta
 import pytest
 from typer.testing import CliRunner
 
-from bot.admin.admin_request import ROOT
-from bot.admin.links import offer_first_link
+from bot.admin.links import ROOT, offer_first_link
 from bot.admin.routes import PAGES
 from bot.commands.cli import app
 from models.admin.tables import AdminKey, AdminRole

@@ -5,7 +5,7 @@ That every such page turns strangers away is tested in `tests/admin/test_sign_in
 
 import pytest
 
-from bot.admin.admin_request import ROOT
+from bot.admin.links import ROOT
 from models.admin.tables import AdminRole
 from models.people.tables import Invitation
 from models.shared.messaging_tables import Letter

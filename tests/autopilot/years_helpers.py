@@ -6,7 +6,7 @@ from datetime import date, datetime, time, timedelta
 
 from sqlmodel import select
 
-from bot.admin.admin_request import ROOT, SIGN_IN
+from bot.admin.links import ROOT, SIGN_IN
 from bot.jobs.calendar_run import CalendarJob
 from bot.playground.telegram.state import DEFAULT_TOKEN
 from models.reminders.actions.due_reminders import due_clusters

@@ -698,6 +698,17 @@ def test_the_help_needs_nothing_of_the_product():
     assert not heavy & set(loaded.stdout.split())
 
 
+def test_an_administrators_link_is_made_without_the_pages():
+    look = "import sys, bot.admin.links; print(*sys.modules)"
+    loaded = subprocess.run(
+        [sys.executable, "-c", look], cwd=ROOT, capture_output=True, text=True, check=True
+    )
+
+    modules = set(loaded.stdout.split())
+    assert "bot.admin.links" in modules
+    assert not modules & {"starlette", "handlers.routing_tables"}
+
+
 def test_the_server_loads_the_libraries_for_push_only_when_they_are_needed():
     look = "import sys, bot.serve; print(*sys.modules)"
     loaded = subprocess.run(

@@ -2,7 +2,7 @@
 
 import re
 
-from bot.admin.admin_request import ROOT, SIGN_IN
+from bot.admin.links import ROOT, SIGN_IN
 from tests.admin.clerk import new_secret
 from tests.journeys.people_helpers import OfficePC, ZaloUser
 from tests.journeys.year_helpers import let_days_pass, take_task, wait_for_news

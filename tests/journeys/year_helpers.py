@@ -2,7 +2,7 @@
 
 import re
 
-from bot.admin.admin_request import ROOT, SIGN_IN
+from bot.admin.links import ROOT, SIGN_IN
 from tests.admin.clerk import new_secret
 from tests.criteria.own_tables import word_file
 from tests.journeys.people_helpers import OfficePC

@@ -8,7 +8,8 @@ from datetime import UTC, datetime, time, timedelta
 from sqlalchemy import func
 from sqlmodel import col, select
 
-from bot.admin.admin_request import ROOT, SIGN_IN, AdminVisits, Services
+from bot.admin.admin_request import AdminVisits, Services
+from bot.admin.links import ROOT, SIGN_IN
 from bot.admin.routes import list_admin_routes
 from bot.config import Config
 from bot.jobs.calendar_run import CalendarJob

@@ -6,7 +6,7 @@ from datetime import date
 import pytest
 from alembic import command
 
-from bot.admin.admin_request import ROOT
+from bot.admin.links import ROOT
 from bot.database import Database, alembic_config
 from handlers.i18n import translator
 from handlers.reminders.duty_view import format_duty_deadline
