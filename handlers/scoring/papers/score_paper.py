@@ -256,6 +256,8 @@ def _list_reasons(table: ScoreTable, part: Group, t: Translator) -> Iterator[str
 
 def _describe_steps(table: ScoreTable, item: TableItem, t: Translator) -> str:
     """Give an item's first points and each change with its own reason; nothing without a reason."""
+    if not item.reasons:  # most items have none, and their steps are slow to list
+        return ""
     steps = score_table_words.list_scoring_steps(item, table)
     changes = [x for x in steps if score_table_words.compute_layer_difference(item, x, table)]
     if not any(item.reasons.get(layer) for layer in changes):

@@ -43,10 +43,9 @@ from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions import stage_changes
 from models.scoring.actions.score_table.self_scores import publish_self_scores
-from models.scoring.queries.derived_periods import load_agreed_totals
 from models.scoring.queries.period import PeriodState, period_state
-from models.scoring.queries.progress_board import load_board
-from models.scoring.queries.score_table.published import find_agreed_rank
+from models.scoring.queries.progress_board import load_board, owes_sheet
+from models.scoring.queries.score_table.published import find_agreed_result
 from models.scoring.queries.score_table.ranking import objections_in, score_table
 from models.scoring.queries.score_table.reopening import was_published_again
 from models.scoring.queries.score_table.scores import ScoreTable, TableRow
@@ -330,8 +329,7 @@ def write_stage_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
             return view.render_appraisal_call(state, duty, turn.t)
     announces_appraisal = "without_appraisal" not in params
     letter = view.render_closed_letter(state, turn.t, announces_appraisal=announces_appraisal)
-    owing = {row.unit_id for row in load_scores(turn, period).rows if not row.submitted}
-    return replace(letter, silent=owing.isdisjoint(own))
+    return replace(letter, silent=not owes_sheet(turn.session, period.id, own))
 
 
 def _find_own_result(
@@ -341,8 +339,7 @@ def _find_own_result(
     if len(unit_ids) != 1:
         return None, None
     [unit_id] = unit_ids
-    total = load_agreed_totals(turn.session, period.id).get(unit_id)
-    return total, find_agreed_rank(turn.session, period, unit_id)
+    return find_agreed_result(turn.session, period, unit_id)
 
 
 def _add_checkpoint(turn: Turn, letter: Screen, params: Mapping[str, Any]) -> Screen:

@@ -299,6 +299,17 @@ _ITS_SHEET = select_columns(Sheet.id).where(
 )
 
 
+def owes_sheet(session: Session, period_id: int, unit_ids: Collection[int]) -> bool:
+    """Say whether one of these units has a sheet in the period that it has not submitted."""
+    query = select_columns(Sheet.id).where(
+        col(Sheet.period_id) == period_id,
+        col(Sheet.unit_id).in_(unit_ids),
+        col(Sheet.state) != SheetState.SUBMITTED,
+        NOT_EXCUSED,
+    )
+    return session.scalar(query.limit(1)) is not None
+
+
 def opened_codes(session: Session, cluster_id: int, year: int) -> frozenset[str]:
     """Return the codes of the periods that the cluster has opened in the year."""
     return frozenset(code.value for code in list_opened_codes(session, cluster_id, year))

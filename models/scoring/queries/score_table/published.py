@@ -6,10 +6,9 @@ from decimal import Decimal
 
 from sqlmodel import Session, col, select
 
-from models.criteria.queries import get_cached_table
-from models.criteria.tables import CriteriaSet
 from models.people.queries.members import unit_names
-from models.scoring.queries.period import load_agreed_units
+from models.scoring.queries.period import load_agreed_results
+from models.scoring.queries.progress_board import table_for
 from models.scoring.queries.score_table.ranking import compute_unfiltered_score_table, is_ranked
 from models.scoring.queries.score_table.reopening import was_published_again
 from models.scoring.rules.stages import Stage
@@ -70,12 +69,15 @@ def find_last_published_period(session: Session, cluster_id: int) -> Period | No
     ).first()
 
 
-def find_agreed_rank(session: Session, period: Period, unit_id: int) -> int | None:
-    """Return a unit's rank in the agreed table; None if the unit or the period has none."""
-    criteria = session.get_one(CriteriaSet, period.criteria_set_id)
-    table = get_cached_table(session, criteria.id, criteria.content_hash).table
-    ranks = {unit["unit"]: unit["rank"] for unit in load_agreed_units(session, period.id)}
-    return ranks.get(unit_id) if is_ranked(table, period) else None
+def find_agreed_result(
+    session: Session, period: Period, unit_id: int
+) -> tuple[Decimal | None, int | None]:
+    """Return a unit's total and rank in the agreed table; no rank if the period gives none."""
+    result = load_agreed_results(session, period.id).get(unit_id)
+    if result is None:
+        return None, None
+    has_ranks = is_ranked(table_for(session, period).table, period)
+    return result.total, result.rank if has_ranks else None
 
 
 def _list_places(session: Session, period: Period, today: date) -> tuple[PublishedPlace, ...]:

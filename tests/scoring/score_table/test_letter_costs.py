@@ -1,0 +1,64 @@
+"""A letter to all units loads only its reader's own facts, and a paper skips what is unchanged."""
+
+import re
+from dataclasses import replace
+from unittest.mock import Mock
+
+from bot.sending.outbox import claim_due_letters
+from handlers.i18n import translator
+from handlers.scoring.papers import score_table_words
+from handlers.scoring.papers.score_paper import _describe_steps
+from models.scoring.queries.period import _parse_results
+from tests.scoring.score_table.agreeing_helpers import under_review
+from tests.scoring.score_tables import score_table
+from tests.scoring.way import PeriodDriver
+from tests.statements import record_statements
+
+UNITS = ("Cục Hải quan", "Cục Thống kê", "Cục Dự trữ")
+
+
+def list_reads(statements, table):
+    return [sql for sql in statements if re.search(rf"FROM {table}\b", sql)]
+
+
+async def test_the_letters_of_the_closing_load_no_answers_and_alert_who_missed_it(stage):
+    phones = [await stage.joins(unit) for unit in UNITS]
+    way = PeriodDriver(stage)
+    way.submit_all(but=[1])
+    await stage.later(days=30)
+    way.close()
+    with record_statements(stage.database.engine) as statements:
+        letters = stage.do(
+            lambda session: claim_due_letters(session, stage.clock(), stage.rng, "", 25, "", ())
+        )
+
+    is_silent = {letter.chat_id: letter.silent for letter in letters}
+    assert [is_silent[phone.user_id] for phone in phones] == [True, False, True]
+    assert list_reads(statements, "entry") == []
+
+
+async def test_the_letters_of_the_publication_parse_the_agreed_table_once(stage):
+    phones = [await stage.joins(unit) for unit in UNITS]
+    way = await under_review(stage)
+    await stage.later(days=5)
+    way.agree()
+    way.publish()
+    _parse_results.cache_clear()
+    with record_statements(stage.database.engine) as statements:
+        await stage.app.letter_sender.send_due()
+
+    assert ["990" in phone.text for phone in phones] == [False, True, False]
+    assert list_reads(statements, "entry") == []
+    assert len(list_reads(statements, "tableversion")) == len(UNITS)
+    assert _parse_results.cache_info().misses == 1
+
+
+def test_a_paper_lists_no_steps_of_an_item_without_a_reason(monkeypatch):
+    table = score_table()
+    item = next(item for item in table.rows[0].items.values() if item.why)
+    list_steps = Mock(wraps=score_table_words.list_scoring_steps)
+    monkeypatch.setattr(score_table_words, "list_scoring_steps", list_steps)
+
+    assert _describe_steps(table, replace(item, reasons={}), translator("vi")) == ""
+    assert list_steps.call_count == 0
+    assert item.why in _describe_steps(table, item, translator("vi"))
