@@ -1,4 +1,4 @@
-"""Read an order to move a meeting as one for the calendar, while no invitation has gone out."""
+"""Read an order to move a meeting or a deadline as one for the calendar, if only planned."""
 
 from datetime import timedelta
 
@@ -23,10 +23,24 @@ from models.year.rules.steps import YearStep
 
 
 def link_conference_day(facts: Facts, command: Command) -> Button | None:
-    """Return the button that proposes a head's “hoãn hội nghị sang 28/12” for the planned day."""
-    if command.verb is not Verb.MOVE_MEETING or not facts.look_up("run"):
+    """Return the button that proposes a head's “hoãn hội nghị sang 28/12” for the planned day.
+
+    Until self-scoring is open, so is her “hạn nộp 30/6” for the planned deadline.
+    """
+    if command.verb is Verb.MOVE_DEADLINE:
+        return _link_planned_deadline(facts, command)
+    return _link_planned_meeting(facts, command) if command.verb is Verb.MOVE_MEETING else None
+
+
+def _link_planned_deadline(facts: Facts, command: Command) -> Button | None:
+    if command.units or not command.at or not facts.look_up("run") or facts.look_up("running"):
         return None
-    if facts.find_meeting_to_move(command.title):
+    label = facts.turn.t("Change the deadline")
+    return button(label, "schedule.due", facts.cluster, command.moment)
+
+
+def _link_planned_meeting(facts: Facts, command: Command) -> Button | None:
+    if not facts.look_up("run") or facts.find_meeting_to_move(command.title):
         return None
     if step := find_meeting_step(command.title):
         return _link_named_day(facts, command, step)

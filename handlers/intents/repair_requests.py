@@ -14,8 +14,9 @@ from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.replies import ScreenOpening
 from handlers.intents.request import LONGEST, extract_meaningful_words
-from handlers.screen import button
+from handlers.screen import Button, button
 from handlers.turn import Turn
+from handlers.year.review_dates import link_both_dates
 from models.shared.leftovers import refuse_leftovers
 from models.year.queries.named_reviews import (
     find_conference_to_cancel,
@@ -43,14 +44,22 @@ _COMMAND_REGRETTED = r"(?:trả|trả lại|gia hạn|nhắc|giục) nhầm|^(?:
 """These report a command that was given, and must not prepare it once more."""
 
 
+def _link_planned_dates(facts: Facts, request: Request) -> Button | None:
+    """Return the button that reads back a review's new deadline, its new day, or both."""
+    if link := link_both_dates(facts.turn, facts.cluster):
+        return link
+    if request.command and (link := link_conference_day(facts, request.command)):
+        refuse_leftovers((), request.unused)
+    return link
+
+
 def find_repair(turn: Turn, request: Request) -> ScreenOpening | None:
     """Return the screen that mends what a head's text is about; None for any other text."""
     facts = Facts(turn)
     is_head = facts.look_up("run")
     if len(turn.text) > LONGEST or not (is_head or _has_just_handed_over(facts)):
         return None
-    if request.command and (link := link_conference_day(facts, request.command)):
-        refuse_leftovers((), request.unused)
+    if is_head and (link := _link_planned_dates(facts, request)):
         return ScreenOpening(link)
     words = Sentence.read(turn.text)
     if is_head and words.find(_REOPENING) and (meeting_id := facts.held or facts.meeting):

@@ -146,7 +146,7 @@ def list_overrun_warnings(
     if code is None:
         return ()
     schedule = load_current_schedule(turn.session, meeting.cluster_id, meeting.year, code)
-    warning = warn_of_overrun(schedule, starts_at, turn.t)
+    warning = warn_of_overrun(schedule.follow_meeting(starts_at, turn.now), starts_at, turn.t)
     if not (warning and may_replan and propose_deadlines(starts_at, turn.now)):
         to = pack("meeting.part", meeting.id, MeetingField.STARTS)
         return list_warnings([warning], turn.t("Another date"), to)

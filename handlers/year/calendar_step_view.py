@@ -72,7 +72,7 @@ def render_step(
     done = len(state.done_by)
     units = len(calendar.units)
     move = pack("calendar.move", *_get_step_key(calendar, state))
-    may_move = reader.may_run and state.movable
+    may_move = reader.may_run and calendar.can_move(state)
     days_off = warn_of_days_off([(state.step, state.at)], t) if is_ahead else ()
     is_only_planned = state.done or state.is_suggested or state.is_called_off
     is_late = state in calendar.overdue(now)
@@ -194,7 +194,7 @@ def _list_other_buttons(
 
 def _list_date_buttons(calendar: YearCalendar, state: StepState, t: Translator) -> Iterator[Button]:
     args = _get_step_key(calendar, state)
-    if state.movable and not state.is_called_off:
+    if calendar.can_move(state) and not state.is_called_off:
         yield button(t("Move the date"), "calendar.move", *args)
     if calendar.can_call_off(state.step):
         yield offer_calling_off(calendar, state.step, t)

@@ -154,7 +154,7 @@ def list_disorder(calendar: YearCalendar, now: datetime, t: Translator) -> tuple
     """Return the warning of two steps that are out of order; it leads to moving the later one."""
     if (pair := calendar.find_misplaced(now)) is None:
         return ()
-    step = pair[1] if calendar.state(pair[1]).movable else pair[0]
+    step = pair[1] if calendar.can_move(calendar.state(pair[1])) else pair[0]
     move = pack("calendar.move", *get_calendar_key(calendar), step.value)
     return list_warnings([warn_of_disorder(calendar, now, t)], t("Move the date"), move)
 
@@ -237,10 +237,9 @@ def get_reference_day(calendar: YearCalendar) -> datetime:
 
 def _offer_deadlines(calendar: YearCalendar, now: datetime, t: Translator) -> Button:
     """Offer to count the deadlines back from the next conference, or first to give its day."""
-    for code, review in REVIEW_OF.items():
-        state = calendar.state(review.conference)
-        if calendar.scores(code) and calendar.is_dated(state) and state.starts_at > now:
-            return make_replan_button(calendar.cluster_id, code, state.starts_at, t, calendar.year)
+    for code in REVIEW_OF:
+        if calendar.scores(code) and (starts_at := calendar.find_review_start(code, now)):
+            return make_replan_button(calendar.cluster_id, code, starts_at, t, calendar.year)
     return button(t("📅 Set the meeting date"), "schedule.day", calendar.cluster_id)
 
 

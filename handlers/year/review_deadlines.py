@@ -1,4 +1,4 @@
-"""The head gives the day of a conference, and adopts the deadlines proposed for it."""
+"""Ask the head for a review's two dates, and read back what follows from them."""
 
 from collections.abc import Mapping
 from contextlib import suppress
@@ -7,23 +7,20 @@ from datetime import date, datetime, time, timedelta
 from typing import Any
 
 from handlers import on
-from handlers.deadlines import rewrite_start
-from handlers.field_kinds import ForOthers
 from handlers.route import pack
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.year import review_deadlines_view as view
 from models.meetings.actions.review_deadlines import propose_schedule
-from models.meetings.rules import read_start
 from models.people import access
 from models.people.access import Right
 from models.scoring.tables import PeriodCode
-from models.shared.dates import local_date, parse_day, parse_moment, to_local_time
+from models.shared.dates import local_date, parse_day, parse_moment
 from models.shared.refusals import Refusal, UnknownButton
 from models.year.queries.beginning import can_correct_beginning
 from models.year.queries.calendar import year_calendar
 from models.year.queries.calendar_rows import load_records
-from models.year.queries.named_reviews import find_coming_review, load_review_date
+from models.year.queries.current_review import find_current_review
 from models.year.queries.open_conferences import YearConference, list_open_conferences
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.queries.scored_periods import map_derived_periods
@@ -43,8 +40,8 @@ def parse_review_code(code: str) -> PeriodCode:
 
 @on.show("schedule.day", takes_reply="date")
 def ask_conference_day(turn: Turn, cluster_id: int, code: str = "", year: int = 0) -> Screen:
-    """Ask the head for the day of a conference: of the review that is named, or of any."""
-    _require_head(turn, cluster_id)
+    """Ask the head for the two dates of the review that is named, or of any."""
+    require_head(turn, cluster_id)
     if not code:
         return view.ask_conference_day(cluster_id, turn.t)
 
@@ -56,39 +53,9 @@ def ask_conference_day(turn: Turn, cluster_id: int, code: str = "", year: int = 
     return replace(screen, route=route, asks=route)
 
 
-def _require_head(turn: Turn, cluster_id: int) -> None:
+def require_head(turn: Turn, cluster_id: int) -> None:
+    """Refuse anybody who cannot plan a review."""
     access.require(turn.me, cluster_id, Right.RUN, access.get_year_to_finish(turn.me, cluster_id))
-
-
-@on.text("schedule.day", kind=ForOthers())
-def take_conference_day(
-    turn: Turn, cluster_id: int, code: str = "", year: int = 0, is_changed: bool = False
-) -> Screen:
-    """Propose deadlines for a typed day. Without an hour, the conference keeps its own."""
-    _require_head(turn, cluster_id)
-    text = rewrite_start(turn.text, turn.now)
-    day = local_date(parse_moment(text, turn.now))
-    if code:
-        step = REVIEW_OF[parse_review_code(code)].conference
-        conference = YearConference(year or _find_review_year(turn, cluster_id, step, day), step)
-    else:
-        conference = list_open_conferences(turn.session, cluster_id, day, turn.now)[0]
-
-    planned = load_review_date(turn.session, cluster_id, *conference, turn.now)
-    earliest = find_earliest_start(turn, text, local_date(planned.at)) if code else turn.now
-    start = read_start(text, earliest, to_local_time(planned.at).time())
-    at = start.replace(second=0)  # a button holds whole minutes
-    if code:
-        return show_proposed_deadlines(turn, cluster_id, code, at, conference.year, is_changed)
-    return ask_which_conference(turn, cluster_id, at)
-
-
-def _find_review_year(turn: Turn, cluster_id: int, step: YearStep, day: date) -> int:
-    """Return the year whose review can be held on a day, or else that of the coming one."""
-    for conference in list_open_conferences(turn.session, cluster_id, day, turn.now):
-        if conference.step is step:
-            return conference.year
-    return find_coming_review(turn.session, cluster_id, step, turn.now).year
 
 
 def find_earliest_start(turn: Turn, text: str, planned: date) -> datetime:
@@ -109,16 +76,27 @@ def find_earliest_start(turn: Turn, text: str, planned: date) -> datetime:
 
 
 @on.show("schedule.which")
-def ask_which_conference(turn: Turn, cluster_id: int, at: datetime) -> Screen:
+def ask_which_conference(
+    turn: Turn, cluster_id: int, at: datetime, due_at: datetime | None = None
+) -> Screen:
     """Ask which conference is held at a moment, unless it can only be one review's."""
-    _require_head(turn, cluster_id)
+    require_head(turn, cluster_id)
     conferences = list_open_conferences(turn.session, cluster_id, local_date(at), turn.now)
+    if due_at:  # only a review has sheets
+        conferences = list_reviews(turn, cluster_id, local_date(at))
     first = conferences[0]
     if len(conferences) == 1 and first.code:
-        return show_proposed_deadlines(turn, cluster_id, first.code, at, first.year)
+        return show_proposed_deadlines(turn, cluster_id, first.code, at, first.year, due_at=due_at)
 
     is_new = can_correct_beginning(turn.session, cluster_id, turn.today)
-    return view.ask_which_conference(cluster_id, conferences, at, turn.t, is_new=is_new)
+    return view.ask_which_conference(cluster_id, conferences, at, due_at, turn.t, is_new=is_new)
+
+
+def list_reviews(turn: Turn, cluster_id: int, day: date) -> list[YearConference]:
+    """List the reviews whose conference can be held on a day, or else the current one."""
+    conferences = list_open_conferences(turn.session, cluster_id, day, turn.now)
+    _, year, code = find_current_review(turn.session, cluster_id, turn.today)
+    return [x for x in conferences if x.code] or [YearConference(year, REVIEW_OF[code].conference)]
 
 
 @on.show("schedule.propose")
@@ -129,6 +107,7 @@ def show_proposed_deadlines(
     conference_at: datetime,
     year: int,
     is_changed: bool = False,
+    due_at: datetime | None = None,
 ) -> Screen:
     """Propose deadlines for a review's conference, which if `is_changed` was the other review's."""
     review = parse_review_code(code)
@@ -143,6 +122,7 @@ def show_proposed_deadlines(
             turn.now,
             year=year,
             instead_of=instead_of,
+            due_at=due_at,
         )
     except ConferenceTooSoon as refusal:
         if local_date(conference_at) != turn.today:
@@ -153,7 +133,7 @@ def show_proposed_deadlines(
         )
     is_derived = _is_derived(turn, cluster_id, proposal.year, review)
     return view.render_proposed_deadlines(
-        cluster_id, review, proposal, turn.t, is_changed=is_changed, is_derived=is_derived
+        cluster_id, review, proposal, due_at, turn.t, is_changed=is_changed, is_derived=is_derived
     )
 
 

@@ -10,7 +10,7 @@ from handlers.formatting import period_name
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
 from handlers.navigation import home_button
-from handlers.route import pack
+from handlers.route import encode_moment, pack
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines
 from handlers.year.calendar_words import format_step_date, warn_of_days_off
 from handlers.year.layout_parts import collect, list_warnings, make_rows
@@ -23,13 +23,13 @@ from models.year.rules.steps import YearStep
 
 
 def ask_conference_day(cluster_id: int, t: Translator, name: str = "") -> Screen:
-    """Ask the head for the day of a conference, which has a name if she has chosen one."""
+    """Ask the head for a review's two dates; its conference has a name if she has chosen one."""
     layout = Layout(
-        t("Meeting date"),
+        t("Deadline and meeting date"),
         context=name,
         question=t(
-            "When is the meeting? Type a date, such as 07/01 or 07/01 14:00, and the bot will "
-            "suggest the deadlines leading up to it."
+            "When are the sheets due, and when is the meeting? For example: deadline 30/6, "
+            "meeting 9/7. A date alone is the meeting's."
         ),
     )
     return _ask_for_day(
@@ -49,33 +49,38 @@ def name_with_year(conference: YearConference, t: Translator) -> Markup:
 
 
 def make_dating_button(
-    label: Markup, cluster_id: int, conference: YearConference, at: datetime
+    label: Markup, cluster_id: int, conference: YearConference, at: datetime, *due_at: datetime
 ) -> Button:
     """Make the button that shows what holding a conference `at` that moment changes."""
     if conference.code is None:
         return button(label, "calendar.sure", cluster_id, conference.year, conference.step, at)
-    return button(label, "schedule.propose", cluster_id, conference.code, at, conference.year)
+    args = (cluster_id, conference.code, at, conference.year)
+    return button(label, "schedule.propose", *args, *((0, *due_at) if due_at else ()))
 
 
 def ask_which_conference(
     cluster_id: int,
     conferences: Sequence[YearConference],
     at: datetime,
+    due_at: datetime | None,
     t: Translator,
     *,
     is_new: bool,
 ) -> Screen:
     """Ask which conference a day is for. A new cluster may also have the wrong year."""
+    typed = (due_at,) if due_at else ()
     layout = Layout(t("Which of these meetings is it?"), body=format_step_date(at, t))
     rows = make_rows(
         *(
-            make_dating_button(name_with_year(conference, t), cluster_id, conference, at)
+            make_dating_button(name_with_year(conference, t), cluster_id, conference, at, *typed)
             for conference in conferences
         ),
         is_new and button(t("Change the emulation year"), "beginning.ask", cluster_id),
         home_button(t),
     )
-    return _ask_for_day(layout, rows, cluster_id, route=pack("schedule.which", cluster_id, at))
+    route = pack("schedule.which", cluster_id, at, *typed)
+    asks = pack("schedule.day", cluster_id, "", 0, 0, at, *typed)
+    return replace(_ask_for_day(layout, rows, cluster_id, route=route), asks=asks)
 
 
 def make_replan_button(
@@ -90,32 +95,21 @@ def render_proposed_deadlines(
     cluster_id: int,
     code: PeriodCode,
     proposal: ScheduleProposal,
+    due_at: datetime | None,
     t: Translator,
     *,
     is_changed: bool,
     is_derived: bool,
 ) -> Screen:
-    """Show the proposed deadlines and all that adopting them changes."""
+    """Read the two dates back, with all that adopting them changes; `due_at` was just typed."""
     at = proposal.conference_at
-    warnings = collect(
-        *warn_of_days_off([(REVIEW_OF[code].conference, at)], t),
-        proposal.drops_roll
-        and t("The meeting has begun, so its roll will be dropped and called again."),
-        proposal.uses_days_off and t("Time is so short that some deadlines fall on days off."),
-        not proposal.keeps_office
-        and t("According to the roster, your term as head ends before that date."),
-        bool(proposal.leaving)
-        and t("No longer members on that day: %(units)s.", units=t.joined(proposal.leaving)),
+    year = proposal.year
+    layout = _lay_out_deadlines(
+        year, code, Schedule(at, proposal.deadlines), t, is_derived=is_derived
     )
-    remarks = {
-        PeriodCode.YEAR_END: t("The dossier is sent after the meeting."),
-        PeriodCode.MID_YEAR: t("At mid-year, appraisal and objections are optional."),
-    }
-    schedule = Schedule(at, proposal.deadlines)
-    layout = _lay_out_deadlines(proposal.year, code, schedule, t, is_derived=is_derived)
     layout = replace(
         layout,
-        entries=(*layout.entries, *list_warnings(warnings)),
+        entries=(*layout.entries, *list_warnings(_warn_of_proposal(code, proposal, t))),
         question=join_lines(
             warn_of_replacement(proposal.replaces, t),
             proposal.moves_meeting and t("The meeting already scheduled will move to this time."),
@@ -125,42 +119,62 @@ def render_proposed_deadlines(
                 "extension."
             ),
         ),
-        footnote=join_lines(
-            bool(proposal.deadlines) and remarks[code],
-            t("The units will be notified. For another date or time, just type it."),
+        footnote=t(
+            "The units will be notified. To change a date, type for example: deadline 30/6, or "
+            "meeting 9/7 14:00."
         ),
     )
-    year = proposal.year
+
+    typed = (due_at,) if due_at else ()
+    args = (cluster_id, code.value, at, year, int(is_changed))
     other = next(review for review in REVIEW_OF if review is not code)
     change = t("Change to: %(period)s", period=period_name(other, year, t))
+    other_args = (cluster_id, other.value, at, year, int(not is_changed), *typed)
+    adopting = (cluster_id, code.value, at, proposal.fingerprint, year, int(is_changed))
     rows = make_rows(
-        button(
-            t("✅ Use these deadlines"),
-            "schedule.adopt",
-            cluster_id,
-            code.value,
-            at,
-            proposal.fingerprint,
-            year,
-            int(is_changed),
-            style="primary",
+        button(t("✅ Use these deadlines"), "schedule.adopt", *adopting, style="primary"),
+        (recounted := proposal.recounted_due_at) is not None
+        and not is_derived
+        and button(
+            t("Move the deadline to %(day)s", day=t.day(recounted)),
+            "schedule.propose",
+            *args,
+            recounted,
         ),
         t.year_kind.year_of(local_date(at)) == year
-        and button(
-            change,
-            "schedule.propose",
-            cluster_id,
-            other.value,
-            at,
-            year,
-            int(not is_changed),
-            role="link",
-        ),
+        and button(change, "schedule.propose", *other_args, role="link"),
         home_button(t),
     )
-    route = pack("schedule.propose", cluster_id, code.value, at, year, int(is_changed))
-    asks = pack("schedule.day", cluster_id, code.value, year, int(is_changed))
-    return replace(_ask_for_day(layout, rows, cluster_id, route=route), asks=asks)
+    screen = _ask_for_day(layout, rows, cluster_id, route=pack("schedule.propose", *args, *typed))
+    asks = pack("schedule.day", cluster_id, code.value, year, int(is_changed), at, *typed)
+    # The adopting button has no room for a second moment.
+    return replace(screen, asks=asks, kept={"due": encode_moment(due_at)} if due_at else {})
+
+
+def _warn_of_proposal(
+    code: PeriodCode, proposal: ScheduleProposal, t: Translator
+) -> Sequence[Markup]:
+    review = REVIEW_OF[code]
+    dates = [(review.conference, proposal.conference_at)]
+    if due_at := proposal.deadlines.get(Milestone.SCORING):
+        dates.insert(0, (review.steps[Milestone.SCORING], due_at))
+    return collect(
+        *(
+            t("%(step)s: this replaces %(when)s.", step=move.step.said(t), when=t.moment(move.old))
+            for move in proposal.moved
+        ),
+        proposal.cuts_late_days
+        and t("The days for late sheets do not all fit before the meeting."),
+        proposal.leaves_no_time and t("This leaves no time for the appraisal."),
+        *warn_of_days_off(dates, t),
+        proposal.drops_roll
+        and t("The meeting has begun, so its roll will be dropped and called again."),
+        proposal.uses_days_off and t("Time is so short that some deadlines fall on days off."),
+        not proposal.keeps_office
+        and t("According to the roster, your term as head ends before that date."),
+        bool(proposal.leaving)
+        and t("No longer members on that day: %(units)s.", units=t.joined(proposal.leaving)),
+    )
 
 
 def warn_of_replacement(replaced: YearStep | None, t: Translator) -> Markup:
@@ -213,11 +227,16 @@ def render_adopted_deadlines_letter(
 def _lay_out_deadlines(
     year: int, code: PeriodCode, schedule: Schedule, t: Translator, *, is_derived: bool
 ) -> Layout:
-    """List a review's dates. One that is derived from shorter periods has none for sheets."""
-    first = Milestone.APPRAISAL if is_derived else Milestone.SCORING
+    """List the units' next deadline and the meetings. A derived period takes no sheets."""
     due_at = schedule.deadlines.get(Milestone.SCORING)
+    listed: tuple[Milestone, ...] = (Milestone.OBJECTIONS,)
+    if due_at:
+        listed = () if is_derived else (Milestone.SCORING, Milestone.LATE)
+    elif Milestone.APPRAISAL in schedule.deadlines:
+        listed = (Milestone.EXPLANATIONS,)
+
     entries = []
-    for milestone in first.onwards:
+    for milestone in listed:
         at = schedule.deadlines.get(milestone)
         name = REVIEW_OF[code].steps.get(milestone, milestone).said(t)  # as the calendar calls it
         if milestone is Milestone.LATE and due_at and (at is None or at <= due_at):

@@ -90,6 +90,19 @@ class TooManyTexts(Refusal):
 
 
 @dataclass(eq=False)
+class DueAfterMeeting(Refusal):
+    at: datetime
+    words = (
+        "The sheets must be due before the meeting (%(at)s). To move both, type for example: "
+        "deadline 30/6, meeting 9/7."
+    )
+
+
+class StepIsDerived(Refusal):
+    words = "This date follows from the sheets' deadline and the meeting. Please move one of those."
+
+
+@dataclass(eq=False)
 class ConferenceTooSoon(Refusal):
     at: datetime
     words = (

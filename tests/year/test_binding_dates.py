@@ -121,17 +121,19 @@ async def test_a_preparatory_meeting_among_the_deadlines_has_them_counted_again(
     head = await adopt(stage)
     await opens(head, year, "move", "preparatory")
     await head.send("18/01/2027")
-    assert "chưa hết hạn: Ý kiến về bảng điểm" in head.card
+    assert "chưa hết hạn" not in head.card
 
     await head.tap(head.buttons[0])
-    assert "chưa hết hạn: Ý kiến về bảng điểm" in head.card
     await stage.later(seconds=2)
-    await head.send("/start")
-    await head.tap("Tính lại các thời hạn")
+    await opens(member, year)
+
+    assert "Ý kiến về bảng điểm · 17:00 thứ Năm 14/01" in member.card
+
+    await head.tap_data("schedule.day:1")
+    await head.send("22/01/2027")
     await head.tap("Dùng các thời hạn này")
     await stage.later(seconds=2)
 
-    assert "Ý kiến về bảng điểm: 17:00 thứ Năm 14/01" in member.text
     assert "Họp trù bị: thứ Hai 18/01/2027" in member.text, "no hour was given"
 
 
@@ -163,7 +165,7 @@ async def test_a_conference_that_is_brought_forward_overtakes_nothing_silently(s
 @pytest.mark.parametrize(
     ("step", "now", "days"),
     [
-        ("appraisal", "31/12 09:00", ["20261231", "20270107", "20270115"]),
+        ("appraisal", "31/12 09:00", []),  # it follows from the deadline and the meeting
         ("year_review", "19/01 16:00", ["20270122", "20270128", "20270203"]),
     ],
 )

@@ -16,8 +16,8 @@ async def read_appraisal_line(person):
     return next(line for line in calendar.splitlines() if ". Thẩm định bảng" in line)
 
 
-@pytest.mark.parametrize(("deadline", "clashes"), [("16/11", False), ("23/11", True)])
-async def test_she_is_warned_and_the_appraisal_waits_for_the_sheets(stage, deadline, clashes):
+@pytest.mark.parametrize(("deadline", "clashes"), [("23/11", False), ("26/11", True)])
+async def test_the_appraisal_waits_for_the_sheets_or_she_is_warned(stage, deadline, clashes):
     head, member = await join_without_page(stage, "Cục Thuế", "Kho bạc")
     jump_to(stage, 2026, 11, 9)
     set_conference(stage, date(2026, 11, 27))
@@ -27,16 +27,12 @@ async def test_she_is_warned_and_the_appraisal_waits_for_the_sheets(stage, deadl
     await head.send(head.key("Tổng kết năm 2026"))
     check = await head.send(deadline)
     assert check.count("1. Hạn:") == 1
-    assert ("lấn hết thời gian của bước “Thẩm định”" in check) is clashes
+    assert ("không kịp làm các bước sau" in check) is clashes
     await head.send("mở")
-
-    jump_to(stage, 2026, 11, 18)
-    await notified(stage)
-    assert ("Tiếp theo" in await read_appraisal_line(member)) is not clashes
 
     jump_to(stage, 2026, 11, 20)
     await notified(stage)
-    assert ("Chờ tự chấm xong" if clashes else "Quá hạn") in await read_appraisal_line(member)
+    assert "Quá hạn" not in await read_appraisal_line(member)
     now = stage.clock()
     calendar = stage.do(lambda session: year_calendar(session, 1, 2026, now))
-    assert (calendar.state(YearStep.APPRAISAL) in calendar.overdue(now)) is not clashes
+    assert calendar.plan[YearStep.APPRAISAL] > stage.period().due_at

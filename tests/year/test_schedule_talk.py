@@ -12,13 +12,13 @@ from models.reminders.queries import list_all_duties
 from models.scoring.queries.sheet_deadlines import accepted_until
 from models.scoring.tables import PeriodCode
 from models.shared.audit import Audit
+from models.shared.dates import end_of_day
 from models.shared.messaging_tables import Letter
 from models.shared.refusals import DateInPast, UnknownButton
 from models.voting.tables import ReviewSession
 from models.year.queries.review_deadlines import load_schedule
 from models.year.refusals import StepIsDone
 from models.year.rules.review_deadlines import Milestone
-from models.year.rules.steps import YearStep
 from models.year.tables import CalendarStep, StepDone
 from tests.meetings.meetings import Gathering
 from tests.remembered import remembered_conversation
@@ -90,7 +90,7 @@ async def test_home_leads_from_the_conference_day_to_an_open_period(either_stage
 
 async def test_the_review_of_the_old_year_goes_on_across_new_year(stage):
     move_clock(stage, "25/12 09:00")
-    way = PeriodDriver(stage)
+    way = PeriodDriver(stage, grace=0)
     head = await adopt(stage, "07/01 14:00")
     await follow_home(stage, head, "Hội nghị tổng kết")
     await head.tap(head.buttons[0])
@@ -212,20 +212,9 @@ async def test_a_deadline_that_has_passed_stays_and_only_late_days_are_cut(stage
     period = stage.period()
 
     assert period.due_at == before
-    assert accepted_until(before, period.grace_days, period.late_until) == at("30/12 17:00")
-
-
-async def test_moving_a_step_warns_and_never_moves_the_conference(stage):
-    head, year = await adopt(stage), Year(stage, 2026)
-    await head.tap_data(f"calendar.move:{year.at('appraisal')}")
-    await head.send("06/01")
-
-    assert "lấn hết thời gian của bước “Đơn vị giải trình”" in head.card
-
-    await head.tap(head.buttons[0])
-
-    assert read_schedule(stage).deadlines[Milestone.APPRAISAL] > at("06/01 23:00")
-    assert year.state(YearStep.YEAR_REVIEW).at == CONFERENCE
+    assert accepted_until(before, period.grace_days, period.late_until) == end_of_day(
+        date(2026, 12, 29)
+    )
 
 
 async def test_an_earlier_meeting_is_warned_of_and_home_offers_new_deadlines(stage):
@@ -233,15 +222,31 @@ async def test_an_earlier_meeting_is_warned_of_and_home_offers_new_deadlines(sta
     meeting = Gathering(stage, starts_at=CONFERENCE)
     await stage.later(seconds=1)
     await head.tap_data(f"meeting.part:{meeting.id}:starts_at")
-    await head.send("05/01 14:00")
+    await head.send("30/12 14:00")
 
-    assert "chưa hết hạn: Mở bảng điểm và Ý kiến về bảng điểm" in head.card
+    assert "chưa hết hạn: Tự chấm điểm" in head.card
 
     await head.tap(head.buttons[0])
     await follow_home(stage, head, "Tính lại các thời hạn")
     await head.tap(ADOPT)
 
-    assert max(read_schedule(stage).deadlines.values()) < at("05/01 14:00")
+    assert max(read_schedule(stage).deadlines.values()) < at("30/12 14:00")
+
+
+async def test_the_stages_follow_a_meeting_that_still_comes_after_the_sheets(stage):
+    head = await adopt(stage)
+    meeting = Gathering(stage, starts_at=CONFERENCE)
+    await stage.later(seconds=1)
+    await head.tap_data(f"meeting.part:{meeting.id}:starts_at")
+    await head.send("05/01 14:00")
+
+    assert "chưa hết hạn" not in head.card
+
+    await head.tap(head.buttons[0])
+    deadlines = read_schedule(stage).deadlines
+
+    assert deadlines[Milestone.SCORING] == at("30/12 17:00")
+    assert max(deadlines.values()) < meeting.row.starts_at == at("05/01 14:00")
 
 
 async def test_the_warning_of_an_earlier_meeting_leads_to_new_deadlines(stage):
@@ -249,12 +254,12 @@ async def test_the_warning_of_an_earlier_meeting_leads_to_new_deadlines(stage):
     meeting = Gathering(stage, starts_at=CONFERENCE)
     await stage.later(seconds=1)
     await head.tap_data(f"meeting.part:{meeting.id}:starts_at")
-    await head.send("05/01 14:00")
+    await head.send("30/12 14:00")
     await head.tap("⚠️ Tính lại các thời hạn")
     await head.tap(ADOPT)
 
-    assert meeting.row.starts_at == at("05/01 14:00")
-    assert max(read_schedule(stage).deadlines.values()) < at("05/01 14:00")
+    assert meeting.row.starts_at == at("30/12 14:00")
+    assert max(read_schedule(stage).deadlines.values()) < at("30/12 14:00")
 
 
 async def test_another_day_moves_the_called_conference(stage):
@@ -302,7 +307,7 @@ async def test_limits_that_are_running_end_before_the_new_conference_day(stage, 
 
 async def test_a_sheet_that_the_deputy_never_finishes_does_not_hide_the_next_step(stage):
     move_clock(stage, "25/12 09:00")
-    way = PeriodDriver(stage)
+    way = PeriodDriver(stage, grace=0)
     head = await adopt(stage)
     Gathering(stage, starts_at=CONFERENCE)
     way.submit_all()

@@ -20,6 +20,7 @@ from handlers.intents.facts import Facts
 from handlers.people.reminder_receipt import mention_quiet_hours, mention_unreached
 from handlers.scoring.period_changes.common import cap_deadlines_to_schedule, warn_of_date
 from handlers.screen import Button, button, join_lines
+from models.meetings.actions.review_deadlines import move_review_deadline
 from models.people.access import Right, may
 from models.people.tables import Office
 from models.scoring import access
@@ -258,7 +259,7 @@ class MoveDeadline(_OfPeriod):
     def run(self, facts: Facts, command: Command) -> tuple[Markup, Button]:
         turn = facts.turn
         when = format_when(facts, command.moment)
-        period.move_deadline(turn.session, turn.me, command.subject, command.moment, turn.now)
+        move_review_deadline(turn.session, turn.me, command.subject, command.moment, turn.now)
         receipt = turn.t(
             "✅ The deadline is now %(when)s. All units are being notified.", when=when
         )

@@ -253,9 +253,11 @@ def _reply_instead(turn: Turn, place: TypingPlace, requests: list[Request]) -> R
     may_leave = not (place.holds_input or Conversation.load(turn.kept).proposal)
     if first.command and find_unmet_precondition(Facts(turn), first.command):
         is_plain = may_leave and len(requests) <= 1 and not first.unused
+        if answered := _take_deadline(turn, place, requests):
+            return answered
         if is_plain and (link := link_conference_day(Facts(turn), first.command)):
             return ScreenOpening(link)
-        return _take_deadline(turn, place, requests) or reply_aside(turn, place, requests)
+        return reply_aside(turn, place, requests)
 
     goes_elsewhere = first.command or (first.is_sure and not first.is_answered)
     if may_leave and goes_elsewhere:

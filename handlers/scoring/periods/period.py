@@ -25,6 +25,7 @@ from models.criteria.queries import find_current, get_cached_table
 from models.criteria.refusals import NoCriteria
 from models.criteria.rules.editing.settings import move_to_year
 from models.criteria.rules.points import closes_at
+from models.meetings.actions.review_deadlines import move_review_deadline
 from models.people import access
 from models.people.access import Right
 from models.people.queries.members import (
@@ -39,11 +40,15 @@ from models.scoring.queries.period import PeriodState, find_cancelled, periods_i
 from models.scoring.queries.period_units import PlannedPeriod, list_period_units
 from models.scoring.queries.progress_board import (
     find_sheet_id,
-    latest_period,
     list_cluster_periods,
     opened_codes,
 )
-from models.scoring.queries.sheet_deadlines import accepted_until, sheet_closes_at, sheet_due
+from models.scoring.queries.sheet_deadlines import (
+    accepted_until,
+    find_late_terms,
+    sheet_closes_at,
+    sheet_due,
+)
 from models.scoring.refusals import PeriodExists, PeriodNotInTable
 from models.scoring.tables import REVIEWS, Period, PeriodCode, Sheet
 from models.shared.dates import end_of_day
@@ -51,6 +56,7 @@ from models.shared.period_days import find_period_days
 from models.shared.points import ZERO
 from models.shared.refusals import DateInPast, UnknownButton
 from models.shared.years import YearKind
+from models.year.actions.review_stages import keep_stages_derived
 from models.year.queries.calendar import planned_due
 from models.year.queries.current_review import find_closing_year
 from models.year.queries.review_deadlines import load_current_schedule, load_schedule
@@ -321,10 +327,11 @@ def open_period(
     _check_grace_days(grace_days)
     if abs(year - turn.this_year(cluster_id)) <= 1:
         keep_last_table(turn.session, cluster_id, year, turn.now)
-    act.open_period(turn.session, turn.me, cluster_id, year, code, due_at, grace_days, turn.now)
-    period = latest_period(turn.session, cluster_id)
-    if period is None:
-        raise UnknownButton
+    with keep_stages_derived(turn.session, cluster_id, year, turn.now):
+        period_id = act.open_period(
+            turn.session, turn.me, cluster_id, year, code, due_at, grace_days, turn.now
+        )
+    period = turn.session.get_one(Period, period_id)
     state = read_period_state(turn, period)
     _, sheet_id = _adapt_to_reader(turn, state)
     return view.render_opened(state, turn.t, sheet_id)
@@ -353,7 +360,7 @@ def read_new_deadline(turn: Turn, period_id: int) -> Screen:
 def confirm_new_deadline(turn: Turn, period_id: int, due_at: datetime) -> Screen:
     """Ask before the deadline is moved, with a warning if it does not fit the conference."""
     period = scoring_access.period_for(turn.session, turn.me, period_id, Right.RUN)
-    late_until = accepted_until(due_at, period.grace_days, period.late_until)
+    late_until = accepted_until(due_at, *find_late_terms(period, due_at))
     warning = _warn_of_deadline(turn, period, due_at, late_until)
     return view.confirm_deadline_change(
         read_period_state(turn, period), due_at, late_until, warning, turn.t
@@ -363,7 +370,7 @@ def confirm_new_deadline(turn: Turn, period_id: int, due_at: datetime) -> Screen
 @on.act("period.moved")
 def move_deadline(turn: Turn, period_id: int, due_at: datetime) -> Screen:
     """Move the period's deadline."""
-    act.move_deadline(turn.session, turn.me, period_id, due_at, turn.now)
+    move_review_deadline(turn.session, turn.me, period_id, due_at, turn.now)
     return view.render_deadline_moved(_load_period(turn, period_id), turn.t)
 
 

@@ -23,16 +23,8 @@ def warn_of_conference_conflict(
     published = schedule.deadlines.get(milestone, at)
     if at < published and milestone in _OF_ALL_UNITS:
         return t("⚠️ This is earlier than the units were told (%(at)s).", at=t.moment(published))
-    if squeezed := schedule.find_squeezed(milestone, at):
-        return t(
-            "⚠️ This leaves no time for “%(later)s”, planned until %(planned)s. The meeting is "
-            "at %(conference)s.",
-            later=squeezed.said(t),
-            planned=t.moment(schedule.deadlines[squeezed]),
-            conference=params["conference"],
-        )
     later = milestone.onwards[1:]
-    if later and not schedule.deadlines and not propose_deadlines(conference_at, at, later[0]):
+    if later and not propose_deadlines(conference_at, at, later[0]):
         return t(
             "⚠️ %(stage)s: %(at)s leaves no time for the later steps before the meeting "
             "(%(conference)s).",

@@ -60,6 +60,7 @@ from models.shared.dates import local_date
 from models.shared.messaging_tables import Letter, LetterState
 from models.shared.refusals import RemindedToday
 from models.shared.topic_names import cluster_topic
+from models.year.actions.review_stages import keep_stages_derived
 from models.year.refusals import NothingPending
 from models.year.rules.steps import at_hour
 
@@ -109,7 +110,8 @@ def call_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) ->
     units = invited_ids(session, meeting)
     if not units:
         raise MeetingOfNobody
-    meeting.called_at = now
+    with keep_stages_derived(session, meeting.cluster_id, meeting.year, now):
+        meeting.called_at = now
     log_meeting_change(session, me, meeting, "called", now, new={"units": len(units)})
     _invite(session, meeting, units, now)
     _tell_group(session, meeting, "called", now)
@@ -384,8 +386,9 @@ def change_meeting(
     if has_begun(meeting, now):
         _undo_start(session, me, meeting, fresh, now)
     old_day = local_date(meeting.starts_at)
-    for part, to in fresh.items():
-        setattr(meeting, part.value, to)
+    with keep_stages_derived(session, meeting.cluster_id, meeting.year, now):
+        for part, to in fresh.items():
+            setattr(meeting, part.value, to)
     if meeting.called_at is not None and local_date(meeting.starts_at) > old_day:
         meeting.postponed_at = now
     if MeetingField.STARTS in fresh and meeting.kind is MeetingKind.THEMATIC:

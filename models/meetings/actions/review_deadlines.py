@@ -1,10 +1,12 @@
-"""The head names the day of a conference and adopts the deadlines that lead to it."""
+"""The head plans a review by two dates, the sheets' deadline and the conference's day."""
 
 from datetime import datetime
 from functools import partial
+from typing import NamedTuple
 
 from sqlmodel import Session
 
+from models.criteria.rules.points import closes_at
 from models.meetings.actions import meeting
 from models.meetings.queries.begun_meeting import can_undo_start
 from models.meetings.queries.meeting import (
@@ -18,15 +20,16 @@ from models.people import access
 from models.people.access import Actor, Right
 from models.people.outbox import enqueue_daytime_letters, enqueue_letters, recheck_reminders
 from models.people.queries.members import list_other_people, member_units
-from models.scoring.access import lock_period_with_right
+from models.scoring.access import lock_period_with_right, period_for
 from models.scoring.actions.period import move_deadline
 from models.scoring.actions.time_limits import set_timer
 from models.scoring.queries.period import find_period
 from models.scoring.queries.sheet_deadlines import accepted_until
 from models.scoring.queries.time_limits import Timer
+from models.scoring.refusals import WrongStage
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
-from models.shared.dates import end_of_day, end_of_working_day, local_date
+from models.shared.dates import days_between, end_of_day, end_of_working_day, local_date
 from models.shared.refusals import DateInPast, UnknownButton
 from models.year.actions.beginning import begin_with_review
 from models.year.actions.calendar import (
@@ -37,6 +40,7 @@ from models.year.actions.calendar import (
 )
 from models.year.actions.conference_kind import drop_conference_dates, find_replaced_conference
 from models.year.actions.conference_news import tell_groups_of_change
+from models.year.actions.review_stages import keep_stages_derived
 from models.year.queries.beginning import load_beginning
 from models.year.queries.calendar import year_calendar
 from models.year.queries.calendar_state import YearCalendar
@@ -46,6 +50,7 @@ from models.year.refusals import (
     ConferenceTooFar,
     ConferenceTooSoon,
     DateOutsideYear,
+    DueAfterMeeting,
     ScheduleOutdated,
     StepIsDone,
 )
@@ -53,10 +58,27 @@ from models.year.rules.review_deadlines import (
     Deadlines,
     Milestone,
     ScheduleProposal,
+    fit_late_sheets,
+    plan_late_sheets,
     propose_deadlines,
+    share_later_stages,
 )
-from models.year.rules.steps import DAYS_FOR_DOSSIER, DateSource, YearStep, first_and_last_day
+from models.year.rules.steps import (
+    DAYS_FOR_DOSSIER,
+    DateSource,
+    StepMove,
+    YearStep,
+    first_and_last_day,
+)
 from models.year.tables import CalendarStep
+
+
+class _Plan(NamedTuple):
+    """The part of a `ScheduleProposal` that concerns its deadlines."""
+
+    deadlines: Deadlines
+    cuts_late_days: bool = False
+    recounted_due_at: datetime | None = None
 
 
 def propose_schedule(
@@ -69,13 +91,15 @@ def propose_schedule(
     *,
     year: int | None = None,
     instead_of: YearStep | None = None,
+    due_at: datetime | None = None,
 ) -> ScheduleProposal:
     """Work out the deadlines that are still open before the conference of a year's review.
 
     Who: the cluster's head. When: the conference lies ahead. Does: changes nothing.
-    `instead_of` is the kind that the conference has had so far. Refuses: NotForYou, NotYourCluster,
-    DateInPast, DateOutsideYear, ConferenceTooFar, ConferenceTooSoon, MeetingStarted, StepIsDone,
-    ReviewUnderWay.
+    `instead_of` is the kind that the conference has had so far, and `due_at` a deadline that she
+    has just typed. Refuses: NotForYou, NotYourCluster, DateInPast, DateOutsideYear,
+    ConferenceTooFar, ConferenceTooSoon, DueAfterMeeting, MeetingStarted, StepIsDone,
+    ReviewUnderWay, WrongStage.
     """
     review = REVIEW_OF[code]
     access.seat_in(me, cluster_id)
@@ -93,10 +117,9 @@ def propose_schedule(
     replaced = find_replaced_conference(calendar, review.conference, conference_at, now, instead_of)
 
     period = find_period(session, cluster_id, year, code)
-    deadlines: Deadlines = {}
-    if period or calendar.scores(code):
-        scoring_session = _find_scoring_session(calendar, code, conference_at, now)
-        deadlines = _propose_remaining(period, scoring_session, now)
+    plan = _Plan({})
+    if period or due_at or calendar.scores(code):
+        plan = _propose_remaining(calendar, code, period, conference_at, due_at, now)
     day = local_date(conference_at)
     me_then = access.load_person_as_actor(session, me.person_id, day)
     staying = {unit.unit_id for unit in member_units(session, cluster_id, day)}
@@ -104,9 +127,12 @@ def propose_schedule(
     return ScheduleProposal(
         year,
         conference_at,
-        deadlines,
+        plan.deadlines,
+        _list_moved_deadlines(calendar, code, plan.deadlines),
+        plan.cuts_late_days,
+        plan.recounted_due_at,
         moves_meeting=moved is not None,
-        moves_period=period is not None and bool(deadlines),
+        moves_period=period is not None and _changes_limits(period, plan.deadlines),
         keeps_office=me_then is not None and access.may(me_then, cluster_id, Right.MANAGE, year),
         leaving=tuple(name for unit, name in calendar.units.items() if unit not in staying),
         replaces=replaced,
@@ -138,18 +164,108 @@ def _find_scoring_session(
     return state.starts_at if is_dated and is_in_time else conference_at
 
 
-def _propose_remaining(period: Period | None, conference_at: datetime, now: datetime) -> Deadlines:
+def _propose_remaining(
+    calendar: YearCalendar,
+    code: PeriodCode,
+    period: Period | None,
+    conference_at: datetime,
+    typed_due_at: datetime | None,
+    now: datetime,
+) -> _Plan:
+    """Derive the deadlines of the stages that a review still has before it."""
     stage = period.stage if period else Stage.SCORING
+    if typed_due_at and stage is not Stage.SCORING:
+        raise WrongStage(stage)
     if stage not in FIRST_OPEN:
-        return {}
-    deadlines = propose_deadlines(conference_at, now, FIRST_OPEN[stage])
-    if not deadlines:
-        raise ConferenceTooSoon(conference_at)
-    if period and stage is Stage.SCORING and period.due_at <= now:
-        # A deadline that has passed stays: units may have lost points by it.
-        last = accepted_until(period.due_at, period.grace_days, period.late_until)
-        deadlines[Milestone.LATE] = min(deadlines.pop(Milestone.SCORING), last)
-    return {milestone: deadlines[milestone] for milestone in Milestone if milestone in deadlines}
+        return _Plan({})
+
+    meeting_at = _find_scoring_session(calendar, code, conference_at, now)
+    shared = propose_deadlines(meeting_at, now, FIRST_OPEN[stage])
+    if not shared:
+        raise ConferenceTooSoon(meeting_at)
+    if stage is not Stage.SCORING:
+        return _Plan(shared)
+    if typed_due_at and typed_due_at <= now:
+        raise DateInPast(typed_due_at)
+    if typed_due_at and typed_due_at >= meeting_at:
+        raise DueAfterMeeting(meeting_at)
+    return _plan_sheets(calendar, code, period, meeting_at, typed_due_at, now)
+
+
+def _plan_sheets(
+    calendar: YearCalendar,
+    code: PeriodCode,
+    period: Period | None,
+    meeting_at: datetime,
+    typed_due_at: datetime | None,
+    now: datetime,
+) -> _Plan:
+    """Choose the sheets' deadline and their late days, and derive the later stages from these.
+
+    A known deadline stays if it precedes the meeting. An open period keeps even one that has
+    passed, since units may have lost points by it.
+    """
+    told = calendar.reviews[code]
+    known = _find_known_deadline(calendar, code)
+    kept = known if known and known < meeting_at and (period or known > now) else None
+    shared = propose_deadlines(meeting_at, now)
+    due_at = typed_due_at or kept or shared[Milestone.SCORING]
+
+    told_until = told.deadlines.get(Milestone.LATE)
+    told_days = max(0, days_between(known, told_until)) if known and told_until else 0
+    if told_until and due_at == known and (period or meeting_at == told.find_next_meeting(now)):
+        wanted = max(told_until, due_at)
+    elif period:
+        wanted = closes_at(due_at, told_days)
+    elif typed_due_at or kept or told_days:
+        wanted = plan_late_sheets(due_at)
+    else:
+        wanted = shared.get(Milestone.LATE, due_at)
+    until = fit_late_sheets(due_at, wanted, meeting_at, now)
+    if until <= now < wanted:  # late days that are running do not end in the past
+        until = min(wanted, shared[Milestone.SCORING])
+
+    may_recount = due_at == kept and not typed_due_at and now < due_at != shared[Milestone.SCORING]
+    sheets_dates = {Milestone.SCORING: due_at, Milestone.LATE: until}
+    return _Plan(
+        sheets_dates | share_later_stages(meeting_at, max(until, now)),
+        cuts_late_days=until < wanted,
+        recounted_due_at=shared[Milestone.SCORING] if may_recount else None,
+    )
+
+
+def _find_known_deadline(calendar: YearCalendar, code: PeriodCode) -> datetime | None:
+    """Return the sheets' deadline if the units were told of it, or the head has typed it."""
+    sheets = calendar.state(REVIEW_OF[code].steps[Milestone.SCORING])
+    typed = sheets.at if sheets.is_chosen else None
+    return calendar.reviews[code].deadlines.get(Milestone.SCORING, typed)
+
+
+def _list_moved_deadlines(
+    calendar: YearCalendar, code: PeriodCode, deadlines: Deadlines
+) -> tuple[StepMove, ...]:
+    """List the told or typed deadlines that adopting would move, so that she confirms that."""
+    moves = []
+    known = _find_known_deadline(calendar, code)
+    if known and Milestone.SCORING in deadlines:
+        sheets = REVIEW_OF[code].steps[Milestone.SCORING]
+        moves.append(StepMove(sheets, known, deadlines[Milestone.SCORING]))
+
+    if code is PeriodCode.YEAR_END and Milestone.APPRAISAL in deadlines:
+        moves += (
+            StepMove(state.step, state.at, deadlines[Milestone.APPRAISAL])
+            for state in map(calendar.state, (YearStep.CROSS, YearStep.APPRAISAL))
+            if state.is_chosen and not state.done and state.link is None
+        )
+    return tuple(move for move in moves if move.old != move.new)
+
+
+def _changes_limits(period: Period, deadlines: Deadlines) -> bool:
+    """Say whether deadlines would change a limit that is running in a period."""
+    if period.stage is not Stage.SCORING:
+        return bool(deadlines)
+    until = accepted_until(period.due_at, period.grace_days, period.late_until)
+    return (period.due_at, until) != (deadlines[Milestone.SCORING], deadlines[Milestone.LATE])
 
 
 def adopt_schedule(
@@ -163,6 +279,7 @@ def adopt_schedule(
     *,
     year: int | None,
     instead_of: YearStep | None = None,
+    due_at: datetime | None = None,
 ) -> None:
     """Adopt the proposed deadlines whose fingerprint was `shown`.
 
@@ -179,7 +296,7 @@ def adopt_schedule(
     lock_year(session, cluster_id, year)
     if period := find_period(session, cluster_id, year, code):
         period = lock_period_with_right(session, me, period.id, Right.MANAGE)
-    proposal = propose(year=year, instead_of=instead_of)  # now locked
+    proposal = propose(year=year, instead_of=instead_of, due_at=due_at)  # now locked
     if proposal.fingerprint != shown:
         raise ScheduleOutdated
 
@@ -189,7 +306,7 @@ def adopt_schedule(
         calendar = year_calendar(session, cluster_id, year, now)
     if code is PeriodCode.MID_YEAR:  # the closing review does not come next after all
         lock_year(session, cluster_id, year).closing_chosen_on = None
-    if period and proposal.deadlines:
+    if period and proposal.moves_period:
         _move_limits(session, me, period, proposal.deadlines, now)
     if link := calendar.state(review.conference).link:
         version = lock_movable_meeting(session, me, link.ref, now).version
@@ -197,6 +314,9 @@ def adopt_schedule(
             session, me, link.ref, {MeetingField.STARTS: conference_at}, version, now
         )
     is_new = _store_dates(session, me, calendar, _list_dates(calendar, code, proposal), now)
+    if due_at:
+        sheets = review.steps[Milestone.SCORING]
+        session.get_one(CalendarStep, (cluster_id, year, sheets.value)).is_chosen = True
     if not (is_new or proposal.replaces):
         return
     if not proposal.deadlines:
@@ -206,6 +326,16 @@ def adopt_schedule(
     _tell_members(session, me, calendar, code, proposal, now)
     invalidate_year_screens(session, me, cluster_id)
     recheck_reminders(session, cluster_id, now)
+
+
+def move_review_deadline(
+    session: Session, me: Actor, period_id: int, due_at: datetime, now: datetime
+) -> None:
+    """Do what `move_deadline` does, and derive the later stages of a planned review again."""
+    period = period_for(session, me, period_id, Right.MANAGE)
+    lock_year(session, period.cluster_id, period.year)  # before the period, as when adopting
+    with keep_stages_derived(session, period.cluster_id, period.year, now):
+        move_deadline(session, me, period_id, due_at, now)
 
 
 def _tell_members(
@@ -245,11 +375,13 @@ def _move_limits(
     """Bring the limits that are running in a period in line with the deadlines."""
     period_id = period.id
     if period.stage is Stage.SCORING:
-        due_at = deadlines.get(Milestone.SCORING, period.due_at)
+        due_at = deadlines[Milestone.SCORING]
         if due_at > now:
             move_deadline(session, me, period_id, due_at, now)
         timer = Timer.SHEETS
-        until = deadlines.get(Milestone.LATE, due_at)
+        until = deadlines[Milestone.LATE]
+        if until == accepted_until(period.due_at, period.grace_days, period.late_until):
+            return  # a unit's extension need not be cut
     elif period.stage is Stage.APPRAISAL:
         timer = Timer.EXPLANATIONS
         until = deadlines[Milestone.EXPLANATIONS]
@@ -265,9 +397,7 @@ def _list_dates(
 ) -> dict[str, datetime]:
     """List the dates to store by their codes, with the steps that must move to stay in order."""
     review = REVIEW_OF[code]
-    deadlines = dict(proposal.deadlines)
-    if Milestone.SCORING in deadlines:
-        deadlines.setdefault(Milestone.LATE, deadlines[Milestone.SCORING])
+    deadlines = proposal.deadlines
     steps = {review.conference: proposal.conference_at}
     if code is PeriodCode.YEAR_END:
         steps |= _list_steps_around(calendar, proposal.conference_at, deadlines)

@@ -7,7 +7,7 @@ from models.criteria.rules.table import Item
 from models.scoring.refusals import ItemOver
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Sheet, SheetState
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import days_between, end_of_day, local_date
 
 USUAL_GRACE_DAYS = 10
 """For how many days late sheets are taken, unless the head chooses otherwise."""
@@ -27,6 +27,17 @@ def accepted_until(due_at: datetime, grace_days: int, late_until: datetime | Non
     A deadline that the head has set beyond `late_until` holds, without late days.
     """
     return max(due_at, late_until) if late_until else closes_at(due_at, grace_days)
+
+
+def find_late_terms(period: Period, due_at: datetime) -> tuple[int, datetime | None]:
+    """Return a period's `grace_days` and `late_until` once its deadline has moved to `due_at`.
+
+    Late days that end at a fixed moment move along with a deadline that is put off.
+    """
+    if period.late_until is None or due_at <= period.due_at:
+        return period.grace_days, period.late_until
+    days = days_between(period.due_at, period.late_until)
+    return (days, None) if days > 0 else (period.grace_days, period.late_until)
 
 
 def sheet_closes_at(sheet: Sheet, period: Period) -> datetime:

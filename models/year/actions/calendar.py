@@ -25,12 +25,14 @@ from models.shared.text import many_lines
 from models.shared.topic_names import cluster_topic
 from models.year.actions.conference_kind import drop_conference_dates, find_replaced_conference
 from models.year.actions.conference_news import announce_cancellation, tell_groups_of_change
+from models.year.actions.review_stages import keep_stages_derived
 from models.year.queries.calendar import year_calendar
 from models.year.queries.calendar_state import LinkKind, YearCalendar
 from models.year.queries.conferences import CONFERENCE_OF
 from models.year.refusals import (
     DateOutsideYear,
     StepHasMeeting,
+    StepIsDerived,
     StepIsDone,
     StepMovedMeanwhile,
     StepsOutOfOrder,
@@ -212,13 +214,15 @@ def list_step_changes(
     """Return the changes that moving a step causes, with its followers if `along`.
 
     Only the step's own date is checked, not the order: see `require_order`. Raises StepIsDone,
-    StepHasMeeting, DateInPast, DateOutsideYear.
+    StepIsDerived, StepHasMeeting, DateInPast, DateOutsideYear.
     """
     state = calendar.state(step)
     if not state.done and state.link is not None and state.link.kind is LinkKind.MEETING:
         raise StepHasMeeting(state.at)
     if not state.movable:
         raise StepIsDone
+    if not calendar.can_move(state):
+        raise StepIsDerived
     if at <= now:
         raise DateInPast(at)
     _require_within(calendar, step, at)
@@ -297,7 +301,7 @@ def move_step(
     still what would change. Does: moves the step and the followers shown, and with them the
     deadline of an open period or round; tells those concerned.
     Repeating it changes nothing. Refuses: NotForYou, NotYourCluster, StepIsDone, StepHasMeeting,
-    DateInPast, DateOutsideYear, StepsOutOfOrder, StepMovedMeanwhile, ReviewUnderWay.
+    StepIsDerived, DateInPast, DateOutsideYear, StepsOutOfOrder, StepMovedMeanwhile, ReviewUnderWay.
     """
     access.require(me, cluster_id, Right.MANAGE, year)
     lock_year(session, cluster_id, year)
@@ -315,11 +319,12 @@ def move_step(
 
     if replaced := find_replaced_conference(calendar, step, at, now):
         drop_conference_dates(session, calendar, replaced)
-    for change in changes:
-        _write(session, me, calendar, change, now)
-    session.flush()  # a step that had its usual date has only just got a row
-    if stored := session.get(CalendarStep, (cluster_id, year, step.value)):
-        stored.is_chosen = True
+    with keep_stages_derived(session, cluster_id, year, now):
+        for change in changes:
+            _write(session, me, calendar, change, now)
+        session.flush()  # a step that had its usual date has only just got a row
+        if stored := session.get(CalendarStep, (cluster_id, year, step.value)):
+            stored.is_chosen = True
     start_calendar(session, cluster_id, year, now)
     _tell(session, me, calendar, step, changes, now)
     for change in changes:
@@ -348,8 +353,8 @@ def drop_preparatory_date(
     log_year_change(
         session, me, (cluster_id, year), "undated-step", now, part=row.code, old=row.at.isoformat()
     )
-    session.delete(row)
-    session.flush()  # the calendar is read again without the row
+    with keep_stages_derived(session, cluster_id, year, now):
+        session.delete(row)
     announce_cancellation(session, me, calendar, YearStep.PREPARATORY, now)
     invalidate_year_screens(session, me, cluster_id)
     recheck_reminders(session, cluster_id, now)

@@ -296,6 +296,11 @@ class YearCalendar:
     def _follows_conference(self, state: StepState) -> bool:
         return YearStep.YEAR_REVIEW in self.scheduled or state.source is DateSource.DERIVED
 
+    def can_move(self, state: StepState) -> bool:
+        """Say whether the head can move a step. A planned review derives its appraisal's date."""
+        is_derived = state.step is YearStep.APPRAISAL and YearStep.YEAR_REVIEW in self.scheduled
+        return state.movable and not is_derived
+
     def is_undated(self, state: StepState) -> bool:
         """Return whether a meeting is called off, or is a preparatory one that nobody dated."""
         is_left_out = state.step is YearStep.PREPARATORY and self.is_optional(state)
@@ -313,6 +318,11 @@ class YearCalendar:
         if state.is_called_off:
             return False
         return state.is_chosen or state.link is not None or state.step in self.scheduled
+
+    def find_review_start(self, code: PeriodCode, now: datetime) -> datetime | None:
+        """Return when a review's conference begins, if the head has dated it and it lies ahead."""
+        state = self.state(REVIEW_OF[code].conference)
+        return state.starts_at if self.is_dated(state) and state.starts_at > now else None
 
     def find_dated_start(self, kind: MeetingKind, now: datetime) -> datetime | None:
         """Return the start of a coming meeting that the head has dated but not called yet."""

@@ -1,7 +1,7 @@
-"""The deadlines of a review, counted backwards from its conference."""
+"""The deadlines of a review, derived from two dates: the sheets' deadline and the conference."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime, time, timedelta
 from enum import StrEnum
 from hashlib import sha256
@@ -9,9 +9,10 @@ from itertools import accumulate
 
 from markupsafe import Markup
 
+from models.criteria.rules.points import closes_at
 from models.shared.dates import days_between, end_of_day, end_of_working_day, is_working, local_date
 from models.shared.language import Language
-from models.year.rules.steps import YearStep, at_hour
+from models.year.rules.steps import StepMove, YearStep, at_hour
 
 
 class Milestone(StrEnum):
@@ -84,6 +85,33 @@ def propose_deadlines(
         if len(slots) >= needed:
             return _share_slots(slots, stages)
     return {}
+
+
+def plan_late_sheets(due_at: datetime) -> datetime:
+    """Return until when late sheets are usually taken."""
+    return end_of_working_day(due_at, USUAL_DAYS[Milestone.LATE])
+
+
+def fit_late_sheets(
+    due_at: datetime, wanted: datetime, meeting_at: datetime, now: datetime
+) -> datetime:
+    """Return until when late sheets can be taken, at most until `wanted`; `due_at` if not at all.
+
+    The usual late days come before the later stages, which need an hour each. Further ones do not.
+    """
+    since = max(due_at, now)
+    share = propose_deadlines(meeting_at, since, Milestone.LATE).get(Milestone.LATE, since)
+    until = min(wanted, max(share, plan_late_sheets(since)))
+    while until > since and not propose_deadlines(meeting_at, until, Milestone.APPRAISAL):
+        day = local_date(until) - timedelta(days=1)
+        until = end_of_day(day) if day > local_date(due_at) else due_at
+    return until
+
+
+def share_later_stages(meeting_at: datetime, since: datetime) -> dict[Milestone, datetime]:
+    """Share the time after the last sheet among the later stages; without any, all end together."""
+    first = Milestone.APPRAISAL
+    return propose_deadlines(meeting_at, since, first) or dict.fromkeys(first.onwards, meeting_at)
 
 
 def _list_slots(
@@ -172,26 +200,27 @@ class Schedule:
         return min(at, self.find_next_meeting(now) or at)
 
     def fit_grace_days(self, due_at: datetime, usual: int) -> int:
-        """Count the late days that fit after a self-scoring deadline."""
+        """Count the late days after a deadline: those that were announced, or as many as fit."""
+        if self.deadlines.get(Milestone.SCORING) == due_at:
+            return max(0, days_between(due_at, self.deadlines.get(Milestone.LATE, due_at)))
         meeting_at = self.find_next_meeting(due_at)
-        if meeting_at is not None:
-            dates = self.deadlines or propose_deadlines(meeting_at, due_at, Milestone.LATE)
-        elif self.deadlines and self.conference_at is None:  # they outlast a cancelled conference
-            dates = self.deadlines
-        else:
-            return 0 if self.deadlines else usual
-        days = max(0, days_between(due_at, dates.get(Milestone.LATE, due_at)))
-        if Milestone.SCORING in dates and Milestone.LATE in dates:
-            usual = max(0, days_between(dates[Milestone.SCORING], dates[Milestone.LATE]))
-        return min(days, usual)
+        if meeting_at is None:
+            return usual
+        wanted = plan_late_sheets(due_at) if self.deadlines else closes_at(due_at, usual)
+        return days_between(due_at, fit_late_sheets(due_at, wanted, meeting_at, due_at))
 
-    def find_squeezed(self, milestone: Milestone, at: datetime) -> Milestone | None:
-        """Find the first later stage that has no time left if `milestone` ends `at`."""
-        for later in milestone.onwards[1:]:
-            planned = self.deadlines.get(later)
-            if later is not Milestone.LATE and planned and planned <= at:
-                return later
-        return None
+    def derive_stages(self, meeting_at: datetime, now: datetime) -> Deadlines:
+        """Derive the stages after the sheets for a meeting; none once self-scoring has closed."""
+        last_sheet_at = self.deadlines.get(Milestone.LATE)
+        if self.adopted_at is None or last_sheet_at is None:
+            return {}
+        return share_later_stages(meeting_at, max(last_sheet_at, now))
+
+    def follow_meeting(self, meeting_at: datetime, now: datetime) -> "Schedule":
+        """Return the deadlines as they will stand if the next meeting moves to that moment."""
+        if meeting_at == self.find_next_meeting(now):
+            return self
+        return replace(self, deadlines={**self.deadlines, **self.derive_stages(meeting_at, now)})
 
     def list_overruns(self, conference_at: datetime) -> list[Milestone]:
         """List the stages that end after a conference that begins at that moment."""
@@ -209,6 +238,12 @@ class ScheduleProposal:
     year: int
     conference_at: datetime
     deadlines: Deadlines
+    moved: tuple[StepMove, ...]
+    """The deadlines that would move although the head has typed them, or the units were told."""
+    cuts_late_days: bool
+    """Fewer days for late sheets fit than were announced, or than are usual."""
+    recounted_due_at: datetime | None
+    """The deadline that the conference alone would give, if another one is kept instead."""
     moves_meeting: bool
     moves_period: bool
     keeps_office: bool
@@ -227,9 +262,14 @@ class ScheduleProposal:
         return sha256(repr(dates).encode()).hexdigest()[:8]
 
     @property
+    def leaves_no_time(self) -> bool:
+        """Whether the sheets are due so late that all stages after them end together."""
+        appraisal_at = self.deadlines.get(Milestone.APPRAISAL)
+        return appraisal_at is not None and appraisal_at == self.deadlines[Milestone.OBJECTIONS]
+
+    @property
     def uses_days_off(self) -> bool:
-        """Whether a deadline falls on a weekend or a holiday."""
-        proposed = (
-            at for milestone, at in self.deadlines.items() if milestone is not Milestone.LATE
-        )
+        """Whether a stage after the sheets ends on a weekend or a holiday."""
+        later = Milestone.APPRAISAL.onwards
+        proposed = (at for milestone, at in self.deadlines.items() if milestone in later)
         return not all(is_working(local_date(at)) for at in proposed)

@@ -63,12 +63,13 @@ def test_a_stage_that_begins_late_still_ends_by_the_conference(since, expected):
     assert schedule.fit_deadline(Milestone.APPRAISAL, at("14/01 17:00"), at(since)) == at(expected)
 
 
-def test_late_days_end_where_the_schedule_needs_them_to():
+def test_two_working_days_for_late_sheets_come_before_the_later_stages():
     schedule = Schedule(CONFERENCE, propose_deadlines(CONFERENCE, at("02/11 09:00")))
-    days = [schedule.fit_grace_days(at(f"{day}/12 17:00"), 10) for day in (10, 15, 16, 20)]
+    days = [schedule.fit_grace_days(at(f"{day}/12 17:00"), 10) for day in (10, 15, 16, 20, 31)]
 
-    assert days == [2, 2, 1, 0]
-    assert Schedule(CONFERENCE).fit_grace_days(at("31/12 17:00"), 10) == 0
+    assert days == [4, 2, 2, 2, 5]
+    assert schedule.fit_grace_days(at("05/01 17:00"), 10) == 0
+    assert Schedule(CONFERENCE).fit_grace_days(at("31/12 17:00"), 10) == 5
     assert Schedule().fit_grace_days(at("31/12 17:00"), 10) == 10
 
 

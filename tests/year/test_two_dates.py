@@ -1,0 +1,239 @@
+"""The head plans a review by the sheets' deadline and the meeting's day; the rest follows."""
+
+import random
+
+import pytest
+
+from handlers.year.typed_dates import split_dates
+from models.scoring.queries.sheet_deadlines import accepted_until
+from models.scoring.tables import PeriodCode
+from models.shared.dates import to_local_time
+from models.year.queries.review_deadlines import load_current_schedule
+from models.year.rules.review_deadlines import Milestone
+from models.year.tables import CalendarStep
+from tests.meetings.meetings import Gathering
+from tests.year.calendar_helpers import Year
+from tests.year.rules.schedule_helpers import at
+from tests.year.schedule_talk_helpers import move_clock
+from tests.zalo.zalo_chat_helpers import start
+
+ADOPT = "Dùng các thời hạn này"
+BOTH = "nộp 8/12, họp 25/12"
+NO_ROOM = "không đủ ngày nhận nộp muộn"
+
+
+async def type_dates(stage, *texts):
+    move_clock(stage, "23/11 09:00")
+    head = await stage.head()
+    await stage.later(seconds=0)
+    await head.tap_data("schedule.day:1:TK:2026")
+    for text in texts:
+        await head.send(text)
+    return head
+
+
+async def plan(stage, *texts):
+    head = await type_dates(stage, *texts)
+    await head.tap(ADOPT)
+    return head
+
+
+async def open_scoring(head):
+    await head.tap_data("period.preview:1:2026:TK:20261208T1659Z:2")
+    await head.tap(head.buttons[0])
+
+
+def read_schedule(stage):
+    return stage.do(lambda session: load_current_schedule(session, 1, 2026, PeriodCode.YEAR_END))
+
+
+def read_days(stage):
+    """Return the days of the deadline, the last late sheet, the last objection and the meeting."""
+    schedule = read_schedule(stage)
+    stages = (Milestone.SCORING, Milestone.LATE, Milestone.OBJECTIONS)
+    moments = (*(schedule.deadlines[milestone] for milestone in stages), schedule.conference_at)
+    return " ".join(f"{to_local_time(moment):%d/%m}" for moment in moments)
+
+
+@pytest.mark.parametrize(
+    ("text", "due", "meeting"),
+    [
+        ("9/7", None, "9/7"),
+        ("họp 9/7 14:00", None, "9/7 14:00"),
+        ("hạn nộp 30/6", "30/6", None),
+        ("han nop 17h 30/6", "17h 30/6", None),
+        ("30/6, 9/7", "30/6", "9/7"),
+        ("30/6 nộp, 9/7 họp", "30/6", "9/7"),
+        ("hạn nộp 30/6, 9/7", "30/6", "9/7"),
+        ("9/7, hạn nộp 30/6", "30/6", "9/7"),
+        ("deadline 30/6, meeting 9/7", "30/6", "9/7"),
+    ],
+)
+def test_each_date_goes_by_its_name(text, due, meeting):
+    assert split_dates(text) == (due, meeting)
+
+
+def test_named_dates_are_never_swapped():
+    rng = random.Random(3)  # noqa: S311 - the same cases each time
+    for _ in range(200):
+        due, meeting = (f"{rng.randint(1, 28)}/{rng.randint(1, 12)}" for _ in range(2))
+        parts = [
+            f"{rng.choice(['nộp', 'Hạn nộp:', 'hạn nộp bảng là', 'deadline'])} {due}",
+            f"{rng.choice(['họp', 'Ngày họp', 'hội nghị sơ kết', 'meeting on'])} {meeting}",
+        ]
+        rng.shuffle(parts)
+
+        assert split_dates(rng.choice([", ", " và ", "\n", " "]).join(parts)) == (due, meeting)
+
+
+@pytest.mark.by_page_too
+@pytest.mark.parametrize(
+    "texts", [[BOTH], ["25/12", "hạn nộp 8/12"], ["nộp 8/12, họp 21/12", "25/12"]]
+)
+async def test_both_dates_are_read_back_and_then_stored(stage, texts):
+    head = await type_dates(stage, *texts)
+
+    assert all(day in head.card for day in ("08/12", "10/12", "25/12"))
+    assert "Thẩm định" not in head.card
+    assert not stage.rows(CalendarStep)
+
+    await head.tap(ADOPT)
+
+    assert read_days(stage) == "08/12 10/12 23/12 25/12"
+
+
+async def test_both_dates_are_given_in_zalo(stage):
+    move_clock(stage, "23/11 09:00")
+    head = await (await start(stage)).join("Cục Thuế")
+    for text in ("chọn ngày tổng kết", "25/12", "hạn nộp 8/12"):
+        await head.send(text)
+
+    assert all(day in head.last for day in ("08/12", "10/12", "25/12"))
+
+    await head.choose(ADOPT)
+
+    assert read_days(stage) == "08/12 10/12 23/12 25/12"
+
+
+async def test_a_deadline_that_came_first_stays_when_the_meeting_is_dated(stage):
+    head = await type_dates(stage, "hạn nộp 8/12")
+    await head.tap(head.buttons[0])
+
+    assert read_schedule(stage).conference_at != at("08/12 08:00")
+
+    await head.tap_data("schedule.day:1:TK:2026")
+    await head.send("25/12")
+    await head.tap(ADOPT)
+
+    assert read_days(stage) == "08/12 10/12 23/12 25/12"
+
+
+@pytest.mark.parametrize(
+    ("order", "days"),
+    [
+        ("hạn nộp 11/12", "11/12 15/12 23/12 25/12"),
+        ("lùi hội nghị tổng kết sang 30/12", "08/12 10/12 28/12 30/12"),
+        ("nộp 11/12, họp 30/12", "11/12 15/12 28/12 30/12"),
+    ],
+)
+async def test_an_order_moves_only_the_dates_that_it_names(stage, order, days):
+    head = await plan(stage, BOTH)
+    await head.send(order)
+
+    assert read_days(stage) == "08/12 10/12 23/12 25/12"
+
+    await head.tap(ADOPT)
+
+    assert read_days(stage) == days
+
+
+async def test_a_told_deadline_that_no_longer_fits_is_named_before_it_moves(stage):
+    head = await plan(stage, BOTH)
+    await head.send("dời hội nghị tổng kết sang 7/12")
+
+    assert "thay cho hạn cũ là 23:59 ngày 08/12" in head.card
+
+
+@pytest.mark.in_ci
+async def test_a_deadline_that_is_moved_in_the_calendar_keeps_its_late_days(stage):
+    head = await plan(stage, "25/12")
+    await head.tap_data("calendar.move:1:2026:year_report")
+    await head.send("16/12")
+
+    assert NO_ROOM not in head.card
+
+    await head.tap(ADOPT)
+
+    assert read_days(stage) == "16/12 18/12 24/12 25/12"
+    schedule = read_schedule(stage)
+    assert schedule.fit_grace_days(schedule.deadlines[Milestone.SCORING], 10) == 2
+
+
+async def test_late_days_and_stages_that_do_not_fit_are_named(stage):
+    head = await type_dates(stage, "nộp 23/12, họp 25/12")
+
+    assert NO_ROOM in head.card
+    assert "không còn thời gian để thẩm định" not in head.card
+
+    await head.send("nộp 24/12")
+
+    assert "không còn thời gian để thẩm định" in head.card
+
+
+async def test_a_typed_day_for_the_appraisal_is_named_before_it_moves(stage):
+    move_clock(stage, "23/11 09:00")
+    head = await stage.head()
+    await head.tap_data("calendar.move:1:2026:appraisal")
+    await head.send("4/12")
+    await head.tap(head.buttons[0])
+    await head.send(BOTH)
+
+    assert "Thẩm định bảng tự chấm điểm: thay cho hạn cũ là 23:59 ngày 04/12" in head.card
+
+
+async def test_a_deadline_after_the_meeting_is_refused(stage):
+    head = await type_dates(stage, "25/12", "hạn nộp 28/12")
+
+    assert "Hạn nộp phải trước hội nghị" in head.text
+    assert not stage.rows(CalendarStep)
+
+
+async def test_the_stages_and_late_days_follow_an_open_period(either_stage):
+    stage = either_stage
+    head = await plan(stage, BOTH)
+    planned = read_schedule(stage).deadlines
+    await open_scoring(head)
+
+    assert read_schedule(stage).deadlines == planned
+
+    await head.send("hạn nộp 16/12")
+    await head.tap(head.buttons[0])
+    period = stage.period()
+    until = accepted_until(period.due_at, period.grace_days, period.late_until)
+
+    assert read_days(stage) == "16/12 18/12 24/12 25/12"
+    assert read_schedule(stage).deadlines[Milestone.APPRAISAL] > until
+
+
+async def test_the_stages_follow_an_invitation_for_another_day(stage):
+    await plan(stage, BOTH)
+    Gathering(stage, starts_at=at("30/12 08:00"))
+
+    assert read_days(stage) == "08/12 10/12 28/12 30/12"
+
+
+async def test_a_stage_between_the_two_dates_is_not_moved_singly(stage):
+    head = await plan(stage, BOTH)
+    await head.tap_data(f"calendar.move:{Year(stage, 2026).at('appraisal')}")
+
+    assert "được tính theo hạn nộp và ngày họp" in head.text
+
+
+async def test_a_member_plans_nothing(stage):
+    await plan(stage, BOTH)
+    member = await stage.joins("Kho bạc")
+    await member.tap_data("schedule.due:1:20261211T1659Z")
+    await member.send("nộp 11/12, họp 30/12")
+
+    assert ADOPT not in " ".join(member.buttons)
+    assert read_days(stage) == "08/12 10/12 23/12 25/12"
