@@ -750,6 +750,7 @@ def test_thirty_units_with_long_reasons_fit_on_a_phone():
         may_look=True,
         reader_name="",
         is_closed_late=False,
+        is_written_up=False,
         reopens_on=None,
     )
     t = translator("vi")

@@ -77,7 +77,7 @@ def _list_arrivals_after_first_vote(state: Minutes, t: Translator) -> list[str]:
         f"{unit.name} ({format_hour(unit.stays[0].span.since, state.roll, t)})"
         for unit in state.roll.attended
         if first_vote_at and unit.stays[0].span.since > first_vote_at
-        if not state.roll.is_after_last_day(unit.stays[0].span.since)
+        if not state.roll.is_entered_late(unit.stays[0].span.since)
     ]
 
 
@@ -112,6 +112,14 @@ def _add_attendees(paper: Official, state: Minutes, t: Translator) -> None:
 def format_long_moment(moment: datetime, t: Translator) -> str:
     """Format a time with its date written out, as minutes give their start and end."""
     return f"{t.time(moment)}, {t.long_date(moment)}"
+
+
+def describe_days_of_entry(state: Minutes, t: Translator) -> Markup:
+    """Say when a meeting was written up; nothing for a live one."""
+    if not state.entered_on:
+        return Markup()
+    days = t.joined([t.date(day) for day in state.entered_on])
+    return t("The meeting was written up afterwards, on %(days)s.", days=days)
 
 
 def _name_attendees(unit: RollUnit, state: Minutes) -> list[str]:
@@ -159,8 +167,8 @@ def _describe_attendance(unit: RollUnit, state: Minutes, t: Translator) -> str:
 def _describe_departure(
     unit: RollUnit, left_at: datetime, state: Minutes, t: Translator
 ) -> Markup | None:
-    """Say when a unit left for good, without a time that was entered on a later day."""
-    if state.roll.is_after_last_day(left_at):
+    """Say when a unit left for good, without a time that was entered afterwards."""
+    if state.roll.is_entered_late(left_at):
         return None if unit.left_at_closing else t("left early")
     left = format_hour(left_at, state.roll, t)
     if unit.left_at_closing:
@@ -171,12 +179,12 @@ def _describe_departure(
 def _describe_break(
     left_at: datetime, back_at: datetime, state: Minutes, t: Translator
 ) -> Markup | None:
-    """Say when a unit was away between two stays, without a time entered on a later day."""
+    """Say when a unit was away between two stays, without a time entered afterwards."""
     roll = state.roll
-    if roll.is_after_last_day(left_at):
+    if roll.is_entered_late(left_at):
         return None
     left = format_hour(left_at, roll, t)
-    if roll.is_after_last_day(back_at):
+    if roll.is_entered_late(back_at):
         return t("away for a time from %(since)s", since=left)
 
     back = format_hour(back_at, roll, t)
@@ -211,7 +219,7 @@ def describe_meeting_quorum(roll: Roll, t: Translator) -> str:
                 **params,
             )
         )
-    if any(roll.is_after_last_day(span.until or span.since) for span in spans):
+    if any(roll.is_entered_late(span.until or span.since) for span in spans):
         return to_paper_text(
             t(
                 "%(present)s/%(all)s units present; the quorum is at least %(share)s, which is "

@@ -32,7 +32,7 @@ def add_table_corrections(paper: Official, vote: Result, t: Translator) -> None:
 def add_reopenings(paper: Official, minutes: Minutes, t: Translator) -> None:
     """Add that a meeting was closed and then went on."""
     for closed_at, reopened_at in minutes.proceedings.reopenings:
-        if minutes.roll.is_after_last_day(closed_at):
+        if minutes.roll.is_entered_late(closed_at):
             continue
         sentence = t(
             "The meeting was closed at %(closed)s, and the chair reopened it at %(reopened)s.",

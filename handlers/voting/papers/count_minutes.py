@@ -262,7 +262,7 @@ def _list_lot_commitments(results: Sequence[Result], t: Translator) -> list[str]
 
 
 def explain_counting(
-    results: Sequence[Result], t: Translator, *, one_teller: bool = False
+    results: Sequence[Result], t: Translator, *, one_teller: bool = False, confirmed: bool = False
 ) -> list[str]:
     """Explain how the votes were counted, for each form that was used."""
     forms = {result.form for result in results}
@@ -279,6 +279,11 @@ def explain_counting(
     }
     if one_teller:
         explanations[VotingForm.PAPER] = t("Ballots on paper were counted by one teller.")
+    if confirmed:
+        explanations[VotingForm.PAPER] = t(
+            "The figures of the ballots on paper were entered after the meeting, and then "
+            "confirmed by the tellers."
+        )
     return [to_paper_text(text) for form, text in explanations.items() if form in forms]
 
 
@@ -310,7 +315,9 @@ def build_count_minutes_paper(state: CountMinutes, t: Translator) -> Official:
     paper.say(_format_closing(state, t), before_signing=True)
     _add_signatures(paper, state, t)
     marks = [cite_checkpoint(state.checkpoint, t), *_list_lot_commitments(state.results, t)]
-    methods = explain_counting(state.results, t, one_teller=len(state.tellers) == 1)
+    methods = explain_counting(
+        state.results, t, one_teller=len(state.tellers) == 1, confirmed=state.are_slips_confirmed
+    )
     parts = [
         (t("How the votes were counted"), methods),
         (t("How the votes were entered"), list_vote_notes(state.results, t)),
@@ -326,11 +333,15 @@ def _list_details(state: CountMinutes, t: Translator) -> list[tuple[str, str]]:
     tellers = "; ".join(describe_member(teller, t) for teller in state.tellers)
     witnesses = dict.fromkeys(result.witness for result in state.results if result.witness)
     return [
-        (t("Time of the votes"), "" if state.is_entered_late else _format_duration(state, t)),
+        (t("Day of the meeting"), t.date(state.met_on))
+        if state.met_on
+        else (t("Time of the votes"), _format_duration(state, t)),
         (t("Venue"), _name_venue(state, t)),
         (head, describe_member(state.head, t) or BLANK * 4),
         (t("Secretary of the meeting"), describe_member(state.secretary, t)),
-        (t("Tellers of the ballots on paper"), tellers),
+        (t("Figures of the ballots on paper confirmed by"), tellers)
+        if state.are_slips_confirmed
+        else (t("Tellers of the ballots on paper"), tellers),
         (t("Units that confirmed the count"), "; ".join(witnesses)),
     ]
 

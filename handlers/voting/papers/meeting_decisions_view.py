@@ -10,6 +10,7 @@ from handlers.paging import select_page
 from handlers.screen import Button, Screen, button, compose, join_lines, join_paragraphs
 from handlers.voting.outcome.result_sentence import state_result
 from handlers.voting.outcome.results_words import format_result_title
+from handlers.voting.papers.attendance import describe_days_of_entry
 from handlers.voting.papers.resolution import introduce_prior_vote
 from models.voting.queries.minutes import Minutes
 
@@ -48,7 +49,9 @@ def render_decisions(minutes: Minutes, page: int, t: Translator) -> Screen:
         all=len(roll.units),
     )
     body = join_paragraphs(
-        attendance, not roll.closed_at and t("The meeting is not closed yet."), *listed.rows
+        join_lines(attendance, describe_days_of_entry(minutes, t)),
+        not roll.closed_at and t("The meeting is not closed yet."),
+        *listed.rows,
     )
     layout = Layout(t("Decisions: %(title)s", title=roll.title), body=body)
     download = button(t("Get the minutes"), "rollcall.minutes", roll.meeting_id)

@@ -24,7 +24,11 @@ from handlers.meetings.rollcall_view import format_hour, get_meeting_day
 from handlers.scoring.papers import score_table_words
 from handlers.scoring.papers.correction_words import describe_corrections
 from handlers.voting.conference.words import list_step_names
-from handlers.voting.papers.attendance import add_attendance, format_long_moment
+from handlers.voting.papers.attendance import (
+    add_attendance,
+    describe_days_of_entry,
+    format_long_moment,
+)
 from handlers.voting.papers.corrections import add_corrections, add_reopenings
 from handlers.voting.papers.later_corrections import (
     describe_corrected_totals,
@@ -203,13 +207,13 @@ def _name_step(step: HeldStep, state: Minutes, t: Translator) -> str:
 
 
 def _list_timeline(state: Minutes, t: Translator) -> list[str]:
-    """List each step with its time, in the order held; one entered on a later day has none."""
+    """List each step with its time, in the order held; one entered afterwards has none."""
     timeline = []
     locked_at = state.proceedings.locked_at
-    if locked_at and state.roll.is_after_last_day(locked_at):
+    if locked_at and state.roll.is_entered_late(locked_at):
         locked_at = None
     for step in _list_steps(state):
-        if state.roll.is_after_last_day(step.at):
+        if state.roll.is_entered_late(step.at):
             continue
         name = _name_step(step, state, t)
         if step.kind is StepKind.TABLE and locked_at:
@@ -244,8 +248,7 @@ def _list_conclusions(state: Minutes, t: Translator) -> list[str]:
             conclusions.append(
                 t("The other units can sign until %(day)s.", day=t.date(held.sign_by))
             )
-    if held.named_head:
-        conclusions.append(_describe_named_head(state, t))
+    conclusions += [_describe_naming(state, office, unit, t) for office, unit in held.named]
     for office in held.skipped_offices if StepKind.ELECTION in kinds else ():
         name = office_name(office, state.issuing.kind, t)
         conclusions.append(t("The meeting held no vote on the %(office)s.", office=name))
@@ -257,19 +260,19 @@ def _list_conclusions(state: Minutes, t: Translator) -> list[str]:
     ]
 
 
-def _describe_named_head(state: Minutes, t: Translator) -> str:
-    """Name the head who follows without an election, and the day if it was not the meeting's."""
+def _describe_naming(state: Minutes, office: Office, unit: str, t: Translator) -> str:
+    """Name who takes an office without an election, and the day if it was not the meeting's."""
     held = state.proceedings
     params = {
-        "unit": held.named_head,
-        "office": office_name(Office.HEAD, state.issuing.kind, t),
+        "unit": unit,
+        "office": office_name(office, state.issuing.kind, t),
         "year": state.roll.year + 1,
     }
-    if held.head_named_on is None:
+    if held.named_on is None:
         return t("%(unit)s is %(office)s for %(year)s, without an election.", **params)
     return t(
         "%(unit)s is %(office)s for %(year)s, without an election (recorded on %(day)s).",
-        day=t.date(held.head_named_on),
+        day=t.date(held.named_on),
         **params,
     )
 
@@ -370,6 +373,8 @@ def split_programme(programme: str) -> list[str]:
 def _add_ending(paper: Official, state: Minutes, later: Sequence[str], t: Translator) -> None:
     """Add when the meeting ended, and apart from it what has happened since."""
     roll = state.roll
+    if entry := describe_days_of_entry(state, t):
+        paper.say(entry)
     ended = format_long_moment(roll.ended_at, t) if roll.ended_at else BLANK * 4
     if roll.closed_at and not roll.ended_at:
         paper.optional_blanks += 1

@@ -29,6 +29,7 @@ from models.meetings.tables import (
     Reply,
     find_day_to_reopen,
     is_after_last_day,
+    is_written_up,
 )
 from models.people import access
 from models.people.access import Actor, Right
@@ -126,6 +127,7 @@ class Roll:
     reader_name: str
     is_closed_late: bool
     """Whether it was closed on its first day, but after the bot had called it over."""
+    is_written_up: bool
 
     def can_add_reader(self, unit: RollUnit) -> bool:
         """Say whether a unit was ticked in without the reader, who does not keep the list."""
@@ -148,20 +150,22 @@ class Roll:
         """Whether the meeting was held and closed, so that the units get its minutes."""
         return self.opened_at is not None and self.closed_at is not None
 
-    def is_after_last_day(self, moment: datetime) -> bool:
-        """Say whether something was entered too late for its time to be that of the event."""
-        return moment > compute_roll_call_end(self.starts_at, self.ends_at)
+    def is_entered_late(self, moment: datetime) -> bool:
+        """Say whether something may have been entered too late for its time to be the event's."""
+        return self.is_written_up or moment > compute_roll_call_end(self.starts_at, self.ends_at)
 
     @property
     def ended_at(self) -> datetime | None:
         """When the meeting ended; unknown if it was closed only after it was over."""
-        if self.closed_at is None or self.is_closed_late or self.is_after_last_day(self.closed_at):
+        if self.closed_at is None or self.is_closed_late or self.is_entered_late(self.closed_at):
             return None
         return self.closed_at
 
     @property
     def ended_by(self) -> datetime | None:
-        """The latest moment at which the closed meeting can have ended."""
+        """The latest moment that belongs to the closed meeting, or to its write-up."""
+        if self.is_written_up:
+            return self.closed_at
         last = compute_roll_call_end(self.starts_at, self.ends_at)
         return min(self.closed_at, last) if self.closed_at else None
 
@@ -270,6 +274,7 @@ def load_roll_call(session: Session, me: Actor, meeting_id: int, today: date) ->
         may_tick=access.may(me, meeting.cluster_id, Right.REMIND, meeting.year),
         may_look=access.may(me, meeting.cluster_id, Right.SEE_BOARD, meeting.year),
         is_closed_late=_is_closed_late(session, meeting),
+        is_written_up=is_written_up(meeting),
     )
 
 
@@ -313,10 +318,11 @@ def list_roll_units(session: Session, meeting: Meeting, today: date) -> tuple[Ro
         )
         for invitee in invited.values()
     )
-    # A unit that was noted only on a later day may well have come on time.
+    # A unit that was noted only afterwards may well have come on time.
     units = tuple(
         replace(unit, late=0)
-        if unit.late and is_after_last_day(meeting, unit.stays[0].span.since)
+        if unit.late
+        and (is_written_up(meeting) or is_after_last_day(meeting, unit.stays[0].span.since))
         else unit
         for unit in units
     )

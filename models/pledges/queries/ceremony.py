@@ -9,7 +9,7 @@ from sqlmodel import Session, col, select
 
 from models.meetings.queries.meeting import find_start_time
 from models.meetings.queries.rollcall import list_roll_units
-from models.meetings.tables import Meeting, MeetingKind, is_after_last_day
+from models.meetings.tables import Meeting, MeetingKind, is_after_last_day, is_written_up
 from models.people.queries.year_kind import load_year_kind
 from models.people.rules.year_head import list_years_headed
 from models.people.tables import Office, OfficeTerm
@@ -44,7 +44,7 @@ def _find_signing_meeting(
 ) -> Meeting | None:
     """Find the meeting at which the units sign, if they sign at one."""
     for meeting in _list_occasions(session, agreement):
-        if _is_signed_on(agreement, local_date(find_start_time(meeting)), today):
+        if _is_signed_at(agreement, meeting, today):
             return meeting
     return None
 
@@ -59,7 +59,8 @@ def list_joint_signers(session: Session, agreement: AgreementState, today: date)
     for meeting in sorted(occasions, key=attrgetter("starts_at"), reverse=True):
         units = list_roll_units(session, meeting, today)
         present = {unit.unit_id for unit in units if unit.here}
-        if present and not is_after_last_day(meeting, agreement.at):
+        is_in_time = not is_after_last_day(meeting, agreement.at)
+        if present and (is_in_time or _is_in_write_up(agreement, meeting)):
             return [unit for unit in silent if unit.unit_id in present]
     return silent
 
@@ -74,9 +75,15 @@ def _list_occasions(session: Session, agreement: AgreementState) -> Iterator[Mee
         yield from session.exec(query.order_by(col(Meeting.starts_at))).all()
 
 
-def _is_signed_on(agreement: AgreementState, day: date, today: date) -> bool:
+def _is_in_write_up(agreement: AgreementState, meeting: Meeting) -> bool:
+    """Say whether a meeting was written up, and the text was entered before that was finished."""
+    return is_written_up(meeting) and agreement.at <= (meeting.closed_at or agreement.at)
+
+
+def _is_signed_at(agreement: AgreementState, meeting: Meeting, today: date) -> bool:
     """Say whether units have signed on a meeting's day, or are still to sign then."""
-    if day < local_date(agreement.at):
+    day = local_date(find_start_time(meeting))
+    if day < local_date(agreement.at) and not _is_in_write_up(agreement, meeting):
         return False
 
     answers = [(local_date(unit.at), bool(unit.sha256)) for unit in agreement.units if unit.at]

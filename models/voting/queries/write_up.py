@@ -47,6 +47,14 @@ def find_last_entry(session: Session, meeting_id: int) -> Audit | None:
     return session.exec(query.order_by(col(Audit.id).desc())).first()
 
 
+def list_entry_times(session: Session, meeting: Meeting) -> list[datetime]:
+    """List when a meeting's write-ups were recorded, the earliest first."""
+    if not is_written_up(meeting):
+        return []
+    query = select(Audit.at).filter_by(thing=f"meeting:{meeting.id}", verb=WRITTEN_UP)
+    return [*session.exec(query.order_by(col(Audit.id)))]
+
+
 def find_recorded_meeting(session: Session, cluster_id: int, draft_key: str) -> Meeting | None:
     """Find the meeting for which a draft has been recorded."""
     lines = session.exec(select(Audit).filter_by(cluster_id=cluster_id, verb=WRITTEN_UP))

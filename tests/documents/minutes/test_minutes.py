@@ -230,6 +230,7 @@ def test_units_that_were_never_there_together_are_no_quorum(held):
         units=units,
         reader_name="",
         is_closed_late=False,
+        is_written_up=False,
         reopens_on=None,
     )
 

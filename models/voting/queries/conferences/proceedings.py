@@ -7,7 +7,11 @@ from datetime import date, datetime
 from sqlmodel import Session, select
 
 from models.elections.queries.election import OFFICE_OF
-from models.elections.queries.succession import find_named_term, find_naming_time
+from models.elections.queries.succession import (
+    find_named_deputy,
+    find_named_term,
+    find_naming_time,
+)
 from models.honours.queries.honours import list_proposals
 from models.meetings.queries.rollcall import list_reopenings
 from models.meetings.tables import Meeting, find_day_outside_meeting
@@ -60,9 +64,9 @@ class Proceedings:
     """The units that had signed the agreement."""
     absent_signers: tuple[str, ...] = ()
     """Those of them that did not attend, and signed in the bot."""
-    named_head: str = ""
-    """The unit that was recorded as the next head without an election."""
-    head_named_on: date | None = None
+    named: tuple[tuple[Office, str], ...] = ()
+    """The offices that were filled without an election, each with its unit's name."""
+    named_on: date | None = None
     """The day on which that was recorded, unless it was a day of the meeting."""
 
 
@@ -80,8 +84,8 @@ def read_proceedings(session: Session, meeting_id: int, until: datetime) -> Proc
     signed = [unit for unit in units if unit.signed and unit.at and unit.at <= until]
     absent = {unit.unit_id for unit in conference.units if not unit.stays}
     voted_offices, skipped_offices = _divide_offices(session, conference, until)
-    named_head = _find_named_head(session, conference, until)
-    named_at = find_naming_time(session, meeting.cluster_id, meeting.year) if named_head else None
+    named = _list_named(session, conference, until)
+    named_at = find_naming_time(session, meeting.cluster_id, meeting.year) if named else None
     return Proceedings(
         steps=tuple(_number_step(conference, step) for step in _drop_repetitions(held)),
         locked_at=max(locks, default=None),
@@ -89,21 +93,26 @@ def read_proceedings(session: Session, meeting_id: int, until: datetime) -> Proc
         signed=len(signed),
         signers=len(units),
         voted_offices=voted_offices,
-        skipped_offices=skipped_offices,
+        skipped_offices=tuple(office for office in skipped_offices if office not in dict(named)),
         reopenings=list_reopenings(session, meeting_id, until),
         sign_by=conference.agreement.find_open_deadline(until) if conference.agreement else None,
         signed_names=tuple(unit.name for unit in signed),
         absent_signers=tuple(x.name for x in signed if x.unit_id in absent and not x.sha256),
-        named_head=named_head,
-        head_named_on=find_day_outside_meeting(meeting, named_at) if named_at else None,
+        named=named,
+        named_on=find_day_outside_meeting(meeting, named_at) if named_at else None,
     )
 
 
-def _find_named_head(session: Session, conference: Conference, until: datetime) -> str:
-    if not conference.find_step(StepKind.ELECTION):
-        return ""
-    term = find_named_term(session, conference.cluster.id, conference.meeting.year, until)
-    return unit_names(session, [term.unit_id], local_date(until))[term.unit_id][0] if term else ""
+def _list_named(
+    session: Session, conference: Conference, until: datetime
+) -> tuple[tuple[Office, str], ...]:
+    key = (conference.cluster.id, conference.meeting.year)
+    head = find_named_term(session, *key, until)
+    if head is None or not conference.find_step(StepKind.ELECTION):
+        return ()
+    terms = [term for term in (head, find_named_deputy(session, *key)) if term]
+    names = unit_names(session, [term.unit_id for term in terms], local_date(until))
+    return tuple((term.office, names[term.unit_id][0]) for term in terms)
 
 
 def _divide_offices(

@@ -17,6 +17,7 @@ from models.voting.queries.conferences.programme import find_reviewed_period
 from models.voting.queries.motion import list_roll
 from models.voting.queries.score_table_votes import find_open_table_vote, find_open_vote_on_scores
 from models.voting.queries.standing_changes import drop_slips
+from models.voting.queries.write_up import list_entry_times
 from models.voting.rules.conference import StepKind
 from models.voting.rules.motion import Absent, VotingForm
 from models.voting.tables import Motion
@@ -77,15 +78,18 @@ def takes_objections_until_count(session: Session, period: Period, now: datetime
 
 
 def list_meeting_changes(session: Session, meeting: Meeting) -> tuple[ListedChange, ...]:
-    """List the changes of scores between a meeting's roll call and its end, without slips."""
+    """List the changes of scores that a meeting or its write-up has made, without slips."""
     period = find_reviewed_period(session, meeting)
     since = meeting.roll_opened_at
     if period is None or since is None or period.version <= 1:
         return ()
+    spans = [(since, compute_meeting_end(meeting))]
+    if entered := list_entry_times(session, meeting):
+        spans.append((entered[0], entered[-1]))
     changes = (
         change
         for change in list_changes(session, period.id, local_date(since))
-        if since <= change.at <= compute_meeting_end(meeting)
+        if any(start <= change.at <= end for start, end in spans)
     )
     return drop_slips(session, meeting.cluster_id, changes)
 

@@ -1,0 +1,109 @@
+"""The papers of a meeting that was written up carry its day, and no time of entry as its own."""
+
+import re
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+
+from models.pledges.actions.agreement import record_paper_signature
+from models.pledges.tables import Agreement, AgreementWord
+from models.scoring.tables import Sheet
+from models.voting.actions.counting import number_count_minutes
+from models.voting.queries.minutes import count_minutes
+from models.voting.rules.write_up import HallMatter, PointChange, Way
+from tests.documents.minutes.minutes_helpers import split_annex, words
+from tests.documents.papers import VI
+from tests.documents.rendering_helpers import render_count_minutes_docx
+from tests.meetings.meetings import STARTS
+from tests.scoring.score_table.correcting_helpers import show
+from tests.voting.write_up.write_up_helpers import PAGE, PastConference
+
+AFTERNOON = STARTS + timedelta(hours=7)
+BEGUN = "Thời gian bắt đầu: 08:00, ngày 15 tháng 12 năm 2026."
+
+
+async def read_minutes(head, meeting_id):
+    """Return the minutes with their annex."""
+    await show(head, f"rollcall.minutes:{meeting_id}:1")
+    return "\n".join(split_annex(head.files[-2][1]))
+
+
+def read_count_minutes(conference):
+    session_id = conference.session_id
+
+    def load(session):
+        head = conference.actor(session, conference.head)
+        paper_id = number_count_minutes(session, head, session_id, conference.stage.clock())
+        return count_minutes(session, head, paper_id)
+
+    return "\n".join(split_annex(render_count_minutes_docx(conference.stage.do(load), VI)))
+
+
+async def test_a_write_up_of_the_same_afternoon_prints_only_the_start(stage):
+    head = await stage.head()
+    conference = PastConference(stage, at=AFTERNOON)
+    draft = conference.draft(slips={"deputy": {"yes": 6, "no": 1}})
+    conference.record(replace(draft, ways={**draft.ways, HallMatter.DEPUTY: Way.SLIPS}))
+    stage.clock.advance(timedelta(minutes=50))
+    conference.confirm()
+
+    minutes = await read_minutes(head, conference.id)
+    counted = read_count_minutes(conference)
+
+    assert BEGUN in minutes
+    assert re.findall(r"\d\d:\d\d", minutes) == ["08:00"]
+    assert "ghi lại sau khi họp, vào ngày 15/12/2026." in minutes
+    assert "Ngày họp: 15/12/2026." in counted
+    assert re.findall(r"\S+ \S+ \d\d:\d\d", counted) == ["xong lúc 15:50"]
+    assert "Số liệu phiếu giấy được ghi lại sau cuộc họp" in counted
+
+
+async def test_a_later_write_up_keeps_the_changed_points_and_the_meetings_day(either_stage):
+    stage = either_stage
+    head = await stage.head()
+    conference = PastConference(stage)
+    [sheet] = stage.rows(Sheet, unit_id=conference.units[6])
+    change = PointChange(sheet.id, "I.1.1", "90", "Thiếu minh chứng")
+    conference.record(conference.draft(changes=(change,)))
+    conference.confirm()
+
+    minutes = await read_minutes(head, conference.id)
+    await show(head, f"agreement.paper:{stage.rows(Agreement)[0].id}:docx")
+    agreement = words(head.files[-1][1])
+
+    assert BEGUN in minutes
+    assert "ghi lại sau khi họp, vào ngày 18/12/2026." in minutes
+    assert "\n94\n90\nThiếu minh chứng\n" in minutes.partition("ĐIỀU CHỈNH ĐIỂM TẠI CUỘC HỌP")[2]
+    assert "Hôm nay, ngày 15 tháng 12 năm 2026, tại Hội trường tầng 2," in agreement
+
+
+async def test_neither_a_codes_holder_nor_the_witness_is_listed_as_attending(stage):
+    head = await stage.head()
+    conference = PastConference(stage)
+    conference.record()
+    conference.confirm()
+
+    minutes = await read_minutes(head, conference.id)
+
+    assert re.findall(r"- Đại diện (.*)\.", minutes) == [*conference.names[1:7]]
+
+
+async def test_both_offices_that_were_agreed_without_a_vote_are_named(stage):
+    head = await stage.head()
+    conference = PastConference(stage)
+
+    minutes = await read_minutes(head, conference.record(conference.draft(Way.AGREED)))
+
+    named = re.findall(r"(.*) đảm nhận nhiệm vụ (.*) năm 2027, không qua bầu cử", minutes)
+    assert named == [(conference.names[2], "Cụm trưởng"), (conference.names[3], "Cụm phó")]
+
+
+@pytest.mark.in_ci
+def test_a_page_that_is_sent_after_the_write_up_signs_only_for_those_present(flat):
+    conference = PastConference(flat)
+    conference.record(conference.draft(page=None))
+
+    conference.by(record_paper_signature, flat.rows(Agreement)[0].id, 0, *PAGE)
+
+    assert {word.unit_id for word in flat.rows(AgreementWord)} == {*conference.units[:7]}
