@@ -67,7 +67,7 @@ CI = {
         "voting/deciding": """
             ordered_terms remote_votes roll_first texts_beside_votes typed_orders vote_messages
         """,
-        "voting/open_votes": "group_vote voting",
+        "voting/open_votes": "group_vote opening_warnings voting",
         "voting/outcome": "counting tellers",
         "voting/preparing": "everyday_questions",
         "zalo": "ballot_delivery last_ballot overlapping_polls quota zalo_votes",

@@ -9,9 +9,7 @@ from markupsafe import Markup
 from handlers import on
 from handlers.formatting import bold, bot_button, small
 from handlers.home.groups import vote_posts_view as view
-from handlers.record.record_view import (
-    describe_checkpoint,
-)
+from handlers.record.record_view import describe_checkpoint
 from handlers.reminders.public_duties_view import format_link
 from handlers.route import pack
 from handlers.screen import Rows, Screen, join_lines, join_paragraphs

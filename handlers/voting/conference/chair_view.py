@@ -41,11 +41,9 @@ from handlers.voting.conference.vote_panels import (
 )
 from handlers.voting.conference.voting_method import explain_voting_method
 from handlers.voting.conference.words import name_step
-from handlers.voting.open_votes.absent_voters_view import (
-    list_absent_voter_rows,
-    make_absent_units_row,
-)
+from handlers.voting.open_votes.absent_voters_view import list_absent_voter_rows
 from handlers.voting.open_votes.latecomers_view import list_latecomer_rows
+from handlers.voting.open_votes.opening_warnings import list_voter_warnings
 from handlers.voting.words import as_links, format_vote_number, shorten_title
 from models.meetings.queries.meeting import meeting_for
 from models.meetings.refusals import MeetingCancelled
@@ -56,11 +54,11 @@ from models.people.rules.consent import ConsentKind
 from models.shared.topic_names import group_topic
 from models.voting.queries.conferences.absent_voters import list_absent_voters
 from models.voting.queries.conferences.conference import (
-    Conference,
     Step,
     find_last_vacancy,
     load_conference,
 )
+from models.voting.queries.electorate import preview_electorate
 from models.voting.queries.latecomers import list_latecomers
 from models.voting.queries.motion import has_roll
 from models.voting.rules.conference import StepKind, StepProgress
@@ -262,17 +260,6 @@ def _unlink_entries(panel: Panel) -> Panel:
     return replace(panel, layout=layout, rows=(*panel.rows, *rows))
 
 
-def list_attendance_warnings(turn: Turn, conference: Conference) -> list[Entry]:
-    """Return what the chair reads before any opening: absent voters, and absent units."""
-    absent = list_absent_voters(
-        turn.session, turn.me, conference.meeting, conference.voters, turn.now
-    )
-    rows = list_absent_voter_rows(absent, turn.t)
-    if names := [unit.short_name for unit in conference.units if unit.here is None]:
-        rows.append(make_absent_units_row(conference.meeting_id, names, turn.t))
-    return rows
-
-
 def _list_warnings(context: StepContext, panel: Panel) -> Iterator[Entry]:
     """Tell the chair who cannot vote: all before a vote, else those who can be helped right now."""
     turn = context.turn
@@ -295,7 +282,11 @@ def _list_warnings(context: StepContext, panel: Panel) -> Iterator[Entry]:
         latecomers = list_latecomers(turn.session, turn.me, conference.cluster.id, turn.now)
         yield from list_latecomer_rows(latecomers, t)
     elif panel.action and get_route_name(panel.action.to) == "chair.open":
-        yield from list_attendance_warnings(turn, conference)
+        electorate = preview_electorate(
+            turn.session, turn.me, conference.cluster.id, conference.meeting, turn.now
+        )
+        ballots = context.next_votes.list_ballots(None, conference.ballot)
+        yield from list_voter_warnings(electorate, ballots, t)
     else:
         absent = list_absent_voters(
             turn.session, turn.me, conference.meeting, conference.voters, turn.now

@@ -25,7 +25,6 @@ from handlers.screen import (
     shorten_names,
     split_into_rows,
 )
-from handlers.voting.conference.chair_view import list_attendance_warnings
 from handlers.voting.conference.voting_method import name_manner
 from handlers.voting.deciding.next_step import offer_ending_without_deputy
 from handlers.voting.deciding.ordered_terms import warn_of_unmet_terms
@@ -39,6 +38,7 @@ from handlers.voting.deciding.words import Waiting
 from handlers.voting.majority_words import describe_passing
 from handlers.voting.open_votes.opening import MEETING_MINUTES
 from handlers.voting.open_votes.opening_view import lay_out_shortage
+from handlers.voting.open_votes.opening_warnings import list_voter_warnings
 from handlers.voting.outcome.result_sentence import describe_sequel
 from handlers.voting.round_words import describe_last_round
 from handlers.voting.words import describe_voting_duration, join_short_names, warn_of_printing
@@ -47,7 +47,7 @@ from models.elections.queries.election import OFFICE_OF
 from models.honours.queries.honour_plan import load_plan
 from models.scoring.tables import Period
 from models.voting.queries.due_decisions import Decision, ReviewState, list_vacant_offices
-from models.voting.queries.motion import map_voting_leaders
+from models.voting.queries.electorate import preview_electorate
 from models.voting.queries.opening import MotionToOpen, Opening
 from models.voting.queries.results import result_for
 from models.voting.queries.score_table_votes import find_open_vote_on_scores
@@ -237,17 +237,14 @@ def _list_warnings(plan: PlannedVote) -> list[Entry]:
     """Warn of the units that could not vote, and of ballots that have to be printed."""
     turn = plan.turn
     t = turn.t
-    warnings = list_attendance_warnings(turn, plan.conference) if plan.conference else []
+    meeting = plan.review.meeting
+    electorate = preview_electorate(
+        turn.session, turn.me, plan.review.cluster.id, meeting, turn.now
+    )
+    ballots = plan.votes.list_ballots(plan.chosen_manner, plan.ballot)
+    warnings = list_voter_warnings(electorate, ballots, t)
     if plan.manner is Manner.PAPER and turn.by_zalo:
         warnings.append(Entry(warn_of_printing([VotingForm.PAPER], t)))
-    if plan.conference or plan.manner is Manner.PAPER:
-        return warnings
-
-    voters = map_voting_leaders(turn.session, plan.review.cluster.id, turn.now)
-    if names := [unit.short_name for unit in plan.units if unit.unit_id not in voters]:
-        warnings.append(
-            Entry(t("No voter: %(units)s", units=join_short_names(names, t)), warns=True)
-        )
     return warnings
 
 

@@ -144,6 +144,8 @@ def lay_out_shortage(state: Opening, short: Sequence[MotionToOpen], t: Translato
             "If you open it now, there will be too few votes: %(count)s needed",
             count=able + missing,
         )
+    elif state.needs_absent_voter(worst):
+        title = t("Some delegates in the room do not hold their unit's vote")
     else:
         title = t("Some units in the room cannot vote")
     return Layout(

@@ -12,11 +12,15 @@ from handlers.route import pack
 from handlers.screen import (
     to_plain_text,
 )
-from handlers.voting.open_votes.absent_voters_view import list_absent_voter_rows
+from handlers.voting.open_votes.absent_voters_view import (
+    list_absent_voter_rows,
+    make_absent_units_row,
+)
 from handlers.voting.words import (
     format_vote_number,
 )
 from models.shared.dates import local_date
+from models.voting.queries.electorate import Electorate, PlannedBallot
 from models.voting.queries.opening import MotionToOpen, Opening
 from models.voting.rules.motion import FEW, PRESETS, Absent, MotionKind, QuorumOn, VotingForm
 from models.voting.rules.tally import quorum_met
@@ -40,37 +44,49 @@ def _lacks_presence(state: Opening, draft: MotionToOpen) -> bool:
     return on_presence and not quorum_met(terms.quorum, len(state.units), state.present)
 
 
-def list_warnings(
-    state: Opening, chosen: Sequence[MotionToOpen], now: datetime, t: Translator
-) -> list[Markup]:
-    """List what the head should know before opening; no warning is a refusal by itself."""
+def list_voter_warnings(
+    electorate: Electorate, ballots: Sequence[PlannedBallot], t: Translator
+) -> list[Entry]:
+    """List who is missing from these ballots, and what follows. Every way to open shows this."""
     return [
-        *_warn_of_incomplete(state, t),
-        *_warn_of_paper(chosen, t),
-        *_warn_of_roll_call(state, chosen, t),
-        *_warn_of_missing_voters(state, chosen, t),
-        *_ask_for_proxies(state, t),
-        *_warn_of_few_units(state, chosen, t),
-        *_warn_of_both_offices(chosen, t),
-        *_warn_of_expired_rules(chosen, now, t),
+        *list_absent_voter_rows(electorate.absent_voters, t),
+        *_warn_of_absent_units(electorate, t),
+        *map(_make_row, _warn_of_missing_voters(electorate, ballots, t)),
+        *_ask_for_proxies(electorate, t),
+        *map(_make_row, _warn_of_few_units(electorate, ballots, t)),
     ]
 
 
 def list_warning_rows(
     state: Opening, chosen: Sequence[MotionToOpen], now: datetime, t: Translator
 ) -> list[Entry]:
-    """Return the warnings as rows; those that can be repaired lead there."""
+    """Add what is amiss in stored drafts to the voters' warnings; none is a refusal by itself."""
     agenda = pack("agenda.show", state.session_id, 0)
-    voters = pack("agenda.voters", state.session_id, 0)
-    rows = list_absent_voter_rows(state.absent_voters, t)
-    for sentence in list_warnings(state, chosen, now, t):
-        row = Entry(sentence.removeprefix("⚠️ "), warns=True)
-        if sentence in (*_warn_of_incomplete(state, t), *_warn_of_expired_rules(chosen, now, t)):
-            row = replace(row, to=agenda, action=t("Correct"), short=t("Correct the motion"))
-        elif sentence in _ask_for_proxies(state, t):
-            row = replace(row, to=voters, action=t("Correct"), short=t("Register a proxy"))
-        rows.append(row)
-    return rows
+    faults = (*_warn_of_incomplete(state, t), *_warn_of_expired_rules(chosen, now, t))
+    remarks = (
+        *_warn_of_paper(chosen, t),
+        *_warn_of_roll_call(state, chosen, t),
+        *_warn_of_both_offices(chosen, t),
+    )
+    return [
+        *list_voter_warnings(state, chosen, t),
+        *(
+            replace(_make_row(fault), to=agenda, action=t("Correct"), short=t("Correct the motion"))
+            for fault in faults
+        ),
+        *map(_make_row, remarks),
+    ]
+
+
+def _make_row(warning: Markup) -> Entry:
+    return Entry(warning.removeprefix("⚠️ "), warns=True)
+
+
+def _warn_of_absent_units(electorate: Electorate, t: Translator) -> list[Entry]:
+    names = [unit.short_name for unit in electorate.units if not unit.present]
+    if not (names and electorate.at_meeting and electorate.meeting_id):
+        return []
+    return [make_absent_units_row(electorate.meeting_id, names, t)]
 
 
 def _warn_of_incomplete(state: Opening, t: Translator) -> list[Markup]:
@@ -114,12 +130,13 @@ def _warn_of_roll_call(
 
 
 def _warn_of_missing_voters(
-    state: Opening, chosen: Sequence[MotionToOpen], t: Translator
+    electorate: Electorate, ballots: Sequence[PlannedBallot], t: Translator
 ) -> list[Markup]:
     missing = [
         unit.short_name
-        for unit in state.units
-        if unit.person_id is None and not all(state.can_vote(draft, unit) for draft in chosen)
+        for unit in electorate.units
+        if unit.person_id is None and (unit.present or not electorate.at_meeting)
+        if not all(electorate.can_vote(ballot, unit) for ballot in ballots)
     ]
     if not missing:
         return []
@@ -129,25 +146,31 @@ def _warn_of_missing_voters(
     return [t("⚠️ No voter yet for: %(units)s.", units=t.joined([*named, *overflow]))]
 
 
-def _ask_for_proxies(state: Opening, t: Translator) -> list[Markup]:
-    units = [unit.short_name for unit in state.units if unit.needs_proxy][:UNITS_SHOWN]
+def _ask_for_proxies(electorate: Electorate, t: Translator) -> list[Entry]:
+    units = [unit.short_name for unit in electorate.units if unit.needs_proxy][:UNITS_SHOWN]
+    if not units:
+        return []
     warning = t(
         "⚠️ Each person can cast only one vote. The leader of %(units)s already votes for another "
         "unit, so register a proxy in the session first.",
         units=t.joined(units),
     )
-    return [warning] if units else []
+    voters = pack("agenda.voters", electorate.session_id, 0) if electorate.session_id else ""
+    return [
+        replace(_make_row(warning), to=voters, action=t("Correct"), short=t("Register a proxy"))
+    ]
 
 
 def _warn_of_few_units(
-    state: Opening, chosen: Sequence[MotionToOpen], t: Translator
+    electorate: Electorate, ballots: Sequence[PlannedBallot], t: Translator
 ) -> Iterator[Markup]:
-    secret = any(draft.form is not VotingForm.OPEN for draft in chosen)
-    if secret and len(state.units) < FEW:
+    secret = (ballot for ballot in ballots if ballot.form is not VotingForm.OPEN)
+    fewest = min(map(electorate.count_able, secret), default=FEW)
+    if 0 < fewest < FEW:
         yield t.n(
             "⚠️ With only %(count)s unit it may be possible to infer who chose what.",
             "⚠️ With only %(count)s units it may be possible to infer who chose what.",
-            len(state.units),
+            fewest,
         )
 
 

@@ -13,10 +13,10 @@ from handlers.route import encode_moment
 from handlers.screen import Screen, to_plain_text
 from handlers.turn import Turn
 from handlers.unsaved_input import UnsavedInput
-from handlers.voting.conference.chair_view import list_attendance_warnings
 from handlers.voting.majority_words import format_share
 from handlers.voting.next_screen import follow_opened_vote
 from handlers.voting.open_votes.opening import open_or_warn
+from handlers.voting.open_votes.opening_warnings import list_voter_warnings
 from handlers.voting.preparing import quick_vote_view as view
 from handlers.voting.preparing.quick_vote_view import QuickQuestion
 from models.people import access
@@ -27,8 +27,8 @@ from models.shared.refusals import Refusal, StaleCard, UnknownButton
 from models.voting.actions.open_votes import LONGEST
 from models.voting.actions.quick_vote import add_quick_vote
 from models.voting.queries.agenda import find_meeting_of_vote, find_running_meeting
-from models.voting.queries.conferences.conference import load_conference
 from models.voting.queries.due_decisions import has_due_decisions
+from models.voting.queries.electorate import PlannedBallot, preview_electorate
 from models.voting.queries.quick_vote import (
     find_chaired_year,
     find_quick_vote,
@@ -44,7 +44,7 @@ from models.voting.rules.further_options import (
     read_further_options,
     split_draft,
 )
-from models.voting.rules.motion import VotingForm
+from models.voting.rules.motion import VotingForm, choose_method
 from models.voting.rules.motion_edits import MotionContent, MotionPart, edit_content, with_lines
 from models.voting.rules.quick_vote import (
     add_alternatives,
@@ -382,21 +382,24 @@ def _render_preview(turn: Turn, question: QuickQuestion, minutes: int) -> Screen
     meeting = find_meeting_of_vote(turn.session, question.cluster_id, turn.now, closes_at)
     if not (meeting or minutes or question.until):
         question = question._replace(until=encode_moment(choose_closing_time(turn.now)))
-    conference = load_conference(turn.session, meeting, turn.now) if meeting else None
+    needs_paper = must_use_paper(
+        turn.session, question.cluster_id, turn.now, has_page=bool(turn.page), closes_at=closes_at
+    )
+    secret_form = VotingForm.PAPER if needs_paper else VotingForm.SECRET
+    ballot = PlannedBallot(
+        form=secret_form if question.is_secret else VotingForm.OPEN,
+        method=choose_method(content.kind, content.options),
+        terms=content.terms,
+    )
+    electorate = preview_electorate(turn.session, turn.me, question.cluster_id, meeting, turn.now)
     return view.render_question_preview(
         question,
         content,
         meeting.title if meeting else "",
         minutes,
         turn.t,
-        list_attendance_warnings(turn, conference) if conference else (),
-        needs_paper=must_use_paper(
-            turn.session,
-            question.cluster_id,
-            turn.now,
-            has_page=bool(turn.page),
-            closes_at=closes_at,
-        ),
+        list_voter_warnings(electorate, [ballot], turn.t),
+        needs_paper=needs_paper,
         units=len(member_units(turn.session, question.cluster_id, turn.today)),
         now=turn.now,
         is_in_review=has_due_decisions(turn.session, question.cluster_id, turn.now),

@@ -40,6 +40,7 @@ from models.voting.rules.motion import (
     read_terms,
 )
 from models.voting.rules.score_motion import ScoreMotion, read_score_motion
+from models.voting.rules.turnout import is_admitted
 from models.voting.tables import (
     RESTORED,
     Elector,
@@ -338,7 +339,7 @@ def _load_states(
         session, _LINES, motions=list(terms), units=units, today=local_date(now)
     ):
         is_present = row.present or row.unit_id in present or row.marks is not None
-        admitted = is_present or terms[row.motion_id].absent is Absent.CAST
+        admitted = is_admitted(terms[row.motion_id], is_present=is_present)
         mine = row.person_id == me.person_id and not row.excluded and admitted
         lines[row.motion_id].append(_read_line(row, mine=mine))
     return tuple(

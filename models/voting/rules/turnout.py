@@ -1,7 +1,12 @@
-"""How many units must take part before a motion can succeed."""
+"""Who can cast a ballot, and how many units must take part before a motion can succeed."""
 
-from models.voting.rules.motion import Base, Method, MotionTerms, QuorumOn
+from models.voting.rules.motion import Absent, Base, Method, MotionTerms, QuorumOn
 from models.voting.rules.tally import quorum_needed
+
+
+def is_admitted(terms: MotionTerms, *, is_present: bool) -> bool:
+    """Say whether a unit's voter may cast its ballot, wherever she herself is."""
+    return is_present or terms.absent is Absent.CAST
 
 
 def count_voters_needed(method: Method, terms: MotionTerms, entitled: int, present: int) -> int:

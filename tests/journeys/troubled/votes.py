@@ -19,7 +19,7 @@ COUNTING = {
     Manner.HANDS: hands.end_vote,
     Manner.PAPER: paper_ballots.end_vote,
 }
-WARNINGS = ("sẽ không đủ phiếu", "Có đơn vị dự họp chưa bỏ phiếu được")
+WARNINGS = ("sẽ không đủ phiếu", "Có đơn vị dự họp chưa bỏ phiếu được", "chưa được giao quyền")
 
 
 async def open_vote(review, questions, manner):

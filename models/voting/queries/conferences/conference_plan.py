@@ -24,6 +24,7 @@ from models.voting.queries.due_decisions import (
     map_next_holders,
     map_won_elections,
 )
+from models.voting.queries.electorate import PlannedBallot
 from models.voting.queries.motion import list_unit_ids_on_ballot
 from models.voting.queries.opening import load_voting_rules
 from models.voting.queries.score_table_votes import draft_table_motion, find_approval
@@ -102,6 +103,17 @@ class NextVotes:
     def list_rules(self) -> list[PlannedRules]:
         """List the rules of the planned votes; for a counted one, those of its further round."""
         return [_read_planned_rules(motion, self.ballot) for motion in self.planned]
+
+    def list_ballots(self, manner: Manner | None, ballot: BallotRules) -> list[PlannedBallot]:
+        """List the planned votes as they would be held, in `manner` if one is chosen."""
+        return [
+            PlannedBallot(
+                form=choose_form(manner, motion.kind, ballot) if manner else motion.form,
+                method=rules.method,
+                terms=rules.terms,
+            )
+            for motion, rules in zip(self.planned, self.list_rules(), strict=True)
+        ]
 
     def list_eligible(self, units: Iterable[MemberUnit]) -> list[MemberUnit]:
         """List those of the units that can stand, in their order but with the present head last."""
