@@ -21,6 +21,7 @@ from bot.sending.cards import CardDelivery
 from bot.sending.group_letters import requeue_vote_cards
 from bot.sending.outbox import REDRAWING, take_lease
 from bot.sending.redrawing import is_reply
+from bot.sending.retired_letters import recheck_calls, recheck_cluster_calls
 from bot.turns import browser_replies, inbox
 from bot.turns.dispatch import Dispatcher
 from bot.turns.inbox import Lanes
@@ -31,6 +32,7 @@ from models.scoring.actions.membership import align_sheets, list_scoring_cluster
 from models.shared.dates import local_date
 from models.shared.duties import list_clusters_to_recheck
 from models.shared.messaging_tables import Card
+from models.shared.topic_names import cluster_topic, list_topic_ids
 
 EACH_DAY = timedelta(days=400)
 """Cards drawn within this time are redrawn daily; deadlines recur once a year."""
@@ -164,6 +166,7 @@ class Upkeep:
             return
         self._day = local_date(now)
         await self._record_bot_account()
+        await self._database.run(recheck_calls)
         is_forced = self._is_forced
         self._is_forced = False
         self._start_redrawing(self._redraw_for_new_day(skips_todays=not is_forced))
@@ -270,9 +273,10 @@ def _find_stale_with_lease(session: Session, holder: str, now: datetime) -> card
 
 
 def _finish_invalidations(session: Session, stale: cards.StaleCards, now: datetime) -> int:
-    """Pass invalidations on to alarms and groups' vote cards, and delete them in that commit."""
+    """Pass invalidations on to alarms, calls and groups' vote cards, and delete them."""
     for cluster_id in list_clusters_to_recheck(stale.marks):
         recheck_reminders(session, cluster_id, now)
+    recheck_cluster_calls(session, list_topic_ids(stale.marks, cluster_topic))
     postponed = stale.postponed | requeue_vote_cards(session, stale.marks, now)
     return cards.delete_invalidations(session, replace(stale, postponed=postponed))
 

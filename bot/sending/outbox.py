@@ -23,11 +23,13 @@ from bot.sending.letter_threads import (
     take_over_message,
 )
 from bot.sending.page_letters import find_page_letter_id, store_page_letter
+from bot.sending.retired_letters import is_watched, render_retired_call, stop_watching, watch_call
 from bot.sending.screen_json import serialize_screen
 from handlers.i18n import choose_translator, load_cluster_translator
 from handlers.intents.letter_replies import list_reply_routes
 from handlers.reminders.letters import write_letter
 from handlers.routing_tables import (
+    CALLING_LETTERS,
     DAYTIME_LETTERS,
     FAREWELL_LETTERS,
     FOLLOW_UPS,
@@ -263,8 +265,9 @@ def _hold_letter(
     if routes := list_reply_routes([button.to for button in screen.buttons]):
         letter.params = {**letter.params, REPLY_ROUTES: routes}
     letter.tells = [list(duty) for duty in screen.tells]
+    watch_call(letter, screen)
     # Marked open before sending, so that a duty done meanwhile is noticed.
-    letter.open = bool(letter.tells)
+    letter.open = _is_open(letter)
     letter.stale = False
     stored = serialize_screen(screen)
     page = _find_page_chat(chats)
@@ -287,6 +290,11 @@ def _hold_letter(
     )
 
 
+def _is_open(letter: Letter) -> bool:
+    """Say whether a letter mentions a duty that is not done, or is a call that is not retired."""
+    return bool(letter.tells) or is_watched(letter)
+
+
 def _find_quiet_hours_end(turn: Turn, letter: Letter) -> datetime:
     """Return when the person may be disturbed; a delayed letter may have run into their night."""
     person = turn.session.get_one(Person, letter.person_id)
@@ -296,11 +304,15 @@ def _find_quiet_hours_end(turn: Turn, letter: Letter) -> datetime:
 def claim_outdated_letters(
     session: Session, now: datetime, rng: Random, bot_name: str, page: str
 ) -> list[OutgoingLetter]:
-    """Hold and render again the sent letters that mention a duty which is done by now.
+    """Hold and render again the sent letters whose duty is done, or whose matter has ended.
 
     Those that quiet hours hold back are written on their readers' pages here, and need no sending.
     """
-    rows = _lock_unheld_letters(session, select(Letter).where(Letter.stale), now, EDITS_AT_ONCE)
+    # Calls come last, because most of them turn out to need no edit.
+    stale = (
+        select(Letter).where(Letter.stale).order_by(col(Letter.kind).in_(sorted(CALLING_LETTERS)))
+    )
+    rows = _lock_unheld_letters(session, stale, now, EDITS_AT_ONCE)
     blank = _make_blank_turn(session, now, rng, bot_name, page)
     unsent = [letter for letter in rows if _is_held_for_quiet_hours(blank, letter)]
     pages = [_show_on_page(blank, letter) for letter in unsent]
@@ -328,7 +340,7 @@ def _is_held_for_quiet_hours(blank: Turn, letter: Letter) -> bool:
 def _show_on_page(blank: Turn, letter: Letter) -> int:
     """Write or update a waiting letter on its reader's page; return that chat, or 0 if none."""
     letter.stale = False
-    letter.open = False
+    letter.open = is_watched(letter)
     chats = _list_reader_chats(blank.session, letter)
     pages = [chat for chat in chats if identify_channel(chat) == "page"]
     turn = _make_reader_turn(blank, letter, pages)
@@ -341,15 +353,23 @@ def _show_on_page(blank: Turn, letter: Letter) -> int:
         return 0
 
     store_page_letter(turn.session, turn.chat_id, letter.id, serialize_screen(screen), turn.now)
+    if is_shown:
+        stop_watching(letter)
+    else:
+        watch_call(letter, screen)
     letter.tells = [list(duty) for duty in screen.tells]
-    letter.open = bool(letter.tells)
+    letter.open = _is_open(letter)
     return turn.chat_id
 
 
 def _render_follow_up(turn: Turn, letter: Letter) -> Screen | None:
     """Render the new text of a letter that its reader has; None if its kind has none."""
+    if not turn.is_seated:
+        return None
+    if is_watched(letter):
+        return render_retired_call(turn, letter)
     follow = FOLLOW_UPS.get(letter.kind)
-    if follow is None or not turn.is_seated:
+    if follow is None:
         return None
     return follow(turn, letter.params, [(key, words) for key, words in letter.tells])
 
@@ -380,7 +400,8 @@ def _prepare_edit(blank: Turn, letter: Letter) -> OutgoingLetter | None:
     turn = _make_reader_turn(blank, letter, chats)
     screen = _try_rendering(_render_follow_up, turn, letter) if turn and letter.message_id else None
     if turn is None or screen is None:
-        letter.stale = letter.open = False
+        letter.stale = False
+        letter.open = is_watched(letter) and bool(turn and turn.is_seated and letter.message_id)
         return None
     letter.held_until = turn.now + HOLD
     tells = [list(duty) for duty in screen.tells]
@@ -411,6 +432,7 @@ def record_letter_edits(session: Session, letters: Iterable[OutgoingLetter], now
         letter.held_until = None
         letter.open = bool(edit.tells)
         letter.tells = edit.tells
+        stop_watching(letter)
         clusters |= _get_cluster_ids(edit.tells)
     mark_reminders_stale(session, sorted(clusters), now)  # duties finished during the edit
 
@@ -503,7 +525,7 @@ def record_letter_results(session: Session, results: Sequence[LetterResult], now
             letter.sent_at = now
             letter.message_id = result.message_id
             letter.chat_id = result.chat_id
-            letter.open = bool(letter.tells)
+            letter.open = _is_open(letter)
             for cluster in _get_cluster_ids(letter.tells):
                 told[cluster] = min(worded_at, told.get(cluster, worded_at))
         elif result.later is not None:

@@ -22,7 +22,7 @@ def _load_review(turn: Turn, params: Mapping[str, Any]) -> Review:
     return Review(turn.session, calendar, PeriodCode(params["code"]), turn.now)
 
 
-@on.letter("opening-planned", daytime=True)
+@on.letter("opening-planned", daytime=True, calls=True)
 def write_opening_notice(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Say when self-scoring will open by itself."""
     review = _load_review(turn, params)
@@ -32,7 +32,7 @@ def write_opening_notice(turn: Turn, params: Mapping[str, Any]) -> Screen | None
     return view.render_opening_notice(review, review.opening, turn.t, is_head=is_head)
 
 
-@on.letter("calendar-question", daytime=True)
+@on.letter("calendar-question", daytime=True, calls=True)
 def write_question(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Ask for what a coming review lacks, or how a past one went."""
     review = _load_review(turn, params)

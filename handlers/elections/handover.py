@@ -263,7 +263,7 @@ def write_head_withdrawn_notice(turn: Turn, params: Mapping[str, Any]) -> Screen
     return view.render_head_withdrawn_notice(seat, params["year"], name, turn.t)
 
 
-@on.letter("handover-given", daytime=True)
+@on.letter("handover-given", daytime=True, calls=True)
 def write_given_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Ask the incoming unit to confirm, unless the list has been changed since."""
     state = _load_state(turn, params["handover"])

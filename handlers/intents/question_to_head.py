@@ -211,7 +211,7 @@ def show_inquiries(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
     return compose(layout, rows, route=current.route)
 
 
-@on.letter("inquiry")
+@on.letter("inquiry", calls=True)
 def write_question_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Bring the head a question, unless a colleague has replied already."""
     t = turn.t

@@ -32,7 +32,7 @@ from models.meetings.queries.meeting import (
 from models.meetings.queries.rollcall import present_units
 from models.meetings.refusals import NotInvited
 from models.meetings.rules import MeetingField
-from models.meetings.tables import Meeting, Reply
+from models.meetings.tables import Meeting, Reply, is_after_last_day
 from models.people.access import Right, may
 from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.tables import EvidenceKind
@@ -451,10 +451,12 @@ def write_delegate_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | Non
     return letters.render_delegate_named(*invitation, turn.t) if invitation else None
 
 
-@on.letter("delegate-votes")
+@on.letter("delegate-votes", calls=True)
 def write_proxy_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a leader that the substitute whom a colleague has named casts the unit's votes."""
     meeting = meeting_for(turn.session, turn.me, int(params["meeting"]))
+    if meeting.closed_at or meeting.cancelled_at or is_after_last_day(meeting, turn.now):
+        return None
     invitation = _find_invitation(turn, meeting, params)
     if invitation is None or invitation[1].proxy_id is None:
         return None

@@ -324,7 +324,7 @@ def remove_last_note(turn: Turn, meeting_id: int, note_count: int) -> Screen:
 # -- the letter -----------------------------------------------------------------------------------
 
 
-@on.letter("roll-open")
+@on.letter("roll-open", calls=True)
 def write_roll_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Announce the roll call, unless it has closed or changed, or the reader's units are there."""
     state = _load_roll(turn, params["meeting"])

@@ -128,7 +128,7 @@ def write_move_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     return view.render_move_letter(place[1], turn.t) if place else None
 
 
-@on.letter("successor-waits")
+@on.letter("successor-waits", calls=True)
 def write_waiting_successor_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a voter that her successor cannot join before she has voted, while that is so."""
     waiting = find_waiting_handover(turn.session, params["invitation"], turn.now)

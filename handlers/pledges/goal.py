@@ -173,7 +173,7 @@ def remind_of_goals(turn: Turn, cluster_id: int, year: int) -> Screen:
     return show_goal_progress_board(turn, cluster_id, year).with_notice(notice)
 
 
-@on.letter("goals", daytime=True)
+@on.letter("goals", daytime=True, calls=True)
 def write_reminder_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Ask the reader's units to report on their targets, unless they have by now."""
     state = load_goals(turn.session, turn.me, params["cluster"], params["year"], turn.now)

@@ -469,7 +469,7 @@ def export_registrations(turn: Turn, cluster_id: int, year: int, file_format: st
 # -- letters --------------------------------------------------------------------------------------
 
 
-@on.letter("registration", daytime=True)
+@on.letter("registration", daytime=True, calls=True)
 def write_confirmation_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Ask the leader to confirm a registration, unless it is confirmed or replaced by now."""
     registration_id = params["registration"]

@@ -22,7 +22,7 @@ from models.voting.queries.motion import list_session_motions
 from models.voting.tables import Motion, MotionState
 
 
-@on.letter("absence")
+@on.letter("absence", calls=True)
 def write_absence_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell of an extended vote, of a sheets' deadline, or else of lost answers."""
     since = datetime.fromisoformat(params["since"])
@@ -67,7 +67,7 @@ def _offer_later_deadline(
     return compose(Layout(title, body=body), ((main,),))
 
 
-@on.letter("ballot-again")
+@on.letter("ballot-again", calls=True)
 def write_repeated_ballot(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Give a voter her ballot again after an outage, unless her vote has arrived meanwhile."""
     ballot = write_opening_letter(turn, params)

@@ -27,7 +27,7 @@ def name_meeting(turn: Turn, cluster_id: int, meeting: str) -> Markup:
     return escape(duties[0].about["title"]) if duties else Markup()
 
 
-@on.letter("meeting-reminder", daytime=True)
+@on.letter("meeting-reminder", daytime=True, calls=True)
 def write_meeting_reminder(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Remind of a meeting, unless it has begun or was called off."""
     seat = access.seat_in(turn.me, params["cluster"])

@@ -160,7 +160,7 @@ class Letter(Table, table=True):
     )
     """The things that it mentions, as (key, text). When one is done, the message is edited."""
     open: bool = Field(default=False, sa_column_kwargs={"server_default": text("false")})
-    """It was sent, and mentions something that is not done yet."""
+    """It was sent, and mentions or calls for something that is not done yet."""
     stale: bool = Field(default=False, sa_column_kwargs={"server_default": text("false")})
     """The sent message has to be edited; or, while quiet hours hold it, written on the page."""
 

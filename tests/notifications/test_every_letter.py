@@ -5,21 +5,29 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 
 import pytest
+from sqlalchemy import update
+from sqlalchemy.exc import NoResultFound
 from sqlmodel import col, select
 
 from bot.notifications.push_queue import write_push_body
+from bot.sending.retired_letters import is_watched, render_retired_call, watch_call
 from handlers import routing_tables
 from handlers.i18n import translator
 from handlers.reminders.letters import find_letter_subject, write_letter
 from handlers.reminders.notification_text import sum_up_letters
-from handlers.route import unpack
+from handlers.route import get_route_name, unpack
+from handlers.screen import Screen
 from models.dossier.tables import Dossier
+from models.meetings.tables import Meeting
 from models.people.queries.members import unit_names
 from models.people.tables import Account, Invitation, Mandate, Person, Pin
+from models.scoring.rules.stages import Stage
+from models.scoring.tables import Period
 from models.shared.audit import Audit
 from models.shared.channel_status import NEARLY_FULL
 from models.shared.messaging_tables import Letter
 from models.shared.refusals import Refusal
+from models.voting.tables import Motion, MotionState
 from tests.authorization.play import WORDS
 from tests.authorization.scenarios import SCENARIOS
 from tests.authorization.scenarios.scoring import open_period
@@ -57,6 +65,15 @@ UNDATED = """
     head-lost successor-waits began-anew honours-added sheets-complete way-moved
 """
 """The letters that need not name a date."""
+
+NEWS = """
+    code-exposed dossier-answered dossier-sent lot-drawn moved movement-proposed objection-answered
+    plan-moved points-agreed proxy-entered proxy-removed proxy-replaced reopening-declined replied
+    seat-given stage:agreed stage:opened-table stage:published stage:reopened table-corrected
+    table-swapped time-declined time-granted withdrawn
+"""
+"""The letters whose main button only shows what they tell, and so is never out of date."""
+ACTS = {*routing_tables.ACTS, *routing_tables.IDEMPOTENT_ACTS}
 
 TOLD = r"Địa điểm: .+|Đơn vị mình đạt [\d,.]+ điểm, xếp hạng \d+"
 NOON = "2026-11-09T05:00:00+00:00"
@@ -208,6 +225,10 @@ class Wording:
     push: str
     names: tuple[str, ...]
     """Of all people and units."""
+    has_call: bool
+    """It has a main button, or one that acts."""
+    retired: Screen | None = None
+    """What its retirement gave, once a later step had ended its matter."""
 
 
 class LetterPlay(QuickPlay):
@@ -216,6 +237,7 @@ class LetterPlay(QuickPlay):
     def __init__(self, template, folder, wordings):
         super().__init__(template, folder)
         self.wordings, self.unqueued = wordings, UNQUEUED.get(folder.name, ())
+        self.calls = {}
 
     def compare(self, row, handler):
         """Rights are not the subject here."""
@@ -234,12 +256,29 @@ class LetterPlay(QuickPlay):
 
     def inspect(self, session):
         session.flush()
+        self.retire_calls(session)
         new = select(Letter).where(Letter.made_at == self.now, col(Letter.person_id).is_not(None))
         for letter in session.exec(new.where(Letter.kind != "units-reminder")).all():
             self.word(session, letter)
         for reader, kinds, params in self.unqueued:
             for kind in kinds.split():
                 self.word(session, Letter(kind=kind, person_id=reader, params=params))
+
+    def retire_calls(self, session):
+        for name, letter in [*self.calls.items()]:
+            turn = self.make_reader_turn(session, letter.person_id)
+            with suppress(NoResultFound):  # the step that queued it was not kept
+                if retired := render_retired_call(turn, letter):
+                    self.wordings[name] = replace(self.wordings[name], retired=retired)
+                    del self.calls[name]
+
+    def end_matters(self, session):
+        """End whatever the scenario has left running, two months later."""
+        self.wait(days=60)
+        session.execute(update(Motion).values(state=MotionState.VOID))
+        session.execute(update(Period).values(stage=Stage.REVIEW))
+        session.execute(update(Meeting).values(closed_at=self.now))
+        self.retire_calls(session)
 
     def word(self, session, letter):
         name = f"stage:{letter.params['step']}" if letter.kind == "stage" else letter.kind
@@ -257,7 +296,12 @@ class LetterPlay(QuickPlay):
             alert.to_text(turn.t)[1],
             write_push_body(alert),
             (*session.exec(select(Person.name)), *(name for unit in units for name in unit)),
+            any(x.style == "primary" or get_route_name(x.to) in ACTS for x in chat.buttons),
         )
+        sent = Letter(kind=letter.kind, person_id=letter.person_id, params=letter.params)
+        watch_call(sent, chat)
+        if is_watched(sent):
+            self.calls[name] = sent
 
 
 @pytest.fixture(scope="module")
@@ -267,6 +311,7 @@ def wordings(tmp_path_factory):
     for name, scenario in PLAYED.items():
         play = LetterPlay(template, folder / name, wordings)
         scenario(play)
+        play.database.do(play.end_matters)
         play.database.close()
     return wordings
 
@@ -277,6 +322,22 @@ def test_every_kind_of_letter_is_worded(wordings):
 
 def test_every_kind_of_letter_is_declared_dated_or_undated(wordings):
     assert sorted(wordings) == sorted((DATED + UNDATED).split())
+
+
+def test_every_letter_with_a_main_button_is_retired_or_rewritten_or_mere_news(wordings):
+    kept_true = {*routing_tables.CALLING_LETTERS, *routing_tables.FOLLOW_UPS}
+    with_call = {name for name, wording in wordings.items() if wording.has_call}
+
+    assert sorted(with_call - kept_true) == NEWS.split()
+
+
+def test_every_call_keeps_its_text_and_loses_its_buttons_when_its_matter_ends(wordings):
+    calls = {name: wordings[name] for name in sorted(routing_tables.CALLING_LETTERS)}
+    retired = {name: call.retired for name, call in calls.items() if call.retired}
+
+    assert [*retired] == [*calls]
+    assert {x.to for screen in retired.values() for x in screen.buttons} == {"home.show"}
+    assert all(x.text.striptags().endswith(calls[name].chat) for name, x in retired.items())
 
 
 def test_a_deadline_or_meeting_has_its_date_on_every_channel(wordings):
@@ -319,6 +380,6 @@ def test_only_a_meetings_mail_has_its_venue_and_only_a_published_result_its_tota
 def test_a_checkpoint_comes_with_results_only(wordings):
     mails = {name: texts.mail for name, texts in wordings.items() if "Mã đối chiếu" in texts.mail}
 
-    assert {"ballot-results", "stage:agreed", "stage:published"} <= mails.keys()
-    assert not mails.keys() & {"stage:closed", *DATED.split()}
+    assert {"ballot-results", "meeting-checkpoint"} <= mails.keys()
+    assert not mails.keys() & {"stage:closed", "stage:agreed", *DATED.split()}
     assert all(mail.count("Mã đối chiếu") == 1 for mail in mails.values())

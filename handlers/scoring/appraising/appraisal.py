@@ -522,7 +522,7 @@ def write_reply_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     return explanations_view.render_reply_letter(*load_exchange(turn, params["exchange"]), turn.t)
 
 
-@on.letter("explained")
+@on.letter("explained", calls=True)
 def write_explained_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell the appraiser of a unit's explanations, while any of them waits."""
     appraisal = _load_appraisal(turn, params["sheet"])

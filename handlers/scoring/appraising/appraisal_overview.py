@@ -76,7 +76,7 @@ def dismiss_appraiser(turn: Turn, period_id: int, unit_id: int) -> Screen:
     return list_appraisers(turn, period_id)
 
 
-@on.letter("appointed")
+@on.letter("appointed", calls=True)
 def write_appointed_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a unit of its appointment, unless that is taken back or the table is locked."""
     state = read_overview(turn, params["period"])

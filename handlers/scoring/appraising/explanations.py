@@ -151,7 +151,7 @@ def send_reply(turn: Turn, exchange_id: int) -> Screen:
     return show_question(turn, exchange_id).with_notice(notice)
 
 
-@on.letter("appraised")
+@on.letter("appraised", calls=True)
 def write_result_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Bring the result, unless it was sent again, the sheet is returned or appraisal is over."""
     appraisal = _load_appraisal(turn, params["sheet"])
@@ -163,7 +163,7 @@ def write_result_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     return view.render_result_letter(appraisal, turn.now, turn.t)
 
 
-@on.letter("asked")
+@on.letter("asked", calls=True)
 def write_question_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Bring the appraiser's question, while it has no answer and can be given one."""
     appraisal, item, question = _load_exchange(turn, params["exchange"])

@@ -132,7 +132,7 @@ def show_outside_scorer_home(turn: Turn, seat: Seat) -> Screen:
     return view.render_outside_scorer_home(turn.me, seat, body_name, state, turn.t)
 
 
-@on.letter("charged")
+@on.letter("charged", calls=True)
 def write_charged_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a body's people that sheets wait for their scores, while any do."""
     state = _load_overview(turn, access.appraised_period(turn.session, turn.me, params["period"]))

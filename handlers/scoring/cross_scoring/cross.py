@@ -290,21 +290,21 @@ def _load_pending_tasks(turn: Turn, period_id: int) -> tuple[Period, tuple[TaskV
     return period, tuple(task for task in tasks if task.is_open and task.submitted_at is None)
 
 
-@on.letter("cross-opened")
+@on.letter("cross-opened", calls=True)
 def write_opened_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a unit whom it is to score and until when, while any of that is pending."""
     _, tasks = _load_pending_tasks(turn, params["period"])
     return letters.render_opened_letter(tasks, turn.t) if tasks else None
 
 
-@on.letter("cross-reminder", daytime=True)
+@on.letter("cross-reminder", daytime=True, calls=True)
 def write_reminder_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Remind a unit of its pending tasks, if it still has any."""
     _, tasks = _load_pending_tasks(turn, params["period"])
     return letters.render_reminder(tasks, turn.now, turn.t) if tasks else None
 
 
-@on.letter("cross-moved")
+@on.letter("cross-moved", calls=True)
 def write_moved_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a unit with pending tasks the new deadline, unless it has been moved again."""
     period, tasks = _load_pending_tasks(turn, params["period"])

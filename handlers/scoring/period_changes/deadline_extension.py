@@ -141,7 +141,7 @@ def decline_extension_request(turn: Turn, sheet_id: int) -> Screen:
     return show_board(turn, _open_sheet(turn, sheet_id).sheet.period_id).with_notice(notice)
 
 
-@on.letter("time-asked")
+@on.letter("time-asked", calls=True)
 def write_request_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell the head of a request, while it waits."""
     opened = _open_sheet(turn, params["sheet"])

@@ -400,7 +400,7 @@ def _adapt_to_reader(turn: Turn, period: PeriodState) -> tuple[PeriodState, int 
     return own, sheet.id
 
 
-@on.letter("opened")
+@on.letter("opened", calls=True)
 def write_opened_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Announce that the period is open, unless it is over by now, or the reader has a receipt."""
     period = _load_period(turn, params["period"], right=None)

@@ -172,7 +172,7 @@ def write_reminder_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | Non
     return view.render_reminder(status, duty_key, turn.now, turn.t)
 
 
-@on.letter("returned")
+@on.letter("returned", calls=True)
 def write_returned_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a unit that its sheet was returned, unless it has submitted it again."""
     status = read_own_status(turn, params["sheet"])

@@ -239,7 +239,7 @@ def decide_objection(turn: Turn, exchange_id: int) -> Screen:
     return _render_list(turn, objection.period_id).with_notice(notice)
 
 
-@on.letter("objected")
+@on.letter("objected", calls=True)
 def write_objection_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell the appraisers, and the unit whose points are in question, of a waiting objection."""
     objection, opened = _load_objection(turn, int(params["exchange"]))

@@ -126,7 +126,7 @@ def decline_reopening_request(turn: Turn, period_id: int) -> Screen:
     return show_table(turn, period_id).with_notice(turn.t("The points stay as they are."))
 
 
-@on.letter("reopening")
+@on.letter("reopening", calls=True)
 def write_request_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Announce a request while it waits, and ask the other offices to decide it."""
     period = access.period_for(turn.session, turn.me, int(params["period"]))

@@ -72,7 +72,7 @@ def take_over_chair(turn: Turn, meeting_id: int) -> Screen:
     return show_chair_screen(turn, meeting_id, turn.t("✅ You have taken over the chair."))
 
 
-@on.letter("chair-taken")
+@on.letter("chair-taken", calls=True)
 def write_deputy_chairs_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell the head that the deputy has begun the meeting, unless she has taken over since."""
     t = turn.t

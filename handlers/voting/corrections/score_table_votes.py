@@ -52,7 +52,7 @@ def put_score_table_on_agenda(turn: Turn, period_id: int) -> Screen:
     return agenda.show_agenda(turn, last.session_id)
 
 
-@on.letter("table-changed")
+@on.letter("table-changed", calls=True)
 def write_table_changed_notice(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a member that the table is no longer the one that was voted on."""
     period = access.period_for(turn.session, turn.me, params["period"])

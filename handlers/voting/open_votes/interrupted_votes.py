@@ -20,7 +20,7 @@ from models.voting.queries.motion import motion_for
 from models.voting.tables import RESTORED
 
 
-@on.letter("vote-interrupted")
+@on.letter("vote-interrupted", calls=True)
 def write_interruption_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Put the choice to the head, if it is still open."""
     return ask_about_interrupted_votes(turn, params["motion"])

@@ -371,7 +371,7 @@ def list_open_votes(turn: Turn, session_id: int, page: PageNumber = 0) -> Screen
 # -- letters --------------------------------------------------------------------------------------
 
 
-@on.letter("ballot-remind")
+@on.letter("ballot-remind", calls=True)
 def write_reminder_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Remind a voter of the votes that they can cast and have not, if there still are any."""
     votes = opened_together(turn.session, params["agenda"], params["opening"], turn.now)

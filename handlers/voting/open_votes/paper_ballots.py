@@ -74,7 +74,7 @@ def _make_ballots(turn: Turn, session_id: int) -> File:
     return File("phieu-bieu-quyet.pdf", make)
 
 
-@on.letter("tellers-called", urgency="count")
+@on.letter("tellers-called", urgency="count", calls=True)
 def write_count_request(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Lead a teller to the first paper vote of an opening that they may count."""
     for vote in opened_together(turn.session, params["agenda"], params["opening"], turn.now):
@@ -88,7 +88,7 @@ def write_count_request(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     return None
 
 
-@on.letter("counts-differ", urgency="count")
+@on.letter("counts-differ", urgency="count", calls=True)
 def write_difference_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Ask a teller to count again, while another teller's count differs from hers."""
     state = paper_counts(turn.session, turn.me, params["motion"], turn.now)
@@ -101,7 +101,7 @@ def write_difference_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | N
     return compose(layout, ((count,),))
 
 
-@on.letter("paper-opened")
+@on.letter("paper-opened", calls=True)
 def write_paper_call(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a voter outside a meeting that a vote is on paper, and how to cast it."""
     t = turn.t
@@ -119,7 +119,7 @@ def write_paper_call(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     return compose(Layout(title, body=body), ((link,),))
 
 
-@on.letter("counts-agreed")
+@on.letter("counts-agreed", calls=True)
 def write_agreement_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Offer the head to end a paper vote, if its tellers still agree."""
     state = paper_counts(turn.session, turn.me, params["motion"], turn.now)

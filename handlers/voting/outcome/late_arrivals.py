@@ -66,7 +66,7 @@ def resume_count(turn: Turn, motion_id: int) -> Screen:
     return find_chair_screen(turn, session_id) or show_tellers(turn, motion_id)
 
 
-@on.letter("ballots-outnumber", urgency="count")
+@on.letter("ballots-outnumber", urgency="count", calls=True)
 def write_surplus_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Ask the chair to complete the roll, while a teller has more ballots than it has units."""
     state = paper_counts(turn.session, turn.me, params["motion"], turn.now)

@@ -131,7 +131,7 @@ def write_lot_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     )
 
 
-@on.letter("lot-confirm", urgency="hall")
+@on.letter("lot-confirm", urgency="hall", calls=True)
 def write_lot_confirmation_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Ask to confirm the drawn number, unless it was confirmed or corrected meanwhile."""
     result = result_for(turn.session, turn.me, params["motion"])

@@ -92,7 +92,7 @@ def play_rollcall(play):
     head.type("rollcall.name:1:2:1", "Lê Văn An")
     head.press("rollcall.leave:1:2:1", "rollcall.strike:1:2:1", keep=False)
     head.type("rollcall.said:1")
-    head.press("rollcall.unsaid:*", "rollcall.closed:1", "rollcall.minutes:1")
+    head.press("rollcall.notes:1", "rollcall.unsaid:*", "rollcall.closed:1", "rollcall.minutes:1")
     head.press("mailing.ask:minutes:1", case="minutes")
     head.press("rollcall.decisions:1")
     play.edit(Meeting, 1, closed_at=play.now)

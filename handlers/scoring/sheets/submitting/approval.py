@@ -74,7 +74,7 @@ def return_to_officer(turn: Turn, sheet_id: int) -> Screen:
     )
 
 
-@on.letter("approval")
+@on.letter("approval", calls=True)
 def write_approval_request(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Ask the leader to approve the sheet, if it still waits unchanged."""
     state = load_sheet(turn, params["sheet"])
@@ -86,7 +86,7 @@ def write_approval_request(turn: Turn, params: Mapping[str, Any]) -> Screen | No
     )
 
 
-@on.letter("handed-back")
+@on.letter("handed-back", calls=True)
 def write_return_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell the officers that the sheet was returned, unless it has been sent or submitted since."""
     status = load_sheet(turn, params["sheet"]).status

@@ -20,7 +20,7 @@ from models.scoring.tables import REVIEWS, Period
 from models.voting.queries.due_decisions import Decision
 
 
-@on.letter("sheets-complete", daytime=True)
+@on.letter("sheets-complete", daytime=True, calls=True)
 def write_last_sheet_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell of the last sheet, unless one is missing again or the head has gone on."""
     period = turn.session.get_one(Period, params["period"])

@@ -1,0 +1,65 @@
+"""A letter that calls for something loses its buttons once its matter has ended.
+
+Its own writer says when: by returning None, as it would before sending. So each such letter is
+written again whenever its cluster changes, and once a day.
+"""
+
+from collections.abc import Collection
+
+from markupsafe import Markup
+from sqlalchemy import ColumnElement, update
+from sqlmodel import Session, col, select
+
+from handlers.navigation import make_home_row
+from handlers.reminders.letters import write_letter
+from handlers.route import is_home
+from handlers.routing_tables import CALLING_LETTERS
+from handlers.screen import Screen
+from handlers.turn import Turn
+from models.people.tables import Mandate
+from models.shared.messaging_tables import Letter
+
+_SHOWN = "shown_text"
+"""The parameter that keeps what the reader has, until the letter is retired."""
+
+
+def watch_call(letter: Letter, screen: Screen) -> None:
+    """Keep a letter's text for its retirement, if it calls for something by a button."""
+    if letter.kind in CALLING_LETTERS and not all(is_home(x.to) for x in screen.buttons):
+        letter.params = {**letter.params, _SHOWN: str(screen.text)}
+
+
+def is_watched(letter: Letter) -> bool:
+    """Say whether a letter is still to be retired."""
+    return _SHOWN in letter.params
+
+
+def stop_watching(letter: Letter) -> None:
+    """Forget the text of a letter that has been retired."""
+    letter.params = {name: value for name, value in letter.params.items() if name != _SHOWN}
+
+
+def render_retired_call(turn: Turn, letter: Letter) -> Screen | None:
+    """Return a letter's text without its buttons; None while its matter lasts."""
+    if write_letter(turn, letter.kind, letter.params):
+        return None
+    shown = Markup(letter.params[_SHOWN])  # noqa: S704 - stored as HTML
+    notice = turn.t("This message no longer needs an answer.")
+    return Screen(shown, (make_home_row(turn.t),)).with_notice(notice)
+
+
+def recheck_cluster_calls(session: Session, cluster_ids: Collection[int]) -> None:
+    """Have the calls to these clusters' people written again."""
+    if cluster_ids:
+        people = select(Mandate.person_id).where(col(Mandate.cluster_id).in_(cluster_ids))
+        recheck_calls(session, col(Letter.person_id).in_(people))
+
+
+def recheck_calls(session: Session, *conditions: ColumnElement[bool]) -> None:
+    """Have the calls written again that are not retired yet."""
+    is_call = col(Letter.kind).in_(sorted(CALLING_LETTERS))
+    # Whoever has locked a letter may be waiting for a row that this transaction holds.
+    calls = select(Letter.id).where(col(Letter.open), is_call, *conditions)
+    free = calls.with_for_update(key_share=True, skip_locked=True)
+    marking = update(Letter).where(col(Letter.id).in_(free)).values(stale=True)
+    session.execute(marking.execution_options(synchronize_session=False))

@@ -1,0 +1,64 @@
+"""A letter that calls for something keeps its text and loses its buttons when its matter ends."""
+
+from datetime import timedelta
+
+import pytest
+
+from models.meetings.actions import rollcall
+from models.shared.messaging_tables import Letter
+from models.voting.actions.open_votes import extend_vote
+from models.voting.rules.motion import VotingForm
+from tests.voting.room import call_roll
+from tests.voting.sessions import SessionDriver
+
+pytestmark = pytest.mark.telegram
+
+RETIRED = "Tin này không cần trả lời nữa."
+
+
+def read_letter(stage, phone, kind):
+    """Return the text and the labels that a sent letter has now."""
+    [letter] = stage.rows(Letter, kind=kind, chat_id=phone.chat.id)
+    data = phone.chat.posts[letter.message_id].data
+    rows = data["reply_markup"]["inline_keyboard"]
+    return data["text"], [key["text"] for row in rows for key in row]
+
+
+async def test_an_extension_is_retired_by_the_count(either_stage):
+    stage = either_stage
+    member, sitting = await stage.joins("Hải quan"), SessionDriver(stage)
+    motion = sitting.add(form=VotingForm.OPEN)
+    sitting.open(minutes=30)
+    sitting.by(extend_vote, motion, stage.clock() + timedelta(hours=1))
+    await stage.later(seconds=2)
+    text, labels = read_letter(stage, member, "ballot-remind")
+    assert "Đồng ý" in labels
+
+    sitting.cast_all(motion, *["yes"] * 8)
+    sitting.close_early(motion)
+    await stage.later(seconds=2)
+    await stage.later(seconds=2)
+
+    retired = read_letter(stage, member, "ballot-remind")
+    assert retired == (f"{RETIRED}\n\n{text}", ["🏠 Trang chính"])
+    [letter] = stage.rows(Letter, kind="ballot-remind", chat_id=member.chat.id)
+    assert (letter.open, "shown_text" in letter.params) == (False, False)
+
+
+@pytest.mark.parametrize("is_closed", [True, False], ids=["closed", "left open"])
+async def test_a_roll_call_stays_until_it_ends(stage, is_closed):
+    await stage.head()
+    member = await stage.joins("Hải quan")
+    meeting = call_roll(stage)
+    await stage.later(seconds=2)
+    meeting.by(rollcall.mark_unit_present, meeting.id, meeting.unit("Kho bạc"), 0)
+    await stage.later(seconds=2)
+    assert RETIRED not in read_letter(stage, member, "roll-open")[0]
+
+    if is_closed:
+        meeting.by(rollcall.end_meeting, meeting.id)
+    await stage.later(days=0 if is_closed else 1, seconds=2)
+    await stage.later(seconds=2)
+
+    text, labels = read_letter(stage, member, "roll-open")
+    assert (text.startswith(RETIRED), labels) == (True, ["🏠 Trang chính"])
