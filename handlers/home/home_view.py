@@ -14,7 +14,7 @@ from handlers.home.overview import describe_next_calendar_step, write_overview
 from handlers.home.reader_facts import Situation
 from handlers.home.recent_decisions import offer_repairs
 from handlers.home.tasks.correction_tasks import list_correction_tasks, warn_of_overtaken_honours
-from handlers.home.tasks.decision_tasks import list_decision_tasks
+from handlers.home.tasks.decision_tasks import list_decision_tasks, list_next_rounds
 from handlers.home.tasks.dossier_tasks import (
     list_agreement_tasks,
     list_report_tasks,
@@ -87,7 +87,8 @@ def render_home_screen(here: Situation, seats: Mapping[int, str]) -> Screen:
     first, *others = [*unique.values()] or [_make_idle_task(here)]
     left_over = [task for task in list_left_over_tasks(here) if task.action.to not in unique]
     unsent = [task for task in list_unsent_dossier(here) if task.action.to not in unique]
-    others = [*decisions.pressing, *others, *unsent, *decisions.possible, *left_over]
+    pressing = [*decisions.pressing, *list_next_rounds(here)]
+    others = [*pressing, *others, *unsent, *decisions.possible, *left_over]
     others.sort(key=lambda task: task is not news)
     others = _name_like_tasks(first, others)
     links = [restyle_button(link, "link") for link in _list_links(here, first)]

@@ -12,7 +12,11 @@ from handlers.scoring.score_table.pending_vote import (
     PendingVote,
     find_pending_vote,
 )
-from handlers.voting.deciding.next_step import offer_ending_without_deputy, offer_next_step
+from handlers.voting.deciding.next_step import (
+    offer_next_round,
+    offer_next_step,
+    offer_publishing_instead,
+)
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period
 from models.shared.dates import end_of_working_day
@@ -21,6 +25,7 @@ from models.voting.queries.due_decisions import (
     load_period_review,
     pick_review_to_decide,
 )
+from models.voting.queries.further_round import list_recent_quick_votes
 from models.voting.queries.motion import has_roll
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.steps import DAYS_FOR_DOSSIER
@@ -57,6 +62,15 @@ def list_decision_tasks(here: Situation) -> DecisionTasks:
     return _offer_next_decision(here, period)
 
 
+def list_next_rounds(here: Situation) -> list[Task]:
+    """List the further rounds that the head's recent quick votes call for."""
+    if not here.is_head:
+        return []
+    votes = list_recent_quick_votes(here.turn.session, here.cluster_id, here.now)
+    steps = ((vote, offer_next_round(here.turn, vote)) for vote in votes)
+    return [make_task_from_button(step, context=vote.title) for vote, step in steps if step]
+
+
 def _offer_next_decision(here: Situation, period: Period) -> DecisionTasks:
     session = here.turn.session
     review = pick_review_to_decide(session, here.survey.records, here.cluster_id, here.now)
@@ -76,7 +90,7 @@ def _offer_next_decision(here: Situation, period: Period) -> DecisionTasks:
     if not is_remote or _has_moved_on(here, period):
         return DecisionTasks(possible=[task])
 
-    ending = offer_ending_without_deputy(here.turn, review)
+    ending = offer_publishing_instead(here.turn, review)
     return DecisionTasks(begun=[task, make_task_from_button(ending)] if ending else [task])
 
 

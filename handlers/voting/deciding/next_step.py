@@ -3,7 +3,6 @@
 from dataclasses import replace
 
 from handlers.elections.record_term_button import make_record_term_button
-from handlers.formatting import office_name
 from handlers.scoring.score_table.pending_vote import (
     describe_table_after_vote,
     find_pending_vote,
@@ -20,7 +19,6 @@ from models.people.access import (
     may,
     may_in_review,
 )
-from models.people.tables import Office
 from models.scoring.rules.stages import Stage
 from models.voting.queries.conferences.conference_plan import find_decision_awaiting_round
 from models.voting.queries.conferences.programme import list_motions
@@ -33,10 +31,13 @@ from models.voting.queries.due_decisions import (
     find_review_to_decide,
     is_motion_on,
     list_open_decisions,
-    list_vacant_offices,
 )
+from models.voting.queries.further_round import has_next_round
+from models.voting.queries.motion import may_in_vote
+from models.voting.rules.further_round import calls_for_round
 from models.voting.rules.motion import MotionKind
-from models.voting.tables import Motion, MotionState, ReviewSession
+from models.voting.rules.tally import read_count
+from models.voting.tables import Motion, MotionState, ReviewSession, is_set_aside
 
 
 def list_own_decisions(turn: Turn, review: ReviewState) -> list[Decision]:
@@ -87,24 +88,41 @@ def offer_next_step(turn: Turn, review: ReviewState) -> Button | None:
         is_running = any(is_motion_on(turn.session, x, review, decision) for x in running)
         return None if is_running else offer_decision(turn, review, decision)
     if review.period and review.period.stage is Stage.LOCKED:
-        return button(turn.t("Publish the result"), "decide.publishing", review.period.id)
+        return _offer_publishing(turn, review.period.id)
     return make_record_term_button(turn, review.cluster.id, review.year)
 
 
-def offer_ending_without_deputy(turn: Turn, review: ReviewState) -> Button | None:
-    """Return the button to publishing, if only the remote vote on the deputy is left."""
+def offer_publishing_instead(turn: Turn, review: ReviewState) -> Button | None:
+    """Return the button to publishing, if only optional remote votes would come before it."""
     period = review.period
     if review.meeting or period is None or period.stage is not Stage.LOCKED:
         return None
-    if list_vacant_offices(turn.session, review) != [MotionKind.DEPUTY]:
+    decision = find_next_decision(turn.session, review)
+    if decision not in (Decision.HONOURS, Decision.ELECTION):
         return None
-    is_next = find_next_decision(turn.session, review) is Decision.ELECTION
-    if not (is_next and _may_open(turn, review, Decision.ELECTION)):
+    motions = list_motions(turn.session, cluster_id=review.cluster.id, year=review.year)
+    is_tied = find_decision_awaiting_round(turn.session, review, motions) is not None
+    if is_tied or not _may_open(turn, review, decision):
         return None
+    return _offer_publishing(turn, period.id)
 
-    deputy = office_name(Office.DEPUTY, review.cluster.kind, turn.t)
-    label = turn.t("Publish without electing a %(office)s", office=deputy)
-    return button(label, "decide.publishing", period.id)
+
+def _offer_publishing(turn: Turn, period_id: int) -> Button:
+    return button(turn.t("Publish the result"), "decide.publishing", period_id)
+
+
+def offer_next_round(turn: Turn, motion: Motion) -> Button | None:
+    """Return the head's button to the further round or the lot that a count still calls for."""
+    if motion.state is not MotionState.CLOSED or is_set_aside(motion):
+        return None
+    if not may_in_vote(turn.session, turn.me, motion, Right.RUN):
+        return None
+    count = read_count(motion.result)
+    if count.further == "lot":
+        return button(turn.t("🎲 Drawing of lots"), "lots.show", motion.id)
+    if not calls_for_round(count) or has_next_round(turn.session, motion.id):
+        return None
+    return button(turn.t("▶️ Open the next round"), "results.round", motion.id)
 
 
 def add_consequences(turn: Turn, screen: Screen, motion_id: int) -> Screen:
@@ -112,7 +130,8 @@ def add_consequences(turn: Turn, screen: Screen, motion_id: int) -> Screen:
     motion = turn.session.get_one(Motion, motion_id)
     review = find_review_of_vote(turn.session, motion, turn.now) if motion.closed_at else None
     if review is None:
-        return screen
+        next_round = offer_next_round(turn, motion)
+        return lead_with_step(screen, next_round) if next_round else screen
 
     period = review.period if motion.kind is MotionKind.SCORE_TABLE else None
     pending = find_pending_vote(turn, period) if period else None
@@ -132,7 +151,7 @@ def add_consequences(turn: Turn, screen: Screen, motion_id: int) -> Screen:
     step = None if is_at_meeting else offer_next_step(turn, review)
     if step is None:
         return screen
-    if ending := offer_ending_without_deputy(turn, review):
+    if ending := offer_publishing_instead(turn, review):
         screen = replace(screen, rows=((ending,), *screen.rows))
     return lead_with_step(screen, pending.step if pending else step)
 

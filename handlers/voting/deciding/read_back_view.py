@@ -26,7 +26,7 @@ from handlers.screen import (
     split_into_rows,
 )
 from handlers.voting.conference.voting_method import name_manner
-from handlers.voting.deciding.next_step import offer_ending_without_deputy
+from handlers.voting.deciding.next_step import offer_publishing_instead
 from handlers.voting.deciding.ordered_terms import warn_of_unmet_terms
 from handlers.voting.deciding.planned_vote import PlannedVote
 from handlers.voting.deciding.table_view import (
@@ -271,7 +271,7 @@ def ask_nominees(plan: PlannedVote) -> Screen:
     else:
         back = make_back_row(t, "decide.list", plan.review.cluster.id)
     layout = Layout(title, body=_say_head_comes_first(plan), entries=entries)
-    rows = make_rows(offer_ending_without_deputy(plan.turn, plan.review), back)
+    rows = make_rows(offer_publishing_instead(plan.turn, plan.review), back)
     return _compose(plan, layout, rows, "decide.nominees")
 
 

@@ -66,7 +66,7 @@ from models.voting.refusals import (
 from models.voting.rules.closing_time import choose_closing_time
 from models.voting.rules.motion import VotingForm
 from models.voting.rules.voting_method import Manner
-from models.voting.tables import ReviewSession
+from models.voting.tables import Motion, ReviewSession
 
 # -- opening ---------------------------------------------------------------------------------------
 
@@ -245,6 +245,13 @@ def open_or_warn(
     if any(draft.is_moved_to_paper for draft in plan.list_chosen(state)):
         return _render_preview(turn, state, plan)
     return open_selected_motions(turn, state, plan, by_hands=by_hands) if plan.versions else None
+
+
+def preview_draft(turn: Turn, draft: Motion) -> Screen:
+    """Read one draft back. Outside a meeting, it is open until the usual closing time."""
+    at_meeting = turn.session.get_one(ReviewSession, draft.session_id).meeting_id is not None
+    until = None if at_meeting else choose_closing_time(turn.now)
+    return _render_preview(turn, *plan_opening(turn, draft.session_id, [draft.id], until=until))
 
 
 def plan_opening(

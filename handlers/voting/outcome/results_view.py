@@ -403,13 +403,10 @@ def _make_next_step_button(result: Result, t: Translator) -> Button | None:
         return _make_repeat_button(result, t)
     if result.is_provisional and further in ("", "lot"):
         return button(t("See the hands to be witnessed"), "hands.check", result.session_id)
-    if result.next_drafted:
-        label = t("▶️ Open the next round")
-        return button(label, "voting.open", result.session_id, style="primary")
-    if result.next_round:
+    if result.next_round and not result.next_drafted:
         return button(t("▶️ The next round"), "results.show", result.next_round)
     if result.count and calls_for_round(result.count):
-        label = t("🔁 Prepare the next round")
+        label = t("▶️ Open the next round")
         return button(label, "results.round", result.motion_id, style="primary")
     stands = result.passed and not further and not result.standing_correction
     return _make_follow_up_button(result, t) if stands else None

@@ -57,6 +57,18 @@ async def test_the_group_gets_the_ranking_at_once_and_only_once(either_stage, ho
     assert f"Đơn vị mình đạt {total} điểm, xếp hạng {rank}." in "".join(member.texts)
 
 
+async def test_the_published_table_has_its_ranking_in_the_text(stage):
+    member = await stage.joins("Cục Hải quan")
+    period = await lock_table(stage)
+    period.publish()
+
+    await member.tap_data(f"ranking.show:{stage.period().id}:0")
+
+    ranked = re.findall(r"^\W*\d\. (.+)", member.card, re.MULTILINE)
+    assert len(ranked) == 8, member.card
+    assert sum("Hải quan" in line for line in ranked) == 1
+
+
 async def test_a_group_without_results_still_gets_the_checkpoint(stage):
     _, group = await linked(stage)
     stage.do(lambda session: session.merge(ZaloGroup(cluster_id=1, muted="results")))

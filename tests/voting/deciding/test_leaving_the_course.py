@@ -78,9 +78,9 @@ async def test_honours_that_were_voted_down_stay_listed_until_publishing(stage):
 @pytest.mark.parametrize(
     ("route", "labels"),
     [
-        ("", ["không bầu"]),
-        ("home.show", ["không bầu"]),
-        ("decide.list:1", ["Bầu Cụm phó", "không bầu"]),
+        ("", ["Công bố kết quả"]),
+        ("home.show", ["Công bố kết quả"]),
+        ("decide.list:1", ["Bầu Cụm phó", "Công bố kết quả"]),
         ("agreeing.next:1", []),
     ],
     ids=["result", "home", "list", "table"],
@@ -90,7 +90,6 @@ async def test_publishing_without_a_deputy_records_the_elected_head(stage, route
     review = RemoteReview(stage)
     await decide(head, review, "Thông qua")
     await decide(head, review, "Khen thưởng")
-    assert not any("không bầu" in label for label in head.buttons)
 
     await decide(head, review, "Bầu", "Hải quan")
     if route:

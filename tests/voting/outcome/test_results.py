@@ -158,14 +158,14 @@ async def test_a_further_round_is_prepared_in_one_tap_and_once(either_stage):
     )
     await stage.later(seconds=5)
     await head.tap("Xem kết quả")
-    data = head.data("Lập vòng tiếp theo")
-    await head.tap("Lập vòng tiếp theo")
+    data = head.data("Mở vòng tiếp theo")
+    await head.tap("Mở vòng tiếp theo")
     await head.tap_data(data)
 
     rounds = stage.rows(Motion, follows_id=motion)
     assert [motion.round for motion in rounds] == [2]
     assert {option["key"] for option in rounds[0].options} == {a, b}
-    assert head.data("Mở vòng tiếp theo") == f"voting.open:{sitting.id}"
+    assert head.data("Mở bỏ phiếu").startswith(f"voting.opened:{sitting.id}:")
 
 
 async def test_a_run_off_that_ends_equal_is_followed_by_the_next_declared_step(stage):
