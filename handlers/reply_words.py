@@ -1,11 +1,11 @@
 """The fixed words that stand for buttons in a chat that has none."""
 
 import re
-import unicodedata
 from enum import StrEnum
 
 from handlers.i18n import Translator
-from models.shared.text import COURTESIES, fold_text
+from models.shared.text import fold_text
+from models.shared.vocabulary import COURTESIES, list_words
 
 
 class Word(StrEnum):
@@ -62,7 +62,7 @@ _TYPED = {
     Word.PRESENT: "trinh|present",
     Word.ADJOURN: "be mac|adjourn",
 }
-_PARTICLES = (*COURTESIES, "vang", "ừ", "ok", "đi", "di", "luôn")
+_PARTICLE = re.compile(f"{COURTESIES}|vang|ừ|ok|đi|di|luôn")
 
 
 def parse_control_word(text: str) -> Word | None:
@@ -77,8 +77,7 @@ def parse_control_word(text: str) -> Word | None:
 def fold_words(text: str) -> str:
     """Return a message without accents, polite particles and signs other than a question mark."""
     # Without accents the polite “dạ” and “ạ” would equal the past “đã” and the asking “à”.
-    words = re.findall(r"\w+|\?", unicodedata.normalize("NFC", text).lower())
-    return fold_text(" ".join(word for word in words if word not in _PARTICLES))
+    return fold_text(" ".join(word for word in list_words(text) if not _PARTICLE.fullmatch(word)))
 
 
 def name_order(word: Word, number: int, t: Translator) -> str:

@@ -21,6 +21,7 @@ import pytest
 TESTS = Path(__file__).parent
 QUICK = {
     "criteria/rules": "pattern_examples",
+    "intents": "vocabulary",
     "reminders": "reminding sheet_reminders",
     "reminders/rules": "*",
     "scoring/rules": """

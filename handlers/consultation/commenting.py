@@ -31,11 +31,11 @@ from models.consultation.rules.consultation import (
     WHOLE,
     ConsultedKind,
     find_cited_article,
-    is_consent,
 )
 from models.people import access
 from models.people.access import Right, draft_key, list_own_unit_ids, may, unit_for
 from models.shared.refusals import UnknownButton
+from models.shared.vocabulary import is_consent
 from models.voting.queries.comment_motions import CommentOutcome, load_comment_outcomes, with_votes
 
 FILE_NAME_PARTS = {

@@ -220,8 +220,13 @@ def postpone_news(t: Translator) -> Markup:
 
 
 def say_nothing_done(t: Translator) -> Markup:
-    """Answer a plain yes or no to a question that takes a code."""
+    """Answer a word that is not enough for the act on screen."""
     return t("Nothing has been done yet.")
+
+
+def point_to_code(code: str, label: str, t: Translator) -> Markup:
+    """Answer a plain yes or no with the code that says the same."""
+    return t("To answer “%(label)s”, please send <b>%(code)s</b>.", label=label, code=code)
 
 
 def ask_for_number(t: Translator) -> Markup:

@@ -19,11 +19,12 @@ from handlers.voting.deciding.next_step import has_own_decisions
 from models.meetings.tables import MeetingKind
 from models.people.queries.questions_to_head import list_inquiries
 from models.scoring.rules.appraiser_replies import BECAUSE, restores_points, returns_points
+from models.shared.vocabulary import APPROVING
 from models.voting.rules.motion import VotingForm
 
 _OF_SCORES = frozenset({"points", "sheet", "table", "rank", "self_score", "period", "appraise"})
 STATES_CHOICE = (
-    rf"(?:bầu|chọn|phiếu|ủng hộ)(?: cho)? {UNIT}|tán thành|đồng ý|nhất trí|phản đối"
+    rf"(?:bầu|chọn|phiếu|ủng hộ)(?: cho)? {UNIT}|{APPROVING}|phản đối"
     r"|(?:tôi|mình|em|anh|chị) (?:chọn|bầu)"
     r"|(?:my|our)(?: own)? (?:vote|choice) (?:goes?|went)|i (?:voted? (?:for|against)|choose|chose)"
 )

@@ -11,11 +11,12 @@ from handlers.intents.parsing import grammar
 from handlers.intents.parsing.periods import PERIOD
 from handlers.intents.parsing.sentence import Sentence
 from handlers.on import is_about
+from models.shared.vocabulary import ENDING, OK
 
 FILLERS = (
-    r"thì sao|thế nào|ra sao|đơn vị|thế|vậy|còn|thì|sao|bên|của|với|và|nữa|rồi|so|nhé|nhỉ|ạ|à"
+    f"thì sao|thế nào|ra sao|đơn vị|thế|vậy|còn|thì|sao|bên|của|với|và|nữa|rồi|so|{ENDING}|nhỉ|à"
     r"|hả|cơ|ơi|em|anh|chị"
-    r"|cháu|bạn|ừ|ờ|dạ|ok|hồi|kỳ|đợt|năm|cái|xem|cho|,|;|\?|what about|how about|and"
+    rf"|cháu|bạn|ờ|dạ|{OK}|hồi|kỳ|đợt|năm|cái|xem|cho|,|;|\?|what about|how about|and"
 )
 """Words that carry nothing in an elliptical sentence."""
 _OWN = r"(?:đơn vị|cơ quan|bên|của|chúng|nhà) (?:tôi|mình|em|ta)|tôi|mình"

@@ -7,7 +7,7 @@ from handlers.intents.answering.guides import search_guides
 from handlers.intents.classifier.features import FIELDS
 from handlers.intents.classifier.models import ANSWER, SURE, classify
 from handlers.intents.classifier.network import Guess
-from handlers.intents.commands.free_text import EVERYBODY, PERSON
+from handlers.intents.commands.free_text import EVERYBODY
 from handlers.intents.definitions import UNIT, load_matcher
 from handlers.intents.disambiguation import STATES_CHOICE, choose_neighbour
 from handlers.intents.facts import Facts
@@ -21,6 +21,7 @@ from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.period_requests import asks_to_open_review
 from models.scoring.rules.clauses import read_clauses
 from models.shared.text import fold_text
+from models.shared.vocabulary import PERSON
 
 LONGEST = 400
 """The most characters in a request; a longer text is not matched."""

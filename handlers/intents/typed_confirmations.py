@@ -18,8 +18,8 @@ from handlers.intents.disputed_proposals import is_disputed, read_back_again
 from handlers.intents.facts import Facts
 from handlers.intents.fields.unconfirmed_text import get_kind
 from handlers.intents.fields.unconfirmed_text_view import APPEND, CONFIRM
-from handlers.intents.parsing.grammar import ControlWord, match_control_phrase
-from handlers.intents.parsing.sentence import Sentence
+from handlers.intents.parsing.grammar import LONGEST_ANSWER, ControlWord, match_control_phrase
+from handlers.intents.parsing.sentence import Sentence, compile_pattern
 from handlers.intents.request import extract_meaningful_words
 from handlers.on import JOINING_ACTS, TYPABLE_ACTS
 from handlers.route import get_route_name, unpack
@@ -35,20 +35,16 @@ from models.scoring.rules.appraiser_replies import (
     parse_appraisal_command,
 )
 from models.shared.text import fold_text
+from models.shared.vocabulary import MILD, OPENING, POLITE, Grade, grade_answer, strip_courtesies
 from models.voting.rules.motion import NO
 from models.voting.rules.typed_choice import read_opinion
 
-POLITE = r",|;|ạ|nhé|em|cháu|anh|chị|bot|thế|vậy|đấy|đó|cứ|đi|luôn|giúp|cho|tôi|mình|please"
-_MILD = r"vâng|dạ|ừ|ừm|uh|ờ|ok|oke|okay|được|rồi|yes|yeah|yep"
-_EXPLICIT = r"đồng ý|xác nhận|nhất trí|đúng|chuẩn|chính xác|phải|có|confirm"
 _GO_AHEAD = (
     r"(?:gửi|lưu lại|lưu|ghi|mở|làm|chốt|duyệt|thực hiện)(?= đi| luôn| nhé|$)|lưu(?= giúp)"
     f"|{ENGLISH_GO_AHEAD}"
 )
-_DENIAL = r"^(?:không|không phải|sai|không đúng|chưa đúng|no)$"
 _THAT_IS_ME = "(?:that is|thats|it is|its) (?:right|correct|me)|right|correct"
 _THUMBS_UP = re.compile("(?:👍[🏻-🏿\ufe0f]? *)+")
-_LONGEST = 60
 
 
 class TypedPress(NamedTuple):
@@ -59,14 +55,14 @@ class TypedPress(NamedTuple):
 
 def serve_yes_or_no(turn: Turn, place: TypingPlace) -> TypedPress | Screen | None:
     """Confirm or drop what the screen has read back; None for any other text."""
-    if len(turn.text) > _LONGEST or "?" in turn.text or place.is_ballot:
+    if len(turn.text) > LONGEST_ANSWER or "?" in turn.text or place.is_ballot:
         return None
     main = _find_main_action(turn, place)
     refusal = _find_refusal(turn, place)
     sentence = Sentence.read(turn.text)
-    rest = sentence.drop(f"{_MILD}|{POLITE}")
+    rest = sentence.drop(f"{MILD}|{POLITE}")
     control = match_control_phrase(extract_meaningful_words(turn.text))
-    is_no = rest.find(_DENIAL)
+    is_no = grade_answer(sentence.line) is Grade.NO
     if refusal and (control is ControlWord.CANCEL or is_no or ends_by_keeping(turn.text)):
         return TypedPress(refusal.to)
     trials = [link for link in place.buttons if link.to.startswith("sheet.propose")]
@@ -77,7 +73,6 @@ def serve_yes_or_no(turn: Turn, place: TypingPlace) -> TypedPress | Screen | Non
     if sentence.find("đồng ý|đúng|xác nhận"):
         sentence = sentence.drop("cảm ơn")
     order = f"{_GO_AHEAD}|thì|nộp" if place.route.startswith("sheet.check") else _GO_AHEAD
-    has_other_words = sentence.drop(order).drop(f"{_EXPLICIT}|{_MILD}|{POLITE}").tokens
     if rest.find("^(?:gửi|nộp)$|send") and (main is None or main.to.startswith("sheet.rest")):
         # “gửi đi” asks to submit even an incomplete sheet, not to give the rest full marks.
         main = next((x for x in place.actions if x.to.startswith("sheet.submit")), None)
@@ -86,9 +81,15 @@ def serve_yes_or_no(turn: Turn, place: TypingPlace) -> TypedPress | Screen | Non
         # Only a new drawing forgets the offer, and lets the next yes answer the screen.
         screen = _show_whole(turn, place) if is_offered else place.redraw()
         return screen.with_notice(turn.t("All right, nothing has been done."))
-    if main is None or has_other_words or not (rest.tokens or sentence.find(_MILD)):
+    if main is None or not _confirms(sentence, order):
         return None
     return _confirm(turn, place, main, is_order=bool(sentence.find(_GO_AHEAD)))
+
+
+def _confirms(sentence: Sentence, own_words: str) -> bool:
+    """Say whether a sentence is only a yes, for which the screen may have words of its own."""
+    words = compile_pattern(own_words).sub("ok", sentence.line)
+    return grade_answer(words).is_only(Grade.CONFIRMING)
 
 
 def confirm_joining(turn: Turn, buttons: Sequence[Button]) -> TypedPress | None:
@@ -97,11 +98,10 @@ def confirm_joining(turn: Turn, buttons: Sequence[Button]) -> TypedPress | None:
     A yes does not say who is joining, so that question is put again.
     """
     answers = [x for x in buttons if get_route_name(x.to) in JOINING_ACTS]
-    if not answers or len(turn.text) > _LONGEST or "?" in turn.text:
+    if not answers or len(turn.text) > LONGEST_ANSWER or "?" in turn.text:
         return None
 
-    words = Sentence.read(turn.text).drop(f"{POLITE}|là")
-    if not words.tokens or words.drop(f"{_MILD}|{_EXPLICIT}|{_THAT_IS_ME}").tokens:
+    if not _confirms(Sentence.read(turn.text).drop("là"), _THAT_IS_ME):
         return None
     if len(answers) > 1:
         return TypedPress("join.again")
@@ -126,14 +126,6 @@ def _show_whole(turn: Turn, place: TypingPlace) -> Screen:
 def spell_out_thumb(text: str) -> str:
     """Return “ok” for a message that is only a thumb up, and any other message as it is."""
     return "ok" if _THUMBS_UP.fullmatch(text) else text
-
-
-def is_mere_yes(text: str) -> bool:
-    """Say whether a text only acknowledges, as “ok” and “vâng ạ” do."""
-    if len(text) > _LONGEST or "?" in text:
-        return False
-    sentence = Sentence.read(text)
-    return bool(sentence.find(_MILD)) and not sentence.drop(f"{_MILD}|{POLITE}").tokens
 
 
 def _follows_other_offer(turn: Turn, place: TypingPlace) -> bool:
@@ -166,7 +158,7 @@ def _find_agreement(turn: Turn, place: TypingPlace) -> Button | None:
 
 def serve_action_label(turn: Turn, place: TypingPlace) -> TypedPress | Screen | None:
     """Serve the typed label of a button that changes something; None for any other text."""
-    if len(turn.text) > _LONGEST or "?" in turn.text or place.is_ballot:
+    if len(turn.text) > LONGEST_ANSWER or "?" in turn.text or place.is_ballot:
         return None
     if agreement := _find_agreement(turn, place):
         return _press_or_point(turn, place, agreement)
@@ -182,6 +174,31 @@ def serve_action_label(turn: Turn, place: TypingPlace) -> TypedPress | Screen | 
         return None
     is_item_answer = named[0].role == "choice" and named[0].to.startswith("sheet.set")
     return None if is_item_answer else _press_or_point(turn, place, named[0])
+
+
+def serve_offered_words(turn: Turn, place: TypingPlace) -> str | Screen | None:
+    """Lead a label's first words, such as “công bố”, to its screen, or point to the main button.
+
+    Nothing is pressed. A single word counts only for the main offer, and only if no field is open.
+    """
+    if len(turn.text) > LONGEST_ANSWER or re.search("[?0-9]", turn.text) or place.is_ballot:
+        return None
+
+    words = extract_meaningful_words(strip_courtesies(turn.text, f"{OPENING}|{POLITE}"))
+    offers = [
+        offer
+        for offer in (*place.buttons, *place.actions)
+        if offer.role not in ("entry", "choice", "option")
+        and extract_meaningful_words(offer.label.removeprefix("Về "))[: len(words)] == words
+    ]
+    main = [offer for offer in offers if offer.style == "primary"]
+    if len(words) > 1:
+        main = main or [offer for offer in offers if offer in place.buttons]
+    elif place.asks or not words:
+        return None
+    if len({offer.to for offer in main}) != 1:
+        return None
+    return main[0].to if main[0] in place.buttons else point_to_button(turn, place, main[0])
 
 
 def serve_disagreement(turn: Turn, place: TypingPlace) -> str | Screen | None:

@@ -4,8 +4,9 @@ import re
 from unicodedata import normalize
 
 from models.shared.text import fold_text
+from models.shared.vocabulary import OPENING
 
-_LEAD_IN = r"(?:(?:dạ|vâng|họp|tổ chức|địa điểm|là|ở|tại)[ ,:]+)*"
+_LEAD_IN = f"(?:(?:{OPENING}|họp|tổ chức|địa điểm|là|ở|tại)[ ,:]+)*"
 _PLACE = (
     "hội trường|phòng|văn phòng|trụ sở|nhà|tòa nhà|toà nhà|tầng|khu|sân|thư viện|trung tâm"
     "|khách sạn|trường|sở|cục|chi cục|ban|kho bạc|bệnh viện|công ty|cơ quan|ubnd|ủy ban|uỷ ban"

@@ -22,14 +22,15 @@ from handlers.sheet_messages.message import Destination, SentFile, ShownScreen
 from handlers.turn import Turn
 from models.shared.text import fold_text
 from models.shared.topic_names import read_topic_id, sheet_topic
+from models.shared.vocabulary import ENDING
 
 _DETOURS = ("evidence.where", "evidence.describe", "filing.where", "filing.parts")
 """These ask one thing about a file, after which she goes on with the sheet."""
 _EVIDENCE_SCREENS = ("sheet.", "evidence.")
 """Here “delete the photo” means evidence; elsewhere it may be a waiting file or the signed copy."""
 _REMOVE_PHOTO = re.compile(
-    r"(?:xoa|go|bo|huy) (?:anh|hinh|tep|file|minh chung)(?: nay| do| vua gui)?(?: di| nhe| a)?[.!]?"
-    r"|(?:remove|delete) (?:the )?photos?"
+    r"(?:xoa|go|bo|huy) (?:anh|hinh|tep|file|minh chung)(?: nay| do| vua gui)?"
+    f"(?: (?:di|{fold_text(ENDING)}))?[.!]?|(?:remove|delete) (?:the )?photos?"
 )
 
 

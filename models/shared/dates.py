@@ -16,6 +16,7 @@ from models.shared.number_words import SMALL_NUMBER, read_small_number
 from models.shared.refusals import DateInFuture, DateInPast, DateTooFar, NoSuchDay, NotADate
 from models.shared.text import fold_text
 from models.shared.time_parsing import LAST_SECOND, Hour, split_off_hour
+from models.shared.vocabulary import CLOSING, OPENING, THANKS
 
 ZONE = ZoneInfo("Asia/Ho_Chi_Minh")
 YEARS_AHEAD = 2
@@ -161,13 +162,14 @@ def _refuse_too_far(moment: datetime, today: date) -> None:
 # -- spoken wordings --------------------------------------------------------------------------
 
 _LEAD_IN = re.compile(
-    r"^(?:(?:da|vang|thi|la|vay|thoi|khoang|tam(?= [0-9])|(?:cham|muon) nhat|han (?:chot|cuoi|nop)"
-    r"|a|(?:toi )?nham(?: roi)?|xin loi|sua (?:lai|thanh)"
+    f"^(?:(?:{fold_text(OPENING)}|thi|la|vay|thoi|khoang|tam(?= [0-9])|(?:cham|muon) nhat"
+    r"|han (?:chot|cuoi|nop)|a|(?:toi )?nham(?: roi)?|xin loi|sua (?:lai|thanh)"
     r"|(?:thoi )?han|(?:doi|chuyen|lui) (?:sang|thanh|lai|den|toi)|toi(?= het| ngay| [0-9]+/))"
     r"[ ,:]+)+"
 )
 _COURTESY = re.compile(
-    r"(?:[ ,]+(?:nhe|nha|nhen|a|chu|di|thoi|vay|dong chi|(?:xin )?cam on|please))*[ .!]*$"
+    rf"(?:[ ,]+(?:{fold_text(CLOSING)}|nhen|chu|di|thoi|vay|dong chi|please"
+    f"|(?:xin )?(?:{fold_text(THANKS)})))*[ .!]*$"
 )
 _SMALL = fold_text(SMALL_NUMBER)
 _IN_WORDS = re.compile(

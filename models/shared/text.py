@@ -2,7 +2,6 @@
 
 import re
 import unicodedata
-from collections.abc import Sequence
 from functools import lru_cache
 
 from models.shared.refusals import HiddenCharacters, NothingTyped, ReasonNeeded, TextTooLong
@@ -128,15 +127,9 @@ def allow_bare_letters(pattern: str) -> str:
     return re.sub(r"[^\W\x00-\x7f]", lambda x: f"(?-i:[{x[0]}{fold_text(x[0])}])", pattern)
 
 
-PARTICLES = ("dạ", "vâng", "ạ", "nhé", "nhe")
-COURTESIES = (*PARTICLES, "tôi", "toi", "em", "cháu")
-"""The polite words around a short answer."""
-
-
-def strip_courtesies(text: str, words: Sequence[str] = COURTESIES) -> str:
-    """Return a text without the polite words before and after it."""
-    courtesy = f"(?:{'|'.join(words)})"
-    return re.sub(rf"(?i)^(?:{courtesy}\b\W*)+|(?:[ ,.]+{courtesy})+[ .!]*$", "", text)
+def any_of(words: str) -> str:
+    """Return a pattern for these whole words, typed with their diacritics or with none."""
+    return rf"(?<!\w)(?:{'|'.join(dict.fromkeys(f'{words}|{fold_text(words)}'.split('|')))})(?!\w)"
 
 
 # -- alphabet -------------------------------------------------------------------------------------

@@ -320,10 +320,23 @@ async def test_a_comment_may_be_typed_right_under_the_draft(stage):
     await unit.send("Điều 2: nộp trước 25/11")
     await unit.tap("💬 Gửi ý kiến")
     await other.tap("Đọc và góp ý")
-    await other.enter("Nhất trí.")
+    await other.send("Nhất trí.")
+    assert "bấm “✅ Nhất trí toàn bộ”" in other.card
+    await other.enter("Thống nhất.")
 
     assert [comment.article for comment in stage.rows(Comment)] == [2]
     assert "Cục Hải quan nhất trí toàn bộ" in other.card
+
+
+@pytest.mark.parametrize("text", ["Bác đồng ý", "thống nhất đi"])
+async def test_any_more_than_a_bare_consent_is_a_comment(stage, text):
+    unit = await stage.joins("Kho bạc")
+    await put_up(stage)
+    await unit.tap("Đọc và góp ý")
+    await unit.send(text)
+
+    assert "💬 Gửi ý kiến" in unit.buttons
+    assert text in unit.card
 
 
 async def test_a_first_draft_begins_with_what_the_year_says(stage):

@@ -32,7 +32,8 @@ from models.announcements.actions import clean_announcement_text
 from models.meetings.rules import PLACE_LIMIT, clean_substitute_name
 from models.meetings.tables import MeetingKind
 from models.shared.leftovers import refuse_leftovers
-from models.shared.text import PARTICLES, checked_reason, many_lines, strip_courtesies
+from models.shared.text import checked_reason, many_lines
+from models.shared.vocabulary import ENDING, PARTICLES, strip_courtesies
 
 _CORRECTING = (
     r"à|không|nhầm|thôi|đổi|sửa|chuyển|lùi|thành|sang|lại|cho|đến|tới|hết|hạn|vào|lúc|là|thêm"
@@ -40,11 +41,13 @@ _CORRECTING = (
     r"|như|bỏ|trừ|bớt|ra|chỉ|mỗi|sáng|chiều|buổi|đi|chứ|quên|khỏi|tương tự|phải|mà"
     r"|khoảng|tầm|đủ|hay|hẳn|được|xin|tôi|mình"
 )
-_DENIED = r"(?:, )?chứ không phải .+|không phải (?:(?!mà |, |; )\S+ )+(?:,|;|mà)(?= (?!nhé|ạ)\S)"
+_DENIED = (
+    rf"(?:, )?chứ không phải .+|không phải (?:(?!mà |, |; )\S+ )+(?:,|;|mà)(?= (?!{ENDING})\S)"
+)
 """The wrong half of “A chứ không phải B” and of “không phải B, mà là A”."""
 _OF_A_UNIT = ("unit", "status", "late", "correct")
 """What a few words around a name are taken for when no command is open."""
-_MEETS_AT = r"họp (?:ở|tại) (?P<place>.+?)(?= (?:,|;|nhé|ạ|đi|thôi|vì)(?!\S)|$)"
+_MEETS_AT = rf"họp (?:ở|tại) (?P<place>.+?)(?= (?:,|;|{ENDING}|đi|thôi|vì)(?!\S)|$)"
 WRITTEN = (Verb.ANNOUNCE, Verb.OBJECT)
 """The commands whose point is a text that their writer has composed."""
 _LONGEST_SLOT = 300

@@ -11,8 +11,8 @@ from handlers.intents.parsing.dates_and_times import TIMES
 from handlers.intents.parsing.names import STRANGER
 from handlers.intents.parsing.sentence import Sentence
 from models.meetings.tables import MeetingKind
+from models.shared.vocabulary import ENDING, PERSON
 
-PERSON = "tôi|mình|em|anh|chị|cô|chú|bác|cháu|bạn|bot|đồng chí"
 EVERYBODY = (
     r"(?:(?:tất cả|toàn bộ|toàn thể) )?(?:các|mọi) (?:đơn vị|bên|đồng chí)(?: thành viên"
     r"| trong (?:cụm|khối))?"
@@ -32,9 +32,9 @@ ABOUT_DEADLINE = (
     f"|{_UNTIL}|at|on|morning|afternoon"
 )
 _COURTESY = (
-    rf"(?:(?:nhé|ạ|nhỉ|với|đi|luôn|giúp(?: (?:{PERSON}))?|(?:có )?được không|(?:xin "
+    rf"(?:(?:{ENDING}|nhỉ|với|đi|luôn|giúp(?: (?:{PERSON}))?|(?:có )?được không|(?:xin "
     rf"|{PERSON} )?cảm ơn(?: \S+){{0,3}}"
-    rf"|(?:nhé|ạ) (?:{PERSON})|,|;|:|\?)(?: |$))+$"
+    rf"|(?:{ENDING}) (?:{PERSON})|,|;|:|\?)(?: |$))+$"
 )
 _BECAUSE = (
     r"(?:lý do(?: là| vì)?|(?:bởi |tại )?vì(?<!đơn vi)|because)(?: :)? (?!sao)(?P<reason>\S+ .+)"

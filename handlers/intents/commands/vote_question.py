@@ -9,16 +9,11 @@ from dataclasses import replace
 
 from handlers.formatting import capitalise
 from handlers.intents.classifier.models import FreeTextKind
-from handlers.intents.commands.free_text import (
-    ABOUT_DEADLINE,
-    EVERYBODY,
-    MARKS_DEADLINE,
-    PERSON,
-    Wording,
-)
+from handlers.intents.commands.free_text import ABOUT_DEADLINE, EVERYBODY, MARKS_DEADLINE, Wording
 from handlers.intents.follow_ups import FILLERS
 from handlers.intents.parsing.dates_and_times import MINUTES, SPAN, TIMES
 from handlers.intents.parsing.sentence import Sentence
+from models.shared.vocabulary import AGREEING, ENDING, PERSON, THANKS
 from models.voting.rules.stated_terms import mentions_majority_or_seats
 
 VOTE_VERB = (
@@ -38,12 +33,10 @@ _BEFORE_MANNER = f"(?:{VOTE_VERB}|bầu|phiếu|cần|phải|để|a|need|for|to
 _SECRECY = f"{_DENIED_MANNER}|{_HIDDEN_NAMES}|{_SECRET}"
 _BY_NAME = "named|by name|(?:with )?names (?:shown|recorded|visible)"
 _ANY_MANNER = f"{_SECRECY}|{_BY_NAME}|giơ tay|công khai(?: tên)?"
-_ANSWERS = (
-    "(?:đồng ý|tán thành|nhất trí|có) (?:hay|hoặc) không(?: đồng ý| tán thành)?|yes(?: or)? no"
-)
+_ANSWERS = f"(?:{AGREEING}|có) (?:hay|hoặc) không(?: (?:{AGREEING}))?|yes(?: or)? no"
 _COURTESY = (
-    rf"(?:xin )?(?:cảm ơn|đa tạ)|trân trọng|nhé|ạ|hí|đi|luôn|thôi|với|giúp|xem sao|please"
-    rf"|thanks|thank you|{PERSON}|[,;]"
+    rf"(?:xin )?(?:{THANKS}|đa tạ)|trân trọng|{ENDING}|hí|đi|luôn|thôi|với|giúp|xem sao|please"
+    rf"|{PERSON}|[,;]"
 )
 _ORDER_WORDS = (
     f"{VOTE_VERB}|{_ANY_MANNER}|{_ANSWERS}|{_COURTESY}|{_USUAL_MANNER}"
@@ -114,7 +107,7 @@ def quote_question(wording: Wording) -> str:
         runs.append(range(runs.pop().start, run.stop) if is_next else run)
 
     parts = (wording.sentence.cut(run.start, run.stop) for run in runs)
-    return ", ".join(words.drop(r"(?:(?:nhé|ạ|,|;|:)(?: |$))+$").typed for words in parts)
+    return ", ".join(words.drop(f"(?:(?:{ENDING}|,|;|:)(?: |$))+$").typed for words in parts)
 
 
 def put_options_on_lines(question: str, *, asks_whether: bool = False) -> str:

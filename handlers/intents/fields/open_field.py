@@ -44,12 +44,12 @@ from handlers.intents.reply_view import add_reply
 from handlers.intents.request import LONGEST, extract_meaningful_words
 from handlers.intents.rulebook.questions import RuleTopic
 from handlers.intents.rulebook.subjects import find_item_subject
-from handlers.intents.typed_confirmations import POLITE
 from handlers.screen import Button, Screen, button, join_lines, to_plain_text
 from handlers.turn import Turn
 from models.criteria.rules.item_codes import list_item_codes
 from models.criteria.rules.sentence_answers.answers import says_unknown, states_points_in_words
 from models.criteria.rules.sentence_answers.sentences import is_remark
+from models.shared.vocabulary import POLITE
 
 _LONGEST_ANSWER = 5
 """A question of more words, without a figure, is no hesitant answer."""

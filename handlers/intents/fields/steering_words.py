@@ -5,14 +5,15 @@ import re
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.fields.unconfirmed_text import takes_content
+from handlers.intents.parsing.grammar import grade_reply
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.replies import ScreenOpening
 from handlers.intents.request import LONGEST
-from handlers.intents.typed_confirmations import POLITE, is_mere_yes
 from handlers.reply_words import parse_control_word
 from handlers.screen import to_plain_text
 from handlers.turn import Turn
 from handlers.voting.conference.chair_routes import is_chair_step
+from models.shared.vocabulary import MILD, POLITE, Grade
 
 _STEERING = "(?:đã )?(?:xong|hết)|(?:à |ghi |gõ |gửi )?nhầm|sai|done|finished|oops|wrong"
 
@@ -38,5 +39,6 @@ def _is_steering_word(text: str) -> bool:
         return False
 
     is_verb = parse_control_word(re.sub(r" [0-9]{1,3}\b", "", text, count=1)) is not None
-    words = Sentence.read(text).drop(f"{POLITE}|dạ|vâng|rồi")
-    return is_verb or is_mere_yes(text) or bool(words.find(f"^(?:(?:{_STEERING}) ?)+$"))
+    is_ok = grade_reply(text).is_only(Grade.ACKNOWLEDGING)
+    words = Sentence.read(text).drop(f"{POLITE}|{MILD}")
+    return is_verb or is_ok or bool(words.find(f"^(?:(?:{_STEERING}) ?)+$"))

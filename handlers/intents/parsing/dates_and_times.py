@@ -10,6 +10,7 @@ from models.shared.number_words import SMALL_NUMBER, read_small_number
 from models.shared.refusals import DateInPast, NoSuchDay, NotADate
 from models.shared.text import fold_text
 from models.shared.time_parsing import LAST_SECOND, Hour
+from models.shared.vocabulary import ENDING
 
 DAY = "xday"
 HOUR = "xhour"
@@ -37,7 +38,7 @@ _DAYS = (
     rf"|(?:(?:ngày|mùng|mồng|hôm) |(?=(?:{NUMBER}) tây))(?P<bare>{NUMBER})(?: tây)?"
     r"(?! ngày| xhour)"
     r"|(?:(?<=đến )|(?<=sang )|(?<=hết )|(?<=tới )|(?<=thành ))(?P<number>[0-9]{1,2})"
-    r"(?=$| (?:cơ|nhé|đi|thôi|chứ|được|có|ạ|vì|,|;))"
+    f"(?=$| (?:{ENDING}|cơ|đi|thôi|chứ|được|có|vì|,|;))"
     r"|(?:cuối|hết|đầu) tuần(?: (?:này|sau|tới))?"
     r"|hôm nay|(?:ngày )?mai|ngày (?:kia|mốt)|(?:(?<=sáng )|(?<=chiều ))(?:(?P<today>nay)|mốt)"
     r"|(?:cuối|hết) tháng(?: (?:này|sau|[0-9]{1,2}))?"
@@ -103,7 +104,7 @@ def mark_bare_day(sentence: Sentence) -> Sentence:
     """Take the number in “19 cơ” or “20 được không” for a day, where nothing else can be meant."""
     if sentence.list_typed(*TIMES):
         return sentence
-    bare = r"(?:[12]?[0-9]|3[01])(?=$| (?:cơ|nhé|đi|thôi|chứ|được|ạ|vậy|,|;))"
+    bare = f"(?:[12]?[0-9]|3[01])(?=$| (?:{ENDING}|cơ|đi|thôi|chứ|được|vậy|,|;))"
     return sentence.mark(bare, DAY, lambda match: f"ngày {match[0]}")
 
 

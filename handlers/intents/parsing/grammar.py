@@ -5,6 +5,10 @@ from enum import Enum, auto
 
 from handlers.intents.parsing.normalization import Words
 from handlers.intents.parsing.sentence import Sentence
+from models.shared.text import fold_text
+from models.shared.vocabulary import MILD, OPENING, PLAIN_YES, POLITE, Grade, grade_answer
+
+LONGEST_ANSWER = 60
 
 
 class ControlWord(Enum):
@@ -32,8 +36,7 @@ _CONTROLS = {
     ControlWord.THANKS: r"(ok |vang |xin )?cam on( nhieu| bot| em| ban| dong chi)?"
     r"|thanks?( you)?|tks"
     r"|tam biet|bye",
-    ControlWord.YES_OR_NO: r"vang|da|co|u|uh|ok|oke|okay|duoc|dung( roi)?|roi|khong|chua|yes|no"
-    r"|xac nhan|dong y",
+    ControlWord.YES_OR_NO: fold_text(f"{MILD}|có|không|chưa|no|đúng( rồi)?|xác nhận|đồng ý"),
 }
 _CONTROL = re.compile("|".join(f"(?P<{x.name}>{words})" for x, words in _CONTROLS.items()))
 _QUESTION = re.compile(
@@ -68,6 +71,20 @@ def match_control_phrase(words: Words) -> ControlWord | None:
     """Return the control that these words are, as a whole."""
     match = _CONTROL.fullmatch(" ".join(words))
     return ControlWord[match.lastgroup] if match and match.lastgroup else None
+
+
+def grade_reply(text: str) -> Grade:
+    """Return the grades of a message that is only a yes or no, however it is spelt."""
+    return grade_answer(Sentence.read(text).line) if len(text) <= LONGEST_ANSWER else Grade(0)
+
+
+def is_plain_yes(text: str) -> bool:
+    """Say whether a text is only “có” or “yes”, apart from courtesies.
+
+    “Ok” and “đồng ý” (agreed) do not count, because they may only accept what was said.
+    """
+    words = Sentence.read(text[:LONGEST_ANSWER]).drop(f"{POLITE}|{OPENING}")
+    return bool(words.find(f"^(?:{PLAIN_YES})$"))
 
 
 def is_question_or_command(text: str, words: Words) -> bool:

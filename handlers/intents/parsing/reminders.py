@@ -22,6 +22,7 @@ from models.people.queries.members import MemberUnit
 from models.reminders.requested import Matter
 from models.shared.leftovers import find_leftovers, list_second_thoughts
 from models.shared.text import fold_text
+from models.shared.vocabulary import ENDING, OK, OPENING, THANKS
 
 
 @dataclass(frozen=True, slots=True)
@@ -113,17 +114,17 @@ _URGING = (
     r"|(?:to )?(?:submit|hand in|send in)|submitted|handed in|about|yet"
 )
 _THANKS = (
-    r"cho (?:anh|chị|em)(?=$| nhé)|[,;:?]|nhé|nhen|ạ|a|với|(?:giúp|hộ) (?:tôi|em|chị|anh|mình)"
+    f"cho (?:anh|chị|em)(?=$| nhé)|[,;:?]|{ENDING}|nhen|a|với|(?:giúp|hộ) (?:tôi|em|chị|anh|mình)"
     r"|được không|please|cảm ơn(?: em| nhiều| cháu| bạn)?|(?:nhé|nhen) (?:em|cháu|bạn|bot)"
-    r"|kẻo (?:tôi |lại )?quên|thanks|thank you"
+    f"|kẻo (?:tôi |lại )?quên|{THANKS}"
 )
 _CLOSING = f"{_THANKS}|nhớ|đi|giúp|hộ|bot"
 """The further ones may also end her own words: “văn bản đi”."""
 _COULD_YOU = "(?:can|could|would|will) you"
 _OPENING = (
-    rf"{_CLOSING}|{_ME}|ơi|à|dạ|vâng|ok|ừ|thôi|thì|để|hãy|xin|nhờ|bạn|làm ơn|vui lòng|muốn|cần|rồi"
-    r"|hẹn(?: giờ| lịch)?|đặt lịch|có thể|tự động|hệ thống|đừng quên|cho|đồng chí|chào|phiền|hẵng"
-    rf"|nếu|mà|(?:kính )?đề nghị|{_COULD_YOU}|kindly|hello|hi|id like to"
+    rf"{_CLOSING}|{_ME}|ơi|à|{OPENING}|{OK}|thôi|thì|để|hãy|xin|nhờ|bạn|làm ơn|vui lòng|muốn|cần"
+    r"|rồi|hẹn(?: giờ| lịch)?|đặt lịch|có thể|tự động|hệ thống|đừng quên|cho|đồng chí|chào|phiền"
+    rf"|hẵng|nếu|mà|(?:kính )?đề nghị|{_COULD_YOU}|kindly|hello|hi|id like to"
 )
 _LEAD_IN = r"[,;:]|là|rằng|nhớ|về việc|to|about"
 _BUSY = (

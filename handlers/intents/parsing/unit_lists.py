@@ -13,6 +13,7 @@ from handlers.intents.parsing.names import mark_units
 from handlers.intents.parsing.sentence import Sentence, Token
 from models.meetings.queries.rollcall import RollUnit
 from models.people.queries.members import MemberUnit
+from models.shared.vocabulary import AGREEING, PARTICLES
 from models.voting.queries.open_votes import OnRoll
 from models.voting.rules.motion import ABSTAIN, NO, YES
 
@@ -29,14 +30,14 @@ _NOBODY = "(?:không|chẳng)(?: có)? (?:ai|(?:đơn vị|xã|phường|trườ
 _EVERYBODY = "(?:(?:tất cả )?còn lại|tất cả|all|the rest)(?: đều)?"
 _ADDING = "nữa|thêm|cũng|also|too"
 _FILLERS = (
-    "[,;:]|và|với|dạ|vâng|ạ|à|nhầm|nhé|em|tôi|thôi|chỉ(?: có)?|riêng|còn|là|thì|đã|rồi|hôm nay"
+    f"[,;:]|và|với|{PARTICLES}|à|nhầm|em|tôi|thôi|chỉ(?: có)?|riêng|còn|là|thì|đã|rồi|hôm nay"
     "|các|đơn vị|xã|phường|trường|bên|số|and|only|is|are"
 )
 _AWAY = (
     "(?:xin |báo )?vắng(?: mặt| họp)?|thiếu|(?:không|chưa) (?:có mặt|đến|tới|dự)(?: họp)?|absent"
 )
 _HERE = "có mặt|(?:vừa |mới )?(?:đến|tới)|present"
-_AGREES = "(?:giơ tay )?(?:đồng ý|nhất trí|tán thành|thống nhất)|giơ tay|agrees?"
+_AGREES = f"(?:giơ tay )?(?:{AGREEING})|giơ tay|agrees?"
 _DISAGREES = f"(?:giơ tay )?không (?:{_AGREES})|phản đối|disagrees?|against"
 _OTHER_REQUEST = (
     r"\?|ai|nào|mấy|bao nhiêu|nhắc|giục|báo|xin|xem|ghi|lấy|biểu quyết|who|which|remind"

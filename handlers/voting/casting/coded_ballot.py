@@ -13,12 +13,13 @@ from handlers.voting.casting.dissent import UnsentReason, list_dissent_offers, s
 from handlers.voting.casting.vote_list_and_receipt_view import describe_motion, format_ballot_choice
 from models.people.queries.members import unit_names
 from models.people.refusals import NoSuchChoice
+from models.shared.vocabulary import is_acknowledgement
 from models.voting.actions.casting import cast_vote, flag_doubted_vote
 from models.voting.queries.ballot import BallotState, RollLine
 from models.voting.queries.motion import check_casting
 from models.voting.rules.coded_choice import adds_to_vote, replaces_vote, split_off_reason
 from models.voting.rules.motion import Method, is_valid
-from models.voting.rules.typed_choice import is_acknowledgement, is_retraction, states_condition
+from models.voting.rules.typed_choice import is_retraction, states_condition
 
 Choices = Sequence[str]
 """Keys of a ballot's answers or options, or the one choice of nobody."""

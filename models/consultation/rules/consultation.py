@@ -264,13 +264,6 @@ def _mark_of(article: Article) -> re.Pattern[str] | None:
 
 # -- reading comments ------------------------------------------------------------------------------
 
-_CONSENT = frozenset({"nhat tri", "nhat tri toan bo", "dong y", "thong nhat", "i agree", "agreed"})
-
-
-def is_consent(text: str) -> bool:
-    """Return whether the text says only “I agree”, in Vietnamese or English."""
-    return fold_text(text).strip(" .!") in _CONSENT
-
 
 def find_cited_article(articles: Iterable[Article], text: str) -> int:
     """Return the key of the article that a comment begins with (“Điều 5: …”), else `WHOLE`."""

@@ -5,6 +5,7 @@ from unicodedata import normalize
 
 from models.criteria.rules.kinds import RuleKind
 from models.shared.text import allow_bare_letters, fold_text
+from models.shared.vocabulary import CLOSING, OPENING
 
 _COUNTED = (RuleKind.SUBTRACT, RuleKind.DEDUCTION, RuleKind.BONUS, RuleKind.COUNT)
 _NONE = re.compile(
@@ -15,13 +16,14 @@ _LEAD_IN = (
     r"^((don vi|chung toi|toi|ket qua|ty le|ti le|tu cham|thuc hien|hoan thanh|vi pham"
     r"|da|dat|duoc|dc|la|co|bi|we|got|reached|achieved):? )+(?=[0-9])"
 )
-_PARTICLES = "ạ|à|nhé|nha|nhá|nghen|rồi|thôi|ơi|cháu|em|anh|chị|đồng chí"
+_PARTICLES = f"{CLOSING}|à|rồi|thôi|ơi|cháu|em|anh|chị|đồng chí"
 """Closing words that change nothing. Not “đâu” or “chưa”: “đạt đâu” denies, “đạt chưa” asks."""
 _CLOSING = re.compile(rf"(,? ({allow_bare_letters(_PARTICLES)}))+[.!]?$")
 _MAY_COUNT_PHOTOS = re.compile(r"(?<![0-9,.])[0-9]{1,2} anh\b")
 """Without marks, “2 anh” may be two photos."""
 _OPENING = re.compile(
-    r"^(dạ|đã|vâng|da|vang),? (?=[0-9]|(?:[đd][ãa] )?[đd][ạa]t|c[óo]|ch[ưu]a|kh[ôo]ng)"
+    f"^({OPENING}|{fold_text(OPENING)}|đã),? "
+    "(?=[0-9]|(?:[đd][ãa] )?[đd][ạa]t|c[óo]|ch[ưu]a|kh[ôo]ng)"
 )
 _REWRITES = tuple(
     (re.compile(pattern), replacement)

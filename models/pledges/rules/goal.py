@@ -10,6 +10,7 @@ from models.pledges.rules.agreement import AgreementItem
 from models.shared.points import LARGEST, strip_hidden_characters
 from models.shared.refusals import NotANumber, NumberTooLarge
 from models.shared.text import fold_text, many_lines
+from models.shared.vocabulary import CLOSING, OPENING
 
 KEY = 12
 """The length of a target's key, as used in buttons and rows."""
@@ -33,8 +34,8 @@ _TIMES = {
 }
 _AT_MOST = re.compile(r"[<≤]|\b(?:duoi|khong qua|khong vuot|toi da|giam|it hon|nho hon)\b")
 _YEAR = re.compile(r"\bnăm +20[0-9]{2}\b", re.IGNORECASE)
-_BEFORE_VERDICT = r"(?:(?:da|vang|thua|van) )*"
-_AFTER_VERDICT = r"(?: (?:a|nhe|nha))*"
+_BEFORE_VERDICT = f"(?:(?:{fold_text(OPENING)}|thua|van) )*"
+_AFTER_VERDICT = f"(?: (?:{fold_text(CLOSING)}))*"
 _REACHED = re.compile(
     rf"{_BEFORE_VERDICT}(?:(?:(?:lam )?xong|hoan thanh|dat)(?: roi)?|roi|yes|done){_AFTER_VERDICT}"
 )

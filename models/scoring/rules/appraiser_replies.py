@@ -13,7 +13,16 @@ from models.scoring.rules.stages import TypedVerdict, read_verdict
 from models.shared.number_words import NUMBER_WORDS, find_numbers, split_sentence
 from models.shared.points import parse_points
 from models.shared.refusals import Refusal
-from models.shared.text import WORDS_AT_MOST, fold_text
+from models.shared.text import WORDS_AT_MOST, any_of
+from models.shared.vocabulary import (
+    APPROVING,
+    CLOSING,
+    OK,
+    OPENING,
+    Grade,
+    grade_answer,
+    list_words,
+)
 
 
 class Stance(Enum):
@@ -80,158 +89,150 @@ class Order(Enum):
     SEND = auto()
 
 
-def _any_of(words: str) -> str:
-    """Return a pattern for these whole words, typed with their diacritics or with none."""
-    return rf"(?<!\w)(?:{'|'.join(dict.fromkeys(f'{words}|{fold_text(words)}'.split('|')))})(?!\w)"
-
-
 def _compile(pattern: str) -> re.Pattern[str]:
     return re.compile(pattern, re.IGNORECASE)
 
 
 _ACCEPT = (
-    _any_of(
-        "chấp nhận|chấp thuận|tiếp thu|đồng ý|nhất trí|tán thành|công nhận|thống nhất với"
+    any_of(
+        f"chấp nhận|chấp thuận|tiếp thu|{APPROVING}|công nhận|thống nhất với"
         "|accept|accepted|agree|agreed"
     )
-    + f"(?: {_any_of('với')})?"
+    + f"(?: {any_of('với')})?"
 )
-_NOT = _any_of("không|chưa|chẳng|ko|k|not|cannot|don't|don’t")
-_KEEP = _any_of("giữ nguyên|để nguyên|giữ điểm|vẫn giữ|bảo lưu|bác bỏ|từ chối|keep|decline|reject")
-_CHANGE = _any_of("nâng|tăng|cộng|sửa|điều chỉnh|thay đổi|giảm|hạ|trả lại|cho thêm|cho đủ|cho lại")
+_NOT = any_of("không|chưa|chẳng|ko|k|not|cannot|don't|don’t")
+_KEEP = any_of("giữ nguyên|để nguyên|giữ điểm|vẫn giữ|bảo lưu|bác bỏ|từ chối|keep|decline|reject")
+_CHANGE = any_of("nâng|tăng|cộng|sửa|điều chỉnh|thay đổi|giảm|hạ|trả lại|cho thêm|cho đủ|cho lại")
 _SETS_TO = r"\b(?:(?:put|set|go|raise|restore|change)(?: it| them| the points)? )?(?:back )?to\b"
-_CUE = f"{_SETS_TO}|" + _any_of(
+_CUE = f"{_SETS_TO}|" + any_of(
     "cho họ|cho|chấm|tính|được|đạt|lên|thành|còn|xuống|về|chốt|lấy|thống nhất|điểm mới"
     "|give|get|gets|award|should be|should get|make it"
 )
-_COURTESY = _any_of("thôi|nhé|nha|ạ|vậy|nhỉ|đi|mới đúng|chứ|rồi|luôn")
-_FILLER = _any_of(
-    "mà thôi|à không|à|ờ|ừ|dạ|vâng|ok|nhầm|đúng|thì|là|tôi|mình|xin|chỉ|lại|vẫn|sẽ|nên|và|điểm"
+_COURTESY = any_of(f"{CLOSING}|thôi|vậy|nhỉ|đi|mới đúng|chứ|rồi|luôn")
+_FILLER = any_of(
+    f"mà thôi|à không|à|ờ|{OPENING}|{OK}|nhầm|đúng|thì|là|tôi|mình|xin|chỉ|lại|vẫn|sẽ|nên|và|điểm"
     "|ý kiến|giải trình|đơn vị|của|này|mục|một phần|please|only|score|down"
     "|let['’]?s|(?:i|we)['’]ll|i"
 )
 _BECAUSE = (
-    "(?<!don )(?<!thay )" + _any_of("bởi vì|vì|do|bởi|lý do|because|since") + "(?!(?<=vi) ph[ạa]m)"
+    "(?<!don )(?<!thay )" + any_of("bởi vì|vì|do|bởi|lý do|because|since") + "(?!(?<=vi) ph[ạa]m)"
     "(?<!muc do)(?<!cap do)(?<!che do)(?<!tien do)"
 )
 BECAUSE = _compile(_BECAUSE)
 """The word that begins a reason."""
-_WORD = _any_of(NUMBER_WORDS)
+_WORD = any_of(NUMBER_WORDS)
 _UNIT = r"(?:điểm|diem|đ|d|points?|pts?)(?!\w)"
 _AMOUNT = _compile(
     r"(?!(?<=để )sau\b)"  # “later”, and not a “sáu” without its accent
     rf"(?<![\w/.-])(?<![0-9][,:])(?P<number>(?>-?[0-9]+(?:[.,][0-9]+)*"
-    rf"(?: {_any_of('phẩy')} [0-9]+| {_any_of('rưỡi')})?"
-    rf"|{_any_of('không')}(?= {_UNIT}| ph[ẩa]y)(?: {_WORD})*|{_WORD}(?: {_WORD})*))"
-    rf"(?:(?:/[0-9]+)? ?(?P<unit>{_UNIT})(?P<half> {_any_of('rưỡi')})?|(?P<percent> ?%))?(?!\w)"
+    rf"(?: {any_of('phẩy')} [0-9]+| {any_of('rưỡi')})?"
+    rf"|{any_of('không')}(?= {_UNIT}| ph[ẩa]y)(?: {_WORD})*|{_WORD}(?: {_WORD})*))"
+    rf"(?:(?:/[0-9]+)? ?(?P<unit>{_UNIT})(?P<half> {any_of('rưỡi')})?|(?P<percent> ?%))?(?!\w)"
 )
 _SIGN = r"[,;.!:](?![0-9])|\n|\s[-–]\s"
-_CLAUSE_BREAK = _compile(rf"{_SIGN}|{_any_of('nên|nhưng|but|so')}|(?P<because>{_BECAUSE})")
+_CLAUSE_BREAK = _compile(rf"{_SIGN}|{any_of('nên|nhưng|but|so')}|(?P<because>{_BECAUSE})")
 _COMPARED = "(?:out|instead) of [0-9]+"
-_TAIL = rf"(?:\s*(?:{_COURTESY}|{_COMPARED}|{_any_of('như cũ|như ban đầu|như tự chấm')}))*"
+_TAIL = rf"(?:\s*(?:{_COURTESY}|{_COMPARED}|{any_of('như cũ|như ban đầu|như tự chấm')}))*"
 _CLAUSE_END = _compile(rf"{_TAIL}\s*(?:$|{_SIGN}|{_BECAUSE})")
 _COUNTS_NOTHING = _compile(
-    rf"{_CLAUSE_END.pattern}| {_any_of('là|thì|is|seems|would|will|it|for|as|then|instead')}"
+    rf"{_CLAUSE_END.pattern}| {any_of('là|thì|is|seems|would|will|it|for|as|then|instead')}"
 )
-_ENDS_IN_LABEL = _compile(rf"{_any_of('số|ngày|tháng|quý|tuần|lần|mục|điều|khoản|item|page')} $")
-_ENDS_IN_CUE = _compile(rf"(?:{_CUE}|{_ACCEPT})(?:\s+(?:{_FILLER}|{_any_of('đủ|mức')}))*\s*$")
+_ENDS_IN_LABEL = _compile(rf"{any_of('số|ngày|tháng|quý|tuần|lần|mục|điều|khoản|item|page')} $")
+_ENDS_IN_CUE = _compile(rf"(?:{_CUE}|{_ACCEPT})(?:\s+(?:{_FILLER}|{any_of('đủ|mức')}))*\s*$")
 _PADDING = _compile(
-    rf"{_any_of('từ|from')} [0-9][0-9.,]*|{_ACCEPT}|{_CHANGE}|{_CUE}|{_COURTESY}|{_FILLER}|\W"
+    rf"{any_of('từ|from')} [0-9][0-9.,]*|{_ACCEPT}|{_CHANGE}|{_CUE}|{_COURTESY}|{_FILLER}|\W"
 )
 _REPORTED = _compile(
-    _any_of(
+    any_of(
         "tự chấm|đề nghị|yêu cầu|muốn|đòi|đã|đang|nếu|quy định|quy chế|tiêu chí chỉ|tối đa|mỗi"
         "|thêm|trừ"
     )
 )
 """Before points, these make them somebody else's, a rule's, or a difference."""
 _OTHER_POINTS = _compile(
-    rf"\s*(?:/|{_any_of('mỗi|một|thưởng|cộng|trừ|nữa|yếu|chưa|cần|là không|là sai|là chưa')})"
+    rf"\s*(?:/|{any_of('mỗi|một|thưởng|cộng|trừ|nữa|yếu|chưa|cần|là không|là sai|là chưa')})"
 )
 """After “điểm”, these make it something else than the item's points."""
 _ASKS_CHANGE = _compile(
-    rf"(?:\s|{_FILLER})*(?:{_CHANGE}|{_any_of('cho|thêm|trừ')})"
-    rf"(?:.{{0,30}}{_UNIT}|\s+{_any_of('lên|thành|xuống|thêm')})"
+    rf"(?:\s|{_FILLER})*(?:{_CHANGE}|{any_of('cho|thêm|trừ')})"
+    rf"(?:.{{0,30}}{_UNIT}|\s+{any_of('lên|thành|xuống|thêm')})"
 )
 ENGLISH_GO_AHEAD = (
     "(?:go ahead(?: and)?|(?:send|save|open|do) (?:it|that|them)|(?<=yes )(?:send|save))(?: now)?"
 )
 """The words that order what has been read back, and name nothing else."""
-_CONFIRMATION = _compile(
-    rf"(?:\W|{_COURTESY}|(?:yes|{ENGLISH_GO_AHEAD}),? please|{ENGLISH_GO_AHEAD}"
-    rf"|{_any_of('ok|oke|yes|dạ|vâng|ừ|đúng|được|gửi|lưu lại|lưu|xác nhận|chuẩn')})+"
-)
+_GO_AHEAD = _compile(rf"\b{ENGLISH_GO_AHEAD}\b|{any_of('gửi|lưu lại|lưu')}|{_COURTESY}")
 _ITEM_IS_FINE = _compile(
-    rf"{_any_of('mục này|cái này')}(?: {_any_of('thì')})? {_any_of('ok|oke|được|đúng|chuẩn')}"
+    rf"{any_of('mục này|cái này')}(?: {any_of('thì')})? {any_of('ok|oke|được|đúng|chuẩn')}"
     rf"{_TAIL}\W*"
 )
 _EDGE = " \n,;.:!-–"
 _DIFFERENCE = _compile(
-    rf"(?:(?P<less>{_any_of('trừ|bớt|giảm|hạ|deduct|take off|dock')}|\btake(?= .{{1,12}} off\b))"
-    rf"|{_any_of('cộng|tăng|nâng|thêm')})"
-    rf"(?:\s+{_any_of('đi|bớt|cho')}|\s+(?P<further>{_any_of('thêm|tiếp')}))?\s+"
-    rf"(?:(?P<just_half>{_any_of('nửa')} {_UNIT})|{_AMOUNT.pattern})"
-    rf"(?: (?:off|from)\b)?(?P<more>\s+{_any_of('nữa')})?"
+    rf"(?:(?P<less>{any_of('trừ|bớt|giảm|hạ|deduct|take off|dock')}|\btake(?= .{{1,12}} off\b))"
+    rf"|{any_of('cộng|tăng|nâng|thêm')})"
+    rf"(?:\s+{any_of('đi|bớt|cho')}|\s+(?P<further>{any_of('thêm|tiếp')}))?\s+"
+    rf"(?:(?P<just_half>{any_of('nửa')} {_UNIT})|{_AMOUNT.pattern})"
+    rf"(?: (?:off|from)\b)?(?P<more>\s+{any_of('nữa')})?"
 )
-_GIVES = _compile(rf"{_any_of('cho họ|cho|chấm|để|chốt|xuống')}\s+$")
-_GIVES_TO = _compile(rf"{_any_of('cho')}(?:\s+[^\W\d]+){{1,3}}\s+$")
+_GIVES = _compile(rf"{any_of('cho họ|cho|chấm|để|chốt|xuống')}\s+$")
+_GIVES_TO = _compile(rf"{any_of('cho')}(?:\s+[^\W\d]+){{1,3}}\s+$")
 _SHORT = 5
 """So few words around a figure are no reason."""
-_AS_DECLARED = _compile(rf"{_any_of('như')}(?: \w+){{1,2}} {_any_of('tự chấm')}")
-_GIVING_BACK = _compile(rf"{_any_of('trả lại|cho lại|cộng lại|cho đủ')}\s+{_AMOUNT.pattern}")
+_AS_DECLARED = _compile(rf"{any_of('như')}(?: \w+){{1,2}} {any_of('tự chấm')}")
+_GIVING_BACK = _compile(rf"{any_of('trả lại|cho lại|cộng lại|cho đủ')}\s+{_AMOUNT.pattern}")
 _RETURNING = _compile(
-    rf"(?<!bị )(?<!bi ){_any_of('trả lại')}(?: {_any_of('cho họ|cho đơn vị')})? {_AMOUNT.pattern}"
+    rf"(?<!bị )(?<!bi ){any_of('trả lại')}(?: {any_of('cho họ|cho đơn vị')})? {_AMOUNT.pattern}"
     rf"{_CLAUSE_END.pattern}"
 )
 _SECOND_THOUGHT = _compile(
-    rf"^(?:\W|{_any_of('à|ơ|ấy|thôi|chết|tôi|mình|gõ|ghi|bị')})*"
-    rf"(?:{_any_of('nhầm|lộn|khoan')}(?: {_any_of('rồi')})?(?=\s*(?:$|[,.;!:0-9]|{_CUE}|{_CHANGE}))"
-    rf"|{_any_of('không phải|không')}(?=\s*[,;]\s*\S)|{_any_of('à')}(?=,? [0-9]))"
+    rf"^(?:\W|{any_of('à|ơ|ấy|thôi|chết|tôi|mình|gõ|ghi|bị')})*"
+    rf"(?:{any_of('nhầm|lộn|khoan')}(?: {any_of('rồi')})?(?=\s*(?:$|[,.;!:0-9]|{_CUE}|{_CHANGE}))"
+    rf"|{any_of('không phải|không')}(?=\s*[,;]\s*\S)|{any_of('à')}(?=,? [0-9]))"
 )
 _RETHINKING = _compile(
-    rf"(?:{_SIGN})(?:\W*{_any_of('mà thôi|à không|à mà|à|thôi|nhầm|hay là|sửa lại')})+\W*"
+    rf"(?:{_SIGN})(?:\W*{any_of('mà thôi|à không|à mà|à|thôi|nhầm|hay là|sửa lại')})+\W*"
 )
-_HESITATION = _compile(_any_of("thôi|nhầm|hay là|nặng quá|nhẹ quá|hơi nặng|hơi nhẹ"))
+_HESITATION = _compile(any_of("thôi|nhầm|hay là|nặng quá|nhẹ quá|hơi nặng|hơi nhẹ"))
 _SAME_REASON = _compile(
-    rf"\W*(?:{_any_of('vẫn|cứ|giữ nguyên|giữ|với|cùng')} )*{_any_of('lý do|lí do')}"
-    rf"(?: {_any_of('vẫn|giữ nguyên|như cũ|như trên|như vậy|cũ|đó')})+{_TAIL}\W*$"
-    rf"|\W*{_any_of('giữ nguyên lý do|giữ lý do')}{_TAIL}\W*$"
+    rf"\W*(?:{any_of('vẫn|cứ|giữ nguyên|giữ|với|cùng')} )*{any_of('lý do|lí do')}"
+    rf"(?: {any_of('vẫn|giữ nguyên|như cũ|như trên|như vậy|cũ|đó')})+{_TAIL}\W*$"
+    rf"|\W*{any_of('giữ nguyên lý do|giữ lý do')}{_TAIL}\W*$"
 )
-_LAST_ITEM = _compile(rf"{_any_of('mục|cái|câu')} {_any_of('vừa rồi|vừa nãy|vừa lưu|trước')}")
-_BEFORE_CODE = _compile(_any_of("mở|xem|sang|qua|đến|ở|tại|với|thẩm định"))
-_AS_BEFORE = _compile(rf"{_KEEP}|{_any_of('như cũ|như trước|như vậy|cứ|để')}")
-_UNCHANGED = _compile(_any_of("giữ|như cũ|như trước|keep"))
-_ALL_THE_REST = _compile(_any_of("còn lại|mục khác|hết|tất cả|toàn bộ"))
-_SENDING = _compile(rf"{_any_of('gửi|nộp')}(?: {_any_of('luôn|lại')})?(?: {_any_of('kết quả')})?")
+_LAST_ITEM = _compile(rf"{any_of('mục|cái|câu')} {any_of('vừa rồi|vừa nãy|vừa lưu|trước')}")
+_BEFORE_CODE = _compile(any_of("mở|xem|sang|qua|đến|ở|tại|với|thẩm định"))
+_AS_BEFORE = _compile(rf"{_KEEP}|{any_of('như cũ|như trước|như vậy|cứ|để')}")
+_UNCHANGED = _compile(any_of("giữ|như cũ|như trước|keep"))
+_ALL_THE_REST = _compile(any_of("còn lại|mục khác|hết|tất cả|toàn bộ"))
+_SENDING = _compile(rf"{any_of('gửi|nộp')}(?: {any_of('luôn|lại')})?(?: {any_of('kết quả')})?")
 _AROUND_ORDER = _compile(
-    _any_of("các|những|cả|theo|như|tự chấm|chấm chéo|họ|bảng|xong|giúp|anh|chị|em|cô|chú|cháu")
+    any_of("các|những|cả|theo|như|tự chấm|chấm chéo|họ|bảng|xong|giúp|anh|chị|em|cô|chú|cháu")
 )
 _RUN_ON = _compile(
-    rf"^(?:\S+ ){{0,3}}{_any_of('trừ|bớt|cho|chấm|xuống')} [0-9]+(?:[.,][0-9]+)?"
-    rf"(?= (?:{_NOT}|{_any_of('thiếu|chậm|sai|có|nộp')}) )"
+    rf"^(?:\S+ ){{0,3}}{any_of('trừ|bớt|cho|chấm|xuống')} [0-9]+(?:[.,][0-9]+)?"
+    rf"(?= (?:{_NOT}|{any_of('thiếu|chậm|sai|có|nộp')}) )"
 )
 """Points whose reason follows without a sign: “trừ 0,5 thiếu minh chứng”."""
 _RESTORING = _compile(
-    rf"{_any_of('giữ|như|theo')}(?: \w+){{0,3}} {_any_of('tự chấm')}"
-    rf"|{_any_of('như')} (?:{_any_of('đơn vị')}|\w+) {_any_of('chấm|khai')}"
-    rf"|{_any_of('trả lại|cho lại')} {_any_of('điểm|đủ|như')}"
-    rf"|{_any_of('bỏ trừ')}|{_NOT} {_any_of('trừ')}(?: {_UNIT})?(?: {_any_of('nữa')})?{_TAIL}\W*$"
+    rf"{any_of('giữ|như|theo')}(?: \w+){{0,3}} {any_of('tự chấm')}"
+    rf"|{any_of('như')} (?:{any_of('đơn vị')}|\w+) {any_of('chấm|khai')}"
+    rf"|{any_of('trả lại|cho lại')} {any_of('điểm|đủ|như')}"
+    rf"|{any_of('bỏ trừ')}|{_NOT} {any_of('trừ')}(?: {_UNIT})?(?: {any_of('nữa')})?{_TAIL}\W*$"
 )
-_DOCUMENT_NUMBER = _compile(rf"{_any_of('số')} [0-9]+\b(?!,[0-9]| ?%| {_UNIT})")
+_DOCUMENT_NUMBER = _compile(rf"{any_of('số')} [0-9]+\b(?!,[0-9]| ?%| {_UNIT})")
 _NO_POINTS = _compile(
-    rf"{_NOT} {_any_of('cho|tính|được|cộng|công nhận')}(?: {_UNIT})?{_CLAUSE_END.pattern}"
+    rf"{_NOT} {any_of('cho|tính|được|cộng|công nhận')}(?: {_UNIT})?{_CLAUSE_END.pattern}"
 )
 _SO_NO_POINTS = _compile(
-    rf"\W*{_any_of('nên')} {_NOT} (?:{_any_of('cộng|công nhận')}(?: {_UNIT})?"
-    rf"|{_any_of('cho|tính|được')} {_UNIT}){_TAIL}\W*$"
+    rf"\W*{any_of('nên')} {_NOT} (?:{any_of('cộng|công nhận')}(?: {_UNIT})?"
+    rf"|{any_of('cho|tính|được')} {_UNIT}){_TAIL}\W*$"
 )
-_NO_CUTS = _compile(rf"{_NOT} {_any_of('trừ|sửa')}(?: {_UNIT}| m[ụu]c)? {_any_of('gì|nào')}")
+_NO_CUTS = _compile(rf"{_NOT} {any_of('trừ|sửa')}(?: {_UNIT}| m[ụu]c)? {any_of('gì|nào')}")
 _OWN_REQUEST = _compile(
-    rf"^(?:\W|{_any_of('dạ|kính|xin|chúng|tôi|em|mình|bên|đơn vị|trường')})*"
-    rf"{_any_of('đề nghị|đề xuất|kiến nghị')}[\s:]*"
+    rf"^(?:\W|{any_of('dạ|kính|xin|chúng|tôi|em|mình|bên|đơn vị|trường')})*"
+    rf"{any_of('đề nghị|đề xuất|kiến nghị')}[\s:]*"
 )
-_AROUND_VOTE = _any_of("đưa|đem|ra|cho|mở|để|đề nghị|hội nghị|cả cụm|các|lấy|tiến hành|việc|cái")
-_VOTE = _compile(_any_of("biểu quyết|bỏ phiếu"))
+_AROUND_VOTE = any_of("đưa|đem|ra|cho|mở|để|đề nghị|hội nghị|cả cụm|các|lấy|tiến hành|việc|cái")
+_VOTE = _compile(any_of("biểu quyết|bỏ phiếu"))
 
 
 def strip_own_request(text: str) -> str:
@@ -321,7 +322,7 @@ def _list_closing_amounts(
     """Yield each figure that ends a clause in the writer's own voice, with the words before it."""
     for match in _AMOUNT.finditer(reply):
         *_, (lead, is_reason) = _split_clauses(reply[: match.start()])
-        is_quoted = _REPORTED.search(lead) or _compile(rf"{_KEEP}|{_any_of('bị')}").search(lead)
+        is_quoted = _REPORTED.search(lead) or _compile(rf"{_KEEP}|{any_of('bị')}").search(lead)
         is_other = is_reason or is_quoted or _is_denied(lead) or match["percent"]
         if not is_other and end.match(reply[match.end() :]):
             yield match, lead
@@ -342,7 +343,7 @@ def _read_given(reply: str, stance: Stance) -> TypedReply | None:
     if len(lead.split()) > _SHORT:
         return TypedReply(value, _cut_points(reply, match), stance)
     after = _compile(f"^{_TAIL}").sub("", reply[match.end() :]).strip(_EDGE)
-    is_hesitation = not _has_substance(_compile(_any_of("mà")).sub("", before))
+    is_hesitation = not _has_substance(_compile(any_of("mà")).sub("", before))
     parts = (strip_because(part) for part in ("" if is_hesitation else before, after))
     return TypedReply(value, ", ".join(filter(_has_substance, parts)), stance)
 
@@ -354,7 +355,7 @@ def may_give_points(text: str) -> bool:
     is_short = len(statement.split()) <= _SHORT and len(_AMOUNT.findall(statement)) == 1
     return any(
         match["unit"]
-        or (is_short and match[0][0].isdigit() and not _compile(_any_of("số")).search(lead))
+        or (is_short and match[0][0].isdigit() and not _compile(any_of("số")).search(lead))
         for match, lead in _list_closing_amounts(reply)
     )
 
@@ -377,7 +378,8 @@ def read_spoken_verdict(text: str, *, computed: bool = False) -> TypedVerdict:
 
 def is_confirmation(text: str) -> bool:
     """Say whether a text only says yes to what is on screen: “ok”, “đúng rồi, gửi đi”."""
-    return _CONFIRMATION.fullmatch(normalize("NFC", text)) is not None
+    words = _GO_AHEAD.sub("ok", " ".join(list_words(text))).replace("?", "")
+    return grade_answer(words).is_only(Grade.ACKNOWLEDGING | Grade.RIGHT)
 
 
 def split_off_address(text: str) -> Address:
@@ -447,7 +449,7 @@ def split_off_difference(text: str) -> tuple[PointsDelta | None, str]:
 def _is_ordered(reply: str, difference: re.Match[str]) -> bool:
     *_, (lead, is_reason) = _split_clauses(reply[: difference.start()])
     after = reply[difference.end() :]
-    is_quoted = _REPORTED.search(lead) or _compile(_any_of("bị")).search(lead)
+    is_quoted = _REPORTED.search(lead) or _compile(any_of("bị")).search(lead)
     if is_reason or is_quoted or _is_denied(lead) or _OTHER_POINTS.match(after):
         return False
     return bool(
@@ -585,7 +587,7 @@ def _format_amount(match: re.Match[str]) -> str:
 
 def _cut_points(reply: str, match: re.Match[str]) -> str:
     """Return the reason: the sentence without its points, which may yet be corrected."""
-    cues = rf"{_any_of('từ|from')} [0-9][0-9.,]*|{_CHANGE}|{_CUE}|{_FILLER}"
+    cues = rf"{any_of('từ|from')} [0-9][0-9.,]*|{_CHANGE}|{_CUE}|{_FILLER}"
     before = _compile(rf"(?:(?:{cues})\s*)+$").sub("", reply[: match.start()])
     after = _compile(f"^{_TAIL}").sub("", reply[match.end() :]).strip(_EDGE)
     # What is left of the points' own clause, such as “vậy” or “cho họ”, is no part of the reason.

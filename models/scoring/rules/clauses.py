@@ -40,6 +40,7 @@ from models.scoring.rules.item_references import (
 )
 from models.shared.leftovers import FIGURE, NAME, TIME, list_ignored
 from models.shared.text import WORDS_AT_MOST, allow_bare_letters, fold_text
+from models.shared.vocabulary import ENDING
 
 _AFTER_FIGURE = re.compile(r"[0-9](?:%| ?[đd](?:i[ểe]m)?)? (?=[^\W\d]+ (?:được |duoc )?[0-9])")
 _ENDS_IN_FIGURE = re.compile(r"[0-9]%?(?: ?[^\W\d]+)?\s+$")
@@ -64,7 +65,7 @@ _ASIDE = (
 )
 _EXPLAINED = re.compile(f"(?:{GROUNDS.pattern}).*|{allow_bare_letters(_ASIDE)}", re.IGNORECASE)
 """A reason, a worked sum, and a figure that is replaced, compared with or a date."""
-_ENDING = "điểm|đ|và|với|nhé|ạ|thôi|vì|do|được|đạt|cho|còn|trừ|cộng"
+_ENDING = f"{ENDING}|điểm|đ|và|với|thôi|vì|do|được|đạt|cho|còn|trừ|cộng"
 _DESCRIBED = re.compile(
     allow_bare_letters(rf"(?>{FIGURE}|{NAME}|{TIME})(?= (?!(?:{_ENDING})\b)[^\W\d])"), re.IGNORECASE
 )

@@ -20,6 +20,7 @@ from models.scoring.refusals import DecisionIncomplete, NotALink
 from models.scoring.rules.stages import Stage
 from models.shared.refusals import DateInFuture, NoSuchDay, TextTooLong
 from models.shared.text import fold_text, one_line
+from models.shared.vocabulary import ENDING
 
 PIECES_AT_MOST = 20
 """The most files and links that one item of a sheet can have."""
@@ -112,7 +113,7 @@ _LEADING = re.compile(
     r"(?:ng[àa]y|s[ốo]|c[ơo] quan)\s*(?::|$)|[:.\s])+",
     re.IGNORECASE,
 )
-_TRAILING = re.compile(r"(?:\s*\b(?:ban h[àa]nh|k[ýy]|cháu|nhé|ạ)|[.:\s])+$", re.IGNORECASE)
+_TRAILING = re.compile(rf"(?:\s*\b(?:ban h[àa]nh|k[ýy]|cháu|{ENDING})|[.:\s])+$", re.IGNORECASE)
 _OF_WHOM = re.compile(r".*?\b(?:c[ủu]a|do|of|by)\b\s*(?P<who>.+)", re.IGNORECASE)
 _TITLES = (
     *("quyet dinh", "qd", "bang khen", "giay khen", "co thi dua", "cong van", "nghi quyet"),

@@ -8,11 +8,11 @@ from models.criteria.rules.item_codes import list_item_codes
 from models.criteria.rules.item_names import find_item_names, has_negation
 from models.criteria.rules.table import Item
 from models.scoring.rules.appraiser_replies import BECAUSE
-from models.shared.text import COURTESIES, WORDS_AT_MOST, allow_bare_letters
+from models.shared.text import WORDS_AT_MOST, allow_bare_letters
+from models.shared.vocabulary import COURTESIES, PERSON
 
 _AROUND_NAME = (
-    f"{'|'.join(COURTESIES)}|anh|chị|cô|chú|bot|ơi|à|đi|mục|tiêu chí|nội dung|câu|số"
-    "|item|criterion|the|please"
+    f"{COURTESIES}|{PERSON}|ơi|à|đi|mục|tiêu chí|nội dung|câu|số|item|criterion|the|please"
 )
 _EDITING_VERBS = "sửa|chữa|(?:chấm|nhập|điền|làm) lại|change|edit|correct|fix|go back"
 _OPENING_VERBS = (

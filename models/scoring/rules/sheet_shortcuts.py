@@ -5,6 +5,7 @@ from enum import Enum, auto
 from unicodedata import normalize
 
 from models.shared.text import fold_text
+from models.shared.vocabulary import CLOSING, OK, OPENING
 
 _LONGEST = 100
 
@@ -20,7 +21,7 @@ class SheetOrder(Enum):
 
 
 # Without their accents “dạ”, “ạ” and “à” would be “đã” and each other, so they go first.
-_COURTESY = re.compile(r"\b(?:dạ|vâng|ạ|nhé|nha|nhá|ok|oke|em|cháu|giúp|đi|luôn|thì|thế|vậy)\b")
+_COURTESY = re.compile(rf"\b(?:{OPENING}|{CLOSING}|{OK}|em|cháu|giúp|đi|luôn|thì|thế|vậy)\b")
 _PART = re.compile(r"\bph[ầa]n ([ivx]{1,4}|[1-9]|[a-e])\b", re.IGNORECASE)
 _ASKING = re.compile(r"\?|\b(?:à|hả|nhỉ|chứ|sao)\b")
 _THIS_PART = r"(?:cua |trong |o )?phan nay"
@@ -65,7 +66,8 @@ _OTHERS = (
 )
 _FULL_MARKS = (
     r"(?:(?:thi|deu|da|cung|la|van|cu|cho|cham|ghi|duoc|dat|hoan thanh|xep|loai|muc|diem) )*"
-    r"(?:dat|toi da|cao nhat|du|xuat sac|tot|100 ?%|ok)(?: (?:het|ca|diem|toi da|roi|nhe|nha|a))*"
+    r"(?:dat|toi da|cao nhat|du|xuat sac|tot|100 ?%|ok)"
+    f"(?: (?:het|ca|diem|toi da|roi|{fold_text(CLOSING)}))*"
 )
 _ITEM = r"(?:(?:muc|tieu chi) |[a-z]{1,4}\.[0-9])"
 _EXCEPT = rf"[,;.]? (?:ngoai tru|tru|chi tru|rieng|chi co|chi|con) (?={_ITEM})"

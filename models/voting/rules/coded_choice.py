@@ -12,13 +12,13 @@ from collections.abc import Iterable, Mapping, Sequence
 from itertools import pairwise
 
 from models.shared.text import fold_text
+from models.shared.vocabulary import AGREEING, CLOSING, OPENING, is_agreement
 from models.voting.rules.motion import ABSTAIN, ANSWERS, NO, YES
 from models.voting.rules.typed_choice import (
     AGREE,
     drop_words,
     find_named_choice,
     fold_letters,
-    is_agreement,
     normalize_answer,
     read_yes_or_no,
     states_condition,
@@ -31,12 +31,12 @@ _ADDRESSEE = (
 )
 _COURTESY = (
     f"(?:xin |kính )?(?:gửi|thưa|chào|báo cáo|cảm ơn|cám ơn)(?: {_ADDRESSEE})*(?: nhiều)?"
-    f"|trân trọng|kính báo|xin lỗi|dạ vâng|dạ|ạ|nhé|nhá|nha|nghen|{_PRONOUN}|thanks|please"
+    f"|trân trọng|kính báo|xin lỗi|dạ vâng|dạ|{CLOSING}|{_PRONOUN}|thanks|please"
 )
 _BODY = "(?:ubnd|xã|phường|(?:nhà )?trường|đơn vị|cơ quan|(?:chi )?cục|sở|trung tâm|công ty|bên)"
 _VOTING = (
     "(?:lựa |bình )?chọn|bầu|bỏ phiếu|biểu quyết|đăng ký|đề nghị|đề xuất|ủng hộ"
-    "|đồng ý|nhất trí|thống nhất|tán thành|choose|prefer|vote(?: for)?"
+    f"|{AGREEING}|choose|prefer|vote(?: for)?"
 )
 _CHANGING = "ấy(?: chết)?|à|nhầm|bấm|nghĩ|thôi|đổi|sửa|chuyển|lại|rồi|sang|thành|change to"
 _ADDING = "thêm|nữa|và|also|add|too|and"
@@ -76,7 +76,7 @@ _OPINION = re.compile(
 _NEGATION = re.compile(r"\b(?:khong|chua|no|not|none)\b")
 _BEFORE_NAME = re.compile(
     fold_text(
-        f"(?:^|[,:.]|\\b(?:{_VOTING}|{_ADDING}|dạ|vâng|sang|thành|nhầm|đi|được|change to))"
+        f"(?:^|[,:.]|\\b(?:{_VOTING}|{_ADDING}|{OPENING}|sang|thành|nhầm|đi|được|change to))"
         f"(?: ?\\b(?:cho|cả|lại|vào|phương án|{_BODY}))* ?$"
     )
 )

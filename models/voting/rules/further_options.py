@@ -5,6 +5,7 @@ from collections.abc import Sequence
 
 from models.scoring.rules.appraiser_replies import is_confirmation
 from models.shared.text import fold_text
+from models.shared.vocabulary import ENDING, OK, OPENING, is_acknowledgement
 from models.voting.rules.quick_vote import (
     amend_question,
     asks_which,
@@ -13,13 +14,12 @@ from models.voting.rules.quick_vote import (
     split_question,
     strip_bullet,
 )
-from models.voting.rules.typed_choice import is_acknowledgement
 
 _LONGEST_OPTION = 15
 """A line of more words may as well be a remark, so its writer is asked what it is for."""
 _SPOKEN = re.compile(
-    r"^(?:ừ|à|dạ|vâng|chào|thôi|để|đợi|ok|hello|wait|please)\b|\b(?:tôi|mình|bot)\b"
-    r"|\b(?:nhé|nhỉ|ạ|ơi|quá|đã|rồi|xong|hết|mở đi|mo di|done)\W*$",
+    rf"^(?:{OPENING}|{OK}|à|chào|thôi|để|đợi|hello|wait|please)\b|\b(?:tôi|mình|bot)\b"
+    rf"|\b(?:{ENDING}|nhỉ|ơi|quá|đã|rồi|xong|hết|mở đi|mo di|done)\W*$",
     re.IGNORECASE,
 )
 """So may a line with one of these words of conversation."""

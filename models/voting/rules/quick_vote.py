@@ -9,6 +9,7 @@ from models.criteria.rules.settings import BallotRules
 from models.scoring.rules.appraiser_replies import is_confirmation
 from models.shared.leftovers import NAME
 from models.shared.text import allow_bare_letters, fold_text
+from models.shared.vocabulary import AGREEING, PLAIN_YES
 from models.voting.refusals import SingleOption
 from models.voting.rules.motion import (
     PLURALITY,
@@ -41,7 +42,7 @@ _CORRECTION = re.compile(
     r"(?:[àa][ ,]+)?nh[ầa]m(?: r[ồo]i)?[ ,:]+(?P<words>.+?)(?: ch[ứu]| nh[ée])?", re.IGNORECASE
 )
 _FIGURE = r"(?<![\d.,/])\d++(?:[.,/]\d++)*+"
-_YES = r"(?:dong y|nhat tri|thong nhat|tan thanh|thong qua|co|yes|agree)"
+_YES = fold_text(f"(?:{AGREEING}|thông qua|{PLAIN_YES}|agree)")
 _USUAL_ANSWER = re.compile(
     rf"\W*(?:(?P<yes>{_YES})|(?P<no>khong(?: {_YES})?|phan doi|no|disagree)"
     r"|khong (?:co )?y kien|phieu trang|no opinion|abstain)\W*"

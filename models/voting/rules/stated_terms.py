@@ -11,6 +11,7 @@ from typing import NamedTuple
 from models.shared.dates import parse_moment
 from models.shared.refusals import Refusal
 from models.shared.text import fold_text
+from models.shared.vocabulary import APPROVING, ENDING, THANKS
 from models.voting.rules.motion import Base, MotionTerms, Op, Threshold, as_written
 from models.voting.rules.motion_edits import MotionContent, read_share
 
@@ -34,7 +35,7 @@ _SHARE = (
     r"(?:[1-9]/[1-9][0-9]?|[0-9]{2,3} ?%|two[- ]thirds|three[- ]quarters)"
 )
 _ANY_SHARE = rf"(?:{_SHARE}|(?:(?:trên|ít nhất) )?(?:một|hai|ba|[1-3]) phần (?:ba|tư))"
-_AGREE = r"(?:số )?(?:(?:đơn vị|phiếu|thành viên) )?(?:đồng ý|tán thành|nhất trí)"
+_AGREE = f"(?:số )?(?:(?:đơn vị|phiếu|thành viên) )?(?:{APPROVING})"
 _NEEDS = r"(?:it |we )?(?:needs?|needing|requires|requiring)"
 _TO_CARRY = (
     r"(?:majority|(?:is )?(?:needed|required)|must agree|in favou?r|to (?:pass|carry|agree))"
@@ -68,7 +69,8 @@ _SEATS = _compile(
     r"\b(?:chọn|bầu|lấy|elect|choose|pick)(?: ra| tối đa)?"
     r" (?P<seats>0?[2-9]|hai|ba|bốn|two|three|four) \w+(?: vị)?"
 )
-_COURTESIES = re.compile(r"(?:\W|\b(?:xin|tran trong|cam on|nhe|a|thanks|thank you)\b)*")
+_COURTESY = fold_text(f"xin|trân trọng|{ENDING}|{THANKS}")
+_COURTESIES = re.compile(rf"(?:\W|\b(?:{_COURTESY})\b)*")
 SENTENCE_BREAK = re.compile(r"[^\WA-Z][.!] +\w")
 """In the last option of a line, this begins a remark. “TP. Huế” is an abbreviation."""
 _DIGITS = {

@@ -5,7 +5,8 @@ import unicodedata
 from collections.abc import Callable, Mapping
 from itertools import combinations
 
-from models.shared.text import fold_text, strip_courtesies
+from models.shared.text import fold_text
+from models.shared.vocabulary import AGREEING, ENDING, strip_courtesies
 from models.voting.rules.motion import ABSTAIN, NO, YES
 
 _CHANGE_OF_MIND = re.compile(
@@ -15,7 +16,7 @@ _CHANGE_OF_MIND = re.compile(
 )
 _CHANGE = re.compile(r"\b(?:nham|doi|sua|change)\b")
 _CONDITION = r"nếu|nhưng|miễn là|với điều kiện|[0-9]\w*(?: \w+)? thì|if|but"
-AGREE = "(?:dong y|nhat tri|thong nhat|tan thanh)"
+AGREE = f"(?:{fold_text(AGREEING)})"
 _OPINIONS = {
     YES: f"{AGREE}|agree",
     NO: f"(?:khong|ko) {AGREE}|disagree",
@@ -24,21 +25,15 @@ _OPINIONS = {
 _NO_STATEMENT = re.compile(r"[?:=]|\b(?:bao nhieu|don vi nao|the nao|la gi|(?:tai|vi) sao)\b|^ai ")
 _DOUBT = re.compile(r"\b(?:khong|ko|k|hong|chua|chang|cha|neu|huy|rut|not|don.t|if)\b")
 _FAVOUR = (
-    "đồng ý|nhất trí|thống nhất|tán thành|chọn|bầu|bỏ phiếu|ủng hộ|đề nghị|thích|nên|theo|được"
+    f"{AGREEING}|chọn|bầu|bỏ phiếu|ủng hộ|đề nghị|thích|nên|theo|được"
     "|hợp lý|phù hợp|tốt|hơn|sang|thành|cơ|mới đúng|choose|prefer|vote for"
 )
 _FILLER = (
     "nhất|đổi|sửa|nghĩ lại|nhầm|lại|rồi|phương án|đơn vị|chúng|tôi|em|mình|anh|chị|xin lỗi|xin"
-    "|cảm ơn|cho|với|vào|thấy|vẫn|là|thì|ý|đi|(?<!thì )thôi|vậy|dạ|à|ạ|nhé|ấy chết|ấy|mà|bấm|bên"
-    "|i|we|please"
+    f"|cảm ơn|cho|với|vào|thấy|vẫn|là|thì|ý|đi|(?<!thì )thôi|vậy|dạ|à|{ENDING}|ấy chết|ấy|mà|bấm"
+    "|bên|i|we|please"
 )
 """With `_FAVOUR`, all that may stand beside a chosen option; objections cannot be listed."""
-_ACKNOWLEDGING = (
-    "vâng|dạ|ừ|ok|oke|được|đúng|rồi|đã rõ|đã nhận|đồng ý|nhất trí|cảm ơn|cám ơn|thanks"
-    "|thống nhất|xin chào|chào|đồng chí|em|e|cháu|bot|ạ|nhé"
-)
-_AGREEING = "đồng ý|nhất trí|thống nhất|tán thành|agreed?|approved?|in favou?r"
-_BESIDE_AGREEING = "chúng|tôi|xin|hoàn toàn|anh|chị|i|we|yes|okay|fully|thank you|very much"
 _NUMBERS = re.compile(r"(?:so |phuong an )?[0-9]{1,2}(?:(?:[ ,]|va)+[0-9]{1,2})*")
 _BEFORE_ONLY = "^(?:dạ )?vâng|muốn"
 """Elsewhere, and without accents, these are rather “vắng” (absent) and “muộn” (late)."""
@@ -80,18 +75,6 @@ def announces_change(text: str) -> bool:
     """Say whether a message begins with “đổi sang”, “nhầm” or the like."""
     lead_in = _CHANGE_OF_MIND.match(fold_text(strip_courtesies(normalize_answer(text))))
     return lead_in is not None and _CHANGE.search(lead_in[0]) is not None
-
-
-def is_acknowledgement(text: str) -> bool:
-    """Say whether a message only greets, thanks or agrees, as one does after a receipt."""
-    return not any(map(str.isalnum, drop_words(_ACKNOWLEDGING, normalize_answer(text))))
-
-
-def is_agreement(text: str) -> bool:
-    """Say whether a message agrees, and adds nothing but courtesies."""
-    typed = normalize_answer(text)
-    rest = drop_words(_AGREEING, typed)
-    return rest != typed and is_acknowledgement(drop_words(_BESIDE_AGREEING, rest))
 
 
 def states_condition(text: str) -> bool:

@@ -3,24 +3,14 @@
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.facts import Facts
-from handlers.intents.parsing.sentence import Sentence
+from handlers.intents.parsing.grammar import is_plain_yes
 from handlers.intents.replies import ScreenOpening
-from handlers.intents.request import LONGEST
-from handlers.intents.typed_confirmations import POLITE, TypedPress
+from handlers.intents.typed_confirmations import TypedPress
 from handlers.route import pack
 from handlers.scoring.appraising.explanations_view import is_item_open_for_explanation
 from handlers.screen import button
 from handlers.turn import Turn
 from models.scoring.queries.appraisal import load_own_appraisal
-
-
-def is_plain_yes(text: str) -> bool:
-    """Say whether a text is only “có” or “yes”, apart from courtesies.
-
-    “Ok” and “đồng ý” (agreed) do not count, because they may only accept what was said.
-    """
-    words = Sentence.read(text[:LONGEST]).drop(f"{POLITE}|dạ|vâng")
-    return bool(words.find("^(?:có|yes)$"))
 
 
 def serve_plain_yes(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:

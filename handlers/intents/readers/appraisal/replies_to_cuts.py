@@ -18,8 +18,9 @@ from models.criteria.rules.item_names import MENTIONED, find_item_names
 from models.scoring.queries.appraisal import load_own_appraisal
 from models.scoring.queries.sheets.sheet import ItemState
 from models.scoring.rules.clauses import Clause, read_clauses
+from models.shared.vocabulary import APPROVING
 
-_AGREES = "(?:đồng ý|nhất trí|chấp nhận)"
+_AGREES = f"(?:{APPROVING}|chấp nhận)"
 _ACCEPTS = (
     rf"(?:^|(?:tôi|mình|em|chị|anh|thì(?: (?!không|chưa)\S+)?|vị|vậy|thôi|còn lại|kia|,) )"
     rf"(?:(?:xin|cũng|đều|hoàn toàn) )*{_AGREES}"

@@ -76,6 +76,7 @@ from models.scoring.rules.item_mentions import drop_evidence_counts
 from models.scoring.rules.sheet_shortcuts import SheetOrder, drop_rest_clause, read_sheet_order
 from models.shared.leftovers import refuse_leftovers
 from models.shared.text import fold_text, is_syllable
+from models.shared.vocabulary import ENDING
 
 _PROPOSALS = (PROPOSING, "sheet.again")
 _OTHER_SHEET_SCREENS = ("sheet.check:", "sheet.short:", "evidence.show:")
@@ -468,7 +469,7 @@ def _name_other_units(turn: Turn) -> str:
     """
     facts = Facts(turn)
     statement = mark_slots(facts, GROUNDS.split(turn.text[:LONGEST])[0])
-    named = statement.drop(rf"(?<=. ){UNIT}(?= (?!nhé|ạ)\w)").list_values(UNIT)
+    named = statement.drop(rf"(?<=. ){UNIT}(?= (?!{ENDING})\w)").list_values(UNIT)
     return name_units(facts, tuple({*named} - {facts.unit}))
 
 

@@ -5,10 +5,10 @@ from handlers.intents.current_screen import TypingPlace
 from handlers.intents.parsing.dates_and_times import TIMES, mark_times
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.request import LONGEST
-from handlers.intents.typed_confirmations import POLITE
 from handlers.route import get_route_name, pack, unpack
 from handlers.turn import Turn
 from models.shared.refusals import NotADate
+from models.shared.vocabulary import POLITE
 
 _BESIDE_DEADLINE = (
     "hạn|nộp|đến|ngày|đổi|sửa|lùi|sang|thành|là|due|deadline|until|by|change|move|set|the|to|is"

@@ -8,17 +8,18 @@ from handlers.intents.facts import Facts
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.unit_lists import NAMES_ONLY, parse_unit_list
 from handlers.intents.request import LONGEST
-from handlers.intents.typed_confirmations import POLITE, TypedPress
+from handlers.intents.typed_confirmations import TypedPress
 from handlers.route import pack, unpack
 from handlers.turn import Turn
 from handlers.voting.conference.chair_view import load_meeting_step
 from models.people.queries.members import member_units
 from models.shared.dates import local_date
+from models.shared.vocabulary import OPENING, POLITE
 from models.voting.rules.voting_method import Manner
 from models.year.queries.calendar import year_calendar
 from models.year.queries.calendar_state import MEETING_OF
 
-_FILLERS = f"{POLITE}|dạ|bây giờ|chúng ta|ta|xin|thôi|nào|ngay|hôm nay|now|please"
+_FILLERS = f"{POLITE}|{OPENING}|bây giờ|chúng ta|ta|xin|thôi|nào|ngay|hôm nay|now"
 _START = (
     "^(?:(?:bắt đầu|khai mạc|tiến hành) (?:(?:cuộc |buổi |phiên )?họp|hội nghị)|khai mạc"
     "|(?:start|begin) (?:the )?(?:meeting|conference))$"

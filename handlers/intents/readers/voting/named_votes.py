@@ -8,6 +8,7 @@ from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.request import LONGEST
 from handlers.route import pack, unpack
 from handlers.turn import Turn
+from models.shared.vocabulary import APPROVING
 from models.voting.queries.group_votes import find_last_ended_motion
 from models.voting.queries.motion import motion_for
 from models.voting.rules.motion import VotingForm
@@ -15,7 +16,7 @@ from models.voting.tables import Motion, MotionState
 
 _LEAD_IN = "(?:(?:cho|tôi|mình|em|xem|hỏi|biết|thế|vậy|có|những|show|tell|me|so|and|,) )*"
 _WHO = "(?:ai|(?:đơn vị|bên|xã|trường) nào|who|which (?:units?|ones?))(?: đã| has| have)?"
-_OPINION = "(?:không )?(?:đồng ý|tán thành|nhất trí)|phản đối|không có ý kiến"
+_OPINION = f"(?:không )?(?:{APPROVING})|phản đối|không có ý kiến"
 # “ai bỏ phiếu không đồng ý” (who voted no); not “can anybody see who voted against”
 _WHO_VOTED_HOW = (
     f"^{_LEAD_IN}{_WHO} (?:(?:bỏ phiếu|biểu quyết|bầu) (?:{_OPINION}|chống|thuận|trắng)"

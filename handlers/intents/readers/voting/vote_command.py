@@ -25,11 +25,12 @@ from handlers.voting.preparing.quick_vote import (
     preview_typed_question,
 )
 from models.people.queries.members import name_head_unit
+from models.shared.vocabulary import APPROVING
 from models.voting.queries.asked_votes import list_asked_votes
 from models.voting.queries.ballot import ballot_state, votes_to_cast
 from models.voting.refusals import HeadOpensVotes, NothingToVoteOn
 
-_PROPOSING = r"^(?:(?:có )?(?:đồng ý|nhất trí|tán thành|thông qua)|có nên|approve|shall we) \S+ \S+"
+_PROPOSING = rf"^(?:(?:có )?(?:{APPROVING}|thông qua)|có nên|approve|shall we) \S+ \S+"
 _SHOWING = "^(?:cho (?:tôi )?)?xem(?! xét)"
 _LONGEST_NAME = 4
 """The most words in a screen's name or a remark. A longer statement is a matter to vote on."""

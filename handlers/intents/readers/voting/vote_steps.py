@@ -15,7 +15,7 @@ from handlers.intents.parsing import grammar
 from handlers.intents.parsing.dates_and_times import DAY, HOUR, MINUTES, SPAN, TIMES, VAGUE
 from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.request import extract_meaningful_words
-from handlers.intents.typed_confirmations import POLITE
+from models.shared.vocabulary import POLITE
 from models.voting.queries.open_votes import VoteProgress
 
 

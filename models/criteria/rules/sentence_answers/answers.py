@@ -44,6 +44,7 @@ from models.criteria.rules.table import Item
 from models.shared.number_words import SCALES, THOUSANDS, find_numbers, split_sentence
 from models.shared.refusals import Refusal
 from models.shared.text import fold_text
+from models.shared.vocabulary import CLOSING, OPENING, Grade, grade_answer
 
 __all__ = [
     "USUAL_WORDS",
@@ -61,9 +62,10 @@ __all__ = [
 
 USUAL_WORDS = frozenset(
     re.findall(
-        r"\S+",
-        """
-        da vang thua a nhe nha nghen roi thoi oi chau em anh chi bac chu co toi tui minh chung ben
+        r"[^\s|]+",
+        f"""
+        {fold_text(OPENING)} {fold_text(CLOSING)}
+        thua roi thoi oi chau em anh chi bac chu co toi tui minh chung ben
         don vi quan nha tinh dong cua la dat duoc bi thi ma va voi so ve o tai cho tu cham ghi nhap
         dien ket qua thuc hien hoan thanh ke hoach giao tieu du toan tong cong tat ca tron dung het
         den nay gio nam trong tren xep loai hang thu muc nhom dung thuoc diem lan luot vu viec cai
@@ -121,9 +123,6 @@ _NOT_ASSIGNED = re.compile(
     r"|\bkhong (co chi tieu(?! nao)|ap dung|thuoc dien)\b"
 )
 """Example: “đơn vị không được giao chỉ tiêu” (the unit was given no target)."""
-_ASSENT = frozenset(
-    re.findall(r"\S+", "da ok vang u dung roi vay the phai chuan a nhe em chau do ,")
-)
 _POLITE = re.compile(r"^dạ,? |,? [ạa]?[.!]*$|[.!]+$")
 """Example: “dạ, có ạ” (yes, said politely)."""
 _MET_LABELS = ("có", "x", "met", "not met")
@@ -365,7 +364,7 @@ def _read_by_kind(item: Item, line: str) -> Reading | None:
     if item.tiers:
         return (
             None
-            if set(line.split()) <= _ASSENT
+            if grade_answer(f"ok {line}").is_only(Grade.ACKNOWLEDGING | Grade.RIGHT)
             else read_level(item, line) or _read_as_met(item, line)
         )
     if item.kind is RuleKind.BINARY:

@@ -3,6 +3,7 @@
 import re
 
 from models.criteria.rules.sentence_answers.idioms import apply_rewrites, compile_rewrites
+from models.shared.vocabulary import ENDING
 
 _YEAR = re.compile(r"\bn[ăa]m (20[0-9]{2})\b(?![.,][0-9]| ?(?:t[ỷỉyi]|tri[ệe]u)\b(?! l[ệe]))")
 """Example: “năm 2026 đạt 95%” (in 2026 we reached 95%)."""
@@ -138,7 +139,7 @@ _CLOCK = re.compile(r"(?<![0-9:])([01]?[0-9]|2[0-3])[:hg][0-5][0-9](?![0-9:%])")
 _RETORT = re.compile(
     r"(?:^|(?<=[,;.] ))(?P<subject>[^,;.]*?)\b(?:c[óo] |(?=ai |bị |\w+ \w+ nào ))"
     r"(?P<denied>[^,;.]+?) (?:đâu|(?<!dan )(?<!dung )(?<!top )(?<!\bo )dau)"
-    r"(?=(?: (?:mà|ma|ạ|a|em|cháu|nhé))*(?:[,;.!]|$))"
+    f"(?=(?: (?:{ENDING}|a|mà|ma|em|cháu))*(?:[,;.!]|$))"
 )
 """Example: “có ai bị nhắc đâu” (nobody was reprimanded at all)."""
 _NO_RETORT = re.compile(r"\b(không|khong|ko|k|chưa|chua)\b|\b(ở|tại|từ|vào|đến|tới|đi|về) đâu")

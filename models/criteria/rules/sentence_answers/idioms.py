@@ -5,6 +5,7 @@ from collections.abc import Iterable
 from unicodedata import normalize
 
 from models.shared.text import fold_text
+from models.shared.vocabulary import CLOSING, OK
 
 Rewrites = tuple[tuple[re.Pattern[str], str], ...]
 
@@ -65,11 +66,11 @@ _WITH_DIACRITICS = compile_rewrites(
         ("g[ấa]p [đd][ôo]i", "gấp 2"),
         # These would become other words without their diacritics.
         # Example: “vâng, có rồi” (yes, we have it).
-        ("vâng|ừ|ừm|oke|okie", "ok"),
+        (f"{OK}|vâng|ừm|okie", "ok"),
         # Example: “tự chấm 8 điểm” (we give ourselves 8 points).
         ("chấm", "ghi"),
         # Example: “chờ tôi đã nhé” (wait for me a moment).
-        (r"tôi đã(?=(?: nhé| nha| ạ)?\W*$)", "mình đã"),
+        (rf"tôi đã(?=(?: (?:{CLOSING}))?\W*$)", "mình đã"),
         # Example: “được tặng 2 bằng khen” (we were awarded 2 certificates of merit).
         ("tặng", "trao"),
         # Example: “có những 5 sáng kiến” (there are as many as 5 initiatives).

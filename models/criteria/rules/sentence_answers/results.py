@@ -16,6 +16,8 @@ from models.criteria.rules.sentence_answers.sentences import (
     write_figure,
 )
 from models.criteria.rules.table import Item
+from models.shared.text import fold_text
+from models.shared.vocabulary import CLOSING
 
 _ALL = Decimal(100)
 _PAIR = 2
@@ -71,7 +73,8 @@ HALF = re.compile(
 )
 """Example: “mới được một nửa” (only half is done so far)."""
 _PLAIN_ENDING = re.compile(
-    rf"$|(a|nhe|nha|nghen|roi|thoi|em|anh|chi|chau|tron|so voi|gi do|do|luon|thi|{_PLAN})\b"
+    f"$|({fold_text(CLOSING)}|roi|thoi|em|anh|chi|chau|tron|so voi|gi do|do|luon|thi"
+    rf"|{_PLAN})\b"
 )
 """Example: “được 95 rồi ạ” (we have reached 95)."""
 
