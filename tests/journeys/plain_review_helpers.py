@@ -1,4 +1,4 @@
-"""One plain mid-year review of five units, set up and run as the READMEs say."""
+"""One plain mid-year review of five units, run as the READMEs say, and the year-end after it."""
 
 import re
 from datetime import datetime, timedelta
@@ -18,6 +18,7 @@ from tests.zalo.zalo_bot_helpers import sees
 
 POINTS = ("1=47 2=28 3=20", "1=46 2=30 3=18", "1=50 2=29 3=18", "1=44 2=27 3=19", "1=45 2=26 3=17")
 """What the head, the prompt member, two others and the late member send."""
+YEAR_END_POINTS = "1=48 2=29 3=19"
 WAKING_HOURS = (7, 9, 14, 16, 20)
 """The hours at which the bot's tick comes round while nobody writes."""
 
@@ -94,6 +95,9 @@ class PlainReview:
         await self.act(self.head, self.help, *self.opening)
         await self.stage.later(minutes=20)
 
+    async def submit(self, person, points):
+        await self.act(person, self.scoring, points, self.submitting)
+
     async def submit_sheets(self):
         """Let one unit submit at once, three after a reminder, and the last on the last day."""
         head, prompt, third, fourth, late = zip(self.people, POINTS, strict=True)
@@ -139,18 +143,33 @@ class PlainReview:
         await self.cast_votes(is_reminder_needed=is_reminder_needed)
         await self.count_and_publish()
 
+    async def date_year_end(self):
+        """Let the head type the meeting's day below the letter that asks for it."""
+        await self.act(self.head, self.reminders)
+        await self.let_bot_work_until(in_2027(19, 10, 8))
+        await self.wait_until(in_2027(18, 10, 10, 30))
+        await self.act(self.head, *self.dating)
+
     async def move_reminders(self):
-        """Let the head date the year-end review at her reminders' card, and move their days."""
-        await self.act(self.head, self.reminders, *self.dating)
+        """Let the head move the days of the reminders at their card."""
         await self.act(self.head, self.reminders, *self.moving_reminders)
         await self.act(self.late_member, self.reminders)
 
+    async def answer_year_end_reminder(self):
+        """Let the prompt member type her points below the first reminder, and submit."""
+        await self.let_bot_work_until(in_2027(20, 11, 8))
+        await self.wait_until(in_2027(19, 11, 15, 30))
+        await self.act(self.prompt_member, YEAR_END_POINTS, self.submitting)
+
     async def wait_through_year_end(self):
-        """Let the bot work alone, up to the year-end meeting. Days without work are skipped."""
+        await self.let_bot_work_until(YEAR_END_MEETING)
+
+    async def let_bot_work_until(self, moment):
+        """Let the bot work alone, up to the last morning before a moment. Idle days are skipped."""
         stage = self.stage
         calendar_job = CalendarJob(stage.database, stage.clock)
         morning = to_local_time(stage.clock()).replace(hour=8, minute=0, second=0)
-        while (morning := morning + timedelta(days=1)) < YEAR_END_MEETING:
+        while (morning := morning + timedelta(days=1)) < moment:
             while (at := stage.do(find_next_work)) < morning:
                 stage.clock.set(max(at, stage.clock()))
                 await stage.later(seconds=1)
@@ -182,8 +201,10 @@ units: [Water Board, Port Authority, City Library, Fire Service, Parks Office]
 """
     table = "No,Criterion,Points\n1,Plan fulfilled,50\n2,Budget kept,30\n3,Reports on time,20\n"
     help = "/help"
+    scoring = "/score"
+    submitting = "[Submit]"
     reminders = "/reminders"
-    dating = ("[Set the year-end date]", "22/12/2027", "[Use these deadlines]")
+    dating = ("22/12/2027", "[Use these deadlines]")
     moving_reminders = ("10 and 2 days before, at 14:00", "[Save]")
     opening = ("/open", "[Mid-year review]", "[31 May]", "[Open the period]")
     opening_the_vote = ("/vote", "[Approval of]", "[Open the vote]")
@@ -215,9 +236,6 @@ units: [Water Board, Port Authority, City Library, Fire Service, Parks Office]
         self.transcript.add(self.address(person), "→", f"[{person.phone.find_caption(label)}]")
         await person.phone.tap(label)
 
-    async def submit(self, person, points):
-        await self.act(person, "/score", points, "[Submit]")
-
 
 class ZaloReview(PlainReview):
     """In Zalo, in Vietnamese."""
@@ -235,8 +253,10 @@ units: [Sở Tài chính, Sở Tư pháp, Sở Nội vụ, Sở Xây dựng, S�
         "3,Báo cáo đúng hạn,20\n"
     )
     help = "/help"
+    scoring = "/tucham"
+    submitting = "NỘP"
     reminders = "/lichnhac"
-    dating = ("[Chọn ngày tổng kết]", "22/12/2027", "[Dùng các thời hạn này]")
+    dating = ("22/12/2027", "[Dùng các thời hạn này]")
     moving_reminders = ("trước 10 và 2 ngày, lúc 14h", "LƯU")
     opening = ("/modot", "[Sơ kết]", "[31/05]", "MỞ")
     opening_the_vote = ("/bieuquyet", "[Thông qua bảng điểm]", "[Mở biểu quyết]")
@@ -268,6 +288,3 @@ units: [Sở Tài chính, Sở Tư pháp, Sở Nội vụ, Sở Xây dựng, S�
 
     async def choose(self, person, label):
         await person.choose(label)
-
-    async def submit(self, person, points):
-        await self.act(person, "/tucham", points, "NỘP")

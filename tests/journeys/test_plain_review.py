@@ -35,7 +35,9 @@ async def test_a_plain_review_reads_as_approved(chat, empty_url, tmp_path, monke
     approved = Path(__file__).with_name(f"{chat}_plain_review.txt")
     async with prepare_review(chat, empty_url, tmp_path, monkeypatch) as review:
         await review.play()
+        await review.date_year_end()
         await review.move_reminders()
+        await review.answer_year_end_reminder()
         await review.wait_through_year_end()
     transcript = review.write_transcript()
     if os.environ.get("APPROVE"):
