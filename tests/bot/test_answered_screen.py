@@ -300,7 +300,8 @@ async def test_a_yes_below_a_much_later_letter_is_no_late_choice(stage):
 async def test_a_stray_yes_or_no_brings_the_awaited_ballot(stage):
     member = await stage.joins("Hải quan")
     await open_table_vote(stage)
-    for text in ("I disagree", "I agree", "no", "yes", "không", "tôi không nhất trí", "đồng ý"):
+    in_english = ("I disagree", "I agree", "no", "yes")
+    for text in (*in_english, "không", "đúng rồi", "không phải", "tôi không nhất trí", "đồng ý"):
         await member.send("/help")
         await member.send(text)
         assert get_route(stage, member).startswith("ballot."), text
@@ -312,7 +313,7 @@ async def test_a_stray_yes_or_no_brings_the_awaited_ballot(stage):
     assert get_route(stage, member) == "help.show"
 
 
-@pytest.mark.parametrize("text", ["I disagree", "không", "có"])
+@pytest.mark.parametrize("text", ["I disagree", "không", "có", "đúng rồi"])
 async def test_a_stray_yes_or_no_brings_the_awaited_ballot_in_zalo(stage, text):
     voter, sitting = await seat_voter(stage)
     await call_vote(sitting)

@@ -12,7 +12,15 @@ from collections.abc import Iterable, Mapping, Sequence
 from itertools import pairwise
 
 from models.shared.text import fold_text
-from models.shared.vocabulary import AGREEING, CLOSING, OPENING, is_agreement
+from models.shared.vocabulary import (
+    AGREEING,
+    CLOSING,
+    OPENING,
+    Grade,
+    grade_answer,
+    is_agreement,
+    list_words,
+)
 from models.voting.rules.motion import ABSTAIN, ANSWERS, NO, YES
 from models.voting.rules.typed_choice import (
     AGREE,
@@ -163,7 +171,13 @@ def read_named_choices(
 
 
 def is_yes_or_no(text: str) -> bool:
-    """Say whether a message agrees, disagrees or abstains, and adds at most a reason."""
+    """Say whether a message agrees, disagrees or abstains, and adds at most a reason.
+
+    A mere “ok” does not, since it may only say that a message has arrived.
+    """
+    if grade_answer(" ".join(list_words(text))) not in Grade.ACKNOWLEDGING:
+        return True
+
     labels = {answer: answer for answer in ANSWERS}
     return bool(read_yes_or_no(text) or is_agreement(text) or read_named_choices(text, labels))
 
