@@ -72,6 +72,8 @@ class OwnDraft:
     """Returns the label of the button that replaces the draft, if “Replace” could mean a part."""
     is_long: bool = False
     """The text may come in several messages, which are joined while it waits to be saved."""
+    claims: Callable[..., bool] | None = None
+    """Recognises answers that are like orders, such as “vắng Ba Đình”. Called like `is_bare`."""
     is_content: bool = False
     """The text goes into a paper as it is typed. So a word that is meant for the bot is not taken,
     and a message that the chat may have cut waits for its rest."""

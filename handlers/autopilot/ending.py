@@ -1,12 +1,10 @@
 """The head answers whether a conference was held."""
 
 from handlers import on
-from handlers.elections.handover import show_handover
 from handlers.screen import Screen
 from handlers.turn import Turn
-from handlers.year.calendar import load_visible_calendar, show_calendar_step
+from handlers.year.calendar import show_calendar_step
 from handlers.year.review_deadlines import parse_review_code
-from models.autopilot.queries.ended_reviews import lacks_successor
 from models.meetings.actions.paper_conference import mark_conference_held
 from models.year.queries.half_years import Half
 from models.year.queries.review_deadlines import REVIEW_OF
@@ -16,13 +14,8 @@ from models.year.queries.review_deadlines import REVIEW_OF
 def note_conference_held(
     turn: Turn, cluster_id: int, year: int, code: str, is_held: bool
 ) -> Screen:
-    """Note that a conference was held on paper, and at year-end ask who comes next."""
-    calendar = load_visible_calendar(turn, cluster_id, year)
+    """Note that a conference was held, for a head who encloses her own minutes."""
     review = Half(cluster_id, year, parse_review_code(code))
     mark_conference_held(turn.session, turn.me, review, turn.now, is_held=is_held)
-
-    if is_held and lacks_successor(turn.session, calendar, review.code, turn.now):
-        screen = show_handover(turn, cluster_id, year)
-    else:
-        screen = show_calendar_step(turn, cluster_id, year, REVIEW_OF[review.code].conference)
+    screen = show_calendar_step(turn, cluster_id, year, REVIEW_OF[review.code].conference)
     return screen.with_notice(turn.t("✅ Recorded.") if is_held else turn.t("↩️ Taken back."))

@@ -45,8 +45,7 @@ def _ask_question(turn: Turn, review: Review, question: Question) -> Screen:
     is_head = access.may(turn.me, cluster_id, Right.RUN)
     match question:
         case Question.OUTCOME:
-            ask = view.ask_for_successor if review.conference.is_settled else view.ask_whether_held
-            return ask(review, turn.t)
+            return view.ask_whether_held(review, turn.t)
         case Question.NEW_DATE:
             return view.ask_for_new_date(review, turn.t)
         case Question.TABLE:

@@ -23,10 +23,12 @@ from handlers.navigation import home_button
 from handlers.screen import Button, Screen, button, compose, join_lines
 from handlers.year.layout_parts import make_rows
 from models.autopilot.queries.reviews import Opening, Review
+from models.meetings.queries.past_meeting import Occasion
 from models.people.access import Seat
 from models.people.tables import Office, ScoringScope
 from models.scoring.tables import PeriodCode
 from models.year.queries.half_years import Half
+from models.year.queries.review_deadlines import REVIEW_OF
 
 
 def render_opening_notice(
@@ -160,9 +162,9 @@ def ask_whether_held(review: Review, t: Translator) -> Screen:
     calendar = review.calendar
     called = review.conference.link
     title, body = write_outcome_question(review.conference, calendar.year, review.now, t)
-    key = Half(calendar.cluster_id, calendar.year, review.code)
-    choices = offer_outcomes(key, called.ref if called else None, t)
-    return _render_letter(review, title, body, choices)
+    kind = REVIEW_OF[review.code].kind
+    occasion = Occasion(calendar.cluster_id, kind, calendar.year, called.ref if called else 0)
+    return _render_letter(review, title, body, offer_outcomes(occasion, t))
 
 
 def ask_for_new_date(review: Review, t: Translator) -> Screen:
@@ -171,15 +173,6 @@ def ask_for_new_date(review: Review, t: Translator) -> Screen:
     title, body = write_date_question(review.conference, calendar.year, t)
     dating = offer_new_date(Half(calendar.cluster_id, calendar.year, review.code), t)
     return _render_letter(review, title, body, [dating])
-
-
-def ask_for_successor(review: Review, t: Translator) -> Screen:
-    """Ask who heads the next year, after a conference that elected nobody in the bot."""
-    year = review.calendar.year
-    title = t("Which unit is the head in %(year)s?", year=year + 1)
-    body = t("No election is recorded. Choose the unit that was agreed on or assigned.")
-    record = _make_successor_button(review.calendar.cluster_id, year + 1, t)
-    return _render_letter(review, title, body, [record])
 
 
 def _make_successor_button(cluster_id: int, year: int, t: Translator) -> Button:

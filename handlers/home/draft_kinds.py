@@ -37,6 +37,7 @@ KINDS = {
     "practice.new": DraftKind({"practice"}, 1, ("practice.tell",)),
     "proxy.show": DraftKind({"proxy"}, 1, ("proxy.save", "proxy.remove", "proxy.move")),
     "registration.titles": DraftKind({"registration"}, 3, ("registration.put",)),
+    "writeup.show": DraftKind({"write_up"}, 4, ("writeup.record",)),
 }
 """By the route that opens the draft. That route with its arguments is the draft's key."""
 

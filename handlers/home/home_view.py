@@ -29,7 +29,7 @@ from handlers.home.tasks.head_tasks import (
     warn_of_contradicted_rules,
 )
 from handlers.home.tasks.meeting_tasks import list_hall_tasks, list_predecessors_meetings
-from handlers.home.tasks.outcome_tasks import list_outcome_tasks
+from handlers.home.tasks.outcome_tasks import list_outcome_tasks, list_write_up_tasks
 from handlers.home.tasks.setup_tasks import list_start_tasks, list_undated_reviews
 from handlers.home.tasks.task import Task, make_duty_task
 from handlers.home.tasks.unit_tasks import (
@@ -209,6 +209,7 @@ def _list_tasks(
     yield from list_hall_tasks(situation)
     yield from corrections.own
     yield from list_consent_requests(situation)
+    yield from list_write_up_tasks(situation)
     yield from decisions
     if situation.is_head or (situation.seat.finishes and situation.leads(situation.calendar.year)):
         yield from list_undated_reviews(situation)

@@ -81,7 +81,7 @@ def ask_meeting_kind_and_start(
         planned = dated
         offers = [dated]
         last = replace(last, starts_at=dated) if last else None
-    return meeting_view.ask_start_time(cluster_id, kind, offers, planned, turn.t, last)
+    return meeting_view.ask_start_time(cluster_id, kind, year, offers, planned, turn.t, last)
 
 
 @on.act("meeting.like")

@@ -20,7 +20,7 @@ from handlers.meetings.meeting_letters_view import (
     make_deadline_entry,
     warn_of_day_off,
 )
-from handlers.meetings.outcome_view import offer_outcomes
+from handlers.meetings.outcome_view import offer_outcomes, offer_write_up
 from handlers.meetings.rollcall_view import offer_minutes
 from handlers.navigation import back_button, home_button, make_back_row
 from handlers.paging import select_page
@@ -28,12 +28,11 @@ from handlers.route import pack
 from handlers.screen import Button, Screen, button, compose, shorten_names
 from handlers.year.layout_parts import collect, count_units, list_warnings, make_rows
 from models.meetings.queries.meeting import InvitedUnit, ListedMeeting, MeetingState, Repeated
+from models.meetings.queries.past_meeting import Occasion
 from models.meetings.rules import MeetingField
 from models.meetings.tables import MeetingKind
 from models.shared.dates import local_date
 from models.shared.topic_names import cluster_topic
-from models.year.queries.half_years import Half
-from models.year.queries.review_deadlines import REVIEW_OF
 
 # -- links to votes and agreements ----------------------------------------------------------------
 
@@ -167,6 +166,7 @@ def ask_meeting_kind(cluster_id: int, t: Translator) -> Screen:
 def ask_start_time(
     cluster_id: int,
     kind: MeetingKind,
+    year: int,
     offers: Sequence[datetime],
     planned: datetime | None,
     t: Translator,
@@ -187,6 +187,7 @@ def ask_start_time(
         last is not None and _make_repeat_button(last, t, style=""),
         *(_make_time_button(cluster_id, kind, at, t, planned=at == planned) for at in offers),
         button(t("Meet right now"), "chair.new", *args, role="link"),
+        replace(offer_write_up(Occasion(cluster_id, kind, year, 0), t), role="link"),
         back_button(t, "meeting.new", cluster_id),
     )
     return compose(
@@ -362,11 +363,10 @@ def warn_of_lost_roll(t: Translator) -> str:
 
 
 def _offer_outcomes_if_past(state: MeetingState, now: datetime, t: Translator) -> Sequence[Button]:
-    """Offer to note as held, or to move, a review's conference that has passed without word."""
-    code = next((code for code, review in REVIEW_OF.items() if review.kind is state.kind), None)
-    if code is None or state.is_held or local_date(now) <= local_date(state.starts_at):
+    """Offer to write up, or to move, a meeting that has passed without word."""
+    if state.is_held or local_date(now) <= local_date(state.starts_at):
         return ()
-    return offer_outcomes(Half(state.cluster_id, state.year, code), state.meeting_id, t)
+    return offer_outcomes(Occasion(state.cluster_id, state.kind, state.year, state.meeting_id), t)
 
 
 def mark_cancelled(layout: Layout, state: MeetingState, t: Translator) -> Layout:

@@ -6,10 +6,11 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.screen import Button, button
+from models.meetings.queries.past_meeting import Occasion
 from models.meetings.rules import MeetingField
 from models.year.queries.calendar_state import StepState
+from models.year.queries.conferences import CONFERENCE_OF
 from models.year.queries.half_years import Half
-from models.year.queries.review_deadlines import REVIEW_OF
 
 
 def write_outcome_question(
@@ -25,15 +26,21 @@ def write_outcome_question(
     return title, body
 
 
-def offer_outcomes(review: Half, meeting_id: int | None, t: Translator) -> tuple[Button, Button]:
-    """Return the buttons that note a review's conference as held, and that move it."""
-    cluster_id, year, code = review
-    held = button(t("It has been held"), "autopilot.held", cluster_id, year, code.value, 1)
+def offer_write_up(occasion: Occasion, t: Translator) -> Button:
+    """Return the button by which the head tells afterwards what a meeting has decided."""
+    return button(t("It has been held"), "writeup.show", *occasion)
+
+
+def offer_outcomes(occasion: Occasion, t: Translator) -> tuple[Button, Button]:
+    """Return the buttons that write a past meeting up, and that move it."""
+    cluster_id, kind, year, meeting_id = occasion
+    held = offer_write_up(occasion, t)
 
     label = t("Not yet: choose a new date")
-    if meeting_id is not None:
+    if meeting_id:
         return held, button(label, "meeting.part", meeting_id, MeetingField.STARTS)
-    return held, button(label, "calendar.move", cluster_id, year, REVIEW_OF[code].conference.value)
+    step = next(step for step in CONFERENCE_OF if CONFERENCE_OF[step] is kind)
+    return held, button(label, "calendar.move", cluster_id, year, step.value)
 
 
 def write_date_question(conference: StepState, year: int, t: Translator) -> tuple[Markup, Markup]:

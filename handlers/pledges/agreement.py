@@ -287,11 +287,11 @@ def _load_draft(turn: Turn, cluster_id: int, year: int) -> AgreementDraft:
         contents = first_draft(turn.session, cluster_id, year)
         draft = AgreementDraft(cluster_id, year, turn.draft_id, contents)
     if draft.sign_by is None or draft.sign_by <= turn.now:  # a draft may lie unsent for days
-        return replace(draft, sign_by=_suggest_deadline(turn, cluster_id, year))
+        return replace(draft, sign_by=suggest_deadline(turn, cluster_id, year))
     return draft
 
 
-def _suggest_deadline(turn: Turn, cluster_id: int, year: int) -> datetime:
+def suggest_deadline(turn: Turn, cluster_id: int, year: int) -> datetime:
     """Return the calendar's day for signing, or a later one if that has passed or is too near."""
     soon = end_of_day(working_day_from(turn.today + timedelta(days=USUAL_DAYS)))
     planned = year_calendar(turn.session, cluster_id, year, turn.now).state(YearStep.SIGNING).at

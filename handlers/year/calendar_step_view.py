@@ -157,7 +157,7 @@ def _offer_beginning(calendar: YearCalendar, state: StepState, t: Translator) ->
 def _offer_held_mark(
     calendar: YearCalendar, state: StepState, now: datetime, t: Translator
 ) -> Button | None:
-    """Offer to note that a past conference was held on paper, or to take that back."""
+    """Offer to write a past conference up, or to take back that it was only noted as held."""
     code = next((code for code in REVIEW_OF if REVIEW_OF[code].conference is state.step), None)
     if code is None:
         return None
@@ -167,7 +167,13 @@ def _offer_held_mark(
         return button(t("Not done after all"), "autopilot.held", *review, 0, role="link")
     if state.done or state.starts_at > now or state.is_held(now):
         return None
-    return button(t("It has been held"), "autopilot.held", *review, 1)
+    occasion = (
+        calendar.cluster_id,
+        REVIEW_OF[code].kind,
+        calendar.year,
+        state.link.ref if state.link else 0,
+    )
+    return button(t("It has been held"), "writeup.show", *occasion)
 
 
 def _list_other_buttons(

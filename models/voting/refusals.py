@@ -754,3 +754,40 @@ class DeputyAgreedAlone(Refusal):
         "Without a vote, the deputy can be recorded only together with the head. Please enter the "
         "vote on the deputy, or leave that office open."
     )
+
+
+class FiguresWithoutVote(Refusal):
+    words = "Dissent or figures fit only hands that were not all in favour, or slips."
+
+
+class ChoiceNotRead(Refusal):
+    words = "That was not noted. Please choose one of the answers."
+
+
+class ContentsNeeded(Refusal):
+    words = "If the agreement was signed, please paste its contents."
+
+
+class UnitsNotRead(Refusal):
+    words = "That was not noted. Please send only the units that are asked for, by name or number."
+
+
+class HonoursNotRead(Refusal):
+    words = "That was not noted. Please send a unit with its honour, or with “none”."
+
+
+class PointsNotRead(Refusal):
+    words = (
+        "That was not noted. To change points, send the unit, the item, its points and the reason."
+    )
+
+
+class HandsNotRead(Refusal):
+    words = (
+        "That was not noted. Please send a line for each candidate: its name, a colon, and the "
+        "units that chose it."
+    )
+
+
+class SlipsNotRead(Refusal):
+    words = "That was not noted. Please send each number of slips together with what they were for."

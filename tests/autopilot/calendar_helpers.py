@@ -78,3 +78,9 @@ def vote_on_table(stage, choices=("yes",) * 8):
     sitting.open(motion)
     sitting.cast_all(motion, *choices)
     sitting.close_early(motion)
+
+
+async def note_as_held(head):
+    """Answer in Telegram that the conference was held, without writing it up."""
+    await head.tap("Đã họp rồi")
+    await head.tap("Chỉ đánh dấu đã họp")

@@ -46,7 +46,7 @@ def is_to_do(life, session, route):
         ref = int(args[0])
         period_id = session.get_one(Sheet, ref).period_id if subject in ON_SHEET else ref
         return is_under_way(life, session.get_one(Period, period_id))
-    if name == "autopilot.held":  # only an idle head leaves that question unanswered
+    if name == "writeup.show":  # only an idle head leaves that question unanswered
         is_recent = any(x.day < life.today <= x.day + TIME_TO_ANSWER for x in life.conferences)
         return is_recent and life.story.way == "idle"
     if name in DURING_VOTE:

@@ -1,6 +1,5 @@
 """A cluster's years under one kind of head: what it plans, and how its people live them."""
 
-import re
 from dataclasses import dataclass
 from datetime import date, timedelta
 from functools import partial
@@ -265,16 +264,16 @@ class Life(PeriodDriver):
             await self.stage.settle()
             await self.mornings.send_notifications()  # the head may hear of the last sheet
 
-        answer = re.search("đã họp chưa|Chưa có kết quả bầu", news)
-        if answer:
-            await person.choose("Đã họp rồi" if "họp" in answer[0] else "Ghi nhận đơn vị trưởng")
+        if "đã họp chưa" in news:
+            await person.choose("Đã họp rồi", "Chỉ đánh dấu đã họp")
             held = [x for x in self.conferences if x.day < self.today][-1]
             if held.code is YEAR_END:
                 await self.record_successor(person, held.year + 1)
 
     async def record_successor(self, person, year):
         place = self.find_year_head(year)
-        await person.choose(UNITS[place], "Ghi nhận")
+        await person.send("menu")
+        await person.choose("Ghi nhận đơn vị trưởng", UNITS[place], "Ghi nhận")
         begins_on = date(year, 8 if self.story.is_school else 1, 1)
         self.terms[max(begins_on, self.today + timedelta(days=1))] = place
 

@@ -16,6 +16,7 @@ from models.year.tables import CalendarStep
 from tests.autopilot.calendar_helpers import (
     call_conference,
     count_texts,
+    note_as_held,
     run_on,
     set_conference,
     vote_on_table,
@@ -26,28 +27,30 @@ from tests.year.calendar_helpers import Year
 from tests.year.following import find_main, jump_to, press_main
 
 FRIDAY = date(2026, 12, 4)
-HELD = "autopilot.held:1:2026:TK:1"
+HELD = "writeup.show:1:year_end:2026:1"
 
 
 def list_routes(stage, phone, route="home.show"):
     return [button.to for button in list_buttons(draw(stage, phone, route))]
 
 
-@pytest.mark.parametrize("plan", [call_conference, set_conference])
-async def test_home_asks_whether_it_was_held_before_it_asks_for_a_successor(stage, plan):
+@pytest.mark.parametrize(
+    ("plan", "held"), [(call_conference, HELD), (set_conference, "writeup.show:1:year_end:2026:0")]
+)
+async def test_home_asks_whether_it_was_held_before_it_asks_for_a_successor(stage, plan, held):
     head = await stage.head()
     member = await stage.joins("Bảo hiểm")
     plan(stage, FRIDAY)
     jump_to(stage, 2026, 12, 4)
-    assert HELD not in list_routes(stage, head)
+    assert find_main(stage, head) != held
 
     jump_to(stage, 2026, 12, 7)
-    assert find_main(stage, head) == HELD
-    assert HELD not in list_routes(stage, member)
+    assert find_main(stage, head) == held
+    assert held not in list_routes(stage, member)
 
     await head.send("/start")
     assert "Chưa họp, chọn ngày mới" in head.buttons
-    await press_main(head)
+    await note_as_held(head)
     assert Year(stage, 2026).state(YearStep.YEAR_REVIEW).done
     assert find_main(stage, head) == "handover.show:1:2026"
 
@@ -70,7 +73,7 @@ async def test_a_meeting_without_word_offers_both_answers_and_is_not_said_to_hav
 
     jump_to(stage, 2026, 12, 25)
     await head.tap_data("meeting.show:1")
-    await head.tap("Đã họp rồi")
+    await note_as_held(head)
     assert stage.rows(Meeting)[0].is_held_on_paper
     assert HELD not in list_routes(stage, head, "meeting.show:1")
 

@@ -25,6 +25,7 @@ from tests.autopilot.calendar_helpers import (
     call_conference,
     count_letters,
     count_texts,
+    note_as_held,
     run_on,
     set_conference,
 )
@@ -155,7 +156,7 @@ async def test_an_order_to_move_a_held_conference_proposes_no_later_year(stage, 
     head = await stage.head()
     call_conference(stage, date(2027, 1, 13))
     await run_on(stage, 2027, 1, 18)
-    await head.tap("Đã họp rồi")
+    await note_as_held(head)
 
     await head.send(f"dời hội nghị tổng kết sang 8h ngày {day}")
 

@@ -17,13 +17,14 @@ from tests.autopilot.calendar_helpers import (
     call_conference,
     count_letters,
     count_texts,
+    note_as_held,
     run_on,
     set_conference,
 )
 from tests.home.walking import draw
 from tests.scoring.way import PeriodDriver
 from tests.year.calendar_helpers import Year
-from tests.year.following import find_main, jump_to
+from tests.year.following import find_main, jump_to, press_main
 
 FRIDAY = date(2026, 12, 4)
 QUESTION = "Hội nghị tổng kết năm 2026 đã họp chưa?"
@@ -41,7 +42,9 @@ async def test_the_head_says_that_it_was_held_and_records_her_successor(either_s
     await run_on(stage, 2026, 12, 8)
     assert (count_letters(head, QUESTION), count_texts(member, QUESTION)) == (1, 0)
 
-    await head.tap("Đã họp rồi")
+    await note_as_held(head)
+    await head.send("/start")
+    await press_main(head)
     await head.tap("Kho bạc")
     await head.tap("Ghi nhận")
 
@@ -58,7 +61,7 @@ async def test_after_her_yes_home_leads_to_the_dossier_and_not_to_the_conference
         advance()
     await run_on(stage, 2026, 12, 7)
     period.agree()
-    await head.tap("Đã họp rồi")
+    await note_as_held(head)
 
     assert find_main(stage, head) == "dossier.show:1:2026"
 
@@ -67,7 +70,7 @@ async def test_a_wrong_yes_is_taken_back_in_the_calendar(stage):
     head = await stage.head()
     set_conference(stage, FRIDAY)
     await run_on(stage, 2026, 12, 7)
-    await head.tap("Đã họp rồi")
+    await note_as_held(head)
     await head.tap_data("calendar.step:1:2026:year_review")
     await head.tap("Báo chưa hoàn thành")
 
@@ -92,7 +95,7 @@ async def test_a_conference_that_was_put_off_is_reminded_and_asked_about_again(s
     assert count_letters(head, "ngày họp là thứ Năm 24/12") == 1
 
 
-async def test_after_a_roll_call_only_the_successor_is_asked_for(stage):
+async def test_after_a_roll_call_home_offers_the_write_up_and_nothing_rings(stage):
     head = await stage.head()
     call_conference(stage, FRIDAY)
     jump_to(stage, 2026, 12, 4)
@@ -100,7 +103,7 @@ async def test_after_a_roll_call_only_the_successor_is_asked_for(stage):
     await run_on(stage, 2026, 12, 7)
 
     assert count_texts(head, QUESTION) == 0
-    assert head.data("Ghi nhận đơn vị trưởng năm 2027").endswith("handover.show:1:2026")
+    assert find_main(stage, head) == "writeup.show:1:year_end:2026:1"
 
 
 async def test_silence_stops_the_reminders_and_she_can_still_finish(stage):

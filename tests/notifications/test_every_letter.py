@@ -63,6 +63,7 @@ UNDATED = """
     head-acts-on head-appointed meeting-checkpoint consent-overdue consent-lapsed vote-interrupted
     ballots-outnumber chair-taken chair-taken-back counts-differ
     head-lost successor-waits began-anew honours-added sheets-complete way-moved
+    written-up write-up-state
 """
 """The letters that need not name a date."""
 

@@ -10,6 +10,7 @@ from models.meetings.actions.start_now import (
     mark_units_present,
     start_meeting,
 )
+from models.meetings.rules import MeetingField
 from models.people.tables import Cluster
 from models.scoring.actions.period import return_sheet
 from models.scoring.actions.time_limits import end_timer
@@ -38,6 +39,7 @@ from tests.voting.deciding.deciding_helpers import RemoteReview, order_vote
 from tests.voting.room import SparseSitting
 from tests.voting.sessions import SessionDriver
 from tests.voting.witnesses import witness_hands
+from tests.voting.write_up.write_up_helpers import PastConference
 
 PAPER_SHEET = 8
 
@@ -177,6 +179,20 @@ async def begin_empty_meeting_during_election_from_afar(stage):
     meeting.by(mark_units_present, meeting.id, {meeting.unit("Cục Thuế")})
 
 
+async def reject_table_before_a_meeting_that_has_passed(stage):
+    stage.do(lambda session: edit_honours(session, lambda _honours: []))
+    await reject_table_without_a_meeting(stage)
+    Gathering(stage).change({MeetingField.PLACE: "Hội trường tầng 2"})
+    stage.clock.set(STARTS + timedelta(days=3))
+
+
+async def write_up_another_head(stage):
+    """A unit has confirmed her write-up of the hands."""
+    conference = PastConference(stage)
+    conference.record()
+    conference.confirm()
+
+
 async def let_deputy_take_chair(stage):
     deputy = await stage.joins(DEPUTY)
     score_units(stage).open()
@@ -288,6 +304,10 @@ DECIDED_STATES = {
     begin_empty_meeting_during_election_from_afar: [
         Sweep("voting.show:2", ("voting.open_votes",), {"voting.void"}),
     ],
+    reject_table_before_a_meeting_that_has_passed: [
+        Sweep("writeup.show:1:year_end:2026:1", ("write_up",), {"writeup.record"}),
+    ],
+    write_up_another_head: [Sweep("writeup.show:1:preparatory:2026:0", ("write_up",), set())],
     let_deputy_take_chair: [
         Sweep("chair.show:1", ("voting.conference",), {"chair.open", "chair.skip"}),
         Sweep("ranking.show:1", ("scoring.score_table",), set()),

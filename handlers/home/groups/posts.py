@@ -7,7 +7,7 @@ from typing import Any
 from markupsafe import Markup
 
 from handlers import on
-from handlers.formatting import bot_button
+from handlers.formatting import bold, bot_button
 from handlers.handler_tables import log_unknown_letter
 from handlers.home.groups import posts_view as view
 from handlers.home.groups.telegram_group_view import render_voting_status
@@ -26,8 +26,11 @@ from handlers.reminders.reminders import load_public_duties
 from handlers.reminders.restore_notice import render_loss
 from handlers.screen import Rows, Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
+from handlers.voting.casting.write_up_news import describe_days
+from handlers.voting.outcome.write_up_words import describe_decisions
 from handlers.year.calling_off import find_cancelled_conference
 from models.meetings.queries.notices import list_coming_meetings, load_meeting_notice
+from models.meetings.tables import Meeting
 from models.people.outbox import GROUP_NEWS
 from models.people.queries.zalo_group import load_group
 from models.people.rules.zalo_posts import (
@@ -50,6 +53,7 @@ from models.scoring.queries.score_table.published import (
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period
 from models.shared.refusals import Refusal
+from models.voting.queries.conferences.conference import load_conference
 from models.voting.queries.conferences.scoring_session import takes_objections_until_count
 from models.voting.queries.group_votes import find_last_counted_motion
 from models.voting.queries.open_votes import list_open_vote_progress
@@ -107,6 +111,24 @@ def write_ranking(turn: Turn, params: Params) -> Screen | None:
     text = join_paragraphs(view.describe_table(table, turn.page, turn.t), checkpoint)
     is_night = find_daytime(turn.now) > turn.now
     return Screen(text, link_to_table(table.period_id, turn.bot_name, turn.t), silent=is_night)
+
+
+@on.group_letter("written-up")
+def write_meeting_summary(turn: Turn, params: Params) -> Screen:
+    """Post what a written-up meeting has decided; only the checkpoint if results are muted."""
+    checkpoint = format_queued_checkpoint(turn, params)
+    if PostTopic.RESULTS in load_group(turn.session, params["cluster"]).muted:
+        return Screen(checkpoint, silent=True)
+
+    meeting = turn.session.get_one(Meeting, params["meeting"])
+    conference = load_conference(turn.session, meeting, turn.now)
+    parts = [join_lines(bold(meeting.title), describe_days(turn, conference))]
+    if conference.period and conference.period.stage is Stage.PUBLISHED:
+        table = load_public_table(turn.session, conference.period.id, turn.today)
+        parts.append(view.describe_table(table, turn.page, turn.t))
+    parts.append(join_lines(*describe_decisions(turn, conference)))
+    is_night = find_daytime(turn.now) > turn.now
+    return Screen(join_paragraphs(*parts, checkpoint), silent=is_night)
 
 
 def is_post_wanted(kind: str, age: timedelta, muted: Collection[PostTopic]) -> bool:

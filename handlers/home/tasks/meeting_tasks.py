@@ -11,6 +11,7 @@ from handlers.home.tasks.dossier_tasks import is_left_to_predecessor, list_revie
 from handlers.home.tasks.task import Task, make_duty_task, make_task_from_button
 from handlers.i18n import Translator
 from handlers.layout import Layout, ProgressBar, Status
+from handlers.meetings.outcome_view import offer_write_up
 from handlers.meetings.rollcall_view import make_present_button
 from handlers.people.consent_summary import describe_change
 from handlers.people.consent_votes import describe_vote_request
@@ -20,8 +21,9 @@ from handlers.voting.casting.witnessing_view import name_witness_request
 from handlers.voting.open_votes.latecomers_view import advise_latecomer
 from models.meetings.queries.chair import is_chair_vacant
 from models.meetings.queries.meeting import ROLL_AFTER, ROLL_BEFORE
+from models.meetings.queries.past_meeting import Occasion
 from models.meetings.queries.rollcall import list_reopenings, load_roll_call
-from models.meetings.tables import Meeting
+from models.meetings.tables import Meeting, has_current_roll, is_written_up
 from models.people.access import Right, has_right, may
 from models.people.queries.consent import find_approvers, find_hall_request, list_waiting
 from models.people.rules.consent import ConsentKind
@@ -40,6 +42,7 @@ from models.voting.queries.show_of_hands import list_own_hands
 from models.voting.queries.tellers import paper_counts
 from models.voting.queries.voters import find_missed_vote
 from models.voting.queries.witnessing import find_session_to_witness, list_hand_lists
+from models.voting.queries.write_up import find_written_up_meeting
 from models.voting.rules.conference import StepKind
 from models.voting.rules.paper_count_and_lots import is_counted_by_hand
 from models.voting.tables import MotionState, ReviewSession
@@ -247,7 +250,8 @@ def _list_results_to_confirm(situation: Situation) -> Iterator[Task]:
     for motion in list_provisional(turn.session, cluster_id)[:1]:
         review = turn.session.get_one(ReviewSession, motion.session_id)
         is_head = situation.leads(review.year)
-        if is_head and not find_running_meeting(turn.session, cluster_id, turn.now):
+        is_left = not find_running_meeting(turn.session, cluster_id, turn.now)
+        if is_head and is_left and not find_written_up_meeting(turn.session, review.id):
             action = button(situation.t("See the hands to be witnessed"), "hands.check", review.id)
             yield make_task_from_button(action, body=review.title)
 
@@ -314,7 +318,7 @@ def _list_meetings(situation: Situation, row: Row[Any] | None) -> Iterator[Task]
             yield make_task_from_button(
                 button(t("Minutes of today's meeting"), "chair.show", row.id)
             )
-        else:
+        elif not is_written_up(row):
             action = button(t("Run today's meeting"), "chair.show", row.id)
             is_between_heads = (row.cluster_id, row.year) in situation.survey.outgoing_heads
             body = join_lines(
@@ -322,7 +326,10 @@ def _list_meetings(situation: Situation, row: Row[Any] | None) -> Iterator[Task]
                 is_between_heads
                 and t("The head of %(year)s still chairs its meeting.", year=row.year),
             )
-            yield make_task_from_button(action, body=body)
+            has_begun = row.starts_at <= situation.now or has_current_roll(row)
+            occasion = Occasion(row.cluster_id, row.kind, row.year, row.id)
+            links = [offer_write_up(occasion, t)] if has_begun and situation.leads(row.year) else []
+            yield make_task_from_button(action, *links, body=body)
     if row is not None or not situation.chairs or not situation.calendar.planned_at:
         return
     for step, kind in MEETING_OF.items():

@@ -1,4 +1,4 @@
-"""Ask the head about a conference whose day has lately passed without word, or was cancelled."""
+"""Ask the head about a meeting whose day has lately passed without word, or was cancelled."""
 
 from collections.abc import Iterator
 
@@ -11,16 +11,52 @@ from handlers.meetings.outcome_view import (
     write_date_question,
     write_outcome_question,
 )
-from models.autopilot.queries.ended_reviews import is_outcome_unknown
+from handlers.screen import button
+from models.autopilot.queries.ended_reviews import ASKED_WITHIN, is_outcome_unknown
+from models.meetings.queries.past_meeting import Occasion, identify_occasion
+from models.meetings.tables import Meeting, has_current_roll, is_after_last_day, is_written_up
 from models.scoring.tables import PeriodCode
+from models.shared.dates import days_between
 from models.year.queries.conferences import ConferenceStatus
 from models.year.queries.half_years import Half
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.steps import DateSource
 
 
+def list_write_up_tasks(here: Situation) -> Iterator[Task]:
+    """Offer to write up the called meetings whose day has lately passed without their closing."""
+    t = here.t
+    for row in here.survey.records.meetings:
+        if row.cluster_id != here.cluster_id or row.closed_at or not here.leads(row.year):
+            continue
+        is_recent = 0 < days_between(row.starts_at, here.now) <= ASKED_WITHIN.days
+        if not (is_written_up(row) or (is_recent and not row.is_held_on_paper)):
+            continue
+
+        meeting = here.turn.session.get_one(Meeting, row.id)
+        if is_written_up(meeting):
+            state = button(t("See the write-up"), "writeup.news", meeting.id)
+            yield Task(
+                Layout(meeting.title, body=t("It is written up, and not closed yet.")), state
+            )
+        elif is_after_last_day(meeting, here.now):
+            yield _offer_write_up(here, meeting)
+
+
+def _offer_write_up(here: Situation, meeting: Meeting) -> Task:
+    t = here.t
+    held, other = offer_outcomes(identify_occasion(meeting), t)
+    if has_current_roll(meeting):
+        other = button(t("Chair the meeting"), "chair.show", meeting.id)
+    body = t(
+        "If it was held on %(day)s, tell me what it decided, and you will have the papers.",
+        day=t.day(meeting.starts_at, here.now),
+    )
+    return Task(Layout(meeting.title, body=body), held, links=(other,))
+
+
 def list_outcome_tasks(here: Situation) -> Iterator[Task]:
-    """Ask whether a conference with a day of its own was held, or when it will be."""
+    """Ask whether a conference that only the calendar has was held, or when it will be."""
     years = {PeriodCode.YEAR_END: here.closing_year, PeriodCode.MID_YEAR: here.review.year}
     for code, year in years.items():
         if not here.leads(year):
@@ -35,11 +71,11 @@ def list_outcome_tasks(here: Situation) -> Iterator[Task]:
             continue
 
         is_past = calendar.find_status(conference.step, here.now) is ConferenceStatus.PAST
-        if not is_past or conference.source is DateSource.USUAL:
+        if not is_past or conference.link or conference.source is DateSource.USUAL:
             continue
 
         if is_outcome_unknown(here.turn.session, calendar, code, here.now):
             title, body = write_outcome_question(conference, year, here.now, here.t)
-            meeting_id = conference.link.ref if conference.link else None
-            held, move = offer_outcomes(Half(here.cluster_id, year, code), meeting_id, here.t)
+            occasion = Occasion(here.cluster_id, REVIEW_OF[code].kind, year, 0)
+            held, move = offer_outcomes(occasion, here.t)
             yield Task(Layout(title, body=body), held, links=(move,))

@@ -67,6 +67,14 @@ def is_bare_value(turn: Turn, asks: str) -> bool:
     return with_args(kind.is_bare)(_address(turn, asks))
 
 
+def is_claimed(turn: Turn, asks: str) -> bool:
+    """Say whether the field recognises the text as its answer, so that no reader may take it."""
+    kind = get_kind(asks)
+    if not isinstance(kind, OwnDraft) or kind.claims is None:
+        return False
+    return with_args(kind.claims)(_address(turn, asks))
+
+
 def word_doubt(turn: Turn, asks: str) -> Markup:
     """Return what a field asks about a text that does not look like its answer; else nothing."""
     kind = get_kind(asks)

@@ -11,6 +11,7 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.casting import witnessing_view as view
 from handlers.voting.casting.show_of_hands_view import NO_OPTION
+from handlers.voting.casting.write_up_news import show_write_up
 from handlers.voting.conference.back_to_chair import get_meeting_to_return_to
 from handlers.voting.conference.chair_view import show_step
 from handlers.voting.next_screen import find_chair_screen
@@ -41,6 +42,7 @@ from models.voting.queries.witnessing import (
     hash_hand_lists,
     list_hand_lists,
 )
+from models.voting.queries.write_up import find_written_up_meeting
 from models.voting.refusals import HandsChanged, MinutesIssued, NoHandCounted
 from models.voting.tables import Motion, MotionState
 
@@ -49,7 +51,9 @@ def _load_reader(turn: Turn, session_id: int) -> view.WitnessReader:
     cluster_id = session_for(turn.session, turn.me, session_id).cluster_id
     units = member_units(turn.session, cluster_id, turn.today)
     names = {unit.unit_id: unit.short_name for unit in units}
-    return view.WitnessReader(session_id, cluster_id, list_own_unit_ids(turn.me, cluster_id), names)
+    own = list_own_unit_ids(turn.me, cluster_id)
+    is_written_up = find_written_up_meeting(turn.session, session_id) is not None
+    return view.WitnessReader(session_id, cluster_id, own, names, is_written_up)
 
 
 def _list_own_hands(turn: Turn, reader: view.WitnessReader, state: MotionState) -> list[OwnHand]:
@@ -67,6 +71,8 @@ def _list_to_witness(turn: Turn, session_id: int) -> list[HandList]:
 def show_hands_to_witness(turn: Turn, session_id: int) -> Screen:
     """Show the hands that wait for a witness; if none do, how the reader's unit was entered."""
     reader = _load_reader(turn, session_id)
+    if meeting := find_written_up_meeting(turn.session, session_id):
+        return show_write_up(turn, meeting.id)
     lists = list_hand_lists(turn.session, session_id, turn.now)
     if own := choose_to_witness(lists, turn.me):
         return _render_request(turn, own, reader)
@@ -166,6 +172,8 @@ def object_to_lists(turn: Turn, session_id: int, checksum: str, motion_id: int =
     except HandsChanged:
         return _show_changed(turn, session_id)
     notice = turn.t("The chair has been notified. Please tell the meeting what is wrong.")
+    if reader.is_written_up:
+        notice = turn.t("Your objection is noted. Please tell the head what is wrong.")
     return show_own_hands(turn, session_id).with_notice(notice)
 
 
@@ -185,11 +193,14 @@ def deny_list(turn: Turn, session_id: int, checksum: str, motion_id: int) -> Scr
 
 
 def _show_after_denial(turn: Turn, session_id: int, motion_id: int) -> Screen:
-    if lists := _list_to_witness(turn, session_id):
+    notice = turn.t("That result has been annulled. Please tell the meeting what was wrong.")
+    if meeting := find_written_up_meeting(turn.session, session_id):
+        screen = show_write_up(turn, meeting.id)
+        notice = turn.t("That result has been annulled. Please tell the head what was wrong.")
+    elif lists := _list_to_witness(turn, session_id):
         screen = _render_request(turn, lists, _load_reader(turn, session_id))
     else:
         screen = results.show_result(turn, motion_id)
-    notice = turn.t("That result has been annulled. Please tell the meeting what was wrong.")
     return replace(screen, unasked=True).with_notice(notice)
 
 

@@ -8,6 +8,7 @@ from markupsafe import Markup
 from handlers import on
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status, warn
+from handlers.meetings.outcome_view import offer_write_up
 from handlers.navigation import make_home_row
 from handlers.route import get_route_name, pack
 from handlers.screen import (
@@ -23,6 +24,7 @@ from handlers.screen import (
     to_plain_text,
 )
 from handlers.turn import Turn
+from handlers.voting.casting.write_up_news import show_write_up
 from handlers.voting.conference import spoken_panels, step_panels
 from handlers.voting.conference.acting_chair_view import offer_change_of_chair
 from handlers.voting.conference.back_to_chair import set_meeting_to_return_to
@@ -46,8 +48,9 @@ from handlers.voting.open_votes.latecomers_view import list_latecomer_rows
 from handlers.voting.open_votes.opening_warnings import list_voter_warnings
 from handlers.voting.words import as_links, format_vote_number, shorten_title
 from models.meetings.queries.meeting import meeting_for
+from models.meetings.queries.past_meeting import identify_occasion
 from models.meetings.refusals import MeetingCancelled
-from models.meetings.tables import MeetingKind
+from models.meetings.tables import MeetingKind, is_after_last_day, is_written_up
 from models.people.access import Right, may
 from models.people.queries.consent import list_waiting
 from models.people.rules.consent import ConsentKind
@@ -171,12 +174,14 @@ def render_conference_step(context: StepContext) -> Screen:
     conference = context.conference
     step = context.step
     t = context.turn.t
+    if is_written_up(conference.meeting) and not conference.meeting.closed_at:
+        return show_write_up(context.turn, conference.meeting_id)
     ended = list_just_ended(context)
     panel = _render_panel(context, ended)
     if step is not conference.current:
         return _render_aside(context, panel)
     panel = explain_voting_method(context, _add_warnings(context, panel))
-    panel = offer_change_of_chair(context, panel)
+    panel = _offer_write_up(context, offer_change_of_chair(context, panel))
     position = conference.steps.index(step)
     before, after = conference.steps[:position], conference.steps[position + 1 :]
     if conference.meeting.closed_at is not None:
@@ -208,6 +213,20 @@ def render_conference_step(context: StepContext) -> Screen:
         return screen
     results = announce_results(context, ended)
     return replace(screen.with_notice(results), toast="", drawn_notice=results)
+
+
+def _offer_write_up(context: StepContext, panel: Panel) -> Panel:
+    """Offer the head to write a meeting up: at its start, and after its day as the next step."""
+    turn = context.turn
+    meeting = context.conference.meeting
+    if meeting.closed_at or context.step.open_motions or not context.may(Right.MANAGE):
+        return panel
+
+    write_up = offer_write_up(identify_occasion(meeting), turn.t)
+    if is_after_last_day(meeting, turn.now) and context.step.kind is not StepKind.CLOSE:
+        return replace(panel, action=write_up, links=(panel.action, *panel.links))
+    is_unbegun = not has_roll(meeting) and meeting.starts_at <= turn.now
+    return replace(panel, links=(*panel.links, write_up)) if is_unbegun else panel
 
 
 def _split_off_revotes(context: StepContext, panel: Panel) -> tuple[Panel, Rows]:

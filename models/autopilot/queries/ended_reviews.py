@@ -5,8 +5,6 @@ from datetime import datetime, timedelta
 from sqlmodel import Session
 
 from models.autopilot.queries.clusters import find_first_joining
-from models.elections.queries.handover import load_outlook
-from models.elections.queries.succession import list_election_states
 from models.scoring.tables import PeriodCode
 from models.shared.dates import days_between
 from models.year.queries.calendar_state import YearCalendar
@@ -31,15 +29,4 @@ def is_outcome_unknown(
     joined_at = find_first_joining(session, calendar.cluster_id)
     if joined_at is not None and joined_at > conference.at:
         return False
-    return not conference.is_settled or lacks_successor(session, calendar, code, now)
-
-
-def lacks_successor(
-    session: Session, calendar: YearCalendar, code: PeriodCode, now: datetime
-) -> bool:
-    """Say whether a review has closed the year without naming or electing the next head."""
-    if code is not PeriodCode.YEAR_END:
-        return False
-    if list_election_states(session, calendar.cluster_id, calendar.year):
-        return False
-    return load_outlook(session, calendar.cluster_id, calendar.year, now).needs_successor
+    return not conference.is_settled

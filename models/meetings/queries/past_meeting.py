@@ -1,5 +1,6 @@
 """Which meeting a write-up is about."""
 
+from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from sqlmodel import Session, col, select
@@ -47,3 +48,13 @@ def find_meeting_to_write_up(session: Session, me: Actor, occasion: Occasion) ->
     query = query.where(col(Meeting.cancelled_at).is_(None))
     order = (col(Meeting.called_at).desc().nulls_last(), col(Meeting.id).desc())
     return session.exec(query.order_by(*order)).first()
+
+
+def find_unclosed_meeting(
+    session: Session, cluster_id: int, now: datetime, within: timedelta
+) -> Meeting | None:
+    """Find the latest called meeting whose time has lately come, and that is not closed."""
+    query = select(Meeting).filter_by(cluster_id=cluster_id, cancelled_at=None, closed_at=None)
+    query = query.where(col(Meeting.called_at).is_not(None))
+    query = query.where(col(Meeting.starts_at).between(now - within, now))
+    return session.exec(query.order_by(col(Meeting.starts_at).desc())).first()

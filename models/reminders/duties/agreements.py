@@ -4,7 +4,8 @@ from collections.abc import Sequence
 from datetime import datetime, timedelta
 from typing import Any
 
-from sqlalchemy import Row
+from sqlalchemy import Row, exists
+from sqlalchemy.orm import aliased
 from sqlmodel import Session, col
 
 from models.people.tables import Cluster, Membership, valid_on
@@ -18,6 +19,11 @@ from models.year.rules.steps import YearStep
 
 STILL_ASKED = timedelta(days=60)
 """How long after its deadline a missing signature remains a duty."""
+_FIRST_WORD = aliased(AgreementWord)
+_CAME_SIGNED = exists().where(
+    col(_FIRST_WORD.agreement_id) == Agreement.id, col(_FIRST_WORD.at) == Agreement.at
+)
+"""A written-up meeting enters the text together with its signatures."""
 _OPEN = (
     select_columns(
         Agreement.id,
@@ -28,6 +34,7 @@ _OPEN = (
         Membership.unit_id,
         Membership.from_on,
         Cluster.year_kind,
+        _CAME_SIGNED.label("came_signed"),
     )
     .join(Cluster, col(Cluster.id) == Agreement.cluster_id)
     .join(Membership, col(Membership.cluster_id) == Agreement.cluster_id)
@@ -57,6 +64,7 @@ def list_duties(
 
 def _duty(row: Row[Any]) -> Duty:
     due_at = sign_until(row.sign_by, row.at, row.from_on)
+    about = {"agreement": row.id, "code": YearStep.SIGNING.value, "year": row.year}
     return Duty(
         kind=DutyKind.DOCUMENT,
         thing=f"agreement:{row.id}",
@@ -65,6 +73,6 @@ def _duty(row: Row[Any]) -> Duty:
         unit_id=row.unit_id,
         due_at=due_at,
         until=due_at + STILL_ASKED,
-        about={"agreement": row.id, "code": YearStep.SIGNING.value, "year": row.year},
+        about={**about, "came_signed": True} if row.came_signed else about,
         since=row.at,
     )

@@ -66,7 +66,7 @@ def _plan_for_duty(
 def is_announced(duty: Duty) -> bool:
     """Say whether the group is told of a duty as soon as the head has set it."""
     if duty.kind is DutyKind.DOCUMENT:
-        return duty.is_agreement or duty.is_consultation
+        return (duty.is_agreement and "came_signed" not in duty.about) or duty.is_consultation
     if duty.kind is DutyKind.MOVEMENT:
         return bool(duty.about["what"] == "join")
     return duty.kind in (DutyKind.SHEET, DutyKind.CROSS) and not duty.is_for_early_items

@@ -11,6 +11,7 @@ from models.people.access import Actor, list_own_unit_ids
 from models.record.rules import hash_value
 from models.shared.audit import Audit
 from models.voting.queries.conferences.programme import list_motions
+from models.voting.queries.due_decisions import Decision
 from models.voting.queries.motion import list_roll
 from models.voting.queries.tellers import find_teller_units
 from models.voting.queries.witnessing import (
@@ -20,12 +21,20 @@ from models.voting.queries.witnessing import (
     list_hand_lists,
 )
 from models.voting.rules.motion import VotingForm
+from models.voting.rules.write_up import HallMatter
 from models.voting.tables import Motion, MotionState, PaperCount, ReviewSession
 
 WRITTEN_UP = "written-up"
 """The kind of the record's entry, and the verb of the audit log, for each recorded write-up."""
 SLIPS_ENTERED = "slips-entered"
 """The verb under which the audit log keeps the head's figures of a vote on slips."""
+DECISIONS = {
+    HallMatter.TABLE: Decision.TABLE,
+    HallMatter.HONOURS: Decision.HONOURS,
+    HallMatter.HEAD: Decision.ELECTION,
+    HallMatter.DEPUTY: Decision.ELECTION,
+}
+"""The decision of a review to which each matter belongs."""
 
 
 def find_written_up_meeting(session: Session, session_id: int) -> Meeting | None:

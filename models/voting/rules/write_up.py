@@ -9,7 +9,6 @@ from datetime import datetime
 from enum import StrEnum
 from typing import NamedTuple
 
-from models.pledges.rules.agreement import AgreementItem
 from models.voting.rules.motion import MotionKind
 
 
@@ -28,7 +27,7 @@ ELECTIONS = {HallMatter.HEAD: MotionKind.HEAD, HallMatter.DEPUTY: MotionKind.DEP
 class Way(StrEnum):
     """How the hall decided a matter."""
 
-    UNANIMOUS = "unanimous"
+    UNANIMOUS = "all"
     """By hands, all of them in favour."""
     HANDS = "hands"
     SLIPS = "slips"
@@ -76,19 +75,27 @@ class WriteUp:
     """Each vote's marks by unit. The others agreed, or chose none of several candidates."""
     slips: Mapping[str, Mapping[str, int]] = field(default_factory=dict)
     """Each vote's number of slips by mark, and those that were invalid or blank."""
-    contents: tuple[AgreementItem, ...] = ()
-    """The agreement's text, if the bot has none."""
+    contents: str = ""
+    """The agreement's text as typed, if the bot has none."""
     unsigned: tuple[int, ...] = ()
     """The units that attended, and did not sign."""
     page: SignedPage | None = None
     is_signing_left: bool = False
     """Nobody signed at the meeting."""
+    is_form_filled: bool = False
+    """The web app has had its form, and asks anything further one question at a time."""
+
+    @property
+    def needs_figures(self) -> bool:
+        """Whether some vote was not unanimous, so that its hands or slips must be given."""
+        has_choice = any(len(unit_ids) > 1 for unit_ids in self.nominees.values())
+        return has_choice or not {Way.HANDS, Way.SLIPS}.isdisjoint(self.ways.values())
 
     def get_way(self, matter: HallMatter) -> Way:
         """Return how a matter was decided; one of which nothing is said stays due."""
         return self.ways.get(matter, Way.LATER)
 
 
-def name_vote(matter: HallMatter, unit_id: int = 0) -> str:
+def name_vote(matter: HallMatter, unit_id: int) -> str:
     """Return the key of a matter's vote; each unit's honour has its own."""
-    return f"{matter}-{unit_id}" if matter is HallMatter.HONOURS else matter.value
+    return str(unit_id) if matter is HallMatter.HONOURS else matter.value

@@ -118,3 +118,27 @@ def play_chair(play):
     play.database.do(let_leaders_sign)
     head.press("chair.skip:*", "chair.show:1:close", "chair.close:*")
     head.press("chair.papers:1", "chair.bundle:1", "chair.reopening:1", "chair.reopen:1")
+
+
+def play_write_up(play):
+    head = play.head
+    occasion = "1:year_end:2026:1"
+    scoring.open_period(play)
+    scoring.submit_sheets(play)
+    scoring.appraise_sheets(play)
+    with play.preparing():
+        head.press("meeting.make:1:year_end:20261215T0100Z", "meeting.call:1")
+    play.database.do(let_leaders_sign)
+    play.wait(days=30)
+    head.press(f"writeup.show:{occasion}")
+    head.fill(f"writeup.filled:{occasion}", {}, keep=False)
+    head.type(f"writeup.answer:{occasion}:place:-", "Hội trường tầng 2")
+    head.press("writeup.pick:*:nobody", "writeup.pick:*:checked")
+    with play.preparing():
+        head.press(f"writeup.pick:{occasion}:way:honours:later", "writeup.pick:*:later")
+        head.press("writeup.pick:*:all")
+        head.type("writeup.answer:*", "Hoàn thành tốt nhiệm vụ\nGiữ gìn đoàn kết")
+    head.upload("writeup.page:*")
+    head.press(f"writeup.again:{occasion}:place:-", keep=False)
+    head.press("writeup.record:*")
+    play.leader.press("writeup.news:1", "writeup.confirm:*")

@@ -4,23 +4,29 @@ from dataclasses import replace
 from datetime import timedelta
 from decimal import Decimal
 
+from sqlalchemy import delete
+
 from handlers.voting.words import make_cluster_wording
 from models.criteria.rules.answers import Answer
+from models.dossier.tables import DossierDraft
 from models.honours.rules.honour_plan import LEVELS
 from models.meetings.queries.past_meeting import Occasion
 from models.meetings.tables import Meeting, MeetingKind
 from models.people.tables import Cluster
-from models.pledges.rules.agreement import AgreementItem
+from models.shared.messaging_tables import ZaloGroup
 from models.voting.actions.write_up.closing import confirm_write_up
 from models.voting.actions.write_up.recorder import Recorder
 from models.voting.actions.write_up.recording import record_write_up
 from models.voting.queries.write_up import load_confirmation
 from models.voting.rules.write_up import HallMatter, SignedPage, Way, WriteUp
 from models.voting.tables import Motion, ReviewSession
+from tests.documents.sample_files import picture
 from tests.honours.honour_years import edit_honours
 from tests.meetings.meetings import STARTS, Gathering
 from tests.scoring.way import PeriodDriver
 from tests.voting.sessions import SessionDriver
+from tests.zalo.platforms import Group
+from tests.zalo.zalo_chat_helpers import join_without_page
 
 ENTERED = STARTS + timedelta(days=3, hours=1)
 """9:00 on the Friday after the conference."""
@@ -28,7 +34,8 @@ FLAG, CERTIFICATE = (honour.code for honour in LEVELS["province"])
 PERCENTS = (96, 100, 99, 98, 97, 95, 94, 93)
 """The first item's result, by the unit's place on the roster."""
 PAGE = SignedPage("ab" * 32, "giao-uoc.jpg")
-CONTENTS = (AgreementItem("Hoàn thành nhiệm vụ được giao"), AgreementItem("Giữ gìn đoàn kết"))
+PHOTO = picture()
+CONTENTS = "1. Hoàn thành nhiệm vụ được giao\n2. Giữ gìn đoàn kết"
 
 
 class PastConference(Gathering):
@@ -48,6 +55,15 @@ class PastConference(Gathering):
         self.votes.everybody_joins()
         self.units, self.names = zip(*self.votes.units(), strict=True)
         stage.clock.set(at)
+
+    def forget_signer(self):
+        """Have the head asked who chairs and signs, as at a year's first meeting."""
+        self.stage.do(lambda session: session.execute(delete(DossierDraft)))
+
+    async def wait(self):
+        """Let the letters, notifications and posts go out."""
+        for seconds in (10, 35, 30):
+            await self.stage.later(seconds=seconds)
 
     def draft(self, way=Way.UNANIMOUS, **changes):
         """The last unit was absent; the fifth gets a certificate too; the third becomes head."""
@@ -114,3 +130,22 @@ class PastConference(Gathering):
     @property
     def motions(self):
         return self.stage.rows(Motion, session_id=self.session_id)
+
+
+class ZaloConference(PastConference):
+    """The same, with `chats` in Zalo: the head's, an attending and an absent unit's, the group."""
+
+    @classmethod
+    async def prepare(cls, stage, *, knows_signer=True, called=True):
+        chats = await join_without_page(stage, "Cục Thuế", "Dự trữ", "Bảo hiểm xã hội")
+        for unit in ("Thống kê", "Kho bạc", "Ngân hàng", "Hải quan", "Quản lý thị trường"):
+            await stage.joins(unit)
+        conference = cls(stage, called=called)
+        if not knows_signer:
+            conference.forget_signer()
+        await conference.wait()
+
+        group = Group(chats[0].zalo)
+        stage.do(lambda session: session.add(ZaloGroup(cluster_id=1, address=group.address)))
+        conference.chats = (*chats, group)
+        return conference

@@ -12,6 +12,9 @@ from handlers.intents.typed_confirmations import TypedPress
 from handlers.route import pack, unpack
 from handlers.turn import Turn
 from handlers.voting.conference.chair_view import load_meeting_step
+from models.autopilot.queries.ended_reviews import ASKED_WITHIN
+from models.meetings.queries.meeting_year import choose_meeting_year
+from models.meetings.queries.past_meeting import find_unclosed_meeting, identify_occasion
 from models.people.queries.members import member_units
 from models.shared.dates import local_date
 from models.shared.vocabulary import OPENING, POLITE
@@ -23,6 +26,10 @@ _FILLERS = f"{POLITE}|{OPENING}|bây giờ|chúng ta|ta|xin|thôi|nào|ngay|hôm
 _START = (
     "^(?:(?:bắt đầu|khai mạc|tiến hành) (?:(?:cuộc |buổi |phiên )?họp|hội nghị)|khai mạc"
     "|(?:start|begin) (?:the )?(?:meeting|conference))$"
+)
+_HELD = (
+    "^(?:(?:cụm |khối )?(?:đã họp(?: xong)?(?: rồi)?|họp (?:xong(?: rồi)?|rồi))"
+    "|ghi lại (?:cuộc họp|hội nghị)|we have met|write up the meeting)$"
 )
 _MANNERS = {
     Manner.HANDS: "giơ tay|hands",
@@ -41,6 +48,8 @@ def serve_chair_request(turn: Turn, place: TypingPlace) -> Reply | TypedPress | 
     sentence = Sentence.read(turn.text[:LONGEST]).drop(_FILLERS)
     if sentence.find(_START):
         return _find_todays_meeting(Facts(turn))
+    if sentence.find(_HELD):
+        return _find_past_meeting(Facts(turn))
     return _find_manner_button(sentence, place) or _find_nomination(turn, place)
 
 
@@ -58,6 +67,22 @@ def _find_todays_meeting(facts: Facts) -> str | None:
             if not state.done and local_date(state.at) == turn.today:
                 return pack("chair.new", facts.cluster, kind.value)
     return pack("chair.show", facts.chaired) if facts.chaired else None
+
+
+def _find_past_meeting(facts: Facts) -> str | None:
+    """Return the route that writes up the latest meeting, or else asks for its kind."""
+    turn = facts.turn
+    if not facts.look_up("manage"):
+        return None
+    if meeting := find_unclosed_meeting(turn.session, facts.cluster, turn.now, ASKED_WITHIN):
+        return pack("writeup.show", *identify_occasion(meeting))
+
+    for step, kind in reversed(MEETING_OF.items()):
+        year = choose_meeting_year(turn.session, facts.cluster, kind, turn.now)
+        state = year_calendar(turn.session, facts.cluster, year, turn.now).state(step)
+        if not state.done and turn.now - ASKED_WITHIN <= state.starts_at <= turn.now:
+            return pack("writeup.show", facts.cluster, kind, year, 0)
+    return pack("meeting.new", facts.cluster)
 
 
 def _find_manner_button(sentence: Sentence, place: TypingPlace) -> TypedPress | None:

@@ -111,10 +111,15 @@ def _awaits_units(session: Session, conference: Conference, now: datetime) -> bo
     lists = list_meeting_hands(session, conference.meeting_id, now)
     if any(hand_list.asked_at is None for hand_list in lists):  # a unit has objected
         return False
-    return holds_up_matters(session, conference) or not list_steps_to_enter(conference)
+    return not awaits_entry(session, conference)
 
 
-def list_steps_to_enter(conference: Conference) -> list[StepKind]:
+def awaits_entry(session: Session, conference: Conference) -> bool:
+    """Say whether a written-up meeting has matters that the head can enter now."""
+    return bool(_list_steps_to_enter(conference)) and not holds_up_matters(session, conference)
+
+
+def _list_steps_to_enter(conference: Conference) -> list[StepKind]:
     """List the matters that the head has yet to enter, or to enter again."""
     pending = (step for step in conference.steps if step.state is StepProgress.PENDING)
     return [step.kind for step in pending if step.kind in DECIDING_STEPS]
@@ -126,7 +131,7 @@ def close_if_settled(session: Session, me: Actor, meeting: Meeting, now: datetim
     Who: the head. Refuses: what `close_meeting` refuses.
     """
     conference = load_conference(session, meeting, now)
-    if meeting.closed_at or list_steps_to_enter(conference):
+    if meeting.closed_at or _list_steps_to_enter(conference):
         return
     if holds_up_matters(session, conference):
         return

@@ -13,14 +13,13 @@ from models.people.outbox import (
     enqueue_group_letter,
 )
 from models.people.queries.members import list_other_people, list_reachable_people
-from models.record.rules import SHORT
+from models.record.queries import find_chain_head
 from models.shared.dates import local_date
 from models.voting.queries.conferences.conference import (
     Conference,
     find_won_elections,
     load_conference,
 )
-from models.voting.queries.record import find_record_head
 from models.voting.queries.write_up import (
     find_last_entry,
 )
@@ -60,11 +59,6 @@ def announce_closing(session: Session, me: Actor, conference: Conference, now: d
 
 def _make_params(session: Session, meeting: Meeting) -> dict[str, Any]:
     """Return the parameters of a message about a meeting that carries the last checkpoint."""
-    seq, head = find_record_head(session, meeting.cluster_id, meeting.year)
-    return {
-        "meeting": meeting.id,
-        "cluster": meeting.cluster_id,
-        "year": meeting.year,
-        "seq": seq,
-        "checkpoint": f"{seq}:{head[:SHORT]}",
-    }
+    head = find_chain_head(session, meeting.cluster_id, meeting.year)
+    checkpoint = head.to_params() if head else {}
+    return {"meeting": meeting.id, "cluster": meeting.cluster_id, **checkpoint}

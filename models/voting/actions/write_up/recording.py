@@ -18,6 +18,7 @@ from models.meetings.tables import REVIEWED, Meeting
 from models.people.access import draft_key
 from models.people.outbox import silence_letters
 from models.pledges.actions.agreement import publish_agreement, record_paper_signature
+from models.pledges.rules.agreement import read_contents
 from models.record.actions import append_entry
 from models.scoring.access import forget_sheets
 from models.scoring.actions.score_table.correcting import ask_correction
@@ -286,7 +287,8 @@ def _enter_signatures(recorder: Recorder, meeting: Meeting, draft: WriteUp) -> N
     conference = load_conference(session, meeting, now)
     if conference.agreement is None:
         key = (meeting.cluster_id, conference.agreement_year)
-        publish_agreement(session, me, *key, draft.draft_id, draft.contents, recorder.sign_by, now)
+        contents = read_contents(draft.contents)
+        publish_agreement(session, me, *key, draft.draft_id, contents, recorder.sign_by, now)
         conference = load_conference(session, meeting, now)
     if conference.agreement is None or draft.page is None:
         return

@@ -1,0 +1,1 @@
+"""The head tells the bot afterwards what a meeting has decided."""
