@@ -131,7 +131,7 @@ CI = {
         "scoring/score_table": "published_ranking",
         "journeys": """
             chat_alone english_first_use english_year remote_counts troubled_reviews vote_command
-            plain_review readme_chats zalo_year
+            plain_review readme_chats roster_steps zalo_year
         """,
     },
     "a translation, the manual or a check is wrong": {

@@ -32,7 +32,7 @@ class Program:
             [sys.executable, *arguments],
             cwd=folder,  # no .env of the project is read
             env=kept
-            | {"PYTHONPATH": str(ROOT)}
+            | {"PYTHONPATH": os.pathsep.join(filter(None, (str(ROOT), kept.get("PYTHONPATH"))))}
             | {"MONITOR_LISTEN": ""}  # several run side by side
             | {"XDG_STATE_HOME": str(Path(folder, "state"))}  # nothing stays in the real one
             | environment,

@@ -19,21 +19,10 @@ ROOT = Path(__file__).parents[2]
 VIETNAMESE_WORD = re.compile(r"\w*[À-ÖØ-öø-ưẠ-ỹ]\w*")
 
 
-def list_quoted_lines():
-    """Return the lines of the README's excerpt, without the dots that stand for omissions."""
-    readme = (ROOT / "README.md").read_text("utf-8")
-    [excerpt] = re.findall(r"```text\n(.*?)```", readme, re.DOTALL)
-    return [line for line in excerpt.splitlines() if line.strip() not in ("", "…")]
-
-
-async def test_the_readme_quotes_the_english_tour_in_its_order():
+async def test_the_english_tour_is_played_to_its_end():
     lines = []
     await play_text_tour("en", lines.append, asyncio.Event())
 
-    quoted = list_quoted_lines()
-    rest = iter(lines)
-    assert len(quoted) > 10
-    assert [line for line in quoted if line not in rest] == []
     assert VIETNAMESE_WORD.findall(" ".join(lines)) == []
     assert lines[-1].endswith("make run LANGUAGE=en")
 

@@ -122,9 +122,9 @@ def test_both_languages_give_the_same_items_and_total_in_each_format(seed):
 
 
 @pytest.mark.parametrize("separator", [",", ", ", ";", "; ", " "])
-def test_the_readmes_table_imports_without_a_warning(separator):
-    readme = (Path(__file__).parents[2] / "README.md").read_text(encoding="utf-8")
-    text = dedent(re.search(r"```csv\n(.*?) *```", readme, re.DOTALL)[1]).replace(",", separator)
+def test_the_manuals_table_imports_without_a_warning(separator):
+    manual = (Path(__file__).parents[2] / "docs/setup.md").read_text(encoding="utf-8")
+    text = dedent(re.search(r"```csv\n(.*?) *```", manual, re.DOTALL)[1]).replace(",", separator)
     owner = read_text(text)
     data = convert_own_table(
         text.encode(),

@@ -31,13 +31,13 @@ LIST_TEXTS = """() => {
 class Server:
     """The real program. Only its folder, its ports and its clock are not a user's."""
 
-    def __init__(self, folder, now):
+    def __init__(self, folder, now, **settings):
         self.url = f"http://127.0.0.1:{free_port()}"
         self._log = folder / "run.log"
         self._clock = folder / "clock"
         self.set_clock(now)
         self.home = folder / "home"
-        self.home.mkdir()
+        self.home.mkdir(exist_ok=True)
         self.program = Program(
             folder,
             "run",
@@ -47,6 +47,7 @@ class Server:
             WEB_LISTEN=self.url.removeprefix("http://"),
             THIDUA_HOME=str(self.home),  # otherwise the data would be kept in this checkout
             CLOCK_FILE=str(self._clock),
+            **settings,
         )
 
     def set_clock(self, now):
@@ -61,19 +62,23 @@ class Server:
         draft.write_text(str(offset.total_seconds()))
         draft.replace(self._clock)
 
+    @property
+    def printed(self):
+        return self._log.read_text("utf-8")
+
     async def wait_for_link(self):
         """Return the link that the program prints, once its page is served."""
         async with asyncio.timeout(120):
-            while "page at" not in (printed := self._log.read_text("utf-8")):
+            while "page at" not in (printed := self.printed):
                 assert self.program.process.poll() is None, printed
                 await asyncio.sleep(0.1)
         return re.search(r"http://\S+#\w+", printed)[0]
 
 
 @asynccontextmanager
-async def run_program(folder, now):
+async def run_program(folder, now, **settings):
     """Run the program for the length of a block, from the moment `now` on."""
-    server = Server(folder, now)
+    server = Server(folder, now, **settings)
     try:
         yield server
     finally:

@@ -1,4 +1,4 @@
-"""Plays the demo's tour, for the pictures of the READMEs."""
+"""Plays the demo's tour, for its pictures in the manual."""
 
 from io import BytesIO
 

@@ -14,6 +14,7 @@ from bot.page.guides import MANUAL
 from tests.criteria.own_tables import DOCX, word_file
 from tests.databases import SqliteTemplate
 from tests.late_starter.late_cluster import CODE, import_late_cluster
+from tests.page.chat_pictures import STORIES, photograph_jobs
 from tests.page.demo_pictures import photograph_demo
 from tests.page.english_story import EnglishStory
 from tests.page.tour import PHONE, PRIMARY, Tour, open_tour
@@ -105,11 +106,24 @@ async def illustrate_docs():
         contents = await EnglishStory(tour, WIDE).play()
     shots = {name: read_picture(content) for name, content in contents.items()}
     shots |= {name: assemble(shots, rows) for name, rows in COLLAGES.items()}
-    for name in find_wanted(DOCS):
+    for name in find_wanted(DOCS) & shots.keys():
         shots[name].save(DOCS / f"{name}.png", optimize=True)
 
 
+async def illustrate_readmes():
+    """Make each README's picture of three chats."""
+    for name, story in STORIES.items():
+        shots = [read_picture(content) for content in await photograph_jobs(story)]
+        step = shots[0].width + MARGIN
+        size = (len(shots) * step + MARGIN, shots[0].height + 2 * MARGIN)
+        picture = Image.new("RGB", size, shots[0].getpixel((0, 0)))
+        for place, shot in enumerate(shots):
+            picture.paste(shot, (MARGIN + place * step, MARGIN))
+        picture.save(DOCS / f"{name}.png", optimize=True)
+
+
 async def main():
+    await illustrate_readmes()
     await illustrate_guides()
     await illustrate_docs()
     for name, content in (await photograph_demo()).items():

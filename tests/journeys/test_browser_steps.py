@@ -1,9 +1,8 @@
-"""The README's steps without a token, by its labels, in English and at any hour of the day."""
+"""The set-up without a token, then the README's labels, in English and at any hour of the day."""
 
 import re
 from datetime import datetime, timedelta
 from pathlib import Path
-from textwrap import dedent
 
 import pytest
 from playwright.async_api import expect
@@ -21,7 +20,8 @@ from tests.journeys.first_use_helpers import (
 )
 
 README = (Path(__file__).parents[2] / "README.md").read_text("utf-8")
-CRITERIA = dedent(re.search(r"```csv\n(.*?) *```", README, re.DOTALL)[1])
+MANUAL = (Path(__file__).parents[2] / "docs/setup.md").read_text("utf-8")
+CRITERIA = re.search(r"```csv\n(.*?)```", MANUAL, re.DOTALL)[1]
 HEAD, MEMBER = UNITS = ("Water Board", "Port Authority")
 
 
