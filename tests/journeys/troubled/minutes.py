@@ -5,7 +5,7 @@ import re
 from tests.journeys.troubled.checks import NAME, POINTS, read_places
 from tests.journeys.troubled.model.counts import HONOURS
 from tests.journeys.troubled.model.hall import name_delegate
-from tests.journeys.troubled.story import Presence
+from tests.journeys.troubled.story import Manner, Presence
 
 HONOUR = "|".join(honour.value for honour in HONOURS)
 
@@ -14,7 +14,7 @@ def check_minutes(text, review):
     body, _, notes = text.partition("GHI CHÚ SAU CUỘC HỌP")
     closing = review.decisions.at_closing
     check_chair(text, review.hall)
-    _check_attendance(_read_part(body, "THỜI GIAN, ĐỊA ĐIỂM"), review.hall)
+    _check_attendance(_read_part(body, "THỜI GIAN, ĐỊA ĐIỂM"), review.hall, closing.counts)
     _check_table(body, closing)
     _check_votes(_read_part(body, "KẾT QUẢ BIỂU QUYẾT"), closing.counts)
     check_order(_read_part(body, "KẾT QUẢ BIỂU QUYẾT"), review.decisions)
@@ -35,7 +35,7 @@ def check_chair(text, hall):
     assert (name, of_unit, signer) == (name_delegate(unit), unit.name, name_delegate(unit))
 
 
-def _check_attendance(part, hall):
+def _check_attendance(part, hall, counts):
     assert f"đại diện {len(hall.attended)}/{len(hall.members)} đơn vị" in part
     assert _read_names(r"Vắng.*", part) == _name_units(hall.absent)
     assert _read_names(r"Đến sau khi.*", part) == _name_units(hall.arrived)
@@ -48,8 +48,20 @@ def _check_attendance(part, hall):
     substituted = _name_units(hall.list_units(Presence.BY_SUBSTITUTE))
     assert [name for name, row in rows.items() if "dự thay" in row] == substituted
     for unit in hall.attended:
-        if unit.channel:
-            assert name_delegate(unit) in rows[unit.name]
+        is_named = name_delegate(unit) in rows[unit.name]
+        if unit.name in substituted or _has_voted_by_phone(unit, counts):
+            assert is_named
+        elif unit.channel:
+            assert is_named or f"Đại diện Xã {unit.name}" in listing
+
+
+def _has_voted_by_phone(unit, counts):
+    """Say whether a unit's own vote in the hall shows who attended for it."""
+    return unit.channel and any(
+        unit in count.answers
+        for count in counts
+        if count.present is not None and count.manner in (Manner.NAMED, Manner.SECRET)
+    )
 
 
 def _read_names(line, text):
@@ -83,8 +95,13 @@ def _check_votes(part, counts):
         (name, votes)
         for count in shown
         for name, votes in count.votes.items()
-        if count.question.is_choice and votes
+        if count.question.is_choice and (votes or _has_nominees(count))
     )
+
+
+def _has_nominees(count):
+    """Say whether only some units stood, so that each is named even without a vote."""
+    return len(count.question.candidates) < count.rules.size - 1
 
 
 def check_order(text, decisions):
