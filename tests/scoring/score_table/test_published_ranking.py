@@ -61,6 +61,7 @@ async def test_the_published_table_has_its_ranking_in_the_text(stage):
     member = await stage.joins("Cục Hải quan")
     period = await lock_table(stage)
     period.publish()
+    await stage.settle()
 
     await member.tap_data(f"ranking.show:{stage.period().id}:0")
 
