@@ -47,7 +47,7 @@ async def test_she_acts_on_and_all_are_told_once_after_the_conference(either_sta
     assert count_texts(member, ACTS_ON) == 1
     assert "Cục Thuế" in find_head(stage).name
     await head.tap_data("schedule.day:1")
-    assert "Ngày hội nghị" in head.card
+    assert "Hạn nộp và ngày họp" in head.card
 
 
 async def test_an_election_takes_effect_however_long_the_bot_was_away(stage):

@@ -21,6 +21,7 @@ from models.year.refusals import StepIsDone
 from models.year.rules.review_deadlines import Milestone
 from models.year.tables import CalendarStep, StepDone
 from tests.meetings.meetings import Gathering
+from tests.meetings.signer_helpers import let_leaders_sign
 from tests.remembered import remembered_conversation
 from tests.scoring.way import PeriodDriver
 from tests.voting.sessions import SessionDriver
@@ -125,6 +126,7 @@ async def test_the_review_of_the_old_year_goes_on_across_new_year(stage):
     sitting.cast_all(motion_id, *["yes"] * 8)
     await sitting.run_out(motion_id)
     await follow_home(stage, head, "Điều hành")
+    stage.do(let_leaders_sign)
     await head.tap_data(f"chair.show:{meeting.id}:close")
     await head.tap("Bế mạc")
 

@@ -147,6 +147,20 @@ async def test_an_order_moves_only_the_dates_that_it_names(stage, order, days):
     assert read_days(stage) == days
 
 
+@pytest.mark.parametrize(("is_told", "days"), [(True, "07/12 09/12"), (False, "08/12 10/12")])
+async def test_a_derived_deadline_follows_the_meeting_until_it_is_told(stage, is_told, days):
+    if is_told:
+        await stage.joins("Kho bạc")
+    head = await plan(stage, "25/12")
+    await head.send("lùi hội nghị tổng kết sang 30/12")
+
+    assert ("Đổi hạn nộp sang thứ Ba 08/12" in " ".join(head.buttons)) is is_told
+
+    await head.tap(ADOPT)
+
+    assert read_days(stage) == f"{days} 28/12 30/12"
+
+
 async def test_a_told_deadline_that_no_longer_fits_is_named_before_it_moves(stage):
     head = await plan(stage, BOTH)
     await head.send("dời hội nghị tổng kết sang 7/12")

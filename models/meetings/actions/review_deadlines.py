@@ -81,6 +81,13 @@ class _Plan(NamedTuple):
     recounted_due_at: datetime | None = None
 
 
+class _Due(NamedTuple):
+    """The sheets' deadline that the head has just typed, and the one that binds until then."""
+
+    typed: datetime | None
+    known: datetime | None
+
+
 def propose_schedule(
     session: Session,
     me: Actor,
@@ -117,9 +124,11 @@ def propose_schedule(
     replaced = find_replaced_conference(calendar, review.conference, conference_at, now, instead_of)
 
     period = find_period(session, cluster_id, year, code)
+    is_told = bool(period or list_other_people(session, me, cluster_id, local_date(now)))
+    due = _Due(due_at, _find_known_deadline(calendar, code, is_told=is_told))
     plan = _Plan({})
     if period or due_at or calendar.scores(code):
-        plan = _propose_remaining(calendar, code, period, conference_at, due_at, now)
+        plan = _propose_remaining(calendar, code, period, conference_at, due, now)
     day = local_date(conference_at)
     me_then = access.load_person_as_actor(session, me.person_id, day)
     staying = {unit.unit_id for unit in member_units(session, cluster_id, day)}
@@ -128,7 +137,7 @@ def propose_schedule(
         year,
         conference_at,
         plan.deadlines,
-        _list_moved_deadlines(calendar, code, plan.deadlines),
+        _list_moved_deadlines(calendar, code, due.known, plan.deadlines),
         plan.cuts_late_days,
         plan.recounted_due_at,
         moves_meeting=moved is not None,
@@ -169,12 +178,12 @@ def _propose_remaining(
     code: PeriodCode,
     period: Period | None,
     conference_at: datetime,
-    typed_due_at: datetime | None,
+    due: _Due,
     now: datetime,
 ) -> _Plan:
     """Derive the deadlines of the stages that a review still has before it."""
     stage = period.stage if period else Stage.SCORING
-    if typed_due_at and stage is not Stage.SCORING:
+    if due.typed and stage is not Stage.SCORING:
         raise WrongStage(stage)
     if stage not in FIRST_OPEN:
         return _Plan({})
@@ -185,11 +194,11 @@ def _propose_remaining(
         raise ConferenceTooSoon(meeting_at)
     if stage is not Stage.SCORING:
         return _Plan(shared)
-    if typed_due_at and typed_due_at <= now:
-        raise DateInPast(typed_due_at)
-    if typed_due_at and typed_due_at >= meeting_at:
+    if due.typed and due.typed <= now:
+        raise DateInPast(due.typed)
+    if due.typed and due.typed >= meeting_at:
         raise DueAfterMeeting(meeting_at)
-    return _plan_sheets(calendar, code, period, meeting_at, typed_due_at, now)
+    return _plan_sheets(calendar, code, period, meeting_at, due, now)
 
 
 def _plan_sheets(
@@ -197,7 +206,7 @@ def _plan_sheets(
     code: PeriodCode,
     period: Period | None,
     meeting_at: datetime,
-    typed_due_at: datetime | None,
+    due: _Due,
     now: datetime,
 ) -> _Plan:
     """Choose the sheets' deadline and their late days, and derive the later stages from these.
@@ -206,10 +215,10 @@ def _plan_sheets(
     passed, since units may have lost points by it.
     """
     told = calendar.reviews[code]
-    known = _find_known_deadline(calendar, code)
+    known = due.known
     kept = known if known and known < meeting_at and (period or known > now) else None
     shared = propose_deadlines(meeting_at, now)
-    due_at = typed_due_at or kept or shared[Milestone.SCORING]
+    due_at = due.typed or kept or shared[Milestone.SCORING]
 
     told_until = told.deadlines.get(Milestone.LATE)
     told_days = max(0, days_between(known, told_until)) if known and told_until else 0
@@ -217,7 +226,7 @@ def _plan_sheets(
         wanted = max(told_until, due_at)
     elif period:
         wanted = closes_at(due_at, told_days)
-    elif typed_due_at or kept or told_days:
+    elif due.typed or kept or told_days:
         wanted = plan_late_sheets(due_at)
     else:
         wanted = shared.get(Milestone.LATE, due_at)
@@ -225,7 +234,7 @@ def _plan_sheets(
     if until <= now < wanted:  # late days that are running do not end in the past
         until = min(wanted, shared[Milestone.SCORING])
 
-    may_recount = due_at == kept and not typed_due_at and now < due_at != shared[Milestone.SCORING]
+    may_recount = due_at == kept and not due.typed and now < due_at != shared[Milestone.SCORING]
     sheets_dates = {Milestone.SCORING: due_at, Milestone.LATE: until}
     return _Plan(
         sheets_dates | share_later_stages(meeting_at, max(until, now)),
@@ -234,19 +243,20 @@ def _plan_sheets(
     )
 
 
-def _find_known_deadline(calendar: YearCalendar, code: PeriodCode) -> datetime | None:
+def _find_known_deadline(
+    calendar: YearCalendar, code: PeriodCode, *, is_told: bool
+) -> datetime | None:
     """Return the sheets' deadline if the units were told of it, or the head has typed it."""
     sheets = calendar.state(REVIEW_OF[code].steps[Milestone.SCORING])
     typed = sheets.at if sheets.is_chosen else None
-    return calendar.reviews[code].deadlines.get(Milestone.SCORING, typed)
+    return calendar.reviews[code].deadlines.get(Milestone.SCORING, typed) if is_told else typed
 
 
 def _list_moved_deadlines(
-    calendar: YearCalendar, code: PeriodCode, deadlines: Deadlines
+    calendar: YearCalendar, code: PeriodCode, known: datetime | None, deadlines: Deadlines
 ) -> tuple[StepMove, ...]:
     """List the told or typed deadlines that adopting would move, so that she confirms that."""
     moves = []
-    known = _find_known_deadline(calendar, code)
     if known and Milestone.SCORING in deadlines:
         sheets = REVIEW_OF[code].steps[Milestone.SCORING]
         moves.append(StepMove(sheets, known, deadlines[Milestone.SCORING]))
