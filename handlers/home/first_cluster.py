@@ -24,7 +24,7 @@ from models.shared.refusals import UnknownButton
 def take_code(turn: Turn) -> Screen:
     """Begin a draft if the text holds a start code; whoever has one goes on with it."""
     code = extract_invitation_code(turn.text)
-    if code and load_draft(turn) is None:
+    if code and load_draft(turn.session, turn.chat_id, turn.today) is None:
         start_codes.use_start_code(turn.session, turn.user_id, code, turn.now)
     return show_home(turn)
 
@@ -32,7 +32,7 @@ def take_code(turn: Turn) -> Screen:
 @on.text("start.answer")
 def take_answer(turn: Turn) -> Screen:
     """Take a text as the answer to the open question. Without a draft, it may be a code."""
-    draft = load_draft(turn)
+    draft = load_draft(turn.session, turn.chat_id, turn.today)
     if draft is None or start_codes.holds_start_code(turn.session, turn.text):
         return take_code(turn)
     field = FIRST_CLUSTER.missing(draft)
@@ -78,7 +78,7 @@ def create_first_cluster(turn: Turn) -> Screen:
 
 def _require_draft(turn: Turn) -> ClusterDraft:
     """Return the chat's draft. Raises ClusterExists, since nothing else ends one."""
-    draft = load_draft(turn)
+    draft = load_draft(turn.session, turn.chat_id, turn.today)
     if draft is None:
         raise ClusterExists
     return draft

@@ -3,10 +3,11 @@
 from dataclasses import dataclass, replace
 from datetime import date, datetime
 
+from sqlmodel import Session
+
 from handlers.forms import Field, Form, make_line_reader
 from handlers.i18n import N_, Translator, choose_translator
 from handlers.people.listed_units import complete_units
-from handlers.turn import Turn
 from models.admin.actions.clusters import NewCluster, check_units
 from models.admin.refusals import NoSuchOption
 from models.admin.rules.unit_list import ListedRow, ListedUnit, read_list, split_pasted
@@ -48,13 +49,13 @@ class ClusterDraft:
         ]
 
 
-def load_draft(turn: Turn) -> ClusterDraft | None:
+def load_draft(session: Session, chat_id: int, today: date) -> ClusterDraft | None:
     """Return the chat's draft; None unless it has used a start code."""
-    answers = find_answers(turn.session, turn.chat_id)
+    answers = find_answers(session, chat_id)
     if answers is None:
         return None
     draft = ClusterDraft(**answers)
-    is_offered = draft.beginning in map_choices("beginning", draft, turn.today, turn.t)
+    is_offered = any(choice.key == draft.beginning for choice in list_beginnings(today))
     return draft if is_offered else replace(draft, beginning="")  # she may have paused for months
 
 
