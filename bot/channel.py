@@ -280,6 +280,10 @@ class Notifier(Protocol):
         """Close the connections."""
 
 
+class WordingNotifier:
+    """Marks a notifier that words a notification's letters itself, at the moment of sending."""
+
+
 class VapidKey(NamedTuple):
     """The key pair by which push services know this installation."""
 

@@ -36,6 +36,7 @@ from models.people.actions.channels.notification_addresses import (
 from models.people.actions.signing_in.devices import create_sign_in_code
 from models.people.actions.signing_in.logins import ensure_page_account
 from models.people.outbox import invalidate_screens
+from models.people.queries.pending_letters import drop_repeated_letters
 from models.people.queries.push import is_pushed
 from models.people.rules.quiet_hours import skip_quiet_hours
 from models.people.tables import AddressKind, AddressProblem, NotificationAddress, Person
@@ -95,6 +96,8 @@ class NotificationQueue:
     rng: Random
     page: str
     kinds: Collection[AddressKind]
+    wording_kinds: Collection[AddressKind]
+    """The kinds whose notifier words the letters itself, and so gets no text for them."""
     get_bot_name: Callable[[], str]
 
     def claim_due(self, session: Session, now: datetime, most: int) -> list[OutgoingNotification]:
@@ -159,32 +162,33 @@ class NotificationQueue:
         now = blank.now
         session = blank.session
         letters = load_letters(session, pending.letters)
+        later = find_quiet_hours_end(session, pending.person_id, now)
+        is_held = later > now and all(waits_for_daytime(letter, now) for letter in letters)
+        doubted = {letter.params.get("doubts") for letter in letters}
+        address_row = None if is_held else self._choose_address(session, pending, now, doubted)
+        if address_row and address_row.kind in self.wording_kinds:
+            yield _hold_notification(pending, address_row, ("", ""), now)
+            return
+
         turn = make_reader_turn(blank, pending.person_id)
         alert = render_alert(turn, letters)
         if alert is None:
             finish_notification(pending, pending.letters, now)
             return
-        later = find_quiet_hours_end(session, pending.person_id, now)
-        if later > now and all(waits_for_daytime(letter, now) for letter in letters):
+        if is_held:
             pending.due_at = later
             return
-        doubted = {letter.params.get("doubts") for letter in letters}
-        address_row = self._choose_address(session, pending, now, doubted)
         if address_row is None:
             if not is_pushed(session, pending.person_id):
                 ask_to_tell_by_hand(session, pending.person_id, now, pending.since)
             finish_notification(pending, pending.letters, now)
             return
-        pending.due_at = now + HOLD
-        key = f"ring-{pending.person_id}-{pending.number}-{pending.since:%Y%m%d%H%M%S}"
-        ids = tuple(pending.letters)
-        content = Notification(address_row.address, *alert.to_text(turn.t), key, now, letters=ids)
+        outgoing = _hold_notification(pending, address_row, alert.to_text(turn.t), now)
         if address_row.kind is AddressKind.MAIL:
             files = (make_public_calendar_file(turn, meeting_id) for meeting_id in alert.meetings)
-            content = replace(
-                content, calendars=tuple(file.make for file in files if file and file.make)
-            )
-        yield OutgoingNotification(pending.person_id, address_row.kind, content, ids)
+            calendars = tuple(file.make for file in files if file and file.make)
+            outgoing = replace(outgoing, content=replace(outgoing.content, calendars=calendars))
+        yield outgoing
 
     def _choose_address(
         self,
@@ -218,6 +222,19 @@ class NotificationQueue:
         return min(fresh or rows, key=lambda address_row: address_row.kind in doubted, default=None)
 
 
+def _hold_notification(
+    pending: PendingNotification,
+    address_row: NotificationAddress,
+    subject_and_text: tuple[str, str],
+    now: datetime,
+) -> OutgoingNotification:
+    pending.due_at = now + HOLD
+    key = f"ring-{pending.person_id}-{pending.number}-{pending.since:%Y%m%d%H%M%S}"
+    ids = tuple(pending.letters)
+    content = Notification(address_row.address, *subject_and_text, key, now, letters=ids)
+    return OutgoingNotification(pending.person_id, address_row.kind, content, ids)
+
+
 def make_reader_turn(blank: Turn, person_id: int) -> Turn:
     """Return the turn in which a text is rendered for this person, in their language."""
     person = access.load_person_as_actor(blank.session, person_id, local_date(blank.now))
@@ -242,8 +259,9 @@ def render_alert(turn: Turn, letters: Sequence[Letter]) -> notification_text.Ale
             return None
     try:
         told = {key for letter in letters for key, _ in letter.tells or ()}
+        distinct = drop_repeated_letters(turn.session, letters)
         return notification_text.sum_up_letters(
-            turn, [(letter.kind, letter.params) for letter in letters], told
+            turn, [(letter.kind, letter.params) for letter in distinct], told
         )
     except TRANSIENT:
         raise

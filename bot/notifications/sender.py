@@ -18,6 +18,7 @@ from bot.channel import (
     Notifier,
     QuotaExhausted,
     RateLimited,
+    WordingNotifier,
 )
 from bot.clock import Clock
 from bot.database import TRANSIENT, Database
@@ -71,7 +72,8 @@ class NotificationSender:
         self._notifiers = notifiers
         self._clock = clock
         self._holder = holder
-        self._queue = NotificationQueue(rng, address, notifiers.keys(), get_bot_name)
+        wording = [kind for kind in notifiers if isinstance(notifiers[kind], WordingNotifier)]
+        self._queue = NotificationQueue(rng, address, notifiers.keys(), wording, get_bot_name)
         self._running = asyncio.Lock()
         self._stopping = False
         self._not_before = dict[AddressKind, float]()

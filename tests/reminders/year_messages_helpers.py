@@ -102,7 +102,7 @@ class Year(QuickPlay):
         record_letter_results(session, results, self.now)
 
     def _notify(self, session):
-        queue = NotificationQueue(self.rng, PAGE, [AddressKind.MAIL], get_bot_name=str)
+        queue = NotificationQueue(self.rng, PAGE, [AddressKind.MAIL], (), get_bot_name=str)
         for mail in queue.claim_due(session, self.now, len(READERS)):
             letters = load_letters(session, mail.letters)
             self._keep("mail", letters, mail.content.text, calendars=mail.content.calendars)

@@ -16,6 +16,7 @@ from handlers.route import get_route_name, pack
 from handlers.routing_tables import CODED_ACTS
 from handlers.screen import Screen, Urgency
 from handlers.turn import Turn
+from models.people.queries.pending_letters import drop_repeated_letters
 from models.reminders.duties.ballots import read_duty_session
 from models.shared.messaging_tables import Letter
 
@@ -66,6 +67,7 @@ def _read_call(text: str, route: str) -> News:
 
 def collect_news(turn: Turn, letters: Sequence[Letter]) -> list[News]:
     """Word the letters as things stand now, the newest last. Outdated ones are left out."""
+    letters = drop_repeated_letters(turn.session, letters)
     others = [letter for letter in letters if _is_mere_call(turn, letter)]
     alert = render_alert(turn, others) if others else None
     summary = [_read_call(alert.to_text(turn.t)[1], alert.route)] if alert else []
@@ -85,7 +87,7 @@ def _separate_ballots(turn: Turn, letters: Sequence[Letter], news: list[News]) -
     reminders = [letter for letter in letters if letter.kind == "remind"]
     keys = [key for letter in reminders for key, _ in letter.tells or ()]
     sessions = [read_duty_session(key) for key in keys]
-    if all(sessions):
+    if all(sessions) or not news:
         return news
 
     questions = [pack("ballot.list", number) for number in dict.fromkeys(sessions) if number]
