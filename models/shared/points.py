@@ -9,6 +9,7 @@ import re
 import unicodedata
 from decimal import ROUND_HALF_UP, Decimal
 from fractions import Fraction
+from functools import lru_cache
 
 from models.shared.refusals import (
     AmbiguousNumber,
@@ -60,6 +61,7 @@ def to_hundredths(value: Decimal) -> int:
     return int(scaled)
 
 
+@lru_cache(maxsize=5000)
 def from_hundredths(hundredths: int) -> Decimal:
     """Convert whole hundredths to points: 1225 -> Decimal("12.25")."""
     return Decimal(hundredths).scaleb(-PLACES)

@@ -10,7 +10,7 @@ from sqlalchemy import bindparam
 from sqlmodel import Session, col, select
 
 from models.criteria.queries import Loaded, get_cached_table
-from models.criteria.rules.answers import Answer, from_json
+from models.criteria.rules.answers import Answer, from_text
 from models.criteria.rules.points import Totals, late_points
 from models.criteria.rules.settings import Layer
 from models.criteria.tables import CriteriaSet
@@ -32,7 +32,7 @@ from models.scoring.queries.period import PeriodState, list_opened_codes, period
 from models.scoring.queries.sheet_deadlines import days_late, is_sheet_closed, sheet_due
 from models.scoring.queries.sheets.evidence import proven_in_period
 from models.scoring.queries.sheets.proxy import adapt_table
-from models.scoring.queries.sheets.sheet import add_up_answers, has_lateness_deduction
+from models.scoring.queries.sheets.sheet import ANSWER, add_up_answers, has_lateness_deduction
 from models.scoring.rules.proxy import Proxy, ProxyEntry
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import NOT_CANCELLED, NOT_EXCUSED, Entry, Period, Sheet, SheetState
@@ -437,16 +437,18 @@ def find_item_label(session: Session, period_id: int, code: str) -> str:
     return table_for(session, session.get_one(Period, period_id)).table.get_label(code)
 
 
+_ANSWERS = (
+    select_columns(Entry.sheet_id, Entry.code, ANSWER)
+    .join(Sheet, col(Sheet.id) == Entry.sheet_id)
+    .where(col(Sheet.period_id) == bindparam("period"))
+)
+
+
 def _answers(session: Session, period: Period) -> dict[int, dict[str, Answer]]:
     answers: dict[int, dict[str, Answer]] = {}
-    query = (
-        select_columns(Entry.sheet_id, Entry.code, Entry.answer)
-        .join(Sheet, col(Sheet.id) == Entry.sheet_id)
-        .where(col(Sheet.period_id) == period.id)
-    )
-    for sheet_id, code, answer in session.execute(query).all():
-        if answer is not None:
-            answers.setdefault(sheet_id, {})[code] = from_json(answer)
+    for sheet_id, code, stored in fetch_prepared(session, _ANSWERS, period=period.id):
+        if stored is not None and (answer := from_text(stored)) is not None:
+            answers.setdefault(sheet_id, {})[code] = answer
     return answers
 
 

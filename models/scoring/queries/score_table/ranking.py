@@ -278,6 +278,7 @@ def _items(
     reasons = scores.reasons.get(sheet.id, {})
     told = Layer.STANDING in unit.layers
     agreed = standing.points if _has_agreed(scores) and Layer.AGREED in unit.layers else {}
+    has_gaps = is_of_periods(scores.declared.period) and unit.submitted
     return {
         code: TableItem(
             layers={layer: points[code] for layer, points in unit.layers.items() if code in points}
@@ -286,16 +287,14 @@ def _items(
             not_assigned=code in unit.not_assigned,
             why=reasons.get(code, "") if told else "",
             reasons=scores.layer_reasons.get((sheet.id, code), {}) if told else {},
-            gap=_find_gap(scores, sheet, code),
+            gap=_find_gap(scores, sheet, code) if has_gaps else None,
         )
         for code in (unit.collapsed or scores.declared.loaded.table).codes
     }
 
 
 def _find_gap(scores: PeriodScores, sheet: Sheet, code: str) -> PeriodGap | None:
-    """Say why a unit's sheet in a derived period has no result for one of its parts."""
-    if not is_of_periods(scores.declared.period) or sheet.state != SheetState.SUBMITTED:
-        return None
+    """Say why a submitted sheet of a derived period has no result for one of its parts."""
     answer = scores.declared.answers_of(sheet).get(code)
     if answer is None:
         return PeriodGap.NOT_SUBMITTED

@@ -9,10 +9,12 @@ from dataclasses import dataclass, field
 from datetime import date, datetime
 from decimal import Decimal
 from enum import Enum, auto
+from functools import lru_cache
 
+from sqlalchemy import Text, bindparam, cast
 from sqlmodel import Session, col
 
-from models.criteria.rules.answers import Answer, from_json
+from models.criteria.rules.answers import Answer, from_text
 from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.points import HeldBack
 from models.criteria.rules.settings import FinalScore, Layer
@@ -33,7 +35,7 @@ from models.scoring.tables import (
     Sheet,
 )
 from models.shared.points import ZERO
-from models.shared.tables import select_columns
+from models.shared.tables import fetch_prepared, select_columns
 
 Points = dict[str, Decimal]
 """Item code -> points."""
@@ -146,24 +148,32 @@ def _map_uncounted(
     }
 
 
+_APPRAISALS = (
+    select_columns(
+        Appraisal.sheet_id,
+        Appraisal.code,
+        Appraisal.points,
+        cast(col(Appraisal.answer), Text).label("answer"),
+        Appraisal.reason,
+    )
+    .join(Sheet, col(Sheet.id) == Appraisal.sheet_id)
+    .where(col(Sheet.period_id) == bindparam("period"))
+)
+
+
 def load_period_appraisals(session: Session, period: Period) -> dict[int, dict[str, Recognised]]:
     """Load a period's appraisals by sheet id and item code."""
     recognitions: dict[int, dict[str, Recognised]] = {}
-    query = (
-        select_columns(
-            Appraisal.sheet_id,
-            Appraisal.code,
-            Appraisal.points,
-            Appraisal.answer,
-            Appraisal.reason,
-        )
-        .join(Sheet, col(Sheet.id) == Appraisal.sheet_id)
-        .where(col(Sheet.period_id) == period.id)
-    )
-    for sheet_id, code, points, answer, reason in session.execute(query).all():
-        given = from_json(answer) if answer is not None else None
-        recognitions.setdefault(sheet_id, {})[code] = Recognised(points, given, reason)
+    rows = fetch_prepared(session, _APPRAISALS, period=period.id)
+    for sheet_id, code, points, answer, reason in rows:
+        recognitions.setdefault(sheet_id, {})[code] = _read_appraisal(points, answer, reason)
     return recognitions
+
+
+@lru_cache(maxsize=5000)
+def _read_appraisal(points: Decimal | None, answer: str | None, reason: str) -> Recognised:
+    """Convert a stored appraisal. Cached, since most of a period's are alike."""
+    return Recognised(points, from_text(answer) if answer is not None else None, reason)
 
 
 def _standing(
