@@ -21,7 +21,7 @@ pytestmark = pytest.mark.in_ci
 STEPS = {
     "tổng kết năm 2027 chưa có ngày": "date",
     "Mở đợt tự chấm điểm Tổng kết": "scoring",
-    "Mở biểu quyết bảng điểm": "appraisal",
+    "Chốt tự chấm điểm": "appraisal",
     "Bắt đầu thẩm định": "appraisal",
     "Mở bảng điểm": "table",
 }

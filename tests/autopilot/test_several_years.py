@@ -50,7 +50,8 @@ async def live(empty_url, tmp_path, monkeypatch):
             stale = {day: tasks for day, tasks in life.homes.items() if tasks}
             assert stale == {}, str(stale)
             assert list_missing_reminders(life) == []
-            assert list_texts(life, "(?s)Kính nhắc.*Chốt tự chấm") == []
+            advice = list_texts(life, "(?s)Kính nhắc.*Chốt tự chấm")
+            assert len(advice) <= len(life.stage.rows(Period)), "closing is advised only once"
             assert list_texts(life, "trù bị") == []
             sheets = life.stage.rows(Sheet)
             assert [x for x in sheets if x.unit_id != 1 and x.state != SheetState.SUBMITTED] == []
