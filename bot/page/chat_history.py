@@ -67,7 +67,9 @@ _LETTERS = (
 )
 _FAREWELLS = _LETTERS.where(col(QueuedLetter.kind).in_(sorted(FAREWELL_LETTERS)))
 _SHOWN = _LETTERS.subquery()
-_NEW_LETTERS = select_columns(_SHOWN.c.screen).where(_SHOWN.c.seen_at.is_(None), ~_SHOWN.c.is_own)
+_NEW_LETTERS = select_columns(_SHOWN.c.kind, _SHOWN.c.screen).where(
+    _SHOWN.c.seen_at.is_(None), ~_SHOWN.c.is_own
+)
 
 Replies = Sequence[Row[Any]]
 
@@ -96,14 +98,14 @@ def list_letters(
             is_missed=last_act is not None and row.made_at <= last_act,
         )
         for row in reversed(rows)
-        if not _warns_of_device(row.screen, turn.device)
+        if not _warns_of_device(row, turn.device)
     ]
 
 
 def count_new_letters(session: Session, chat_id: int, device: str) -> int:
     """Count the letters that `list_letters` calls unread, for somebody who has a seat."""
     rows = fetch_prepared(session, _NEW_LETTERS, chat=chat_id)
-    return sum(not _warns_of_device(row.screen, device) for row in rows)
+    return sum(not _warns_of_device(row, device) for row in rows)
 
 
 def _is_current(letter: Row[Any], last_act: datetime | None) -> bool:
@@ -115,9 +117,10 @@ def _is_current(letter: Row[Any], last_act: datetime | None) -> bool:
     return bool(max(letter.made_at, letter.seen_at) > last_act)
 
 
-def _warns_of_device(screen: StoredScreen, device: str) -> bool:
+def _warns_of_device(letter: Row[Any], device: str) -> bool:
     """Tell whether a letter is the warning about this browser, which is meant for the others."""
-    return any(button.get("to") == f"ways.end:{device}" for row in screen["rows"] for button in row)
+    routes = (button.get("to") for row in letter.screen["rows"] for button in row)
+    return letter.kind == "new-way" and f"ways.end:{device}" in routes
 
 
 def add_replies(turn: Turn, view: View, replies: Replies, key: BrowserKey) -> View:

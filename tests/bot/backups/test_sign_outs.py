@@ -39,7 +39,7 @@ from models.shared.dates import local_date
 from tests.bot.backups.backup_helpers import config_of, flat, unheard  # noqa: F401 - a fixture
 from tests.bot.cli_helpers import run
 from tests.kills.absence_helpers import make_backup, restore
-from tests.stage import Stage
+from tests.stage import EVERYBODY, Stage
 from tests.zalo.platforms import Zalo
 
 TELEGRAM, COLLEAGUE = 7001, 7002
@@ -324,6 +324,15 @@ async def test_the_notice_lists_her_devices_and_asks_only_leaders_to_check(stage
     assert all("Telegram" in text for text in notices)
     await leader.tap("Đăng xuất: Chrome, Android")
     assert stage.rows(Device) == []
+
+
+@pytest.mark.parametrize("by_page", [EVERYBODY])
+async def test_the_notice_is_shown_in_a_browser_that_it_lists(stage, tmp_path):
+    member = await stage.joins("Kho bạc")
+    make_backup(stage, tmp_path)
+    await restore(stage, tmp_path)
+
+    assert ["khôi phục từ bản sao lưu" in text for text in member.texts].count(True) == 1
 
 
 async def test_in_zalo_a_plain_yes_to_the_notice_signs_nobody_out(stage, tmp_path):
