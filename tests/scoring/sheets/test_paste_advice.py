@@ -140,8 +140,9 @@ async def test_a_table_is_previewed_while_its_picture_waits(stage):
         ("\n".join(LINES[:5]), ASKS_FOR_REST),
         ("\n".join(LINES[:3] + LINES[4:]), ASKS_FOR_COLUMN),
         (SHORT_TABLE.replace("30\t27\nII", "30\t\nII"), "ví dụ I.2=30 điểm"),
+        ("Năm trước\tĐiểm trừ\tTự chấm\n35\t4\t36\n28\t3\t27\n9\t0\t10", ASKS_FOR_COLUMN),
     ],
-    ids=["last rows", "middle row", "empty cell"],
+    ids=["last rows", "middle row", "empty cell", "no names"],
 )
 async def test_the_advice_fits_what_is_missing(stage, text, advice):
     unit = await open_sheet(stage)

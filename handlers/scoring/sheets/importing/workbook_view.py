@@ -193,6 +193,8 @@ def render_preview(
         layout = replace(layout, title=title, body=_describe_paste(view, preview, preview.paste, t))
         if len(preview.unread) == len(view.items):
             layout = replace(layout, figure=None)
+        elif not (preview.changes or invalid):
+            layout = replace(layout, status=None)
     rows = (
         *_offer_applying(view, preview, t),
         *current_page.turning,

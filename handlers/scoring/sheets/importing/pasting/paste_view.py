@@ -35,9 +35,8 @@ def name_open_items(
         return ColumnNeeded().said(t)
     missing = set(unread).intersection(view.totals.missing)
     lost = missing.difference(paste.rest_codes, paste.blank_codes)
-    if len(unread) == len(view.items) and not view.loaded.table.standard_codes <= {
-        *paste.rest_codes
-    }:
+    is_only_top = paste.rest_until and view.loaded.table.standard_codes <= {*paste.rest_codes}
+    if len(unread) == len(view.items) and not is_only_top:
         return t(
             "No self-scores were found. Please copy only the column “Self-score” and paste it here."
         )
