@@ -56,6 +56,8 @@ def describe_who_counted_ballots(result: Result, t: Translator) -> Markup:
     """Say which units counted the paper ballots; nothing for any other vote."""
     if not result.tellers:
         return Markup()
+    if result.are_slips_confirmed:
+        return t("Figures confirmed by: %(units)s.", units=t.joined(result.tellers))
     return t("Counted by: %(units)s.", units=t.joined(result.tellers))
 
 

@@ -10,6 +10,7 @@ from models.meetings.tables import Meeting, is_written_up
 from models.people.access import Actor, list_own_unit_ids
 from models.record.rules import hash_value
 from models.shared.audit import Audit
+from models.shared.audit_verbs import SLIPS_ENTERED
 from models.voting.queries.conferences.programme import list_motions
 from models.voting.queries.due_decisions import Decision
 from models.voting.queries.motion import list_roll
@@ -26,8 +27,6 @@ from models.voting.tables import Motion, MotionState, PaperCount, ReviewSession
 
 WRITTEN_UP = "written-up"
 """The kind of the record's entry, and the verb of the audit log, for each recorded write-up."""
-SLIPS_ENTERED = "slips-entered"
-"""The verb under which the audit log keeps the head's figures of a vote on slips."""
 DECISIONS = {
     HallMatter.TABLE: Decision.TABLE,
     HallMatter.HONOURS: Decision.HONOURS,

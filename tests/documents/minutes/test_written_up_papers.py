@@ -11,7 +11,9 @@ from models.pledges.tables import Agreement, AgreementWord
 from models.scoring.tables import Sheet
 from models.voting.actions.counting import number_count_minutes
 from models.voting.queries.minutes import count_minutes
+from models.voting.rules.motion import VotingForm
 from models.voting.rules.write_up import HallMatter, PointChange, Way
+from models.voting.tables import Motion
 from tests.documents.minutes.minutes_helpers import split_annex, words
 from tests.documents.papers import VI
 from tests.documents.rendering_helpers import render_count_minutes_docx
@@ -57,6 +59,10 @@ async def test_a_write_up_of_the_same_afternoon_prints_only_the_start(stage):
     assert "Ngày họp: 15/12/2026." in counted
     assert re.findall(r"\S+ \S+ \d\d:\d\d", counted) == ["xong lúc 15:50"]
     assert "Số liệu phiếu giấy được ghi lại sau cuộc họp" in counted
+
+    [slips] = stage.rows(Motion, form=VotingForm.PAPER)
+    await show(head, f"results.show:{slips.id}")
+    assert "Đơn vị xác nhận số liệu:" in head.card
 
 
 async def test_a_later_write_up_keeps_the_changed_points_and_the_meetings_day(either_stage):

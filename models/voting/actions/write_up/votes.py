@@ -8,6 +8,7 @@ from models.meetings.tables import Meeting
 from models.people.actions.audit_log import log_action
 from models.people.queries.members import member_units
 from models.people.rules.consent import ANSWER_DAYS
+from models.shared.audit_verbs import SLIPS_ENTERED
 from models.shared.dates import end_of_working_day, local_date
 from models.voting.actions.conferences.voting_method import apply_manner
 from models.voting.actions.opening import open_motions
@@ -17,7 +18,6 @@ from models.voting.actions.witnessing import count_or_ask
 from models.voting.actions.write_up.closing import count_agreed_slips
 from models.voting.actions.write_up.recorder import Recorder
 from models.voting.queries.motion import list_roll
-from models.voting.queries.write_up import SLIPS_ENTERED
 from models.voting.refusals import (
     CountsDoNotAddUp,
     FiguresNeeded,
