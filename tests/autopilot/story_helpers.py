@@ -303,6 +303,11 @@ class Life(PeriodDriver):
         )
         self.minutes.append(Paper(self.today, minutes.roll.title, minutes.chair.unit))
 
+        held = [x for x in self.conferences if x.day <= self.today][-1]
+        if held.code is YEAR_END:
+            head = self.people[self.find_year_head(held.year)]
+            await self.record_successor(head, held.year + 1)
+
     def turn_to(self, conference):
         self.year = conference.year
         [period] = self.stage.rows(Period, year=conference.year, code=conference.code)

@@ -102,7 +102,7 @@ async def test_an_averaged_year_is_due_only_once_its_quarters_are_locked(either_
 
     assert year.rung_for(YearStep.YEAR_REPORT) == []
     assert "/4 · Tổng kết năm 2026" not in head.card
-    [schedule] = [text for text in member.texts if "giải trình" in text.lower()]
+    [schedule] = [text for text in member.texts if text.startswith("Các thời hạn")]
     assert "21/12" not in schedule
 
     quarter.close()
