@@ -107,7 +107,7 @@ def _list_open_topics(meeting: PastMeeting) -> Iterator[Topic]:
         yield Topic.DAY
     if not draft.place:
         yield Topic.PLACE
-    if meeting.takes_chair and not (draft.chair or meeting.knows_signer):
+    if meeting.takes_chair and not (draft.chair or meeting.signer):
         yield Topic.CHAIR
     if draft.absent is None and not meeting.is_roll_settled:
         yield Topic.ABSENT

@@ -147,10 +147,11 @@ class PastMeeting:
         return self.stored is None or self.stored.acting_unit_id is None
 
     @cached_property
-    def knows_signer(self) -> bool:
-        """Whether the head has said before who chairs and signs in the meeting's year."""
+    def signer(self) -> str:
+        """Who chairs and signs in the meeting's year; empty if the head has not said."""
         day = local_date(self.draft.held_at or self.turn.now)
-        return find_signer(self.turn.session, self.cluster.id, self.occasion.year, day) is not None
+        signer = find_signer(self.turn.session, self.cluster.id, self.occasion.year, day)
+        return signer.name if signer else ""
 
     @cached_property
     def review(self) -> ReviewState | None:

@@ -36,7 +36,7 @@ def _list_details(meeting: PastMeeting) -> list[Topic]:
     is_asked = {
         Topic.DAY: meeting.begun is None,
         Topic.PLACE: True,
-        Topic.CHAIR: meeting.takes_chair and not meeting.knows_signer,
+        Topic.CHAIR: meeting.takes_chair and not meeting.signer,
     }
     return [topic for topic in is_asked if is_asked[topic]]
 

@@ -96,7 +96,7 @@ def render_refused(past: PastMeeting, refusal: Refusal) -> Screen:
     draft = past.draft
     absent = [unit for unit in past.invited.values() if unit not in past.present.values()]
     lines: dict[str, Markup] = {
-        Topic.CHAIR: join_lines(draft.chair),
+        Topic.CHAIR: join_lines(draft.chair or past.signer),
         Topic.ABSENT: describe_attendance(len(past.invited), absent, t),
     }
     for matter in past.due:

@@ -10,11 +10,13 @@ from sqlalchemy import delete
 from bot.jobs.unattended_votes import settle_unattended_votes
 from handlers.i18n import translator
 from handlers.meetings.meeting_letters_view import propose_title
+from models.elections.actions.succession import name_successor
 from models.meetings.actions.meeting import call_meeting, create_draft
 from models.meetings.actions.review_deadlines import adopt_schedule, propose_schedule
 from models.meetings.actions.rollcall import end_meeting
 from models.meetings.queries.meeting_year import choose_meeting_year
 from models.meetings.queries.rollcall import load_roll_call
+from models.meetings.tables import Meeting, MeetingKind
 from models.people.tables import Cluster
 from models.scoring.tables import Period, PeriodCode
 from models.shared.dates import is_working, local_date, working_day_by, working_day_from
@@ -28,7 +30,6 @@ from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.steps import at_hour
 from tests.autopilot.home_helpers import find_stale_task
 from tests.autopilot.years_helpers import (
-    UNITS,
     Mornings,
     connect_and_invite,
     create_cluster,
@@ -268,12 +269,13 @@ class Life(PeriodDriver):
             await person.choose("Đã họp rồi", "Chỉ đánh dấu đã họp")
             held = [x for x in self.conferences if x.day < self.today][-1]
             if held.code is YEAR_END:
-                await self.record_successor(person, held.year + 1)
+                await self.record_successor(held.year + 1)
+                await self.mornings.deliver()
 
-    async def record_successor(self, person, year):
+    async def record_successor(self, year):
+        self.year = year - 1
         place = self.find_year_head(year)
-        await person.send("menu")
-        await person.choose("Ghi nhận đơn vị trưởng", UNITS[place], "Ghi nhận")
+        self.act(name_successor, 1, self.year, place + 1, None)
         begins_on = date(year, 8 if self.story.is_school else 1, 1)
         self.terms[max(begins_on, self.today + timedelta(days=1))] = place
 
@@ -302,6 +304,9 @@ class Life(PeriodDriver):
             lambda s: load_minutes(s, load_roll_call(s, self.head(s), meeting_id, self.today))
         )
         self.minutes.append(Paper(self.today, minutes.roll.title, minutes.chair.unit))
+        (meeting,) = self.stage.rows(Meeting, id=meeting_id)
+        if meeting.kind is MeetingKind.YEAR_END:
+            self.plan(self.today, self.record_successor, meeting.year + 1)
 
         held = [x for x in self.conferences if x.day <= self.today][-1]
         if held.code is YEAR_END:

@@ -206,7 +206,6 @@ async def test_without_a_day_the_head_is_asked_for_one_and_nothing_is_overdue(st
         await run_on(stage, 2026, 12, day)
     letters = [text for text in head.texts[1:] if "chưa có ngày mới" in text]
     assert len(letters) == 1
-    assert count_texts(head, "Chưa có kết quả bầu") == 0
     dossiers = [duty.is_overdue(stage.clock()) for duty in year.rung_for("dossier")]
     assert dossiers == ([False] if way == "after the lock" else [])
 

@@ -129,7 +129,7 @@ async def test_without_a_conference_only_the_successor_is_asked_for(either_stage
 
     assert Year(stage, 2026).state(YearStep.YEAR_REVIEW).is_waived
     assert count_texts(head, "đã họp chưa") == 0
-    assert count_texts(head, "Chưa có kết quả bầu") == 1
+    assert count_texts(head, "Chưa có Cụm trưởng mới") == 1
 
 
 async def test_home_turns_to_a_year_end_that_has_no_date_yet(stage):

@@ -179,9 +179,8 @@ async def begin_empty_meeting_during_election_from_afar(stage):
     meeting.by(mark_units_present, meeting.id, {meeting.unit("Cục Thuế")})
 
 
-async def reject_table_before_a_meeting_that_has_passed(stage):
-    stage.do(lambda session: edit_honours(session, lambda _honours: []))
-    await reject_table_without_a_meeting(stage)
+async def decide_from_afar_before_a_meeting_that_has_passed(stage):
+    await refuse_honours_and_elect_another_unit_without_a_meeting(stage)
     Gathering(stage).change({MeetingField.PLACE: "Hội trường tầng 2"})
     stage.clock.set(STARTS + timedelta(days=3))
 
@@ -304,7 +303,7 @@ DECIDED_STATES = {
     begin_empty_meeting_during_election_from_afar: [
         Sweep("voting.show:2", ("voting.open_votes",), {"voting.void"}),
     ],
-    reject_table_before_a_meeting_that_has_passed: [
+    decide_from_afar_before_a_meeting_that_has_passed: [
         Sweep("writeup.show:1:year_end:2026:1", ("write_up",), {"writeup.record"}),
     ],
     write_up_another_head: [Sweep("writeup.show:1:preparatory:2026:0", ("write_up",), set())],

@@ -2,7 +2,6 @@
 
 import re
 import sqlite3
-from collections import ChainMap
 from contextlib import closing, suppress
 from copy import deepcopy
 from dataclasses import dataclass, replace
@@ -41,7 +40,7 @@ READING_TIME = timedelta(seconds=2)
 NEW_YEARS_EVE = datetime(2026, 12, 31, 3, tzinfo=UTC)
 MID_TERM = date(2027, 6, 1)
 PAGE_BYTES = 4096
-HANDLERS = ChainMap(on.ROUTES, on.ACTS, on.IDEMPOTENT_ACTS, on.ANSWERS, on.FORMS, on.FILES)
+TABLES = (on.ROUTES, on.ACTS, on.IDEMPOTENT_ACTS, on.ANSWERS, on.FORMS, on.FILES)
 WORD = re.compile(r"(?![a-f]+$)[a-z_]{2,15}")
 """An argument that says what a button does, unlike an id, a hash or a secret ballot's token."""
 
@@ -62,7 +61,7 @@ class Move:
 
     def belongs_to(self, packages):
         """Say whether one of these packages of `handlers` serves the move. Time passes in all."""
-        handler = HANDLERS.get(self.route)
+        handler = next((table[self.route] for table in TABLES if self.route in table), None)
         module = handler.__module__.removeprefix("handlers.") if handler else ""
         return self.event is None or module.startswith(packages)
 

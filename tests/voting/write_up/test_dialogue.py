@@ -16,6 +16,7 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
 from models.voting.tables import Motion, MotionState
 from tests.meetings.meetings import STARTS, Gathering
+from tests.one_person.decided_states import reject_table_without_a_meeting
 from tests.page.visitor import Visitor, served
 from tests.scoring.way import PeriodDriver
 from tests.voting.write_up.write_up_helpers import CONTENTS, ENTERED, PHOTO, PastConference
@@ -155,6 +156,27 @@ async def test_a_meeting_that_was_abandoned_keeps_its_roll(stage):
     await head.tap("Ghi cuộc họp")
 
     assert [len(past.votes.open_votes(motion.id)) for motion in past.motions] == [8]
+
+
+@pytest.mark.parametrize("way", ["Giơ tay, đồng ý hết", "Thống nhất", "Chưa quyết định"])
+async def test_a_table_that_the_units_rejected_is_not_approved_by_a_write_up(stage, way):
+    head = await stage.head()
+    await reject_table_without_a_meeting(stage)
+    meeting = Gathering(stage)
+    stage.clock.set(ENTERED)
+    await stage.later(seconds=40)
+    for text in ("đã họp rồi", VENUE, "không ai"):
+        await head.send(text)
+    for matter in ("honours", "head", "deputy"):
+        await head.tap_data(f"writeup.pick:1:year_end:2026:1:way:{matter}:later")
+    await head.tap(way)
+    await head.send("chưa")
+
+    if "Ghi cuộc họp như trên" in head.buttons:
+        await head.tap("Ghi cuộc họp")
+
+    assert (stage.rows(Period)[0].stage, len(stage.rows(Motion))) == (Stage.REVIEW, 1)
+    assert (meeting.row.closed_at is not None) is (way == "Chưa quyết định")
 
 
 async def hold_in_zalo(stage, kind):
