@@ -15,9 +15,9 @@ from sqlalchemy import DateTime, Float, Numeric
 
 from bot.config import Config
 from bot.page.worksheets.grid_transactions import GRIDS
-from handlers import routing_tables
 from handlers.i18n import LOCALES, translator
 from handlers.route import LIMIT, decode_moment, encode_moment, pack, unpack
+from handlers.routing_tables import on
 from models.people.outbox import GROUP_NEWS
 from models.people.rules.consent import ConsentKind, SeatChange
 from models.schema import METADATA
@@ -204,15 +204,15 @@ def test_every_route_in_a_button_exists():
             word = node.value if isinstance(node, ast.Constant) else None
             if isinstance(word, str) and re.fullmatch(r"[a-z]+\.(?!po$|toml$|typ$)[a-z]+", word):
                 named.add(word)
-    shown = {*routing_tables.ROUTES, *routing_tables.ACTS, *routing_tables.IDEMPOTENT_ACTS}
-    known = shown | {*routing_tables.ANSWERS, *routing_tables.FORMS, *routing_tables.FILES, *GRIDS}
+    shown = {*on.ROUTES, *on.ACTS, *on.IDEMPOTENT_ACTS}
+    known = shown | {*on.ANSWERS, *on.FORMS, *on.FILES, *GRIDS}
 
     assert named <= known
 
 
 def test_no_route_both_shows_and_acts():
-    assert not set(routing_tables.ROUTES) & set(routing_tables.ACTS)
-    assert not {*routing_tables.ROUTES, *routing_tables.ACTS} & set(routing_tables.IDEMPOTENT_ACTS)
+    assert not set(on.ROUTES) & set(on.ACTS)
+    assert not {*on.ROUTES, *on.ACTS} & set(on.IDEMPOTENT_ACTS)
 
 
 def test_every_letter_that_is_owed_can_be_worded():
@@ -234,8 +234,8 @@ def test_every_letter_that_is_owed_can_be_worded():
         and isinstance(node.args[place], ast.Constant)
     }
 
-    assert owed == set(routing_tables.LETTERS)
-    assert routing_tables.DAYTIME_LETTERS | set(routing_tables.FOLLOW_UPS) <= owed
+    assert owed == set(on.LETTERS)
+    assert {*on.LETTER_TRAITS, *on.FOLLOW_UPS} <= owed
 
 
 def test_every_notice_that_a_group_is_owed_can_be_worded():
@@ -246,8 +246,8 @@ def test_every_notice_that_a_group_is_owed_can_be_worded():
         if isinstance(node, ast.Call) and getattr(node.func, "id", "") == "enqueue_group_letter"
     }
 
-    assert {*owed, GROUP_NEWS} == set(routing_tables.GROUP_LETTERS)
-    assert not owed & set(routing_tables.LETTERS)
+    assert {*owed, GROUP_NEWS} == set(on.GROUP_LETTERS)
+    assert not owed & set(on.LETTERS)
 
 
 def test_the_longest_payload_fits_a_button():

@@ -21,7 +21,7 @@ from handlers.home.account import logins_view, notifications_view
 from handlers.i18n import choose_translator
 from handlers.meetings.invitation_reply import make_public_calendar_file
 from handlers.reminders import notification_text
-from handlers.routing_tables import FAREWELL_LETTERS
+from handlers.routing_tables import on
 from handlers.turn import Turn
 from models.people import access
 from models.people.actions.channels.notification_addresses import (
@@ -254,7 +254,7 @@ def render_alert(turn: Turn, letters: Sequence[Letter]) -> notification_text.Ale
     After a bug the alert has no details, so that the person still hears of the letters.
     """
     if not turn.is_seated:
-        letters = [letter for letter in letters if letter.kind in FAREWELL_LETTERS]
+        letters = [letter for letter in letters if on.get_letter_traits(letter.kind).farewell]
         if not letters:
             return None
     try:

@@ -31,7 +31,7 @@ from bot.page.vote_echoes import find_echoes
 from bot.turns.browser_replies import RECENT
 from handlers import formatting
 from handlers.route import is_ballot_route
-from handlers.routing_tables import FAREWELL_LETTERS
+from handlers.routing_tables import on
 from handlers.turn import Turn
 from models.shared.dates import local_date
 from models.shared.messaging_tables import Letter as QueuedLetter
@@ -65,7 +65,8 @@ _LETTERS = (
     .order_by(col(PageLetter.id).desc())
     .limit(LETTERS_SHOWN)
 )
-_FAREWELLS = _LETTERS.where(col(QueuedLetter.kind).in_(sorted(FAREWELL_LETTERS)))
+_FAREWELL_KINDS = sorted(kind for kind, traits in on.LETTER_TRAITS.items() if traits.farewell)
+_FAREWELLS = _LETTERS.where(col(QueuedLetter.kind).in_(_FAREWELL_KINDS))
 _SHOWN = _LETTERS.subquery()
 _NEW_LETTERS = select_columns(_SHOWN.c.kind, _SHOWN.c.screen).where(
     _SHOWN.c.seen_at.is_(None), ~_SHOWN.c.is_own

@@ -32,7 +32,7 @@ from bot.page.vote_auto_open import TabFollower
 from bot.sending.page_letters import mark_letters_seen
 from bot.turns.browser_replies import find_reply, is_complete, is_served, list_replies
 from handlers.route import is_ballot_route, url_of
-from handlers.routing_tables import accepts_invitation
+from handlers.routing_tables import on
 from handlers.turn import Turn
 from handlers.voting.casting.ballot_routes import is_ballot_paper
 from models.shared.dates import local_date
@@ -136,7 +136,7 @@ class Talk:
             replies = _list_replies_from(turn, ids)
             screens = self._make_screens(turn, key)
             route = replies[0].route if replies else screens.latest_route
-            joins = accepts_invitation(posted.marks.get("to", ""))
+            joins = on.accepts_invitation(posted.marks.get("to", ""))
             if joins and turn.person and (wanted := self._visits.get_postponed(request)):
                 route = screens.resume(wanted).view.route
             return replies, screens.resume(route, replies) if FRAGMENT in request.headers else route

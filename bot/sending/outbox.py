@@ -28,13 +28,7 @@ from bot.sending.screen_json import serialize_screen
 from handlers.i18n import choose_translator, load_cluster_translator
 from handlers.intents.letter_replies import list_reply_routes
 from handlers.reminders.letters import write_letter
-from handlers.routing_tables import (
-    CALLING_LETTERS,
-    DAYTIME_LETTERS,
-    FAREWELL_LETTERS,
-    FOLLOW_UPS,
-    GROUP_LETTERS,
-)
+from handlers.routing_tables import on
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.people import access
@@ -216,7 +210,11 @@ def _carry_out(blank: Turn, letter: Letter) -> Letter | None:
 def waits_for_daytime(letter: Letter, now: datetime) -> bool:
     """Say whether a letter and its notification keep out of their reader's quiet hours."""
     is_personal = letter.person_id is not None
-    return is_personal and letter.kind in DAYTIME_LETTERS and not is_promised_now(letter, now)
+    return (
+        is_personal
+        and on.get_letter_traits(letter.kind).daytime
+        and not is_promised_now(letter, now)
+    )
 
 
 def _prepare_letter(blank: Turn, letter: Letter) -> OutgoingLetter | None:
@@ -310,7 +308,7 @@ def claim_outdated_letters(
     """
     # Calls come last, because most of them turn out to need no edit.
     stale = (
-        select(Letter).where(Letter.stale).order_by(col(Letter.kind).in_(sorted(CALLING_LETTERS)))
+        select(Letter).where(Letter.stale).order_by(col(Letter.kind).in_(on.list_calling_letters()))
     )
     rows = _lock_unheld_letters(session, stale, now, EDITS_AT_ONCE)
     blank = _make_blank_turn(session, now, rng, bot_name, page)
@@ -368,7 +366,7 @@ def _render_follow_up(turn: Turn, letter: Letter) -> Screen | None:
         return None
     if is_watched(letter):
         return render_retired_call(turn, letter)
-    follow = FOLLOW_UPS.get(letter.kind)
+    follow = on.FOLLOW_UPS.get(letter.kind)
     if follow is None:
         return None
     return follow(turn, letter.params, [(key, words) for key, words in letter.tells])
@@ -439,12 +437,12 @@ def record_letter_edits(session: Session, letters: Iterable[OutgoingLetter], now
 
 def _render_letter(turn: Turn, letter: Letter) -> Screen | None:
     """Call the letter's writer; None if it is no longer true or no longer concerns the reader."""
-    if turn.private and not turn.is_seated and letter.kind not in FAREWELL_LETTERS:
+    if turn.private and not turn.is_seated and not on.get_letter_traits(letter.kind).farewell:
         return None
     if turn.private:
         return write_letter(turn, letter.kind, letter.params)
     try:
-        return GROUP_LETTERS[letter.kind](turn, letter.params)
+        return on.GROUP_LETTERS[letter.kind](turn, letter.params)
     except Refusal:
         return None
 

@@ -13,7 +13,7 @@ from sqlmodel import Session, col, select
 from handlers.navigation import make_home_row
 from handlers.reminders.letters import write_letter
 from handlers.route import is_home
-from handlers.routing_tables import CALLING_LETTERS
+from handlers.routing_tables import on
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.people.tables import Mandate
@@ -25,7 +25,7 @@ _SHOWN = "shown_text"
 
 def watch_call(letter: Letter, screen: Screen) -> None:
     """Keep a letter's text for its retirement, if it calls for something by a button."""
-    if letter.kind in CALLING_LETTERS and not all(is_home(x.to) for x in screen.buttons):
+    if on.get_letter_traits(letter.kind).calls and not all(is_home(x.to) for x in screen.buttons):
         letter.params = {**letter.params, _SHOWN: str(screen.text)}
 
 
@@ -57,7 +57,7 @@ def recheck_cluster_calls(session: Session, cluster_ids: Collection[int]) -> Non
 
 def recheck_calls(session: Session, *conditions: ColumnElement[bool]) -> None:
     """Have the calls written again that are not retired yet."""
-    is_call = col(Letter.kind).in_(sorted(CALLING_LETTERS))
+    is_call = col(Letter.kind).in_(on.list_calling_letters())
     # Whoever has locked a letter may be waiting for a row that this transaction holds.
     calls = select(Letter.id).where(col(Letter.open), is_call, *conditions)
     free = calls.with_for_update(key_share=True, skip_locked=True)

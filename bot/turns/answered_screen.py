@@ -17,8 +17,8 @@ from handlers.intents.readers.voting.typed_votes import (
     has_secret_vote,
     is_late_choice,
 )
-from handlers.on import LETTER_REPLIES, SCREEN_SUBJECTS
-from handlers.route import HOME, get_route_name, is_ballot_route
+from handlers.route import HOME, is_ballot_route
+from handlers.routing_tables import on
 from handlers.sheet_messages.message import is_sheet_field
 from handlers.sheet_messages.pastes import find_paste_destination
 from handlers.turn import Turn
@@ -104,9 +104,9 @@ def _has_open_question(turn: Turn, card: Card, letter_question: Card) -> bool:
     if is_notification(card.screen):
         return False
     is_ballot = any(marks_or_casts(button.to) for button in restore_buttons(card.screen))
-    is_asking = awaits_input(card) or is_ballot or get_route_name(card.route) in SCREEN_SUBJECTS
+    is_asking = awaits_input(card) or is_ballot or bool(on.get_traits(card.route).about)
     is_same_sheet = is_sheet_field(letter_question.asks) and card.topic == letter_question.topic
-    takes_any_text = LETTER_REPLIES.get(get_route_name(letter_question.route)) == "text"
+    takes_any_text = on.get_traits(letter_question.route).takes_reply == "text"
     return is_asking and (is_same_sheet or takes_any_text or _is_in_mind(turn, card))
 
 

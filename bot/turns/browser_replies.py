@@ -13,7 +13,7 @@ from bot.turns.events import Event
 from bot.turns.inbox import KEEP_DONE
 from handlers.home.typed_codes import is_meant_as_code
 from handlers.route import get_route_name, is_ballot_route
-from handlers.routing_tables import ACTS, AMENDING_ACTS, NEEDS, accepts_invitation
+from handlers.routing_tables import on
 from handlers.screen import Screen, to_plain_text
 from models.shared.messaging_tables import Card, Inbox, PageReply
 from models.shared.tables import execute_write, fetch_prepared, new_row, select_columns
@@ -58,9 +58,9 @@ def describe_answer(event: Event, card: Card) -> str:
     if event.kind == "filled":
         return _describe_amounts(event, card)
     name = get_route_name(event.text)
-    if name not in ACTS:
+    if name not in on.ACTS:
         return ""
-    amends = name in AMENDING_ACTS
+    amends = on.get_traits(name).amends
     answers = (
         button
         for row in card.screen.get("rows", ())
@@ -86,7 +86,7 @@ def record_reply(session: Session, event: Event, screen: Screen, now: datetime, 
     if screen.secret_version and not screen.files:
         return
     # Until a newcomer is seated, a PIN that he chose would be that of the browser's owner.
-    accepts = event.kind == "tap" and accepts_invitation(event.text)
+    accepts = event.kind == "tap" and on.accepts_invitation(event.text)
     content: dict[str, Any] = {
         "toast": screen.toast,
         "typed": echo.unused_text,
@@ -123,7 +123,7 @@ def record_reply(session: Session, event: Event, screen: Screen, now: datetime, 
 def _asks_for_files(event: Event) -> bool:
     """Tell a request for files from an act that only brings some along."""
     if event.kind == "tap":
-        return get_route_name(event.text) in NEEDS
+        return on.get_traits(event.text).needs is not None
     return event.kind == "text"
 
 

@@ -9,9 +9,8 @@ from bot.turns.events import Event, FileRef
 from bot.turns.waiting_inputs import load_waiting, shows_waiting_input
 from handlers.intents.conversation_keys import CONVERSATION_KEYS, Conversation
 from handlers.intents.current_screen import TypingPlace
-from handlers.on import ACTS, HOLDING, OVERVIEWS, SCREEN_SUBJECTS
 from handlers.route import get_route_name
-from handlers.routing_tables import ROUTES
+from handlers.routing_tables import on
 from handlers.sheet_messages.message import SentFile, ShownScreen
 from handlers.turn import Turn
 from handlers.voting.conference.back_to_chair import strip_return_route
@@ -44,7 +43,7 @@ def describe_place(
     """
     screen = get_seen_screen(event, card)
     buttons = restore_buttons(screen)
-    showing = [button for button in buttons if get_route_name(button.to) in ROUTES]
+    showing = [button for button in buttons if get_route_name(button.to) in on.ROUTES]
     actions = [button for button in buttons if button not in showing]
     last_reply = Conversation.load(turn.kept).last_reply
     return TypingPlace(
@@ -90,10 +89,13 @@ def awaits_input(card: Card) -> bool:
         return True
 
     name = get_route_name(card.route)
-    acts = [button for button in restore_buttons(card.screen) if get_route_name(button.to) in ACTS]
-    if not acts or name in OVERVIEWS:
+    acts = [
+        button for button in restore_buttons(card.screen) if get_route_name(button.to) in on.ACTS
+    ]
+    traits = on.get_traits(name)
+    if not acts or traits.overview:
         return False
-    return name in HOLDING or name in SCREEN_SUBJECTS or any(act.style for act in acts)
+    return bool(traits.holds or traits.about) or any(act.style for act in acts)
 
 
 def describe_file(file: FileRef) -> SentFile:

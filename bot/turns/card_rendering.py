@@ -11,7 +11,7 @@ from handlers.home.concerned_seat import name_concerned_seat
 from handlers.intents.conversation_keys import hide_conversation
 from handlers.intents.fields.unconfirmed_text import keep_conversation
 from handlers.route import get_route_name, unpack
-from handlers.routing_tables import FILES, ROUTES
+from handlers.routing_tables import on
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.casting.ballot_routes import (
@@ -27,7 +27,7 @@ from models.shared.refusals import Refusal
 
 def render_view(turn: Turn, name: str) -> Screen:
     """Call the handler of a route that changes nothing. An unknown name gets the home screen."""
-    handler = ROUTES.get(name, home.show_home)
+    handler = on.ROUTES.get(name, home.show_home)
     screen = handler(hide_conversation(strip_return_route(turn), name))
     return name_concerned_seat(turn, screen)
 
@@ -43,7 +43,7 @@ def render_card_route(turn: Turn, card: Card) -> Screen:
 
     # The step that has led here may have named the item that a photo proves.
     is_same_question = (screen.route, screen.asks) == (card.route, card.asks)
-    has_file_handler = get_route_name(card.takes) in FILES
+    has_file_handler = get_route_name(card.takes) in on.FILES
     keeps_file = is_same_question and has_file_handler and (screen.takes or turn.by_zalo)
     return replace(screen, beside=card.route, takes=card.takes if keeps_file else screen.takes)
 

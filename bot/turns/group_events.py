@@ -11,7 +11,7 @@ from bot.turns.events import Event
 from bot.turns.group_requests import pass_to_private_chat, read_question, read_request
 from bot.turns.outcome import Effects
 from handlers.route import get_route_name, unpack
-from handlers.routing_tables import IDEMPOTENT_ACTS
+from handlers.routing_tables import on
 from handlers.screen import TOAST_LIMIT, to_plain_text
 from handlers.turn import Turn
 from models.people import access
@@ -33,7 +33,7 @@ def handle_vote_press(turn: Turn, event: Event, update_id: int) -> Effects:
     """Cast a vote and answer its presser alone. No card is locked, so all can press at once."""
     overtaken_at = inbox.list_overtaking_times(turn.session, event.user_id, update_id, turn.now)
     _, args = unpack(event.text)
-    screen = IDEMPOTENT_ACTS[VOTE_ROUTE](replace(turn, args=args, overtaken_at=overtaken_at))
+    screen = on.IDEMPOTENT_ACTS[VOTE_ROUTE](replace(turn, args=args, overtaken_at=overtaken_at))
     return answer_presser(event, update_id, screen.toast, is_alert=turn.me.loud)
 
 

@@ -31,8 +31,8 @@ from bot.turns.waiting_inputs import (
 from handlers.intents import unsaved_input_view as view
 from handlers.intents.conversation_keys import Conversation, select_input
 from handlers.intents.withdrawals import is_cancelling, is_taking_back
-from handlers.on import HOLDING, ROUTES
 from handlers.route import get_route_name
+from handlers.routing_tables import on
 from handlers.screen import NoticeCue, Screen
 from handlers.turn import Turn
 from handlers.unsaved_input import ORDER_PART
@@ -104,7 +104,7 @@ class _InputGuard:
 
     def _remember(self, route: str, kept: Mapping[str, Any], asks: str) -> WaitingInput | None:
         """Store the input that a screen holds, in place of older input for the same things."""
-        if not Conversation.load(kept).proposal and get_route_name(route) not in HOLDING:
+        if not Conversation.load(kept).proposal and not on.get_traits(route).holds:
             return None
 
         kept = select_input(route, kept)
@@ -207,7 +207,8 @@ class _InputGuard:
             return reply
         others = [waiting for waiting in self._inputs if waiting is not held]
         for waiting in others:
-            is_drawn = get_route_name(waiting.route) in HOLDING  # no route draws a proposed text
+            # No route draws a proposed text.
+            is_drawn = on.get_traits(waiting.route).holds is not None
             if not (waiting.is_kept and is_drawn) or waiting.is_replaced_on(reply):
                 self._lose(waiting)
 
@@ -232,7 +233,7 @@ def _list_blocked_acts(reply: Screen, waiting: WaitingInput) -> list[str]:
     """List the buttons of a sheet's screen that would conclude an input's work at once."""
     if read_topic_id(reply.topic, sheet_topic) is None:
         return []
-    acts = (button.to for button in reply.buttons if get_route_name(button.to) not in ROUTES)
+    acts = (button.to for button in reply.buttons if get_route_name(button.to) not in on.ROUTES)
     return [act for act in acts if waiting.blocks(act)]
 
 

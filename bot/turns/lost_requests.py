@@ -12,7 +12,7 @@ from bot.database import Database
 from bot.sending.screen_json import restore_buttons
 from bot.turns.events import Event
 from handlers.route import get_route_name
-from handlers.routing_tables import ROUTES
+from handlers.routing_tables import on
 from models.people.refusals import LostByRestore, QuestionFromBackup
 from models.people.tables import identify_channel
 from models.shared.messaging_tables import Card
@@ -76,11 +76,11 @@ class LostTimes:
 def _is_harmless(event: Event) -> bool:
     """Say whether an event only asks for a screen that takes no id, or answers none."""
     if event.kind == "tap":
-        return event.text in ROUTES
+        return event.text in on.ROUTES
     return event.from_group or event.kind not in ("text", "filled", "file")
 
 
 def _has_question(card: Card) -> bool:
     """Say whether a card takes a text or a file, or offers an act that words could confirm."""
     routes = (get_route_name(button.to) for button in restore_buttons(card.screen) if button.to)
-    return bool(card.asks or card.takes) or any(route not in ROUTES for route in routes)
+    return bool(card.asks or card.takes) or any(route not in on.ROUTES for route in routes)

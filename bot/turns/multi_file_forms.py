@@ -2,7 +2,7 @@
 
 from bot.turns.events import Event
 from handlers.route import get_route_name
-from handlers.routing_tables import is_accepted_by
+from handlers.routing_tables import on
 from handlers.sheet_messages.files import UNASSIGNED_FILE_HANDLER
 from models.shared.messaging_tables import Card
 from models.shared.refusals import OneFileOnly
@@ -14,14 +14,14 @@ def check_file_count(event: Event, card: Card) -> None:
         event.update_id
         and event.file
         and event.file.album
-        and not is_accepted_by(_get_file_handler_name(card), "several files")
+        and not on.is_accepted_by(_get_file_handler_name(card), "several files")
     ):
         raise OneFileOnly
 
 
 def find_unused_text(event: Event, card: Card) -> str:
     """Return the text beside a file, if the screen will not read it."""
-    if event.file is None or is_accepted_by(_get_file_handler_name(card), "caption"):
+    if event.file is None or on.is_accepted_by(_get_file_handler_name(card), "caption"):
         return ""
     return event.file.caption
 

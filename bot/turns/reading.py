@@ -33,7 +33,7 @@ from handlers.intents.readers.voting.unchanged_screens import (
 from handlers.intents.slash_commands import serve_command_as_request
 from handlers.intents.typed_confirmations import TypedPress, confirm_joining
 from handlers.route import get_route_name
-from handlers.routing_tables import COMMANDS, ROUTES
+from handlers.routing_tables import on
 from handlers.screen import Screen
 from handlers.sheet_messages.message import Destination, Handling, ShownScreen, is_sheet_field
 from handlers.sheet_messages.pastes import find_paste_destination
@@ -70,7 +70,7 @@ def is_pasted_table(turn: Turn, event: Event, card: Card) -> bool:
 def has_handler(event: Event) -> bool:
     """Say whether a handler takes the whole command, with any words that follow its name."""
     command = find_advertised(event.command)
-    return event.command in COMMANDS and not (command and command.request and event.text)
+    return event.command in on.COMMANDS and not (command and command.request and event.text)
 
 
 def _read_text(turn: Turn, event: Event, card: Card) -> Meaning:
@@ -203,6 +203,6 @@ def _convert_reply(turn: Turn, event: Event, reply: Reply | TypedPress) -> Press
         return Say(keep_way_back(turn, reply))
     if not isinstance(reply, TypedPress):
         return Open(reply)
-    if event.from_group and get_route_name(reply.route) not in ROUTES:
+    if event.from_group and get_route_name(reply.route) not in on.ROUTES:
         raise NotUnderstood  # the group is told that its messages cast no vote
     return Press(quotes.propose_forwarded_press(reply.route) if event.is_forwarded else reply.route)

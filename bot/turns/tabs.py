@@ -21,7 +21,7 @@ from bot.turns.reading import is_pasted_table
 from handlers.home.draft_kinds import identify_draft
 from handlers.intents.fields.unconfirmed_text import keep_conversation
 from handlers.route import get_route_name, is_home, unpack
-from handlers.routing_tables import ACTS, ROUTES
+from handlers.routing_tables import on
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.conference.back_to_chair import keep_way_back, strip_return_route
@@ -50,7 +50,7 @@ def render_route(turn: Turn, card: Card, route: str) -> tuple[Screen, str]:
     Raises Refusal. The caller rolls back whatever the handler writes.
     """
     name, args = unpack(route)
-    if name not in ROUTES:
+    if name not in on.ROUTES:
         raise UnknownButton
     drafts = Drafts(replace(turn, kept=card.kept), card, route)
     here = [kept for at, kept in _list_positions(turn, card) if at == route]
@@ -77,7 +77,7 @@ def move_card_to_tab(turn: Turn, event: Event, card: Card) -> bool:
         return False
     card.route = event.seen
     card.kept = dict(kept or {})
-    if event.kind == "tap" and is_home(event.seen) and get_route_name(event.text) not in ACTS:
+    if event.kind == "tap" and is_home(event.seen) and get_route_name(event.text) not in on.ACTS:
         return True  # home is costly to draw, and hands nothing on to the screens that it opens
     screen = render_card_route(replace(turn, user_id=0), card)
     card.route = screen.route

@@ -14,8 +14,8 @@ from sqlmodel import col, select
 from bot.sending.screen_json import restore_buttons
 from bot.turns.drafts import KEPT_FOR
 from handlers.intents.conversation_keys import Conversation
-from handlers.on import CONCLUDING, HOLDING, NEEDS
 from handlers.route import get_route_name, is_home, unpack
+from handlers.routing_tables import on
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.unsaved_input import FILE_PART, UnsavedInput, describe_text
@@ -60,7 +60,7 @@ class WaitingInput:
 
     def blocks(self, route: str) -> bool:
         """Say whether a route would conclude the work to which this input belongs."""
-        if CONCLUDING.get(get_route_name(route)) != self.work:
+        if on.get_traits(route).concludes != self.work:
             return False
         return any(unpack(route)[1][:1] == (str(work_id),) for work_id in self.work_ids)
 
@@ -101,7 +101,7 @@ class InputWaits(Exception):  # noqa: N818 - a state of the turn, not an error
 
 def describe_input(turn: Turn, route: str, kept: Mapping[str, Any]) -> UnsavedInput | None:
     """Describe a screen's input as things stand now; None if it cannot be saved any more."""
-    describe = HOLDING.get(get_route_name(route))
+    describe = on.get_traits(route).holds
     at_screen = replace(turn, args=unpack(route)[1], kept=kept)
     try:
         unsaved = describe(at_screen) if describe else None
@@ -187,7 +187,7 @@ def end_input_by_field(turn: Turn, card: Card, asks: str, reply: Screen) -> None
 
 def check_nothing_waits(turn: Turn, card: Card, pressed: str) -> None:
     """Raise InputWaits if an act would pass over unsaved input, in any of the person's chats."""
-    if get_route_name(pressed) not in CONCLUDING:
+    if not on.get_traits(pressed).concludes:
         return
     inputs = [*_take_from_other_chats(turn, card, pressed), *load_waiting(turn, card)]
     inputs = [drop_overtaken(turn, x) if x.blocks(pressed) else x for x in inputs]
@@ -235,4 +235,4 @@ def _take_from_other_chats(turn: Turn, card: Card, pressed: str) -> list[Waiting
 
 
 def _can_be_shown(turn: Turn, waiting: WaitingInput) -> bool:
-    return not (turn.by_zalo and get_route_name(waiting.route) in NEEDS)
+    return not (turn.by_zalo and on.get_traits(waiting.route).needs)

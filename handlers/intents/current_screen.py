@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 
 from markupsafe import Markup
 
+from handlers import on
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.follow_ups import LastQuestion, recall_exchange
 from handlers.intents.interpretation import Request
@@ -22,8 +23,7 @@ from handlers.intents.reply_view import (
     render_reply,
 )
 from handlers.intents.request import extract_meaningful_words
-from handlers.on import CONCLUDING, HOLDING, OVERVIEWS
-from handlers.route import HOME, get_route_name, is_ballot_route, is_home, is_reply_route, unpack
+from handlers.route import HOME, is_ballot_route, is_home, is_reply_route, unpack
 from handlers.scoring.sheets.part import postpone_item, read_field_numbers
 from handlers.screen import Button, Screen
 from handlers.turn import Turn
@@ -94,7 +94,7 @@ class TypingPlace:
 
         That is so for an overview or an ended vote that waits for no text, file or confirmation.
         """
-        is_overview = get_route_name(self.route) in OVERVIEWS
+        is_overview = on.get_traits(self.route).overview
         is_busy = self.asks or self.awaits_file or self.holds_input
         return self.is_in_telegram and not is_busy and (is_overview or self.shows_ended_vote)
 
@@ -122,7 +122,7 @@ class TypingPlace:
     @property
     def awaits_confirmation(self) -> bool:
         """Whether the screen reads back unsaved input, and its route declares `holds=`."""
-        return self.has_waiting_input and get_route_name(self.route) in HOLDING
+        return self.has_waiting_input and on.get_traits(self.route).holds is not None
 
     @property
     def exchange(self) -> LastQuestion:
@@ -208,7 +208,7 @@ def find_labelled_route(buttons: Sequence[Button], words: Words) -> str:
 def reply_aside(turn: Turn, place: TypingPlace, requests: list[Request]) -> Screen | ScreenOpening:
     """Answer requests in a notice above the present screen, which stays open."""
     answered = requests[0].offers[0].to if requests[0].is_sure else ""
-    if place.awaits_confirmation and get_route_name(answered) in CONCLUDING:
+    if place.awaits_confirmation and on.get_traits(answered).concludes:
         # A button to it would only lead to the request to settle the input first.
         return ScreenOpening(requests[0].offers[0], is_explicit=True)
 

@@ -6,14 +6,14 @@ A letter only leads to the screen that asks. That screen declares `takes_reply=`
 from collections.abc import Sequence
 from typing import assert_never
 
+from handlers import on
 from handlers.deadlines import parse_deadline
 from handlers.home.typed_codes import is_meant_as_code
 from handlers.intents.follow_ups import LastQuestion
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.splitting import read_message
 from handlers.intents.request import extract_meaningful_words
-from handlers.on import LETTER_REPLIES
-from handlers.route import get_route_name, is_ballot_route, pack, unpack
+from handlers.route import is_ballot_route, pack, unpack
 from handlers.scoring.sheets.typed_lines import MAX_TYPED_LENGTH
 from handlers.turn import Turn
 from models.scoring.rules.typed_figures import rewrite_colon_pairs, split_figure_list
@@ -28,7 +28,7 @@ def list_reply_routes(routes: Sequence[str]) -> list[str]:
     """
     if any(map(is_ballot_route, routes)):
         return []
-    return [route for route in dict.fromkeys(routes) if get_route_name(route) in LETTER_REPLIES]
+    return [route for route in dict.fromkeys(routes) if on.get_traits(route).takes_reply]
 
 
 def find_replied_route(turn: Turn, routes: Sequence[str], *, is_quoted: bool) -> str:
@@ -39,11 +39,11 @@ def find_replied_route(turn: Turn, routes: Sequence[str], *, is_quoted: bool) ->
 
     name, args = unpack(fitting[0])
     # She has seen no part of the sheet, so a number is read as at its overview.
-    return pack("sheet.show", *args) if LETTER_REPLIES[name] == "points" else fitting[0]
+    return pack("sheet.show", *args) if on.get_traits(name).takes_reply == "points" else fitting[0]
 
 
 def _fits(turn: Turn, route: str, *, is_quoted: bool) -> bool:
-    match kind := LETTER_REPLIES.get(get_route_name(route)):
+    match kind := on.get_traits(route).takes_reply:
         case "points":
             return _states_points(turn)
         case "date":

@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from markupsafe import Markup
 
+from handlers import on
 from handlers.field_kinds import ForOthers
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import TypingPlace
@@ -21,7 +22,6 @@ from handlers.intents.fields.unconfirmed_text_view import APPEND, CONFIRM
 from handlers.intents.parsing.grammar import LONGEST_ANSWER, ControlWord, match_control_phrase
 from handlers.intents.parsing.sentence import Sentence, compile_pattern
 from handlers.intents.request import extract_meaningful_words
-from handlers.on import JOINING_ACTS, TYPABLE_ACTS
 from handlers.route import get_route_name, unpack
 from handlers.screen import Button, NoticeCue, Screen, to_plain_text
 from handlers.turn import Turn
@@ -97,7 +97,7 @@ def confirm_joining(turn: Turn, buttons: Sequence[Button]) -> TypedPress | None:
 
     A yes does not say who is joining, so that question is put again.
     """
-    answers = [x for x in buttons if get_route_name(x.to) in JOINING_ACTS]
+    answers = [x for x in buttons if on.get_traits(x.to).joins]
     if not answers or len(turn.text) > LONGEST_ANSWER or "?" in turn.text:
         return None
 
@@ -248,7 +248,7 @@ def _is_own(turn: Turn, action: Button) -> bool:
     if name in ("appraisal.save", "appraisal.agree", "appraisal.rest"):  # a draft until it is sent
         sheet_id = int(unpack(action.to)[1][0])
         return load_appraisal(turn.session, turn.me, sheet_id, turn.now).told_at is None
-    return name in TYPABLE_ACTS
+    return on.get_traits(name).typable
 
 
 def _press_or_point(turn: Turn, place: TypingPlace, action: Button) -> TypedPress | Screen:

@@ -47,7 +47,7 @@ def guard_writing_handlers(ask: ShowRequest) -> None:
     """Put every registered handler that writes behind the comparison; `ask` files a request."""
     for table, handlers in _TABLES.items():
         for route, handler in handlers.items():
-            if route not in on.LIGHT_ACTS and route not in _BALLOTS_AND_CELLS:
+            if not on.get_traits(route).light and route not in _BALLOTS_AND_CELLS:
                 _PLAIN[table, route] = handler
                 handlers[route] = _guard(table, route, ask)
 

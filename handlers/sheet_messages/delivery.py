@@ -6,7 +6,7 @@ from functools import partial
 from handlers.arguments import with_args
 from handlers.intents.fields.unconfirmed_text import submit_text
 from handlers.route import pack, unpack
-from handlers.routing_tables import ANSWERS, FILES, is_accepted_by
+from handlers.routing_tables import on
 from handlers.scoring.sheets.attachments import file_targets
 from handlers.scoring.sheets.batch import batch
 from handlers.scoring.sheets.importing import workbook
@@ -17,7 +17,7 @@ from handlers.turn import Turn
 from models.shared.refusals import FileKindUnknown
 from models.shared.topic_names import sheet_topic
 
-EVIDENCE_HANDLERS = tuple(name for name in FILES if is_accepted_by(name, "evidence"))
+EVIDENCE_HANDLERS = tuple(name for name in on.FILES if on.is_accepted_by(name, "evidence"))
 """If one of these is sent the unit's own filled-in workbook, it is imported instead."""
 
 
@@ -26,7 +26,7 @@ def deliver_text(turn: Turn, destination: Destination) -> Screen:
     typed = replace(turn, text=destination.text, kept=destination.kept)
     if destination.handling in (Handling.SAVE, Handling.PREVIEW):
         name, args = unpack(destination.route)
-        return ANSWERS[name](replace(typed, args=args))
+        return on.ANSWERS[name](replace(typed, args=args))
 
     if destination.item:
         screen = pack("evidence.show", destination.sheet_id, destination.item)
@@ -50,12 +50,12 @@ def deliver_upload(
 
     name, args = unpack(route) if route else ("", ())
     is_at_item = name in ITEM_HANDLERS and upload.kind != "image"
-    if upload.kind == "txt" and name and not (is_at_item or is_accepted_by(name, "table")):
+    if upload.kind == "txt" and name and not (is_at_item or on.is_accepted_by(name, "table")):
         raise FileKindUnknown(upload.name[-len(".txt") :])
 
     turn = replace(turn, args=args, upload=upload)
     take = partial(_pass_upload, turn, name, shown.topic, names_sheet=bool(args))
-    if name and not (is_at_item or is_accepted_by(name, "sheet")):
+    if name and not (is_at_item or on.is_accepted_by(name, "sheet")):
         return take()
 
     sheet_id = with_args(partial(_find_sheet_at_hand, topic=shown.topic))(turn)
@@ -76,7 +76,7 @@ def _find_sheet_at_hand(turn: Turn, sheet_id: int = 0, *, topic: str) -> int:
 def _pass_upload(turn: Turn, name: str, topic: str, *, names_sheet: bool) -> Screen:
     upload = turn.require_upload()
     if name in EVIDENCE_HANDLERS and workbook.is_own_editable_workbook(turn, upload):
-        return FILES[WORKBOOK_HANDLER](replace(turn, args=()))
+        return on.FILES[WORKBOOK_HANDLER](replace(turn, args=()))
     if not name:
         raise file_targets.explain_unkept_file(turn, topic)
 
@@ -84,4 +84,4 @@ def _pass_upload(turn: Turn, name: str, topic: str, *, names_sheet: bool) -> Scr
         return preview
     if name == WORKBOOK_HANDLER and not names_sheet:
         return workbook.import_unexpected_workbook(turn, topic)
-    return FILES[name](turn)
+    return on.FILES[name](turn)

@@ -10,8 +10,8 @@ from dataclasses import replace
 
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.reply_view import add_reply
-from handlers.on import AMENDING_ACTS
 from handlers.route import get_route_name, pack, unpack
+from handlers.routing_tables import on
 from handlers.scoring.sheets.attachments.evidence_words import confirm_received
 from handlers.scoring.sheets.attachments.last_sent import FOLLOWING_HANDLER, list_album_codes
 from handlers.scoring.sheets.loading import load_sheet
@@ -110,7 +110,7 @@ def _keep_following(shown: ShownScreen, reply: Screen) -> Screen:
 
 def is_amending(route: str) -> bool:
     """Say whether a receipt's button changes or takes back what the receipt confirms."""
-    return get_route_name(route) in (*AMENDING_ACTS, "evidence.where")
+    return on.get_traits(route).amends or get_route_name(route) == "evidence.where"
 
 
 def find_offered_removal(route: str, buttons: Sequence[Button]) -> Button | None:

@@ -3,7 +3,7 @@
 from contextlib import suppress
 from dataclasses import replace
 
-from handlers.on import RETURNS_TO
+from handlers import on
 from handlers.route import get_route_name, unpack
 from handlers.screen import Screen
 from handlers.turn import Turn
@@ -28,7 +28,7 @@ from models.voting.rules.conference import StepKind
 def return_from_errand(turn: Turn, request: str, screen: Screen) -> Screen:
     """Show where an errand began if this request has ended it; else `screen`, with a way back."""
     has_files_left = screen.route.startswith("batch.")
-    returns_to_vote = RETURNS_TO.get(get_route_name(request)) == "vote"
+    returns_to_vote = on.get_traits(request).returns_to == "vote"
     if VOTE_KEY in turn.kept and returns_to_vote and not has_files_left:
         screen = _show_waiting_vote(turn, screen)
     # Zalo asks the meeting's next question after every answer.
@@ -72,4 +72,4 @@ def _ends_chair_errand(turn: Turn, meeting_id: int, request: str) -> bool:
         return load_meeting_step(turn, meeting_id).step.kind is StepKind.TASKS
     if name == "handover.name":  # after the closing, the handover's list comes next
         return load_meeting_step(turn, meeting_id).conference.meeting.closed_at is None
-    return RETURNS_TO.get(name) == "chair"
+    return on.get_traits(name).returns_to == "chair"

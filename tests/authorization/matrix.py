@@ -7,7 +7,7 @@ from functools import cache, partial
 from pathlib import Path
 from types import CodeType
 
-from handlers import routing_tables
+from handlers.routing_tables import on
 from handlers.screen import File
 from tests.authorization.cast import ACCOUNTS
 
@@ -54,16 +54,16 @@ RULES = _read_rules()
 def list_tables(row):
     """Name the handler tables in which a row must be tried; one route may be in several."""
     route = row.partition("/")[0]
-    return [table for table in WRITING if route in getattr(routing_tables, table)] or ["ROUTES"]
+    return [table for table in WRITING if route in getattr(on, table)] or ["ROUTES"]
 
 
 def list_guarded_routes():
-    writing = {route for table in WRITING for route in getattr(routing_tables, table)}
+    writing = {route for table in WRITING for route in getattr(on, table)}
     return writing | list_downloads()
 
 
 def list_downloads():
-    return {route for route, handler in routing_tables.ROUTES.items() if _makes_file(handler)}
+    return {route for route, handler in on.ROUTES.items() if _makes_file(handler)}
 
 
 def _makes_file(handler):

@@ -12,9 +12,9 @@ from sqlmodel import SQLModel
 
 from bot.database_session import WorkSession
 from bot.files.import_export import read_sample_criteria
-from handlers import routing_tables
 from handlers.i18n import translator
 from handlers.route import unpack
+from handlers.routing_tables import on
 from handlers.screen import NO_WORDS, Screen
 from handlers.turn import LoginMoved, Turn, Upload
 from models.people import access
@@ -66,7 +66,7 @@ class Player:
         for payload in payloads:
             route = payload.partition(":")[0]
             table = next(
-                (t for t in ("ACTS", "IDEMPOTENT_ACTS") if route in getattr(routing_tables, t)),
+                (t for t in ("ACTS", "IDEMPOTENT_ACTS") if route in getattr(on, t)),
                 "ROUTES",
             )
             self.play.step(self, table, self.find(payload), {}, **options)
@@ -146,7 +146,7 @@ class Play:
         self.wait(seconds=1)
         self._rows = None
         route, args = (payload, ()) if table == "COMMANDS" else unpack(payload)
-        handler, row = getattr(routing_tables, table)[route], route + (case and f"/{case}")
+        handler, row = getattr(on, table)[route], route + (case and f"/{case}")
         # Everybody gets the player's draft too, as if their right had ended with the card open.
         request = {**sent, "args": args, "kept": player.card.kept}
         has_row = row in RULES and table in list_tables(row)

@@ -12,8 +12,8 @@ import pytest
 from bot.sending.screen_json import serialize_screen
 from bot.turns.events import Event
 from bot.turns.routing import handle_event
-from handlers import routing_tables
 from handlers.route import get_route_name
+from handlers.routing_tables import on
 from models.shared.messaging_tables import Card
 from tests.authorization.matrix import RULES
 from tests.authorization.play import Play
@@ -97,18 +97,16 @@ def _send_message(screen, asks, text, turn):
 
 
 def test_every_text_field_belongs_to_a_scenario():
-    assert routing_tables.ANSWERS.keys() <= RULES.keys()
-    assert STORED_DRAFTS.keys() <= routing_tables.ANSWERS.keys()
+    assert on.ANSWERS.keys() <= RULES.keys()
+    assert STORED_DRAFTS.keys() <= on.ANSWERS.keys()
 
 
 @pytest.mark.parametrize(
     "scenario",
-    sorted({RULES[field].scenario for field in routing_tables.ANSWERS if field in RULES}),
+    sorted({RULES[field].scenario for field in on.ANSWERS if field in RULES}),
 )
 def test_a_sentence_changes_nothing_but_the_writers_draft(play, scenario):
-    fields = {
-        row for row in RULES.keys() & routing_tables.ANSWERS if RULES[row].scenario == scenario
-    }
+    fields = {row for row in RULES.keys() & on.ANSWERS if RULES[row].scenario == scenario}
     typist = TypingPlay(play, fields)
 
     SCENARIOS[scenario](typist)

@@ -6,7 +6,7 @@ from sqlmodel import select
 
 from handlers.i18n import translator
 from handlers.route import unpack
-from handlers.routing_tables import ROUTES
+from handlers.routing_tables import on
 from handlers.turn import Turn
 from models.scoring.tables import Period, Sheet
 from models.voting.tables import Motion, MotionState
@@ -28,7 +28,7 @@ def find_stale_task(life, session, actor):
     """Return the main button and the text of somebody's home if it is outdated, else None."""
     stage = life.stage
     turn = Turn(session, stage.clock(), translator("vi"), stage.rng, "bot", 0, person=actor)
-    screen = ROUTES["home.show"](turn)
+    screen = on.ROUTES["home.show"](turn)
     [main] = [button.to for button in list_buttons(screen) if button.style == "primary"]
 
     is_falsely_late = "quá hạn" in screen.text.lower() and not is_before_conference(life)

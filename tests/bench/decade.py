@@ -27,7 +27,7 @@ from bot.jobs.dead_processes import find_jobs_with_work
 from bot.playground.telegram.state import World
 from bot.sending import cards
 from bot.turns.outcome import TurnRefused
-from handlers.routing_tables import ROUTES
+from handlers.routing_tables import on
 from models.schema import METADATA
 from tests.bench.stored import (
     expect_answers,
@@ -162,7 +162,7 @@ def _screens(desks):
     while waiting:
         data = waiting.pop(0)
         kind = data.partition(":")[0]
-        if data in seen or kind not in ROUTES or kinds.count(kind) == EACH:
+        if data in seen or kind not in on.ROUTES or kinds.count(kind) == EACH:
             continue
         seen.add(data)
         try:

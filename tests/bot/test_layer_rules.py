@@ -6,8 +6,8 @@ from functools import cache
 import grimp
 import pytest
 
-from handlers import on, routing_tables
 from handlers.route import is_draft_order, is_home, is_reply_route
+from handlers.routing_tables import on
 from handlers.scoring.sheets.sheet_routes import is_own_sheet_route, is_sheet_step
 from handlers.voting.casting import ballot_routes
 from handlers.voting.conference.chair_routes import is_chair_route, is_chair_step
@@ -70,7 +70,7 @@ def test_nothing_that_handle_event_reaches_calls_it_again():
             "ballot.tap ballot.pick ballot.toggle ballot.rank ballot.cast",
         ),
         (is_chair_step, "chair.show"),
-        (routing_tables.accepts_invitation, "join.accept join.new join.same"),
+        (on.accepts_invitation, "join.accept join.new join.same"),
     ],
 )
 def test_a_named_question_selects_routes_that_exist(question, names):
@@ -98,14 +98,24 @@ def test_her_own_sheet_has_its_files_but_no_reviewers_screen_and_no_preview():
 
 def test_home_and_the_traits_select_their_routes():
     assert [name for name in list_route_names() if is_home(name)] == ["home.show"]
-    assert routing_tables.JOINING_ACTS == {
+    assert {name: traits.joins for name, traits in on.TRAITS.items() if traits.joins} == {
         "join.accept": "seat",
         "join.same": "seat",
         "join.new": "seat",
         "join.way": "login",
     }
-    assert sorted(routing_tables.SIGN_IN_ACTS) == ["bells.zalo", "ways.code"]
-    assert sorted(routing_tables.GROUP_ROUTES) == ["group.link", "group.status"]
+    assert select_routes(lambda to: on.get_traits(to).signs_in) == {"bells.zalo", "ways.code"}
+    assert select_routes(lambda to: on.get_traits(to).in_group) == {"group.link", "group.status"}
+
+
+def test_two_handlers_of_one_name_add_up_their_traits(monkeypatch):
+    monkeypatch.setattr(on, "TRAITS", {})
+
+    on.act("script.save", light=True)
+    on.text("script.save", returns_to="chair")
+
+    assert on.get_traits("script.save:1") == on.Traits(light=True, returns_to="chair")
+    assert on.get_traits("script.other") == on.Traits()
 
 
 def names_route(node, constants, own_family):

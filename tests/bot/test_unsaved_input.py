@@ -6,8 +6,7 @@ import pytest
 
 from bot.turns import waiting_inputs
 from bot.turns.drafts import KEPT_FOR
-from handlers import routing_tables  # noqa: F401 - registers the routes
-from handlers.on import HOLDING
+from handlers.routing_tables import on
 from models.people.tables import Account
 from models.scoring.tables import Appraisal, Evidence, Submission
 from models.voting.rules.motion import VotingForm
@@ -84,7 +83,9 @@ INTERRUPTIONS = (ask_question, cast_vote, go_home, send_command, order_submittin
 
 
 def test_every_route_that_holds_input_is_tried():
-    assert HOLDING.keys() == WAYS.keys() | PASSING.keys()
+    holding = {name for name, traits in on.TRAITS.items() if traits.holds}
+
+    assert holding == WAYS.keys() | PASSING.keys()
 
 
 @pytest.mark.parametrize(("route", "channel"), CASES)

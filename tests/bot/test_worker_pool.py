@@ -14,7 +14,7 @@ from bot.files import worker_pool
 from bot.files.worker_pool import WorkerError, Workers
 from bot.files.worker_process import MEMORY_LIMIT
 from bot.playground.telegram.user_actions import send_user_text
-from handlers.routing_tables import COMMANDS
+from handlers.routing_tables import on
 from handlers.screen import Screen
 from models.people.tables import Cluster
 from models.shared.refusals import ReadingStopped, ReadingTooSlow, TextTooLong
@@ -100,7 +100,7 @@ def add_parsing_act(monkeypatch, *job):
         turn.session.flush()
         return Screen(Markup("Đọc được {}").format(turn.parse(str.upper, turn.parse(*job))))
 
-    monkeypatch.setitem(COMMANDS, "parse", act)
+    monkeypatch.setitem(on.COMMANDS, "parse", act)
 
 
 def count_writes(stage):

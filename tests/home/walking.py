@@ -2,7 +2,7 @@
 
 from handlers.i18n import translator
 from handlers.route import unpack
-from handlers.routing_tables import ROUTES
+from handlers.routing_tables import on
 from handlers.turn import Turn
 from models.people.access import find_actor
 from models.shared.dates import local_date
@@ -14,7 +14,7 @@ def draw(stage, phone, route):
         now, (name, args) = stage.clock(), unpack(route)
         me = find_actor(session, phone.user_id, local_date(now))
         t = translator("vi")
-        return ROUTES[name](
+        return on.ROUTES[name](
             Turn(session, now, t, stage.rng, "bot", phone.user_id, person=me, args=args)
         )
 
@@ -36,7 +36,7 @@ def walk(stage, phone):
         for way in list_buttons(screens[route]):
             name = way.to.partition(":")[0]
             key = way.to if name.startswith(("menu.", "calendar.step", "dossier.paper")) else name
-            if name in ROUTES and key not in seen:
+            if name in on.ROUTES and key not in seen:
                 seen.add(key)
                 routes.append(way.to)
     return screens

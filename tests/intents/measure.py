@@ -42,7 +42,7 @@ from handlers.i18n import translator
 from handlers.intents import conversation
 from handlers.intents.fields import open_field
 from handlers.route import get_route_name
-from handlers.routing_tables import ROUTES
+from handlers.routing_tables import on
 from models.criteria.rules.kinds import RuleKind
 from models.people.tables import Account, UnitName
 from models.scoring.queries.progress_board import table_for
@@ -229,7 +229,7 @@ class Cluster:
         card = self.read_card(phone)
         for button in restore_buttons(card.screen):
             is_urged = button.style == "primary" and not card.route.startswith(QUESTIONS)
-            is_act = get_route_name(button.to) not in ROUTES
+            is_act = get_route_name(button.to) not in on.ROUTES
             if is_act and (is_urged or button.label.startswith(("Đúng, lưu", "Yes, save"))):
                 await phone.tap_data(button.to, card.message_id)
                 return True

@@ -10,7 +10,7 @@ from handlers.intents.definitions import load_intents, load_matcher
 from handlers.intents.facts import Facts
 from handlers.intents.request import extract_meaningful_words
 from handlers.route import unpack
-from handlers.routing_tables import ROUTES
+from handlers.routing_tables import on
 from models.shared.refusals import Refusal
 from tests.intents.turns import with_turn
 from tests.meetings.meetings import Gathering
@@ -35,7 +35,7 @@ def open_all(turn, *, names):
         for target in [target for target in intent.targets if not facts.find_lack(target)][:1]:
             name, args = unpack(facts.make_button(target).to)
             try:
-                assert not ROUTES[name](replace(turn, args=args)).files, name
+                assert not on.ROUTES[name](replace(turn, args=args)).files, name
             except Refusal as refusal:
                 faults.append((target.to, type(refusal).__name__))
             turn.session.flush()

@@ -12,7 +12,7 @@ from handlers.home.groups.posts_view import explain_questions
 from handlers.home.help_view import explain_main_jobs, list_commands
 from handlers.i18n import translator
 from handlers.intents.definitions import load_matcher
-from handlers.routing_tables import COMMANDS
+from handlers.routing_tables import on
 from models.people.rules.zalo_posts import GroupQuestion
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Entry, Period, PeriodCode
@@ -97,7 +97,7 @@ def test_the_menu_begins_with_the_three_main_jobs():
 
 @pytest.mark.parametrize("command", ADVERTISED, ids=lambda command: command.en)
 def test_all_names_of_an_advertised_command_have_the_same_handler(command):
-    assert len({COMMANDS[name].__wrapped__ for name in command.names}) == 1
+    assert len({on.COMMANDS[name].__wrapped__ for name in command.names}) == 1
 
 
 def test_the_manual_lists_every_command():
@@ -122,7 +122,7 @@ def test_every_command_of_the_readme_has_a_handler(readme):
     names = set(re.findall(r"`/([a-z]+)`", (ROOT / readme).read_text("utf-8")))
 
     assert "tucham" in names
-    assert names - COMMANDS.keys() <= {"newbot"}  # which is sent to Telegram's BotFather
+    assert names - on.COMMANDS.keys() <= {"newbot"}  # which is sent to Telegram's BotFather
 
 
 async def test_english_readers_are_told_the_english_names(stage):

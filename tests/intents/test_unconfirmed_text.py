@@ -50,7 +50,7 @@ async def propose_second_note(phone):
 
 def test_a_field_without_a_kind_gets_the_safest(monkeypatch):
     monkeypatch.setattr(on, "ANSWERS", {})
-    monkeypatch.setattr(on, "FIELD_KINDS", {})
+    monkeypatch.setattr(on, "TRAITS", {})
 
     on.text("script.typed")(lambda turn: turn)
 

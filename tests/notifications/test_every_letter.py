@@ -11,11 +11,11 @@ from sqlmodel import col, select
 
 from bot.notifications.push_queue import write_push_body
 from bot.sending.retired_letters import is_watched, render_retired_call, watch_call
-from handlers import routing_tables
 from handlers.i18n import translator
 from handlers.reminders.letters import find_letter_subject, write_letter
 from handlers.reminders.notification_text import sum_up_letters
 from handlers.route import get_route_name, unpack
+from handlers.routing_tables import on
 from handlers.screen import Screen
 from models.dossier.tables import Dossier
 from models.meetings.tables import Meeting
@@ -74,7 +74,7 @@ NEWS = """
     table-swapped time-declined time-granted withdrawn
 """
 """The letters whose main button only shows what they tell, and so is never out of date."""
-ACTS = {*routing_tables.ACTS, *routing_tables.IDEMPOTENT_ACTS}
+ACTS = {*on.ACTS, *on.IDEMPOTENT_ACTS}
 
 TOLD = r"Địa điểm: .+|Đơn vị mình đạt [\d,.]+ điểm, xếp hạng \d+"
 NOON = "2026-11-09T05:00:00+00:00"
@@ -253,7 +253,7 @@ class LetterPlay(QuickPlay):
         route, args = (payload, ()) if table == "COMMANDS" else unpack(payload)
         request = {**sent, "args": args, "kept": player.card.kept}
         with suppress(Refusal):
-            self._send(player.role, getattr(routing_tables, table)[route], request)
+            self._send(player.role, getattr(on, table)[route], request)
 
     def inspect(self, session):
         session.flush()
@@ -318,7 +318,7 @@ def wordings(tmp_path_factory):
 
 
 def test_every_kind_of_letter_is_worded(wordings):
-    assert {name.partition(":")[0] for name in wordings} == routing_tables.LETTERS.keys()
+    assert {name.partition(":")[0] for name in wordings} == on.LETTERS.keys()
 
 
 def test_every_kind_of_letter_is_declared_dated_or_undated(wordings):
@@ -326,14 +326,14 @@ def test_every_kind_of_letter_is_declared_dated_or_undated(wordings):
 
 
 def test_every_letter_with_a_main_button_is_retired_or_rewritten_or_mere_news(wordings):
-    kept_true = {*routing_tables.CALLING_LETTERS, *routing_tables.FOLLOW_UPS}
+    kept_true = {*on.list_calling_letters(), *on.FOLLOW_UPS}
     with_call = {name for name, wording in wordings.items() if wording.has_call}
 
     assert sorted(with_call - kept_true) == NEWS.split()
 
 
 def test_every_call_keeps_its_text_and_loses_its_buttons_when_its_matter_ends(wordings):
-    calls = {name: wordings[name] for name in sorted(routing_tables.CALLING_LETTERS)}
+    calls = {name: wordings[name] for name in on.list_calling_letters()}
     retired = {name: call.retired for name, call in calls.items() if call.retired}
 
     assert [*retired] == [*calls]

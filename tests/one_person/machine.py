@@ -16,8 +16,8 @@ from bot.admin.admin_request import AdminVisits, Services
 from bot.admin.routes import list_admin_routes
 from bot.config import Config
 from bot.page.site import Site
-from handlers import routing_tables
 from handlers.route import get_route_name
+from handlers.routing_tables import on
 from models.admin.actions.clusters import NewCluster, create_cluster
 from models.admin.rules.unit_list import ListedUnit
 from models.admin.tables import AdminRole
@@ -173,7 +173,7 @@ class OnePerson(RuleBasedStateMachine):
             payload = self.choose(data, "presses", offers)
             visited.add(payload)
             self.run(browser.tap_data(payload))
-            if get_route_name(payload) not in routing_tables.ROUTES:
+            if get_route_name(payload) not in on.ROUTES:
                 return
             if self.stage.rows(Card, chat_id=browser.user_id)[0].asks:
                 note("types a name")

@@ -12,7 +12,7 @@ import pytest
 from sqlalchemy import text
 
 from handlers.home import home
-from handlers.routing_tables import COMMANDS
+from handlers.routing_tables import on
 from models.honours.queries.honour_list import is_about_honour
 from models.honours.tables import HonourProposal
 from models.meetings.tables import Meeting
@@ -164,7 +164,7 @@ async def test_a_table_that_leaves_out_a_returned_sheet_is_found(stage, monkeypa
 
 
 async def test_a_handler_that_hands_her_the_office_is_found(stage, monkeypatch):
-    show_home = COMMANDS["start"]
+    show_home = on.COMMANDS["start"]
 
     def take_office(turn):
         turn.session.execute(text("UPDATE officeterm SET unit_id = 1 WHERE motion_id IS NOT NULL"))
@@ -172,7 +172,7 @@ async def test_a_handler_that_hands_her_the_office_is_found(stage, monkeypatch):
 
     async def decide(stage):
         await elect_another_unit_in_secret(stage)
-        monkeypatch.setitem(COMMANDS, "start", take_office)
+        monkeypatch.setitem(on.COMMANDS, "start", take_office)
 
     with pytest.raises(AssertionError, match=r"(?s)office head on 2027-01-01.*/start"):
         await explore(stage, decide, 400)

@@ -5,7 +5,7 @@ from datetime import timedelta
 
 import pytest
 
-from handlers.routing_tables import FOLLOW_UPS
+from handlers.routing_tables import on
 from models.people.tables import Role
 from models.shared.messaging_tables import Alarm, Letter, LetterState
 from tests.reminders.reminding_helpers import DUE_IN, reminded, until
@@ -231,8 +231,8 @@ async def test_a_message_that_goes_on_telling_of_what_is_done_is_edited_once(sta
         assert len(edited) < 5, "again and again"
         return replace(follow(turn, params, tells), tells=tuple(tells))
 
-    follow = FOLLOW_UPS["remind"]
-    monkeypatch.setitem(FOLLOW_UPS, "remind", stubborn)
+    follow = on.FOLLOW_UPS["remind"]
+    monkeypatch.setitem(on.FOLLOW_UPS, "remind", stubborn)
     await submits(stage, "Kho bạc")
     await stage.later(minutes=5)
 

@@ -7,7 +7,7 @@ from inspect import signature
 
 import pytest
 
-from handlers import routing_tables
+from handlers.routing_tables import on
 from tests.architecture_helpers import ROOT, sources
 
 BUTTON_TABLES = ("ROUTES", "ACTS", "IDEMPOTENT_ACTS")
@@ -80,9 +80,7 @@ def accepts(handler, count):
 
 def list_mismatches(tree):
     for line, route, names, count in list_payloads(tree):
-        handlers = [
-            table[route] for name in names if route in (table := getattr(routing_tables, name))
-        ]
+        handlers = [table[route] for name in names if route in (table := getattr(on, name))]
         if handlers and not any(accepts(handler, count) for handler in handlers):
             yield f"{line}: {route} with {count} arguments"
 

@@ -3,7 +3,7 @@
 import ast
 import re
 
-from handlers import routing_tables
+from handlers.routing_tables import on
 from tests.architecture_helpers import ROOT, sources
 
 TABLES = (
@@ -66,7 +66,7 @@ def test_every_route_and_letter_is_written_outside_its_decorator_and_the_demo():
         for path, tree in sources("bot", "handlers", "models")
         if not path.is_relative_to(ROOT / "bot/demo")
     ]
-    registered = {name for table in TABLES for name in getattr(routing_tables, table)}
+    registered = {name for table in TABLES for name in getattr(on, table)}
 
     assert registered - list_written_names(trees) - list_names_in_data() == COMPUTED
 

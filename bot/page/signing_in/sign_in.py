@@ -36,7 +36,7 @@ from bot.page.signing_in.visitor_cookies import (
 from handlers.home.home import JOINED
 from handlers.i18n import Translator, choose_translator
 from handlers.route import get_route_name, unpack, url_of
-from handlers.routing_tables import SIGN_IN_ACTS
+from handlers.routing_tables import on
 from models.people import access
 from models.people.actions import preferences
 from models.people.actions.channels import notification_addresses, zalo_consent
@@ -317,7 +317,7 @@ class Door:
     async def asks_pin(self, request: Request, sent: Mapping[str, str]) -> Response | None:
         """Return the PIN prompt if this browser must pass it before the press; else None."""
         pressed = get_route_name(sent.get("to", ""))
-        if pressed not in SIGN_IN_ACTS and not PAPERS.fullmatch(pressed):
+        if not on.get_traits(pressed).signs_in and not PAPERS.fullmatch(pressed):
             return None
         token = self._visits.token(request)
         work = partial(must_enter_pin, token=token, to=sent.get("to", ""), now=self._clock())
@@ -522,7 +522,7 @@ def _secret_since(session: Session, to: str) -> datetime | None:
 
 def must_enter_pin(session: Session, token: str, to: str, now: datetime) -> bool:
     """Say whether the PIN must be entered first: for a secret ballot, or a new sign-in code."""
-    if get_route_name(to) in SIGN_IN_ACTS:
+    if on.get_traits(to).signs_in:
         return pins.needs_pin(session, token, now)
     since = _secret_since(session, to)
     return since is not None and pins.needs_pin(session, token, now, since)

@@ -16,7 +16,7 @@ from handlers.home.home import show_home
 from handlers.home.papers.mailing import ask_address, can_mail
 from handlers.home.papers.substitutes import map_substitutes, say_who_has_files
 from handlers.route import HOME, get_route_name, is_home, unpack
-from handlers.routing_tables import ACTS, IDEMPOTENT_ACTS, LIGHT_ACTS, NEEDS, ROUTES
+from handlers.routing_tables import on
 from handlers.screen import Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
 from models.people.access import Right, has_right
@@ -25,8 +25,10 @@ from models.shared.refusals import Refusal
 from models.voting.queries.ballot import ballot_state
 from models.voting.queries.secrecy import has_open_secret, is_open_secret, is_secret
 
-OFFERED = frozenset({*ROUTES, *ACTS, *IDEMPOTENT_ACTS} - NEEDS.keys())
-BINDING = frozenset(OFFERED - ROUTES.keys() - LIGHT_ACTS)
+OFFERED = frozenset(
+    name for name in (*on.ROUTES, *on.ACTS, *on.IDEMPOTENT_ACTS) if not on.get_traits(name).needs
+)
+BINDING = frozenset(name for name in OFFERED - on.ROUTES.keys() if not on.get_traits(name).light)
 """The acts that a reply letter alone cannot carry out, because they need a verb or a code.
 
 That is every act that is not declared `light`, so a new one is safe by default.
@@ -126,7 +128,7 @@ def restrict_to_zalo(turn: Turn, screen: Screen, origin: str) -> Screen:
     is_public = not screen.secret_version and not is_secret_ballot(turn.session, screen.route)
     if get_route_name(screen.route) == "help.show":
         shown = view.render_zalo_help(turn.page, turn.t, turn.me.seat)
-    elif is_public and get_route_name(screen.route) not in NEEDS:
+    elif is_public and not on.get_traits(screen.route).needs:
         return drop_page_buttons(turn, screen)
     elif get_route_name(screen.route) == "sheet.downloads" and not turn.page and can_mail(turn):
         shown = ask_address(turn, MailedPaper.SHEET, int(unpack(screen.route)[1][0]))

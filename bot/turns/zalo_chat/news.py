@@ -12,8 +12,8 @@ from bot.turns.zalo_chat.meeting_questions import name_question, render_question
 from bot.turns.zalo_chat.meeting_summary import write_letters
 from bot.turns.zalo_chat.text_menu import write_unkeyed_text
 from handlers.reminders.letters import find_letter_link
-from handlers.route import get_route_name, pack
-from handlers.routing_tables import CODED_ACTS
+from handlers.route import pack
+from handlers.routing_tables import on
 from handlers.screen import Screen, Urgency
 from handlers.turn import Turn
 from models.people.queries.pending_letters import drop_repeated_letters
@@ -116,7 +116,7 @@ def _needs_codes(item: News) -> bool:
     """Say whether a letter itself puts a question with codes, such as a request for consent."""
     if item.letter is None or item.question:
         return False
-    return any(get_route_name(button.to) in CODED_ACTS for button in item.letter.buttons)
+    return any(on.get_traits(button.to).coded for button in item.letter.buttons)
 
 
 def _is_mere_call(turn: Turn, letter: Letter) -> bool:

@@ -50,7 +50,7 @@ class Attempt(NamedTuple):
 
 def get_kind(asks: str) -> Kind:
     """Return a field's kind; the safest if it has declared none."""
-    return on.FIELD_KINDS.get(get_route_name(asks), ForOthers())
+    return on.get_traits(asks).kind
 
 
 def takes_content(asks: str) -> bool:

@@ -7,7 +7,7 @@ from random import SystemRandom
 from bot.turns.events import Event
 from bot.turns.routing import handle_event
 from handlers.intents.conversation_keys import REMINDER
-from handlers.routing_tables import COMMANDS
+from handlers.routing_tables import on
 from models.people.actions import mandates
 from models.people.actions.channels import notification_addresses
 from models.people.actions.signing_in import devices, logins, pins
@@ -120,7 +120,7 @@ def play_inquiry(play):
 
 def play_commands(play):
     open_period(play)
-    for name in COMMANDS:
+    for name in on.COMMANDS:
         play.head.command(name, keep=False)
     for case, text in {"own": "9h mai xin chữ ký", "units": "9h mai các đơn vị mang dấu"}.items():
         play.tried.add(("COMMANDS", f"remind/{case}"))

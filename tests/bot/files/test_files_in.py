@@ -18,7 +18,7 @@ from bot.telegram.channel import Telegram
 from bot.turns import inbox, uploads
 from bot.turns.events import parse_event
 from handlers.i18n import translator
-from handlers.routing_tables import FILES, ROUTES
+from handlers.routing_tables import on
 from handlers.scoring.sheets.importing import workbook
 from handlers.screen import Screen, button
 from handlers.turn import Turn
@@ -51,8 +51,8 @@ class UploadScreen:
 @pytest.fixture
 def desk(monkeypatch):
     made = UploadScreen()
-    monkeypatch.setitem(ROUTES, "test.show", made.show)
-    monkeypatch.setitem(FILES, "test.take", made.take)
+    monkeypatch.setitem(on.ROUTES, "test.show", made.show)
+    monkeypatch.setitem(on.FILES, "test.take", made.take)
     return made
 
 
@@ -539,7 +539,7 @@ async def test_of_a_turn_that_the_database_refused_the_file_is_not_fetched_again
             raise failures.pop()
         return take(turn)
 
-    monkeypatch.setitem(FILES, "test.take", fails_once)
+    monkeypatch.setitem(on.FILES, "test.take", fails_once)
     await phone.send_file("a.pdf", sample.pdf())
 
     assert desk.names == ["a.pdf"]

@@ -16,7 +16,7 @@ from bot.sending.file_sender import AT_ONCE
 from bot.telegram.channel import Telegram, make_bot
 from bot.telegram.request import AiohttpRequest, AnswerTooLargeError
 from bot.turns import inbox
-from handlers.routing_tables import ACTS, ROUTES
+from handlers.routing_tables import on
 from handlers.screen import File, Screen, button
 from models.people.tables import Account
 from models.shared.messaging_tables import Inbox
@@ -43,8 +43,8 @@ class Shelf:
 @pytest.fixture
 def shelf(monkeypatch):
     made = Shelf()
-    monkeypatch.setitem(ROUTES, "test.shelf", made.show)
-    monkeypatch.setitem(ACTS, "test.files", made.send)
+    monkeypatch.setitem(on.ROUTES, "test.shelf", made.show)
+    monkeypatch.setitem(on.ACTS, "test.files", made.send)
     return made
 
 

@@ -5,7 +5,7 @@ import asyncio
 from markupsafe import Markup
 
 from bot.turns.dispatch import Dispatcher
-from handlers.routing_tables import ROUTES
+from handlers.routing_tables import on
 from handlers.screen import Screen
 from models.shared.messaging_tables import Inbox
 
@@ -14,7 +14,7 @@ async def test_a_bug_while_a_refusal_redraws_the_card_is_logged_and_told(
     stage, monkeypatch, caplog
 ):
     screens = {"once": Screen(Markup("Thẻ"), (), "test.show")}
-    monkeypatch.setitem(ROUTES, "test.show", lambda _turn: screens.pop("once"))
+    monkeypatch.setitem(on.ROUTES, "test.show", lambda _turn: screens.pop("once"))
     head = await stage.head()
     await head.tap_data("test.show")
 

@@ -12,7 +12,7 @@ from bot.sending.cards import claim_card
 from bot.sending.outbox import SENDING, take_lease
 from bot.sending.outbox_sender import GROUP_PER_MINUTE, RateLimiter
 from bot.turns import inbox
-from handlers import routing_tables
+from handlers.routing_tables import on
 from models.people.outbox import enqueue_letters
 from models.people.tables import Role
 from models.scoring.tables import Entry, PeriodCode
@@ -309,10 +309,8 @@ async def test_a_new_day_changes_the_days_left_on_the_cards(stage):
 async def test_a_card_that_says_the_same_all_week_is_drawn_once_a_week(stage, monkeypatch):
     phone = await at_item(stage, 1)
     await phone.tap_data("help.show")
-    drawn, show = [], routing_tables.ROUTES["help.show"]
-    monkeypatch.setitem(
-        routing_tables.ROUTES, "help.show", lambda turn: drawn.append(1) or show(turn)
-    )
+    drawn, show = [], on.ROUTES["help.show"]
+    monkeypatch.setitem(on.ROUTES, "help.show", lambda turn: drawn.append(1) or show(turn))
 
     upkeep, days = stage.app.upkeep, []
     for _ in range(9):
@@ -331,7 +329,7 @@ async def test_a_bug_of_ours_is_named_by_a_reference_and_holds_nobody_up(stage, 
     def broken(turn):
         raise ZeroDivisionError("92,5 is somebody's answer")
 
-    monkeypatch.setitem(routing_tables.ROUTES, "help.show", broken)
+    monkeypatch.setitem(on.ROUTES, "help.show", broken)
     await phone.tap_data("help.show")
 
     assert "mã" in phone.card
@@ -346,7 +344,7 @@ async def test_a_bug_is_logged_without_what_was_typed(stage, caplog, monkeypatch
     def broken(turn):
         raise ZeroDivisionError(turn.text)
 
-    monkeypatch.setitem(routing_tables.ANSWERS, "sheet.typed", broken)
+    monkeypatch.setitem(on.ANSWERS, "sheet.typed", broken)
     logs.set_up("DEBUG")
     phone = await at_item(stage, 1)
     await phone.tap("95%")

@@ -9,7 +9,7 @@ from sqlmodel import col
 from bot.sending import outbox
 from bot.sending.outbox_sender import GIVE_UP_AFTER, LONGEST_BATCH
 from bot.turns import inbox
-from handlers.routing_tables import LETTERS
+from handlers.routing_tables import on
 from models.people import access
 from models.people.actions.mandates import end_mandate
 from models.scoring.tables import Sheet, SheetState
@@ -44,7 +44,7 @@ async def test_a_letter_that_is_no_longer_its_readers_business_is_dropped(either
 async def test_a_letter_with_a_bug_is_put_aside_and_the_others_go(stage, monkeypatch):
     phone = await at_item(stage, 1)
     person = person_of(stage, phone)
-    monkeypatch.setitem(LETTERS, "withdrawn", lambda _turn, params: params["no such key"])
+    monkeypatch.setitem(on.LETTERS, "withdrawn", lambda _turn, params: params["no such key"])
     owe_all(stage, [person], "broken", kind="withdrawn", sheet=1)
     owe_all(stage, [person], "sound")
     await stage.settle()

@@ -21,7 +21,7 @@ from bot.turns.events import Event
 from bot.turns.routing import handle_event
 from handlers.i18n import translator
 from handlers.route import get_route_name
-from handlers.routing_tables import ROUTES
+from handlers.routing_tables import on
 from handlers.turn import Turn
 from models.people import access
 from models.people.tables import PAGE_NUMBERS
@@ -107,7 +107,7 @@ class Walk:
         cards = self.browse(start, only_new=depth > 0)
         for card in cards if depth < DEEPEST else ():
             for payload in list_payloads(card):
-                if get_route_name(payload) not in (*ROUTES, LANGUAGE):
+                if get_route_name(payload) not in (*on.ROUTES, LANGUAGE):
                     self.change(card, "tap", (payload,), depth)
             if card.asks:
                 self.change(card, "text", ANSWERS, depth)
@@ -122,7 +122,7 @@ class Walk:
             for payload in list_payloads(card):
                 step = name_step(payload)
                 is_spent = payload in opened or misses[step] >= PATIENCE
-                if is_spent or get_route_name(payload) not in ROUTES:
+                if is_spent or get_route_name(payload) not in on.ROUTES:
                     continue
                 opened.add(payload)
                 known = len(self.sightings)

@@ -8,7 +8,7 @@ from datetime import timedelta
 
 import pytest
 
-from handlers.routing_tables import ROUTES
+from handlers.routing_tables import on
 from models.admin.actions.broadcasts import send_notice
 from models.announcements.tables import Announcement
 from models.people.tables import Account, Person
@@ -119,11 +119,11 @@ async def test_a_form_queued_by_somebody_else_is_not_taken(stage, head):
 async def test_no_address_changes_anything_or_breaks(stage, head, monkeypatch):
     def write_and_show(turn):
         turn.session.get(Person, turn.me.person_id).name = "Changed"
-        return ROUTES["home.show"](turn)
+        return on.ROUTES["home.show"](turn)
 
-    monkeypatch.setitem(ROUTES, "test.write", write_and_show)
+    monkeypatch.setitem(on.ROUTES, "test.write", write_and_show)
     before, tab = dump(stage), Tab(head)
-    statuses = {name: (await tab.open(f"{name}:1:1")).answer.status_code for name in ROUTES}
+    statuses = {name: (await tab.open(f"{name}:1:1")).answer.status_code for name in on.ROUTES}
 
     assert {name for name, status in statuses.items() if status not in (200, 403, 404)} == set()
     assert statuses["test.write"] == 200

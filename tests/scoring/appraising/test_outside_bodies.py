@@ -7,7 +7,7 @@ from decimal import Decimal
 import pytest
 
 from handlers.i18n import translator
-from handlers.routing_tables import IDEMPOTENT_ACTS, ROUTES
+from handlers.routing_tables import on
 from handlers.turn import Turn
 from models.criteria.actions import add_version, adopt_version
 from models.criteria.queries import current_set, read_table_document
@@ -246,7 +246,7 @@ async def test_an_outside_scorer_can_open_only_their_own_screens(stage):
             access.load_person_as_actor(session, person_id, local_date(now)),
             translator("vi"),
         )
-        for name, handler in {**ROUTES, **IDEMPOTENT_ACTS}.items():
+        for name, handler in {**on.ROUTES, **on.IDEMPOTENT_ACTS}.items():
             for args in several:
                 turn = Turn(
                     session, now, turn_words, stage.rng, "", 5, 5, person=me, args=tuple(args)

@@ -374,7 +374,8 @@ def test_only_registered_routes_are_exempt_from_the_comparison():
     writing = {route for table in second_office._TABLES.values() for route in table}
     compared = {route for _, route in second_office._PLAIN}
 
-    assert writing - compared - on.LIGHT_ACTS == second_office._BALLOTS_AND_CELLS
+    light = {name for name, traits in on.TRAITS.items() if traits.light}
+    assert writing - compared - light == second_office._BALLOTS_AND_CELLS
 
 
 async def test_the_operator_sees_and_confirms_a_correction(stage, monkeypatch):
