@@ -3,7 +3,7 @@
 from contextlib import suppress
 from datetime import datetime, time, timedelta
 
-from handlers.intents.parsing.dates_and_times import (
+from handlers.grammar.dates_and_times import (
     DAY,
     DEADLINE_HOURS,
     HOUR,
@@ -19,8 +19,8 @@ from handlers.intents.parsing.dates_and_times import (
     read_deadline_time,
     read_moment,
 )
-from handlers.intents.parsing.reminders import read_time_alone
-from handlers.intents.parsing.sentence import Sentence
+from handlers.grammar.sentence import Sentence
+from handlers.grammar.time_phrases import read_time_alone
 from models.shared.dates import (
     LONGEST,
     end_of_day,

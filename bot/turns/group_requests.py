@@ -9,12 +9,13 @@ from collections import defaultdict
 from sqlmodel import Session
 
 from handlers import advertised
+from handlers.grammar.dates_and_times import mark_times
+from handlers.grammar.examples import load_matcher
+from handlers.grammar.sentence import Sentence
 from handlers.intents.classifier.models import SURE, classify, find_joint
-from handlers.intents.definitions import load_intents, load_matcher
-from handlers.intents.parsing.dates_and_times import mark_times
+from handlers.intents.definitions import load_intents
 from handlers.intents.parsing.grammar import is_question
 from handlers.intents.parsing.reminders import read_reminder_request
-from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.splitting import LIKELY
 from handlers.intents.request import LONGEST
 from models.people.access import Actor

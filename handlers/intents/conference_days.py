@@ -2,10 +2,10 @@
 
 from datetime import timedelta
 
+from handlers.grammar.sentence import Sentence
 from handlers.intents.commands.command import Command, Verb
 from handlers.intents.commands.free_text import find_meeting_kind
 from handlers.intents.facts import Facts
-from handlers.intents.parsing.sentence import Sentence
 from handlers.screen import Button, button
 from handlers.year.review_deadlines_view import make_dating_button
 from models.meetings.queries.meeting_year import choose_meeting_year

@@ -6,12 +6,12 @@ from dataclasses import dataclass, replace
 from markupsafe import Markup
 
 from handlers import on
+from handlers.grammar.normalization import Words
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.follow_ups import LastQuestion, recall_exchange
 from handlers.intents.interpretation import Request
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.grammar import ControlWord
-from handlers.intents.parsing.normalization import Words
 from handlers.intents.replies import (
     ScreenOpening,
     compose_reply,

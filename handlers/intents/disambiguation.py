@@ -4,15 +4,16 @@ The classifier sees only the words. What waits for the writer, an open vote and 
 of two neighbouring things she means.
 """
 
+from handlers.grammar.dates_and_times import DAY, HOUR
+from handlers.grammar.examples import ITEM, UNIT, load_matcher
+from handlers.grammar.sentence import Sentence
 from handlers.intents.commands.free_text import EVERYBODY, find_meeting_kind
 from handlers.intents.commands.vote_question import VOTE_VERB, cut_off_order
-from handlers.intents.definitions import ITEM, UNIT, load_intents, load_matcher
+from handlers.intents.definitions import load_intents
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import FILLERS, speaks_of_self
 from handlers.intents.parsing import grammar
-from handlers.intents.parsing.dates_and_times import DAY, HOUR
 from handlers.intents.parsing.periods import PERIOD
-from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.unknown_names import mark_unknown_name
 from handlers.intents.rulebook.subjects import find_item_subject
 from handlers.voting.deciding.next_step import has_own_decisions

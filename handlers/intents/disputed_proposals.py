@@ -7,9 +7,9 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Literal
 
+from handlers.grammar.sentence import Sentence
 from handlers.intents.conversation_keys import DISPUTED, Conversation, drop_keys
 from handlers.intents.parsing import grammar
-from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.request import LONGEST
 from handlers.on import is_about
 from handlers.route import get_route_name

@@ -2,6 +2,9 @@
 
 from dataclasses import dataclass, replace
 
+from handlers.grammar.dates_and_times import TIMES
+from handlers.grammar.examples import ITEM, UNIT
+from handlers.grammar.sentence import Sentence
 from handlers.intents.answering.guides import link_guide
 from handlers.intents.answering.small_talk import Remark
 from handlers.intents.classifier.models import SURE
@@ -10,7 +13,7 @@ from handlers.intents.commands.command import Command
 from handlers.intents.commands.free_text import EVERYBODY, find_meeting_kind
 from handlers.intents.commands.slot_filling import read_command
 from handlers.intents.conference_days import link_conference_day, link_review_question
-from handlers.intents.definitions import ITEM, UNIT, IntentTarget, load_intents
+from handlers.intents.definitions import IntentTarget, load_intents
 from handlers.intents.disambiguation import takes_objection_back
 from handlers.intents.facts import RIGHTS, Facts
 from handlers.intents.fields.item_answers import is_supposed, link_proposal
@@ -21,10 +24,8 @@ from handlers.intents.follow_ups import (
     speaks_of_self,
 )
 from handlers.intents.parsing import grammar, names
-from handlers.intents.parsing.dates_and_times import TIMES
 from handlers.intents.parsing.english_points import find_stated_points
 from handlers.intents.parsing.periods import PERIOD, read_period_key, split_period_key
-from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import THEM, exclude_leavers, mark_slots
 from handlers.intents.parsing.unknown_names import mark_unknown_name
 from handlers.intents.period_requests import link_named_period, link_opened_period

@@ -2,6 +2,10 @@
 
 from dataclasses import replace
 
+from handlers.grammar.dates_and_times import DEADLINE_HOURS, TIMES, read_moment
+from handlers.grammar.examples import UNIT
+from handlers.grammar.sentence import Sentence
+from handlers.grammar.time_phrases import read_time_alone
 from handlers.intents.answering.small_talk import Remark
 from handlers.intents.commands import confirmation
 from handlers.intents.commands.command import Command, CommandSlot, Verb
@@ -15,15 +19,11 @@ from handlers.intents.commands.free_text import ABOUT_DEADLINE, EVERYBODY, MARKS
 from handlers.intents.commands.slot_filling import read_duration
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import Reply, TypingPlace, reply_aside
-from handlers.intents.definitions import UNIT
 from handlers.intents.facts import Facts
 from handlers.intents.fields.unconfirmed_text import read_draft
 from handlers.intents.follow_ups import LastQuestion
 from handlers.intents.interpretation import Request
 from handlers.intents.parsing import grammar
-from handlers.intents.parsing.dates_and_times import DEADLINE_HOURS, TIMES, read_moment
-from handlers.intents.parsing.reminders import read_time_alone
-from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.parsing.splitting import read_message
 from handlers.intents.repair_requests import find_repair

@@ -2,16 +2,18 @@
 
 from datetime import date
 
+from handlers.grammar.sentence import Sentence
 from handlers.intents.answering.guides import rank_passages
 from handlers.intents.classifier.models import classify, find_joint
+from handlers.intents.definitions import load_intents
 from handlers.intents.parsing import grammar, reminders
-from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import mark_names_and_times
 from models.scoring.rules.appraiser_replies import parse_appraisal_command
 
 
 def preload_indexes(today: date) -> None:
     """Read messages without answering them, which caches the indexes and the common patterns."""
+    load_intents()
     sentence = mark_names_and_times("xin gia hạn đến 17h thứ sáu, và nhắc họ nộp", (), today)
     parse_appraisal_command(sentence.typed)
     grammar.is_question(sentence)

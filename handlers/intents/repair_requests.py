@@ -1,16 +1,16 @@
 """Lead a head who speaks of a mistake to its repair. The words are found by rule."""
 
+from handlers.grammar.examples import ITEM, UNIT
+from handlers.grammar.sentence import Sentence
 from handlers.home.recent_decisions import offer_repairs
 from handlers.intents.commands import confirmation
 from handlers.intents.commands.free_text import find_meeting_kind
 from handlers.intents.conference_days import link_conference_day
-from handlers.intents.definitions import ITEM, UNIT
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import FILLERS, speaks_of_self
 from handlers.intents.interpretation import Request
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.periods import PERIOD
-from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.replies import ScreenOpening
 from handlers.intents.request import LONGEST, extract_meaningful_words

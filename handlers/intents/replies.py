@@ -8,6 +8,7 @@ from markupsafe import Markup
 from handlers import on
 from handlers.field_kinds import OwnDraft
 from handlers.formatting import office_name
+from handlers.grammar.sentence import Sentence
 from handlers.intents.answering.small_talk import Remark, reply_to_remark
 from handlers.intents.answering.stage_answers import describe_stage
 from handlers.intents.commands import confirmation as card
@@ -17,7 +18,6 @@ from handlers.intents.disambiguation import STATES_CHOICE, speaks_of_voting
 from handlers.intents.facts import FEATURES, RIGHTS, STAGES, Facts
 from handlers.intents.fields.unconfirmed_text import get_kind, is_readable, submit_text
 from handlers.intents.interpretation import Request
-from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.reply_view import add_reply, list_examples, render_reply
 from handlers.intents.request import LONGEST

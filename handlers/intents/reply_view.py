@@ -6,8 +6,8 @@ from typing import Any
 
 from markupsafe import Markup
 
+from handlers.grammar.normalization import split_words
 from handlers.i18n import Translator
-from handlers.intents.parsing.normalization import split_words
 from handlers.navigation import make_home_row
 from handlers.screen import Button, Screen, join_lines
 

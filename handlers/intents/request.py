@@ -3,20 +3,20 @@
 from collections import defaultdict
 from dataclasses import replace
 
+from handlers.grammar.examples import UNIT, load_matcher
+from handlers.grammar.normalization import Words, drop_courtesies
+from handlers.grammar.sentence import BREAKS, Sentence
 from handlers.intents.answering.guides import search_guides
 from handlers.intents.classifier.features import FIELDS
 from handlers.intents.classifier.models import ANSWER, SURE, classify
 from handlers.intents.classifier.network import Guess
 from handlers.intents.commands.free_text import EVERYBODY
-from handlers.intents.definitions import UNIT, load_matcher
 from handlers.intents.disambiguation import STATES_CHOICE, choose_neighbour
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import LastQuestion, continues_last, find_follow_up
 from handlers.intents.interpretation import Request, read_as_intent
 from handlers.intents.parsing import grammar
-from handlers.intents.parsing.normalization import Words, drop_courtesies
 from handlers.intents.parsing.periods import PERIOD
-from handlers.intents.parsing.sentence import BREAKS, Sentence
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.period_requests import asks_to_open_review
 from models.scoring.rules.clauses import read_clauses

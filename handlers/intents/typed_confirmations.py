@@ -13,6 +13,7 @@ from markupsafe import Markup
 
 from handlers import on
 from handlers.field_kinds import ForOthers
+from handlers.grammar.sentence import Sentence, compile_pattern
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import TypingPlace
 from handlers.intents.disputed_proposals import is_disputed, read_back_again
@@ -20,7 +21,6 @@ from handlers.intents.facts import Facts
 from handlers.intents.fields.unconfirmed_text import get_kind
 from handlers.intents.fields.unconfirmed_text_view import APPEND, CONFIRM
 from handlers.intents.parsing.grammar import LONGEST_ANSWER, ControlWord, match_control_phrase
-from handlers.intents.parsing.sentence import Sentence, compile_pattern
 from handlers.intents.request import extract_meaningful_words
 from handlers.route import get_route_name, unpack
 from handlers.screen import Button, NoticeCue, Screen, to_plain_text

@@ -2,11 +2,11 @@
 
 from dataclasses import replace
 
+from handlers.grammar.sentence import Sentence
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.facts import Facts
 from handlers.intents.fields.open_field import sounds_like_question
 from handlers.intents.parsing.reminders import read_reminder_request
-from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.request import LONGEST
 from handlers.route import HOME, is_ballot_route, is_home, unpack
 from handlers.scoring.sheets.attachments import file_targets

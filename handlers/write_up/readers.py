@@ -3,10 +3,10 @@
 import re
 from collections.abc import Mapping, Sequence
 
-from handlers.intents.definitions import UNIT
+from handlers.grammar.examples import UNIT
+from handlers.grammar.sentence import Sentence
 from handlers.intents.parsing.names import mark_units
 from handlers.intents.parsing.score_sentences import split_off_units
-from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.unit_lists import (
     ATTENDANCE,
     HANDS,

@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from handlers.intents.parsing.sentence import Sentence
+from handlers.grammar.sentence import Sentence
 from handlers.intents.repair_requests import admits_mistake
 from models.meetings.tables import Meeting
 from models.scoring.tables import PeriodCode, ProxySheet

@@ -7,9 +7,9 @@ from time import thread_time
 import pytest
 from markupsafe import Markup
 
+from handlers.grammar.examples import load_matcher
 from handlers.intents.conversation import interpret_text
 from handlers.intents.current_screen import TypingPlace
-from handlers.intents.definitions import load_matcher
 from handlers.intents.facts import Facts
 from handlers.intents.request import match_text_to_intent
 from handlers.screen import Screen

@@ -6,7 +6,8 @@ from functools import partial
 
 from sqlalchemy import event
 
-from handlers.intents.definitions import load_intents, load_matcher
+from handlers.grammar.examples import load_matcher
+from handlers.intents.definitions import load_intents
 from handlers.intents.facts import Facts
 from handlers.intents.request import extract_meaningful_words
 from handlers.route import unpack

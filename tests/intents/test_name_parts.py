@@ -2,9 +2,9 @@
 
 import pytest
 
-from handlers.intents.definitions import UNIT
+from handlers.grammar.examples import UNIT
+from handlers.grammar.sentence import Sentence
 from handlers.intents.parsing.names import STRANGER, list_namesakes, mark_units
-from handlers.intents.parsing.sentence import Sentence
 from models.people.queries.members import MemberUnit
 
 NAMES = (

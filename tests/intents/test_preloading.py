@@ -7,13 +7,14 @@ from types import SimpleNamespace
 from bot import serve
 from bot.clock import system_clock
 from bot.scheduler import Scheduler
+from handlers.grammar.examples import load_matcher
+from handlers.grammar.sentence import Sentence, compile_pattern
 from handlers.intents import definitions
 from handlers.intents.answering import guides
 from handlers.intents.parsing.reminders import read_pause
-from handlers.intents.parsing.sentence import Sentence, compile_pattern
 from handlers.intents.preloading import preload_indexes
 
-INDEXES = (definitions.load_intents, definitions.load_matcher, guides._index_passages)
+INDEXES = (definitions.load_intents, load_matcher, guides._index_passages)
 
 
 def count_builds():

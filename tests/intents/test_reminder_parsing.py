@@ -6,7 +6,7 @@ from random import Random
 
 import pytest
 
-from handlers.intents.parsing.dates_and_times import REPEATED, read_reminder_time
+from handlers.grammar.dates_and_times import REPEATED, read_reminder_time
 from handlers.intents.parsing.reminders import Matter, read_reminder_request
 from models.people.queries.members import MemberUnit
 from models.shared.dates import ZONE, to_local_time

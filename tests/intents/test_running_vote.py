@@ -6,8 +6,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from handlers.intents.parsing.dates_and_times import mark_times
-from handlers.intents.parsing.sentence import Sentence
+from handlers.grammar.dates_and_times import mark_times
+from handlers.grammar.sentence import Sentence
 from handlers.intents.readers.voting.vote_steps import (
     MAY_ORDER,
     VoteStep,

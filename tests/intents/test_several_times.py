@@ -4,7 +4,7 @@ from random import Random
 
 import pytest
 
-from handlers.intents.parsing.dates_and_times import REMINDER_TIMES
+from handlers.grammar.dates_and_times import REMINDER_TIMES
 from handlers.intents.parsing.reminders import read_reminder_request
 
 

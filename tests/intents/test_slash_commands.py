@@ -8,10 +8,10 @@ from sqlalchemy import update
 
 from bot.turns.group_requests import read_request
 from handlers.advertised import ADVERTISED, Advertised, find_advertised
+from handlers.grammar.examples import load_matcher
 from handlers.home.groups.posts_view import explain_questions
 from handlers.home.help_view import explain_main_jobs, list_commands
 from handlers.i18n import translator
-from handlers.intents.definitions import load_matcher
 from handlers.routing_tables import on
 from models.people.rules.zalo_posts import GroupQuestion
 from models.scoring.rules.stages import Stage

@@ -4,9 +4,10 @@ from random import Random
 
 import pytest
 
-from handlers.intents.definitions import load_intents, load_matcher
+from handlers.grammar.examples import load_matcher
+from handlers.grammar.normalization import strip_telex_vni_keys
+from handlers.intents.definitions import load_intents
 from handlers.intents.parsing import grammar
-from handlers.intents.parsing.normalization import strip_telex_vni_keys
 from handlers.intents.request import extract_meaningful_words
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.spoken_answers import read_spoken

@@ -5,8 +5,8 @@ from random import Random
 
 import pytest
 
-from handlers.intents.parsing.dates_and_times import mark_times, read_moment
-from handlers.intents.parsing.sentence import Sentence
+from handlers.grammar.dates_and_times import mark_times, read_moment
+from handlers.grammar.sentence import Sentence
 from models.shared.dates import parse_moment, to_local_time
 from models.shared.refusals import Refusal
 from models.shared.text import fold_text

@@ -5,13 +5,14 @@ from functools import cache
 
 from handlers import on
 from handlers.formatting import small
+from handlers.grammar.examples import load_concepts
+from handlers.grammar.matcher import Match, Matcher
+from handlers.grammar.normalization import drop_courtesies, split_words
+from handlers.grammar.sentence import Sentence
 from handlers.home.guide_passages import Passage, load_passages
-from handlers.intents.definitions import load_concepts, load_intents
+from handlers.intents.definitions import load_intents
 from handlers.intents.facts import Facts
 from handlers.intents.parsing import grammar
-from handlers.intents.parsing.matcher import Match, Matcher
-from handlers.intents.parsing.normalization import drop_courtesies, split_words
-from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.reply_view import render_reply
 from handlers.route import pack
 from handlers.screen import Button, Screen, button, join_lines

@@ -4,6 +4,9 @@ import re
 from dataclasses import replace
 
 from handlers.formatting import capitalise
+from handlers.grammar.dates_and_times import HOUR, TIMES, mark_bare_day
+from handlers.grammar.examples import ITEM, UNIT
+from handlers.grammar.sentence import Sentence
 from handlers.intents.classifier.models import SURE, FreeTextKind, classify
 from handlers.intents.commands.command import Command, CommandSlot, Verb
 from handlers.intents.commands.free_text import (
@@ -19,13 +22,11 @@ from handlers.intents.commands.slot_filling import (
     read_free_text,
     read_quiet_hours,
 )
-from handlers.intents.definitions import ITEM, UNIT, load_intents
+from handlers.intents.definitions import load_intents
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import FILLERS, OWN_UNIT, LastQuestion
 from handlers.intents.parsing import grammar
-from handlers.intents.parsing.dates_and_times import HOUR, TIMES, mark_bare_day
 from handlers.intents.parsing.names import STRANGER
-from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.rulebook.subjects import find_item_subject
 from models.announcements.actions import clean_announcement_text

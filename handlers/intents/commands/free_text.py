@@ -4,12 +4,12 @@ from dataclasses import dataclass, replace
 from typing import Self
 
 from handlers.formatting import capitalise
+from handlers.grammar.dates_and_times import TIMES
+from handlers.grammar.examples import UNIT
+from handlers.grammar.sentence import Sentence
 from handlers.intents.classifier.models import FreeTextKind, find_parts
-from handlers.intents.definitions import UNIT
 from handlers.intents.follow_ups import FILLERS
-from handlers.intents.parsing.dates_and_times import TIMES
 from handlers.intents.parsing.names import STRANGER
-from handlers.intents.parsing.sentence import Sentence
 from models.meetings.tables import MeetingKind
 from models.shared.vocabulary import ENDING, PERSON
 

@@ -8,21 +8,7 @@ from functools import partial
 from itertools import chain
 
 from handlers.formatting import capitalise
-from handlers.intents.classifier.models import FreeTextKind
-from handlers.intents.commands import free_text
-from handlers.intents.commands.command import Command, Verb, explain_unknown_name, name_units
-from handlers.intents.commands.free_text import COUNTED_UNITS, EVERYBODY, Wording
-from handlers.intents.commands.vote_question import (
-    list_unused_terms,
-    put_options_on_lines,
-    quote_question,
-    quote_secrecy,
-    widen_question,
-)
-from handlers.intents.definitions import ITEM, UNIT, load_matcher
-from handlers.intents.facts import Facts
-from handlers.intents.follow_ups import OWN_UNIT, LastQuestion
-from handlers.intents.parsing.dates_and_times import (
+from handlers.grammar.dates_and_times import (
     DAY,
     DEADLINE_HOURS,
     HOUR,
@@ -36,8 +22,22 @@ from handlers.intents.parsing.dates_and_times import (
     read_deadline_time,
     read_moment,
 )
+from handlers.grammar.examples import ITEM, UNIT, load_matcher
+from handlers.grammar.sentence import Sentence
+from handlers.intents.classifier.models import FreeTextKind
+from handlers.intents.commands import free_text
+from handlers.intents.commands.command import Command, Verb, explain_unknown_name, name_units
+from handlers.intents.commands.free_text import COUNTED_UNITS, EVERYBODY, Wording
+from handlers.intents.commands.vote_question import (
+    list_unused_terms,
+    put_options_on_lines,
+    quote_question,
+    quote_secrecy,
+    widen_question,
+)
+from handlers.intents.facts import Facts
+from handlers.intents.follow_ups import OWN_UNIT, LastQuestion
 from handlers.intents.parsing.names import OFFICE_HOLDER, STRANGER
-from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import THEM, mark_slots
 from handlers.intents.rulebook.subjects import find_item_subject
 from models.meetings.queries.meeting import meeting_for

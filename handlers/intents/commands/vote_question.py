@@ -8,11 +8,11 @@ import re
 from dataclasses import replace
 
 from handlers.formatting import capitalise
+from handlers.grammar.dates_and_times import MINUTES, SPAN, TIMES
+from handlers.grammar.sentence import Sentence
 from handlers.intents.classifier.models import FreeTextKind
 from handlers.intents.commands.free_text import ABOUT_DEADLINE, EVERYBODY, MARKS_DEADLINE, Wording
 from handlers.intents.follow_ups import FILLERS
-from handlers.intents.parsing.dates_and_times import MINUTES, SPAN, TIMES
-from handlers.intents.parsing.sentence import Sentence
 from models.shared.vocabulary import AGREEING, ENDING, PERSON, THANKS
 from models.voting.rules.stated_terms import mentions_majority_or_seats
 

@@ -5,13 +5,13 @@ A decision has its own title, so no word of the order has to be spared as part o
 
 from datetime import datetime, timedelta
 
+from handlers.grammar.dates_and_times import DEADLINE_HOURS, TIMES, read_moment
+from handlers.grammar.examples import UNIT
+from handlers.grammar.sentence import Sentence
 from handlers.intents.commands.free_text import ABOUT_DEADLINE, MARKS_DEADLINE
 from handlers.intents.commands.slot_filling import read_duration
 from handlers.intents.commands.vote_question import cut_off_order, quote_secrecy
-from handlers.intents.definitions import UNIT
 from handlers.intents.facts import Facts
-from handlers.intents.parsing.dates_and_times import DEADLINE_HOURS, TIMES, read_moment
-from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.score_sentence import read_score_sentence
 from handlers.route import encode_moment

@@ -2,11 +2,11 @@
 
 import re
 
-from handlers.intents.definitions import ITEM, UNIT
+from handlers.grammar.examples import ITEM, UNIT
+from handlers.grammar.sentence import Sentence
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import LastQuestion
 from handlers.intents.parsing import grammar
-from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.rulebook.subjects import find_item_subject
 from handlers.scoring.sheets.answer_confirmation_view import OR
 from handlers.scoring.sheets.loading import load_sheet

@@ -7,6 +7,9 @@ from taking effect (`unconfirmed_text.py`).
 from dataclasses import replace
 
 from handlers.field_kinds import ForOthers, OwnDraft, OwnValue
+from handlers.grammar.dates_and_times import DAY, TIMES, mark_times
+from handlers.grammar.english_times import NUMBER_WORDS
+from handlers.grammar.sentence import Sentence
 from handlers.intents.answering.small_talk import Remark
 from handlers.intents.commands.command import Verb
 from handlers.intents.commands.confirmation import find_unmet_precondition
@@ -34,10 +37,7 @@ from handlers.intents.follow_ups import LastQuestion
 from handlers.intents.interpretation import Request
 from handlers.intents.open_command import may_replace_confirmation
 from handlers.intents.parsing import grammar
-from handlers.intents.parsing.dates_and_times import DAY, TIMES, mark_times
-from handlers.intents.parsing.english_times import NUMBER_WORDS
 from handlers.intents.parsing.grammar import ControlWord
-from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.splitting import read_message
 from handlers.intents.replies import ScreenOpening, compose_reply, keep_text, serve_requests
 from handlers.intents.reply_view import add_reply

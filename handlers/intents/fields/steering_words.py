@@ -2,11 +2,11 @@
 
 import re
 
+from handlers.grammar.sentence import Sentence
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.fields.unconfirmed_text import takes_content
 from handlers.intents.parsing.grammar import grade_reply
-from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.replies import ScreenOpening
 from handlers.intents.request import LONGEST
 from handlers.reply_words import parse_control_word

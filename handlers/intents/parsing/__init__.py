@@ -1,1 +1,1 @@
-"""From a typed sentence to its words, and the units, items and times that it names."""
+"""Find what a typed sentence names or asks for: units, items, periods, points and reminders."""

@@ -3,6 +3,8 @@
 from dataclasses import replace
 from typing import NamedTuple
 
+from handlers.grammar.dates_and_times import mark_times
+from handlers.grammar.sentence import Sentence
 from handlers.intents.classifier.models import (
     OWN_REMINDER,
     SURE,
@@ -11,8 +13,6 @@ from handlers.intents.classifier.models import (
     classify,
     find_parts,
 )
-from handlers.intents.parsing.dates_and_times import mark_times
-from handlers.intents.parsing.sentence import Sentence
 
 
 class WordedReminder(NamedTuple):

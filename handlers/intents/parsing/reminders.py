@@ -8,21 +8,28 @@ import re
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from handlers.intents.definitions import UNIT
-from handlers.intents.parsing import dates_and_times as times
+from handlers.grammar import dates_and_times as times
+from handlers.grammar.courtesies import CLOSING, COULD_YOU, FINAL_THANKS, ME, PREAMBLE
+from handlers.grammar.examples import UNIT
+from handlers.grammar.kinship_terms import KINSHIP_TERM, may_begin_with_name
+from handlers.grammar.sentence import Sentence, compile_pattern
+from handlers.grammar.time_phrases import (
+    JOINT,
+    LINK,
+    TIME,
+    TIME_PHRASE,
+    is_time_alone,
+    mark_all_times,
+    read_time_alone,
+)
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.english_reminders import WordedReminder, split_reminder
-from handlers.intents.parsing.kinship_terms import KINSHIP_TERM, may_begin_with_name
 from handlers.intents.parsing.names import OFFICE_HOLDER, STRANGER, mark_units
-from handlers.intents.parsing.review_distances import mark_other_distances, mark_review_distances
-from handlers.intents.parsing.rhythms import mark_rhythms
-from handlers.intents.parsing.sentence import Sentence, compile_pattern
 from handlers.intents.parsing.several_times import Shortened, shorten_counts, shorten_times
 from models.people.queries.members import MemberUnit
 from models.reminders.requested import Matter
 from models.shared.leftovers import find_leftovers, list_second_thoughts
 from models.shared.text import fold_text
-from models.shared.vocabulary import ENDING, OK, OPENING, THANKS
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,10 +59,6 @@ class ReminderRequest:
     """It is for all units, and says neither what they are to do nor what they have not done."""
 
 
-_ME = (
-    rf"tôi|mình|me|(?:{KINSHIP_TERM})(?! em| chị| ấy| ý)"
-    r"|(?:đơn vị|bên|chúng) (?:tôi|mình|em)"
-)
 _NOUN = r"(?:lời|lịch|hẹn|cái) nhắc(?: việc| nhở)?|nhắc (?:hẹn|nhở)|lịch hẹn|reminders?"
 _VERB = (
     r"(?:(?:đặt|tạo|cài|lên|hẹn|thêm|gửi)(?: giúp| hộ| cho)?(?: tôi| em| chị| anh| mình)?"
@@ -67,11 +70,11 @@ _VERB = (
     r"|(?:(?:gửi )?thông báo|nhắn)(?= (?:cho |tới |đến )?(?:các|tất|cả|toàn))"
 )
 _ENGLISH_VERB = "remind|reminder|nudge|chase|ping"
-_ASK = rf"(?:{_VERB})(?: lại| giúp| hộ| cho)*(?: (?P<me>{_ME}))?"
-_CALL_ME = rf"(?:báo|nhắn(?: tin)?|gọi|kêu|hú|réo|ới)(?: lại)?(?: cho)? (?P<me>{_ME})(?! biết| là)"
+_ASK = rf"(?:{_VERB})(?: lại| giúp| hộ| cho)*(?: (?P<me>{ME}))?"
+_CALL_ME = rf"(?:báo|nhắn(?: tin)?|gọi|kêu|hú|réo|ới)(?: lại)?(?: cho)? (?P<me>{ME})(?! biết| là)"
 _ALARM = (
     r"(?:(?:đặt|hẹn|cài) )?báo thức|đặt (?:giờ|chuông|hẹn)|ghi nhớ|nhớ(?= giúp| hộ)"
-    rf"|đừng để (?:{_ME}) quên|^hẹn(?: giờ)?(?!.* (?:họp|hội nghị|gặp lại|phiếu|biểu quyết))"
+    rf"|đừng để (?:{ME}) quên|^hẹn(?: giờ)?(?!.* (?:họp|hội nghị|gặp lại|phiếu|biểu quyết))"
 )
 """Other verbs ask for a reminder only together with a time."""
 _KIND_OF_UNIT = (
@@ -113,19 +116,6 @@ _URGING = (
     r"nộp|gửi|làm|xong|hoàn thành|thì|gấp|ngay|sớm|khẩn trương|(?:lúc|khi) (?:đó|ấy)|,"
     r"|(?:to )?(?:submit|hand in|send in)|submitted|handed in|about|yet"
 )
-_THANKS = (
-    f"cho (?:anh|chị|em)(?=$| nhé)|[,;:?]|{ENDING}|nhen|a|với|(?:giúp|hộ) (?:tôi|em|chị|anh|mình)"
-    r"|được không|please|cảm ơn(?: em| nhiều| cháu| bạn)?|(?:nhé|nhen) (?:em|cháu|bạn|bot)"
-    f"|kẻo (?:tôi |lại )?quên|{THANKS}"
-)
-_CLOSING = f"{_THANKS}|nhớ|đi|giúp|hộ|bot"
-"""The further ones may also end her own words: “văn bản đi”."""
-_COULD_YOU = "(?:can|could|would|will) you"
-_OPENING = (
-    rf"{_CLOSING}|{_ME}|ơi|à|{OPENING}|{OK}|thôi|thì|để|hãy|xin|nhờ|bạn|làm ơn|vui lòng|muốn|cần"
-    r"|rồi|hẹn(?: giờ| lịch)?|đặt lịch|có thể|tự động|hệ thống|đừng quên|cho|đồng chí|chào|phiền"
-    rf"|hẵng|nếu|mà|(?:kính )?đề nghị|{_COULD_YOU}|kindly|hello|hi|id like to"
-)
 _LEAD_IN = r"[,;:]|là|rằng|nhớ|về việc|to|about"
 _BUSY = (
     r"đang|bận|kẹt quá|chưa rảnh|để sau|chưa làm được|không kịp|à không|nhầm|mệt|(?:hay|sợ) quên"
@@ -144,32 +134,28 @@ _NO_REQUEST = (
 )
 """What stands before the verb where reminding is refused, or only spoken of."""
 _ASKS_TO_BE_TOLD = r"^(?:ngày|hạn|cái|các|những|lịch|giờ|điểm|số|việc(?! này))|gì|nào"
-_TIME = "|".join(times.REMINDER_TIMES)
-_LINK = r"vào|hồi|lúc|khoảng|tầm|đúng|đến|ngày|hôm|sau|độ|chừng|at|on|in|for(?= xday| xhour)"
-_JOINT = f"{_LINK}|,|và|and|hoặc|hay"
-_TIME_PHRASE = rf"(?:(?:{_LINK}) )*(?:{_TIME})(?: (?:(?:{_JOINT}) )*(?:{_TIME}))*(?: nữa| sau)?"
 _OWN_PART = (
-    rf"(?!(?:{_TIME}|{_JOINT}|[;:]|lại|rồi) )\S+ (?P<part>{times.PART})"
+    rf"(?!(?:{TIME}|{JOINT}|[;:]|lại|rồi) )\S+ (?P<part>{times.PART})"
     rf"(?! (?:{times.DAY}|{times.HOUR}|{times.REPEATED}))"
 )
 """A part of the day that follows one of her own words, and belongs to no day or hour."""
-_PART_ENDING_CLAUSE = f"(?!(?:{_OPENING}) ){_OWN_PART}(?= [,;])"
+_PART_ENDING_CLAUSE = f"(?!(?:{PREAMBLE}) ){_OWN_PART}(?= [,;])"
 _ONLY_A_TIME = re.compile("(?:dau|cuoi|het|sau|an|in) ")
 """“Đầu giờ chiều” and “in the evening” are never the name of a thing."""
-_TIME_BEFORE_VERB = rf"(?P<time>{_TIME_PHRASE})(?: (?:{_OPENING}))*$"
-_COURTESIES_AT_END = rf"(?:[,;]|thì|nhớ)(?: (?:{_OPENING}))*$"
+_TIME_BEFORE_VERB = rf"(?P<time>{TIME_PHRASE})(?: (?:{PREAMBLE}))*$"
+_COURTESIES_AT_END = rf"(?:[,;]|thì|nhớ)(?: (?:{PREAMBLE}))*$"
 _CALENDAR_DATE = re.compile(r"[0-9]/[0-9]|ng[aà]y [0-9]", re.IGNORECASE)
 _MINUTES_MARK = re.compile(r"(?<=[0-9])['’](?= n[ữu]a)")
 _REFUSAL_BEFORE_REQUEST = r"^.*(?:đừng|khỏi|không cần) nhắc .*?[,;](?= .*nhắc)"
 _OF_OTHER_TIME = "trước|hạn|hạn là|chậm nhất|từ|của|cho|số|by|before|until|due|is"
-_LIMIT_OF_SERIES = rf"^(?:(?:bắt đầu|kể|từ|cho|đến|tới|hết|trong) )+{_TIME_PHRASE}$"
+_LIMIT_OF_SERIES = rf"^(?:(?:bắt đầu|kể|từ|cho|đến|tới|hết|trong) )+{TIME_PHRASE}$"
 _MISSPELT_VERB = re.compile(r"nh(?:[aăâáấặằ]c|ắ[tk]|ắcc|aw?cs|awsc)")
 _ONLY_SPOKEN_OF = (
     r"(?:dont|do not|never|no need)(?! let| forget| want to forget)|stop|did|didnt|why"
 )
 """An own reminder is set at once, so these words outweigh the models."""
 _ASKS_FOR_ME = (
-    rf"(?:^|(?:[,;:?]|please|pls|you|so|and|just|{_TIME}) )[a-z]+(?<!ed)(?: at| to)? me"
+    rf"(?:^|(?:[,;:?]|please|pls|you|so|and|just|{TIME}) )[a-z]+(?<!ed)(?: at| to)? me"
     r"|remind|(?:a|an|set) (?:reminder|alarm|alert|nudge)|^reminder|me forget|make sure|to self"
 )
 """The form of an order. Without it, as in “Anna rang me at 9”, the bot asks before it sets one."""
@@ -179,10 +165,10 @@ _GOING_ON = r"(?:mới |sẽ )?(?:làm|chấm|nhập|điền|khai|tính)(?: ti�
 _CANCEL = r"hủy|xóa|bỏ|cancel|delete|(?:dừng|ngừng|tắt)(?= lời nhắc)"
 _MOVE = r"đổi|dời|lùi|chuyển|hoãn|sửa"
 _WHEN = r"(?:vào )?(?:những )?(?:(?:khi|lúc|ngày|hôm) nào|bao giờ|(?:lúc )?mấy giờ)"
-_PARTY = rf"(?:{_ME}|{_EVERYBODY}|bot|hệ thống)"
+_PARTY = rf"(?:{ME}|{_EVERYBODY}|bot|hệ thống)"
 _WILL_REMIND = rf"(?:{_PARTY} )?(?:(?:sẽ|mới|lại) )*(?:được |bị )?nhắc"
 _ASKS_WHEN_REMINDED = (
-    rf"^(?:(?:{_OPENING}|năm nay|vậy|thế|hỏi) ){{0,5}}"
+    rf"^(?:(?:{PREAMBLE}|năm nay|vậy|thế|hỏi) ){{0,5}}"
     rf"(?:(?:{_PARTY} )?{_WHEN}(?: thì)? {_WILL_REMIND}"
     rf"|{_WILL_REMIND}(?: {_PARTY})?(?: nộp(?: bảng)?|(?: dự)? họp)? {_WHEN}(?: vậy| thế| ạ| \?)*$"
     r"|(?:when|what time) (?:will|do|does|am|is|are)(?: \S+){0,4} remind(?:ed|ers?)?)"
@@ -205,7 +191,7 @@ def read_reminder_request(
 def _shorten_lists(sentence: Sentence) -> Iterator[Shortened]:
     yield from shorten_counts(sentence)
     if sentence.find("and|và"):  # marking is slow, and every typed text comes here
-        yield from shorten_times(_mark_times(sentence))
+        yield from shorten_times(mark_all_times(sentence))
 
 
 def _is_single_time(when: Sentence, position: int) -> bool:
@@ -219,7 +205,7 @@ def _read_request(
 ) -> ReminderRequest | None:
     request = _read_by_verb(sentence, load_units)
     is_whole = request and request.when.tokens and not request.lacks_addressee
-    if is_whole or not sentence.is_english or not _mark_times(sentence).find(_TIME):
+    if is_whole or not sentence.is_english or not mark_all_times(sentence).find(TIME):
         return request
 
     worded = split_reminder(mark_units(sentence, load_units()))
@@ -228,11 +214,11 @@ def _read_request(
 
 def _read_worded(worded: WordedReminder) -> ReminderRequest | None:
     """Read the time and the addressees of a reminder that the models found; None without a time."""
-    order = _mark_times(worded.order)
-    message = _mark_times(worded.message)
+    order = mark_all_times(worded.order)
+    message = mark_all_times(worded.message)
     when = order.cut(0, 0)
     doubts = []
-    for match in compile_pattern(_TIME_PHRASE).finditer(order.line):
+    for match in compile_pattern(TIME_PHRASE).finditer(order.line):
         phrase = order.extract(match)
         if order.cut(0, order.locate(match)[0]).find(f"(?:{_OF_OTHER_TIME}|till)$"):
             continue
@@ -278,7 +264,7 @@ def _read_by_verb(
 def _read_sentence(text: str) -> Sentence:
     """Split a text into words, and mend the spelling of “nhắc tôi”."""
     sentence = Sentence.read(_MINUTES_MARK.sub(" phút", text))
-    if sentence.find(f"{_COULD_YOU}(?: please)? (?:{_VERB})"):  # its question mark asks nothing
+    if sentence.find(f"{COULD_YOU}(?: please)? (?:{_VERB})"):  # its question mark asks nothing
         sentence = sentence.drop(r"\?$")
     tokens = list(sentence.tokens)
     for index, token in enumerate(tokens):
@@ -289,12 +275,6 @@ def _read_sentence(text: str) -> Sentence:
     return replace(sentence, tokens=tuple(tokens))
 
 
-def _mark_times(sentence: Sentence) -> Sentence:
-    """Mark rhythms and distances first, whose “2 tuần” would otherwise be counted from today."""
-    marked = mark_rhythms(mark_review_distances(sentence))
-    return mark_other_distances(times.mark_reminder_times(marked))
-
-
 def _read_parts(
     before: Sentence,
     verb: Sentence,
@@ -302,13 +282,13 @@ def _read_parts(
     load_units: Callable[[], Sequence[MemberUnit]],
 ) -> ReminderRequest | None:
     # “nhắc giúp tôi các đơn vị …” is not for the writer.
-    is_for_me = bool(verb.find(f"(?:{_ME})(?! reminder)")) and not verb.find(
+    is_for_me = bool(verb.find(f"(?:{ME})(?! reminder)")) and not verb.find(
         "(?:nhắc|giục|đốc).* (?:giúp|hộ)"
     )
     if not is_for_me:
         if subject := before.find(
             rf"(?P<units>(?:{_EVERYBODY}) (?:vẫn |còn |mà )*(?:chưa|thiếu).*?)"
-            rf"(?: thì| (?:thì|,) (?P<time>{_TIME_PHRASE}))?$"
+            rf"(?: thì| (?:thì|,) (?P<time>{TIME_PHRASE}))?$"
         ):
             # “… xã nào chưa gửi thì nhắc” names the units first.
             time = before.extract(subject, "time").tokens if subject["time"] else ()
@@ -323,7 +303,7 @@ def _read_parts(
             if not before.find(_TIME_BEFORE_VERB):
                 return _read_immediate(addressed)
             named = addressed
-        if named.drop(f"^{_TIME_PHRASE}").find(_ADDRESSEES):
+        if named.drop(f"^{TIME_PHRASE}").find(_ADDRESSEES):
             if grammar.is_yes_no_question(after):
                 return None
             return _read_for_units(mark_units(before, load_units()), verb, named)
@@ -356,7 +336,7 @@ def _quote_task_of_another(before: Sentence, verb: Sentence, after: Sentence) ->
 
 def _split_at_verb(sentence: Sentence) -> tuple[Sentence, Sentence, Sentence] | None:
     """Cut out “nhắc tôi” before any time is marked, since without diacritics “tôi” is “tối”."""
-    alarm = rf"(?:{_ALARM})(?: giúp| hộ| cho)*(?: (?P<me>{_ME})(?! nay| mai))?"
+    alarm = rf"(?:{_ALARM})(?: giúp| hộ| cho)*(?: (?P<me>{ME})(?! nay| mai))?"
     match = sentence.find(_ASK) or sentence.find(_CALL_ME) or sentence.find(alarm)
     if match is None:
         return None
@@ -367,8 +347,8 @@ def _split_at_verb(sentence: Sentence) -> tuple[Sentence, Sentence, Sentence] | 
         if not sentence.find(_ASK):
             return None
         stop -= 1  # “nhắc chị Lan”
-    after = sentence.cut(stop).drop(rf"(?<!sau )(?<!trước )một tiếng(?=(?: (?:{_CLOSING}))*$)")
-    before, after = map(_mark_times, (sentence.cut(0, start), after))
+    after = sentence.cut(stop).drop(rf"(?<!sau )(?<!trước )một tiếng(?=(?: (?:{CLOSING}))*$)")
+    before, after = map(mark_all_times, (sentence.cut(0, start), after))
     return before, sentence.cut(start, stop), after
 
 
@@ -377,9 +357,9 @@ def _read_own(
 ) -> ReminderRequest | None:
     """Read the writer's own reminder. “Nhắc tôi” may also ask to be told something now."""
     is_direct = _is_direct(before)
-    if not before.find(_TIME) and after.find(f"^{times.AHEAD}") and grammar.is_question(after):
+    if not before.find(TIME) and after.find(f"^{times.AHEAD}") and grammar.is_question(after):
         return None  # “nhắc tôi ngày hết hạn khi nào”
-    is_time_near = before.find(_TIME_BEFORE_VERB) or after.find(f"^{_TIME_PHRASE}")
+    is_time_near = before.find(_TIME_BEFORE_VERB) or after.find(f"^{TIME_PHRASE}")
     when, before, after = _take_time(before, after)
     words = _quote_words(after)
     is_timed = bool(when.tokens) and not when.find(times.VAGUE)
@@ -434,14 +414,14 @@ def _list_leftovers(when: Sentence, before: Sentence, words: Sentence) -> tuple[
     That is a further request, a clause that is only a time, or the day of an hour that has none.
     """
     parts = (words,) if when.find(times.AHEAD) else (before, words)
-    clauses = [x for part in parts for x in part.split("[,;]|à|nhầm|rồi") if x.find(_TIME)]
-    doubts = [x.typed for x in clauses if x.find(f"nhắc (?:{_ME}|lại)") or _is_time_alone(x)]
+    clauses = [x for part in parts for x in part.split("[,;]|à|nhầm|rồi") if x.find(TIME)]
+    doubts = [x.typed for x in clauses if x.find(f"nhắc (?:{ME}|lại)") or is_time_alone(x)]
     has_day = when.find(f"{times.DAY}|{times.SPAN}|{times.AHEAD}|{times.REVIEW}")
     if when.find(f"{times.REPEATED}|{times.REVIEW}"):  # “từ tháng sau, …”, “…, đến hết 30/6”
         limits = [x for x in words.split("[,;]") if x.find(_LIMIT_OF_SERIES)]
-        doubts += [x.typed for x in (before, *limits) if x.find(_TIME)]
+        doubts += [x.typed for x in (before, *limits) if x.find(TIME)]
     if when.find(times.HOUR) and not (has_day or words.find("họp|hội nghị")):
-        doubts += words.drop(f"(?:{_OF_OTHER_TIME}) {_TIME_PHRASE}").list_typed(times.DAY)
+        doubts += words.drop(f"(?:{_OF_OTHER_TIME}) {TIME_PHRASE}").list_typed(times.DAY)
     other_days = times.list_other_days(words) if when.tokens else []
     doubts += [x for x in other_days if not has_day or x.lower() in ("âm lịch", "am lich")]
     return tuple(dict.fromkeys(doubts or list_second_thoughts(words.typed)))
@@ -449,7 +429,7 @@ def _list_leftovers(when: Sentence, before: Sentence, words: Sentence) -> tuple[
 
 def _is_direct(before: Sentence) -> bool:
     """Say whether only a time and courtesies stand before the verb."""
-    return not before.drop(_TIME_PHRASE).drop(_OPENING).tokens
+    return not before.drop(TIME_PHRASE).drop(PREAMBLE).tokens
 
 
 def _is_pause(words: Sentence) -> bool:
@@ -461,8 +441,8 @@ def read_pause(sentence: Sentence) -> Sentence | None:
     """Return the time in “thôi để mai làm tiếp”; None for a text that puts no work off."""
     if not sentence.find(_GOING_ON) or grammar.is_question(sentence):
         return None
-    timed = _mark_times(sentence)
-    match = timed.find(_TIME_PHRASE)
+    timed = mark_all_times(sentence)
+    match = timed.find(TIME_PHRASE)
     return timed.extract(match) if match and _is_pause(timed) else None
 
 
@@ -491,10 +471,10 @@ def _take_time(before: Sentence, after: Sentence) -> tuple[Sentence, Sentence, S
         (0, rf"(?:{times.DAY}|{times.VAGUE}) , (?=.*{times.DAY}){_TIME_BEFORE_VERB}"),
         (0, _TIME_BEFORE_VERB),
         (0, rf"(?<=, ){_TIME_BEFORE_VERB}"),
-        (1, rf"^(?:(?:[,:]|lại) )?(?P<time>{_TIME_PHRASE})"),
-        (1, rf"(?P<time>{_TIME_PHRASE})(?: (?:{_CLOSING}))*$"),
-        (1, rf"(?=vào|lúc)(?P<time>{_TIME_PHRASE})"),
-        (0, rf"(?:^|, )(?:(?:{_OPENING}) )*(?P<time>{_TIME_PHRASE})"),
+        (1, rf"^(?:(?:[,:]|lại) )?(?P<time>{TIME_PHRASE})"),
+        (1, rf"(?P<time>{TIME_PHRASE})(?: (?:{CLOSING}))*$"),
+        (1, rf"(?=vào|lúc)(?P<time>{TIME_PHRASE})"),
+        (0, rf"(?:^|, )(?:(?:{PREAMBLE}) )*(?P<time>{TIME_PHRASE})"),
     )
     for side, pattern in places:
         part = parts[side]
@@ -508,7 +488,7 @@ def _take_time(before: Sentence, after: Sentence) -> tuple[Sentence, Sentence, S
         is_loose = side and when.tokens and phrase.find(f"^(?!vào|lúc).*{times.DAY}")
         if not start and when.find(times.REPEATED):  # “hằng tuần nhắc tôi thứ hai …”
             is_loose = None
-        is_other = is_of_event or (is_loose and _quote_words(part.drop(_TIME_PHRASE)))
+        is_other = is_of_event or (is_loose and _quote_words(part.drop(TIME_PHRASE)))
         is_other = (is_other and not when.find(times.AHEAD)) or lead.find(f"(?:{_OF_OTHER_TIME})$")
         # Right after the verb, “hằng tuần” cannot be part of her words, as in “báo cáo hằng tuần”.
         added = phrase.drop(times.REPEATED) if side and not start else phrase
@@ -525,31 +505,31 @@ def _take_time(before: Sentence, after: Sentence) -> tuple[Sentence, Sentence, S
 
 def _read_for_units(before: Sentence, verb: Sentence, after: Sentence) -> ReminderRequest | None:
     """Read a reminder for units. A time inside the message is its matter: “… mai họp”."""
-    if lead := after.find(f"^{_TIME_PHRASE}"):
+    if lead := after.find(f"^{TIME_PHRASE}"):
         before = replace(before, tokens=before.tokens + after.extract(lead).tokens)
-        after = after.drop(f"^{_TIME_PHRASE}")
+        after = after.drop(f"^{TIME_PHRASE}")
     rest = after.drop(_ADDRESSEES)
-    may_be_now = verb.find("nhắc|giục|đốc") and not before.drop(_OPENING).tokens
+    may_be_now = verb.find("nhắc|giục|đốc") and not before.drop(PREAMBLE).tokens
     if not _is_direct(before):  # an earlier clause gives the reason, with a time of its own
         before = before.drop(r"^(?:\S+ ){3,}[,;]")
-    if before.find(f"(?:hạn|dời|họp|thêm) .*(?:{_TIME})"):  # it is the time of another command
+    if before.find(f"(?:hạn|dời|họp|thêm) .*(?:{TIME})"):  # it is the time of another command
         return None
     when, dropped, words = _take_time(before, rest)
     is_dated = False
     if not before.find(_TIME_BEFORE_VERB):
         is_marked = when.find("^(?:vào|lúc|at)") and words.find(f"{_MISSING}|^(?:nộp|gửi)")
         # In English, a time before the message is never part of it.
-        is_marked = is_marked or (verb.find(_ENGLISH_VERB) and rest.find(f"^{_TIME_PHRASE}"))
+        is_marked = is_marked or (verb.find(_ENGLISH_VERB) and rest.find(f"^{TIME_PHRASE}"))
         # In “lúc 15h: họp vào 8h” the message has a time of its own.
-        is_marked = is_marked or rest.find(f"^{_TIME_PHRASE} : .*(?:{_TIME})")
-        is_alone = when.tokens and not before.find(_TIME) and not _drop_matter(words).tokens
-        if not (is_marked or (is_alone and not rest.find(f"(?:trong|đến) (?:{_TIME})"))):
+        is_marked = is_marked or rest.find(f"^{TIME_PHRASE} : .*(?:{TIME})")
+        is_alone = when.tokens and not before.find(TIME) and not _drop_matter(words).tokens
+        if not (is_marked or (is_alone and not rest.find(f"(?:trong|đến) (?:{TIME})"))):
             is_standing = when.find(times.REVIEW) or (
                 when.find(times.REPEATED) and when.find(times.DAY)
             )
-            is_dated = not before.find(_TIME) and bool(is_standing or _begins_with_date(rest))
+            is_dated = not before.find(TIME) and bool(is_standing or _begins_with_date(rest))
             if not is_dated:  # the standard reminder could not tell the time in her words
-                is_told = may_be_now and rest.find(_TIME) and not rest.find(UNIT)
+                is_told = may_be_now and rest.find(TIME) and not rest.find(UNIT)
                 return _read_immediate(after) if is_told else None
     if when.list_values(times.DAY) == ["hôm nay"] and len(when.tokens) == 1:
         return None
@@ -563,7 +543,7 @@ def _read_for_units(before: Sentence, verb: Sentence, after: Sentence) -> Remind
 
 def _begins_with_date(words: Sentence) -> bool:
     """Say whether words begin with a calendar date that is not a meeting's or a deadline's."""
-    lead = words.find(f"^(?!đến){_TIME_PHRASE}")
+    lead = words.find(f"^(?!đến){TIME_PHRASE}")
     is_date = lead and _CALENDAR_DATE.search(words.extract(lead).typed)
     return bool(is_date) and not words.find("họp|hội nghị|hạn")
 
@@ -589,7 +569,7 @@ def _address_units(addressed: Sentence, when: Sentence, words: Sentence) -> Remi
         words = words.cut(words.locate(clause)[1])
     matter = next((key for key, pattern in _MATTERS.items() if owed.find(pattern)), Matter.ANY)
     if is_bare and (is_missing or matter is not Matter.REPORT):
-        names_no_task = not (units or words.drop(_CLOSING).tokens)
+        names_no_task = not (units or words.drop(CLOSING).tokens)
         return ReminderRequest(when, "", True, tuple(units), matter, names_no_task=names_no_task)
     return ReminderRequest(
         when, _quote_words(words), True, tuple(units), matter if is_missing else None
@@ -597,29 +577,18 @@ def _address_units(addressed: Sentence, when: Sentence, words: Sentence) -> Remi
 
 
 def _drop_matter(words: Sentence) -> Sentence:
-    return words.drop(_MISSING).drop("|".join((*_MATTERS.values(), _URGING, _CLOSING)))
+    return words.drop(_MISSING).drop("|".join((*_MATTERS.values(), _URGING, CLOSING)))
 
 
 def _quote_words(words: Sentence) -> str:
     """Return words as they were typed, without courtesies; empty if they name nothing."""
     words = words.drop(rf"^(?:(?:{_LEAD_IN}|nhé|với|nội dung) )*(?:{_LEAD_IN})")
-    if ending := words.find(rf"(?:(?:{_THANKS}) )*(?:{_THANKS})$"):
+    if ending := words.find(rf"(?:(?:{FINAL_THANKS}) )*(?:{FINAL_THANKS})$"):
         start = words.locate(ending)[0]
         words = words.cut(0, start + words.cut(start, start + 1).typed.isupper())  # “phòng A”
-    excuse = rf"^(?:(?:{_ME}|giờ|bây giờ|vì|{times.DAY}) )*(?:{_BUSY})(?! (?:{_COMPOUNDS}))"
+    excuse = rf"^(?:(?:{ME}|giờ|bây giờ|vì|{times.DAY}) )*(?:{_BUSY})(?! (?:{_COMPOUNDS}))"
     words = words.drop(rf"{excuse}(?: [^,; ]+)*(?: [,;])?")
-    return " ".join(words.list_runs()) if words.drop(f"{_NO_MATTER}|{_CLOSING}").tokens else ""
-
-
-def read_time_alone(text: str) -> Sentence | None:
-    """Read a text that only gives or corrects a time: “à nhầm, 10h”; None for any other."""
-    sentence = _mark_times(Sentence.read(text).drop("(?:đổi|chuyển|dời|lùi) sang"))
-    return sentence if _is_time_alone(sentence) else None
-
-
-def _is_time_alone(words: Sentence) -> bool:
-    fillers = rf"{_OPENING}|nhầm|quên|đổi|sửa|(?:lặp )?lại|thành|chứ|cơ|mà|không|vậy|cũng được"
-    return bool(words.find(_TIME)) and not words.drop(_TIME_PHRASE).drop(fillers).tokens
+    return " ".join(words.list_runs()) if words.drop(f"{_NO_MATTER}|{CLOSING}").tokens else ""
 
 
 def read_move(sentence: Sentence) -> tuple[Sentence, Sentence] | None:
@@ -635,20 +604,20 @@ def read_move(sentence: Sentence) -> tuple[Sentence, Sentence] | None:
 
 def read_reminder_name(sentence: Sentence) -> Sentence:
     """Return the times and words by which a request to cancel or move a reminder names it."""
-    frame = rf"{_NOUN}|(?:giờ )?nhắc(?: (?:{_ME}))?|{_CANCEL}|{_MOVE}"
+    frame = rf"{_NOUN}|(?:giờ )?nhắc(?: (?:{ME}))?|{_CANCEL}|{_MOVE}"
     fillers = r"khỏi|không|đừng|phải|vụ|việc|chuyện|về|vừa|nãy|đã|xong|đặt|của|này|đó"
-    named = _mark_times(sentence.drop(frame))
-    return named.drop(f"{_OPENING}|{_NO_MATTER}|{_LINK}|{fillers}")
+    named = mark_all_times(sentence.drop(frame))
+    return named.drop(f"{PREAMBLE}|{_NO_MATTER}|{LINK}|{fillers}")
 
 
 def asks_to_cancel(sentence: Sentence) -> bool:
     """Say whether a sentence asks to cancel a reminder."""
     return not sentence.find(_REFUSAL_BEFORE_REQUEST) and bool(
         sentence.find(
-            rf"^(?:(?:{_OPENING}) )*(?:(?:{_CANCEL})(?: (?!phiếu)\S+){{0,3}}? "
+            rf"^(?:(?:{PREAMBLE}) )*(?:(?:{_CANCEL})(?: (?!phiếu)\S+){{0,3}}? "
             rf"(?:{_NOUN}|nhắc|hẹn))|(?:khỏi|không|đừng)(?: cần| phải)? nhắc(?: .+)? nữa"
             r"|^(?:thôi )?(?:khỏi|không cần) nhắc"
-            rf"|(?:{_NOUN}) .*(?:hủy|xóa|bỏ)(?: (?:{_CLOSING}))*$"
+            rf"|(?:{_NOUN}) .*(?:hủy|xóa|bỏ)(?: (?:{CLOSING}))*$"
         )
     )
 
@@ -658,7 +627,7 @@ def asks_for_list(sentence: Sentence) -> bool:
     return bool(
         sentence.find(_ASKS_WHEN_REMINDED)
         or sentence.find(
-            rf"(?:{_NOUN})(?: nào)? (?:của (?:{_ME})|(?:(?:{_ME}) )?(?:đã|đang) (?:hẹn|đặt|chờ))"
+            rf"(?:{_NOUN})(?: nào)? (?:của (?:{ME})|(?:(?:{ME}) )?(?:đã|đang) (?:hẹn|đặt|chờ))"
             r"|(?:xem|danh sách|liệt kê|có|còn|những)(?: \S+){0,2} (?:lời nhắc|hẹn nhắc|nhắc hẹn)"
             r"|(?:đã|đang) (?:hẹn|đặt)(?: \S+){0,2} nhắc|^(?:my |list )+reminders|^lời nhắc$"
             r"|(?:đã|đang|có) hẹn (?:những |cái |việc )*gì|danh sách (?:nhắc|hẹn)|xem lịch hẹn"

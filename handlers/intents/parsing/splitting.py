@@ -3,15 +3,15 @@
 from dataclasses import replace
 
 from handlers.formatting import capitalise
+from handlers.grammar.examples import UNIT
+from handlers.grammar.sentence import Sentence
 from handlers.intents.classifier.models import SURE, find_joint
 from handlers.intents.commands.command import Command, Verb
 from handlers.intents.commands.vote_question import cut_off_order
-from handlers.intents.definitions import UNIT
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import LastQuestion, recall_exchange
 from handlers.intents.interpretation import Request, read_as_intent
 from handlers.intents.parsing import grammar
-from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.request import LONGEST, extract_meaningful_words, read_as_request
 from handlers.turn import Turn

@@ -3,12 +3,12 @@
 from enum import StrEnum
 
 from handlers.formatting import name_with_number
-from handlers.intents.definitions import ITEM, UNIT
+from handlers.grammar.examples import ITEM, UNIT
+from handlers.grammar.sentence import Sentence
 from handlers.intents.facts import Facts
 from handlers.intents.fields.item_answers import remove_item_codes
 from handlers.intents.follow_ups import LastQuestion, continues_last
 from handlers.intents.parsing.periods import PERIOD
-from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.rulebook.subjects import (
     find_by_code,
     list_headings,

@@ -1,4 +1,4 @@
-"""Train the models in `handlers/intents/classifier`: `make intents`."""
+"""Train the models in `handlers/intents/classifier`, and that of the language: `make intents`."""
 
 import re
 import sys
@@ -9,6 +9,8 @@ from random import Random
 
 import pycrfsuite
 
+from handlers.grammar.language import LANGUAGE_MODEL
+from handlers.grammar.sentence import BREAKS
 from handlers.intents.classifier.features import (
     FIELDS,
     describe_halves,
@@ -17,7 +19,6 @@ from handlers.intents.classifier.features import (
     list_words,
 )
 from handlers.intents.classifier.models import PAIR, FreeTextKind, locate_model
-from handlers.intents.parsing.sentence import BREAKS
 from tests.intents.training import english
 from tests.intents.training.examples import (
     Example,
@@ -140,7 +141,8 @@ def train_model(name, examples):
 
 if __name__ == "__main__":
     for name in sys.argv[1:] or MODELS:
-        draft = locate_model(name).with_suffix(".new")
+        path = LANGUAGE_MODEL if name == "language" else locate_model(name)
+        draft = path.with_suffix(".new")
         size = draft.write_bytes(train_model(name, load_examples()))
-        draft.replace(locate_model(name))  # a running program has mapped the old file
+        draft.replace(path)  # a running program has mapped the old file
         print(f"{name}: {size / 1e6:.1f} MB")

@@ -6,15 +6,15 @@ An example is “Hải quan mục I.4 cho 5 vì …” (Customs, item I.4, give 
 import re
 from dataclasses import replace
 
+from handlers.grammar.examples import UNIT
+from handlers.grammar.sentence import Sentence
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import Reply, TypingPlace
-from handlers.intents.definitions import UNIT
 from handlers.intents.facts import Facts
 from handlers.intents.fields.item_answers import is_supposed
 from handlers.intents.fields.unconfirmed_text import submit_text
 from handlers.intents.follow_ups import FILLERS, OWN_UNIT
 from handlers.intents.parsing import grammar
-from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.replies import ScreenOpening, pass_on_dictated
 from handlers.intents.request import LONGEST, extract_meaningful_words

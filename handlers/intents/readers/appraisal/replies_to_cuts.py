@@ -2,12 +2,12 @@
 
 from collections.abc import Mapping
 
+from handlers.grammar.examples import ITEM, UNIT
+from handlers.grammar.sentence import Sentence
 from handlers.intents.current_screen import Reply, TypingPlace
-from handlers.intents.definitions import ITEM, UNIT
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import OWN_UNIT
 from handlers.intents.parsing import grammar
-from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.replies import ScreenOpening, pass_on_dictated
 from handlers.intents.request import extract_meaningful_words
 from handlers.intents.rulebook.subjects import find_item_subject, list_subjects

@@ -2,11 +2,11 @@
 
 from dataclasses import replace
 
+from handlers.grammar.sentence import Sentence
 from handlers.intents.current_screen import TypingPlace
 from handlers.intents.facts import Facts
 from handlers.intents.fields.item_answers import is_supposed
 from handlers.intents.parsing import grammar
-from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.request import LONGEST
 from handlers.intents.score_sentence import ScoreSentence, read_score_sentence
 from handlers.route import get_route_name, unpack

@@ -1,10 +1,10 @@
 """Ask for whom a reminder is, if its request names neither the writer nor a unit."""
 
 from handlers.formatting import office_name
+from handlers.grammar.sentence import Sentence
 from handlers.intents.commands.command import name_units
 from handlers.intents.facts import Facts
 from handlers.intents.parsing.names import STRANGER, list_namesakes, mark_units
-from handlers.intents.parsing.sentence import Sentence
 from handlers.layout import Layout
 from handlers.screen import Rows, button
 from handlers.turn import Turn

@@ -8,8 +8,8 @@ from dataclasses import replace
 from datetime import time
 
 from handlers.deadlines import read_part_of_day, read_time_of_day
+from handlers.grammar.sentence import Sentence
 from handlers.intents.current_screen import TypingPlace
-from handlers.intents.parsing.sentence import Sentence
 from handlers.reminders.overview import get_selected_cluster
 from handlers.reminders.schedule_change import PROPOSAL_ROUTE, ScheduleChange, propose_change
 from handlers.route import is_home, unpack

@@ -7,13 +7,13 @@ item would put another question before her, which her next message would answer 
 from dataclasses import replace
 
 from handlers.formatting import cite_item
+from handlers.grammar.sentence import Sentence
 from handlers.i18n import Translator
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.facts import Facts
 from handlers.intents.fields.unconfirmed_text import render_question
 from handlers.intents.parsing import grammar
-from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.splitting import read_message
 from handlers.intents.replies import ScreenOpening
 from handlers.intents.reply_view import add_reply, render_reply

@@ -9,15 +9,15 @@ from decimal import Decimal
 from functools import partial
 
 from handlers.formatting import name_with_number
+from handlers.grammar.examples import UNIT
+from handlers.grammar.sentence import Sentence
 from handlers.intents.commands.command import name_units
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import Reply, TypingPlace
-from handlers.intents.definitions import UNIT
 from handlers.intents.facts import Facts
 from handlers.intents.fields.item_answers import PROPOSING, is_correction, is_supposed, read_figures
 from handlers.intents.follow_ups import recall_exchange
 from handlers.intents.parsing import grammar
-from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.parsing.splitting import read_message
 from handlers.intents.replies import ScreenOpening

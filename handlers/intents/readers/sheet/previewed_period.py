@@ -1,9 +1,9 @@
 """Read a new deadline that the head types at the preview of a period, such as “hạn 25/11”."""
 
 from handlers.deadlines import parse_deadline
+from handlers.grammar.dates_and_times import TIMES, mark_times
+from handlers.grammar.sentence import Sentence
 from handlers.intents.current_screen import TypingPlace
-from handlers.intents.parsing.dates_and_times import TIMES, mark_times
-from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.request import LONGEST
 from handlers.route import get_route_name, pack, unpack
 from handlers.turn import Turn

@@ -6,8 +6,8 @@ for nothing else. Where its figure may as well be meant for another item, neithe
 
 from dataclasses import replace
 
+from handlers.grammar.examples import ITEM, UNIT
 from handlers.intents.current_screen import Reply, TypingPlace
-from handlers.intents.definitions import ITEM, UNIT
 from handlers.intents.facts import Facts
 from handlers.intents.fields.item_answers import PROPOSING, is_supposed, read_figures
 from handlers.intents.fields.unconfirmed_text import get_kind, is_readable, read_draft, submit_text

@@ -5,9 +5,9 @@ These are “đạt hết” (all met), “không có” (none), “như sơ k�
 shown.
 """
 
+from handlers.grammar.sentence import Sentence
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.parsing import grammar
-from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.replies import ScreenOpening
 from handlers.intents.typed_confirmations import TypedPress, point_to_button
 from handlers.route import get_route_name, pack, unpack

@@ -3,9 +3,9 @@
 Examples are “bắt đầu họp” (start the meeting) and “giơ tay” (by show of hands).
 """
 
+from handlers.grammar.sentence import Sentence
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.facts import Facts
-from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.unit_lists import NAMES_ONLY, parse_unit_list
 from handlers.intents.request import LONGEST
 from handlers.intents.typed_confirmations import TypedPress

@@ -2,9 +2,9 @@
 
 from datetime import timedelta
 
+from handlers.grammar.sentence import Sentence
 from handlers.intents.current_screen import TypingPlace
 from handlers.intents.facts import Facts
-from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.request import LONGEST
 from handlers.route import pack, unpack
 from handlers.turn import Turn

@@ -6,14 +6,14 @@ from dataclasses import replace
 from markupsafe import Markup
 
 from handlers.deadlines import read_extension
+from handlers.grammar.examples import UNIT
+from handlers.grammar.sentence import Sentence
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import Reply, TypingPlace
-from handlers.intents.definitions import UNIT
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import LastQuestion
 from handlers.intents.interpretation import read_as_intent
 from handlers.intents.parsing import grammar
-from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.readers.voting.vote_steps import (
     FILLERS,

@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 from handlers import advertised, on
+from handlers.grammar.sentence import Sentence
 from handlers.intents.answering.small_talk import Remark
 from handlers.intents.commands.command import Verb
 from handlers.intents.commands.vote_terms import read_ordered_terms
@@ -10,7 +11,6 @@ from handlers.intents.current_screen import TypingPlace
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import LastQuestion
 from handlers.intents.parsing import grammar
-from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.splitting import read_message
 from handlers.intents.repair_requests import find_repair
 from handlers.intents.request import LONGEST, extract_meaningful_words

@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 from handlers.formatting import capitalise
+from handlers.grammar.sentence import Sentence
 from handlers.intents.commands import confirmation
 from handlers.intents.commands.vote_question import VOTE_VERB
 from handlers.intents.commands.vote_terms import read_ordered_terms
@@ -11,7 +12,6 @@ from handlers.intents.disambiguation import speaks_of_voting
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import LastQuestion
 from handlers.intents.interpretation import Request
-from handlers.intents.parsing.sentence import Sentence
 from handlers.intents.parsing.splitting import read_message, read_vote_order
 from handlers.intents.parsing.unit_lists import NAMES_ONLY, parse_unit_list
 from handlers.intents.repair_requests import find_repair

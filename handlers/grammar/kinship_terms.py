@@ -4,7 +4,7 @@ Names and posts cannot be listed, and are often typed in lower case. So a kinshi
 the writer only before a word that is known to begin a task. A missing word costs one question.
 """
 
-from handlers.intents.parsing.sentence import Sentence
+from handlers.grammar.sentence import Sentence
 
 KINSHIP_TERM = "em|anh|chị|cô|chú|bác|cháu|a|c"
 

@@ -5,10 +5,10 @@ from dataclasses import replace
 from datetime import date, datetime
 from typing import NamedTuple
 
-from handlers.intents.parsing import dates_and_times as times
-from handlers.intents.parsing import english_times
-from handlers.intents.parsing.dates_and_times import DAY, NUMBER, REPEATED
-from handlers.intents.parsing.sentence import Sentence, compile_pattern
+from handlers.grammar import dates_and_times as times
+from handlers.grammar import english_times
+from handlers.grammar.dates_and_times import DAY, NUMBER, REPEATED
+from handlers.grammar.sentence import Sentence, compile_pattern
 from models.reminders.refusals import OtherRhythm
 from models.reminders.rules.timing import LAST_DAY, Frequency, Rhythm
 from models.shared.dates import local_date, parse_moment

@@ -3,7 +3,7 @@
 import re
 from typing import NamedTuple
 
-from handlers.intents.parsing.dates_and_times import (
+from handlers.grammar.dates_and_times import (
     HOUR,
     MINUTES,
     NUMBER,
@@ -12,7 +12,7 @@ from handlers.intents.parsing.dates_and_times import (
     SPAN,
     VAGUE,
 )
-from handlers.intents.parsing.sentence import Sentence, compile_pattern
+from handlers.grammar.sentence import Sentence, compile_pattern
 from models.shared.number_words import read_small_number
 from models.shared.text import fold_text
 from models.year.rules.steps import YearStep

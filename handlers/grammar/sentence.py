@@ -12,10 +12,10 @@ from itertools import pairwise
 from typing import Any, NamedTuple, Self
 from unicodedata import normalize
 
-from handlers.intents.classifier import language
-from handlers.intents.definitions import load_matcher
-from handlers.intents.parsing.english_times import FULL_DAYS
-from handlers.intents.parsing.regional_words import find_standard_words
+from handlers.grammar import language
+from handlers.grammar.english_times import FULL_DAYS
+from handlers.grammar.examples import load_matcher
+from handlers.grammar.regional_words import find_standard_words
 from models.shared.text import allow_bare_letters, fold_text
 
 BREAKS = frozenset(",;:?")

@@ -6,10 +6,12 @@ from functools import cache
 from itertools import pairwise
 from pathlib import Path
 
-from handlers.intents.parsing.english_times import FULL_DAYS
-from handlers.intents.parsing.normalization import split_words
+from handlers.grammar.english_times import FULL_DAYS
+from handlers.grammar.normalization import split_words
 from models.shared.text import allow_bare_letters, fold_text, is_syllable
 
+LANGUAGE_MODEL = Path(__file__).with_suffix(".model")
+"""`make intents` writes it."""
 _VIETNAMESE = -5
 """It weighs more, because Vietnamese borrows English words, and its models know those."""
 _MAYBE_TELEX = -1
@@ -24,7 +26,7 @@ _IN_BOTH = frozenset({*FULL_DAYS, "cos"})
 @cache
 def load_english_words() -> dict[str, int]:
     """Return the words of the English examples, each with the log odds that it is English."""
-    weights: dict[str, int] = json.loads(Path(__file__).with_suffix(".model").read_bytes())
+    weights: dict[str, int] = json.loads(LANGUAGE_MODEL.read_bytes())
     return weights
 
 

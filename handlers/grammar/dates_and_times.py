@@ -3,8 +3,8 @@
 import re
 from datetime import date, datetime, time, timedelta
 
-from handlers.intents.parsing import english_times as english
-from handlers.intents.parsing.sentence import Sentence, compile_pattern
+from handlers.grammar import english_times as english
+from handlers.grammar.sentence import Sentence, compile_pattern
 from models.shared.dates import ZONE, local_date, parse_moment, read_hour, to_local_time
 from models.shared.number_words import SMALL_NUMBER, read_small_number
 from models.shared.refusals import DateInPast, NoSuchDay, NotADate

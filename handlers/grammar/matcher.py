@@ -11,7 +11,7 @@ from functools import cached_property
 from itertools import combinations, pairwise
 from typing import NamedTuple
 
-from handlers.intents.parsing.normalization import Words, drop_courtesies, split_words
+from handlers.grammar.normalization import Words, drop_courtesies, split_words
 from models.shared.text import is_syllable
 
 Vector = dict[str, float]
