@@ -13,7 +13,7 @@ from handlers.route import get_route_name
 from handlers.routing_tables import on
 from handlers.sheet_messages.message import SentFile, ShownScreen
 from handlers.turn import Turn
-from handlers.voting.conference.back_to_chair import strip_return_route
+from handlers.voting.chair_screen.back_to_chair import strip_return_route
 from models.shared.messaging_tables import Card
 from models.shared.stored_screen import StoredScreen
 

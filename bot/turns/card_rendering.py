@@ -20,7 +20,7 @@ from handlers.voting.casting.ballot_routes import (
     is_result_screen,
     picks_choice,
 )
-from handlers.voting.conference.back_to_chair import keep_way_back, strip_return_route
+from handlers.voting.chair_screen.back_to_chair import keep_way_back, strip_return_route
 from models.shared.messaging_tables import Card
 from models.shared.refusals import Refusal
 

@@ -39,7 +39,7 @@ from handlers.sheet_messages.message import Destination, Handling, ShownScreen, 
 from handlers.sheet_messages.pastes import find_paste_destination
 from handlers.sheet_messages.routing import find_destination
 from handlers.turn import Turn
-from handlers.voting.conference.back_to_chair import keep_way_back
+from handlers.voting.chair_screen.back_to_chair import keep_way_back
 from models.shared.messaging_tables import Card
 from models.shared.refusals import NotUnderstood, ReplyNotTaken
 from models.shared.stored_screen import is_encrypted

@@ -24,7 +24,7 @@ from handlers.route import get_route_name, is_home, unpack
 from handlers.routing_tables import on
 from handlers.screen import Screen
 from handlers.turn import Turn
-from handlers.voting.conference.back_to_chair import keep_way_back, strip_return_route
+from handlers.voting.chair_screen.back_to_chair import keep_way_back, strip_return_route
 from models.shared.messaging_tables import Card
 from models.shared.refusals import UnknownButton
 

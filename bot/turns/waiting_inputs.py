@@ -19,7 +19,7 @@ from handlers.routing_tables import on
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.unsaved_input import FILE_PART, UnsavedInput, describe_text
-from handlers.voting.conference.back_to_chair import RETURN_KEYS
+from handlers.voting.chair_screen.back_to_chair import RETURN_KEYS
 from models.shared.messaging_tables import Card
 from models.shared.refusals import Refusal
 

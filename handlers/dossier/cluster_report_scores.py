@@ -8,7 +8,7 @@ from decimal import ROUND_HALF_UP, Decimal
 from handlers.documents.paper_content import Column, Official, to_paper_text
 from handlers.i18n import Translator
 from handlers.scoring.papers import score_table_words
-from handlers.scoring.score_table.approval_words import summarize_approval
+from handlers.scoring.wording.approval_words import summarize_approval
 from models.criteria.rules.table import Group, Item
 from models.scoring.queries.score_table.scores import ScoreTable, TableRow
 from models.scoring.tables import PeriodCode

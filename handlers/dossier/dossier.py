@@ -12,7 +12,7 @@ from handlers.dossier.dossier_steps import offer_next_dossier_task
 from handlers.field_kinds import ForOthers, OwnValue
 from handlers.screen import NAMES_SHOWN, Button, File, Screen, button, to_plain_text
 from handlers.turn import Turn
-from handlers.voting.conference.chair_question import offer_naming_chair
+from handlers.voting.chair_screen.chair_question import offer_naming_chair
 from handlers.voting.papers.count_files import issue_count_minutes
 from models.dossier.actions import dossier as act
 from models.dossier.actions.dossier_facts import accept_spellings

@@ -8,7 +8,7 @@ from handlers.documents.paper_content import to_paper_text
 from handlers.formatting import office_name
 from handlers.i18n import Translator
 from handlers.layout import Entry
-from handlers.voting.corrections.correction_words import state_reason
+from handlers.voting.wording.correction_words import state_reason
 from models.dossier.queries.changed_decisions import ChangedHonour, ChangedOffice
 from models.dossier.queries.dossier_facts import NAME_SEPARATOR, FactDifference
 from models.dossier.rules.dossier import FactKind

@@ -30,8 +30,11 @@ from handlers.scoring.papers.correction_words import describe_corrections
 from handlers.scoring.score_table.ranking import find_agreed_table, make_table_file
 from handlers.screen import File, to_plain_text
 from handlers.turn import Turn
+from handlers.voting.conference.meeting_minutes_download import (
+    find_minutes_sent_on,
+    make_minutes_files,
+)
 from handlers.voting.papers.count_files import count_remaining_gaps, list_count_files
-from handlers.voting.papers.meeting_minutes_download import find_minutes_sent_on, make_minutes_files
 from handlers.year import report_names
 from models.dossier.actions.dossier import announce_edition, lock_dossier, note_unfinished
 from models.dossier.actions.dossier_facts import remember_facts

@@ -14,7 +14,7 @@ from handlers.dossier.signer_name import find_naming_route
 from handlers.scoring.score_table.ranking import find_agreed_table
 from handlers.screen import File, Screen
 from handlers.turn import Turn
-from handlers.voting.papers.meeting_minutes_download import send_minutes
+from handlers.voting.conference.meeting_minutes_download import send_minutes
 from handlers.year.report_names import CODE
 from models.dossier.queries.cluster_report import ClusterReport, cluster_report
 from models.dossier.queries.dossier import dossiers_sent, read_details

@@ -9,7 +9,7 @@ from handlers.layout import Layout, Status
 from handlers.navigation import home_button, make_home_row
 from handlers.route import pack
 from handlers.screen import Screen, button, compose, join_lines
-from handlers.voting.words import as_links
+from handlers.voting.wording.motion_words import as_links
 from models.dossier.queries.cluster_report import ClusterReport
 from models.dossier.queries.paper_details import PaperDetails
 from models.scoring.tables import PeriodCode

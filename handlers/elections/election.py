@@ -12,8 +12,8 @@ from handlers.field_kinds import ForOthers
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.casting.witnessing import write_counted_hands
-from handlers.voting.corrections.revote_buttons import offer_revote
-from handlers.voting.words import extend_letter
+from handlers.voting.result_screens.revote_buttons import offer_revote
+from handlers.voting.wording.motion_words import extend_letter
 from models.elections.actions.election import record_elected_term
 from models.elections.queries.election import Election, load_election
 from models.elections.refusals import TermDays, TwoDaysNeeded

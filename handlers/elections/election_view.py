@@ -18,7 +18,7 @@ from handlers.screen import (
     compose,
     join_lines,
 )
-from handlers.voting.words import as_links
+from handlers.voting.wording.motion_words import as_links
 from handlers.year.layout_parts import list_warnings, make_rows
 from models.elections.queries.election import Election, TermState, day_before
 from models.people.tables import Office

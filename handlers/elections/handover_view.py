@@ -23,7 +23,7 @@ from handlers.screen import (
     split_into_rows,
     to_plain_text,
 )
-from handlers.voting.words import as_links
+from handlers.voting.wording.motion_words import as_links
 from handlers.year.calendar_words import announce_next_head_term
 from models.elections.queries.handover import HandoverState, Outlook
 from models.elections.refusals import ElectionOpen

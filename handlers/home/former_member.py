@@ -7,7 +7,7 @@ from handlers.formatting import period_name
 from handlers.home.tasks.unit_tasks import offer_scoring
 from handlers.i18n import Translator
 from handlers.layout import Layout, Status
-from handlers.scoring.score_table.approval_words import make_stage_status
+from handlers.scoring.wording.approval_words import make_stage_status
 from handlers.screen import Button, Screen, button, compose, join_lines
 from handlers.turn import Turn
 from models.people.access import Seat

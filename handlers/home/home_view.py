@@ -57,8 +57,8 @@ from handlers.screen import (
     split_into_rows,
     to_plain_text,
 )
-from handlers.voting.casting.ballot_call import fits_other_message, list_choice_buttons
-from handlers.voting.words import name_voting_form
+from handlers.voting.ballot_screens.ballot_call import fits_other_message, list_choice_buttons
+from handlers.voting.wording.motion_words import name_voting_form
 from handlers.year.review_deadlines_view import make_edit_button
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import SheetState

@@ -23,7 +23,7 @@ from handlers.home.tasks.unit_tasks import (
 from handlers.i18n import Translator
 from handlers.layout import Layout
 from handlers.reminders.duty_view import format_duty_deadline, name_duty
-from handlers.scoring.score_table.approval_words import make_stage_status
+from handlers.scoring.wording.approval_words import make_stage_status
 from handlers.screen import join_lines
 from handlers.year.calendar_words import (
     describe_begun_meeting,

@@ -16,13 +16,13 @@ from handlers.paging import select_page
 from handlers.people.representatives_view import offer_name_correction
 from handlers.people.units_view import describe_unit_change
 from handlers.route import pack
-from handlers.scoring.score_table.approval_words import make_stage_status
+from handlers.scoring.wording.approval_words import make_stage_status
 from handlers.screen import Button, Screen, button, compose, to_plain_text, to_uncut_text
 from handlers.shortening import cut_middle
 from handlers.turn import Turn
-from handlers.voting.corrections.revote_buttons import name_revote
-from handlers.voting.outcome.results_words import abbreviate_outcome
-from handlers.voting.words import format_title
+from handlers.voting.result_screens.revote_buttons import name_revote
+from handlers.voting.wording.motion_words import format_title
+from handlers.voting.wording.results_words import abbreviate_outcome
 from handlers.year.layout_parts import make_rows
 from models.honours.queries.honours import proposal_state
 from models.honours.queries.recent_awards import list_recent_awards

@@ -13,7 +13,7 @@ from handlers.i18n import Translator
 from handlers.reply_words import Word, name_order
 from handlers.route import pack, url_of
 from handlers.screen import Button, Screen, join_lines, join_paragraphs, to_plain_text
-from handlers.voting.words import format_title
+from handlers.voting.wording.motion_words import format_title
 from models.people.access import Right, Seat, has_right
 from models.shared.dates import to_local_time
 from models.voting.queries.ballot import BallotState

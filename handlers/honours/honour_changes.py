@@ -10,14 +10,14 @@ from handlers.reply_words import Word
 from handlers.route import pack
 from handlers.screen import Screen, button
 from handlers.turn import Turn
+from handlers.voting.chair_screen.roll_first import ask_roll
 from handlers.voting.corrections.revote_plan import Mistake, state_usual_reason
-from handlers.voting.deciding.ordered_terms import amend_ordered_terms
-from handlers.voting.deciding.roll_first import ask_roll
-from handlers.voting.deciding.words import name_review_session, say_changed_meanwhile
+from handlers.voting.due_decisions.words import name_review_session, say_changed_meanwhile
 from handlers.voting.next_screen import follow_opened_votes, follow_session
 from handlers.voting.open_votes.opening import open_or_warn
 from handlers.voting.open_votes.paper_ballots import send_ballots
-from handlers.voting.words import make_cluster_wording
+from handlers.voting.opening_preview.ordered_terms import amend_ordered_terms
+from handlers.voting.wording.motion_words import make_cluster_wording
 from models.honours.actions.honour_changes import PlannedChange, draft_honour_changes
 from models.honours.queries.honour_changes import HonourChange, list_honour_changes
 from models.honours.queries.honours import require_honour_planner

@@ -10,7 +10,7 @@ from handlers.honours.unvoted_proposals import read_back_proposals
 from handlers.i18n import load_cluster_translator
 from handlers.screen import Screen
 from handlers.turn import Turn
-from handlers.voting.conference.chair_view import (
+from handlers.voting.chair_screen.chair_view import (
     load_meeting_step,
     render_conference_step,
     show_step,
@@ -18,7 +18,7 @@ from handlers.voting.conference.chair_view import (
 from handlers.voting.deciding.planned_vote import keep_planned_vote
 from handlers.voting.deciding.read_back import show_decision
 from handlers.voting.open_votes import opening
-from handlers.voting.words import make_motion_wording
+from handlers.voting.wording.motion_words import make_motion_wording
 from models.criteria.rules.settings import Honour
 from models.honours.actions import honour_plan as act
 from models.honours.actions.honours import propose_units, set_quota

@@ -32,7 +32,7 @@ from handlers.screen import (
     join_lines,
     join_paragraphs,
 )
-from handlers.voting.words import as_links
+from handlers.voting.wording.motion_words import as_links
 from handlers.year.layout_parts import list_warnings
 from models.honours.queries.honour_plan import HonourPlan, PlanRow, Stand
 from models.honours.queries.honours import ProposedHonour, UnproposedUnit, Vote, YearHonours

@@ -11,7 +11,7 @@ from handlers.honours import honours_view as view
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.unsaved_input import describe_kept_text
-from handlers.voting.corrections.revote_buttons import offer_revote
+from handlers.voting.result_screens.revote_buttons import offer_revote
 from models.honours.actions import honours as act
 from models.honours.queries.doubtful_honours import find_present_rank
 from models.honours.queries.honours import (

@@ -21,7 +21,7 @@ from handlers.screen import (
     compose,
     join_lines,
 )
-from handlers.voting.words import as_links
+from handlers.voting.wording.motion_words import as_links
 from models.honours.queries.honours import ProposedHonour
 from models.honours.tables import HonourState
 from models.shared.text import lower_article

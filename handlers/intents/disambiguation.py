@@ -16,7 +16,7 @@ from handlers.intents.parsing import grammar
 from handlers.intents.parsing.periods import PERIOD
 from handlers.intents.parsing.unknown_names import mark_unknown_name
 from handlers.intents.rulebook.subjects import find_item_subject
-from handlers.voting.deciding.next_step import has_own_decisions
+from handlers.voting.due_decisions.next_step import has_own_decisions
 from models.meetings.tables import MeetingKind
 from models.people.queries.questions_to_head import list_inquiries
 from models.scoring.rules.appraiser_replies import BECAUSE, restores_points, returns_points

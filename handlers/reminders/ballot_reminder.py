@@ -10,8 +10,8 @@ from handlers.reminders import reminders_view as view
 from handlers.route import pack
 from handlers.screen import Screen, compose, join_lines, join_paragraphs
 from handlers.turn import Turn
-from handlers.voting.casting.ballot_call import render_call
-from handlers.voting.casting.choice import BallotPaper
+from handlers.voting.ballot_screens.ballot_call import render_call
+from handlers.voting.ballot_screens.choice import BallotPaper
 from models.shared.dates import local_date
 from models.shared.duties import Duty, DutyKind
 from models.voting.queries.ballot import BallotState, RollLine, ballot_state

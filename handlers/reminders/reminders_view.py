@@ -25,7 +25,7 @@ from handlers.reminders.duty_view import (
 from handlers.reminders.public_duties_view import PublicDuties, describe_public_duties
 from handlers.reminders.public_wording import PublicTranslator
 from handlers.route import pack
-from handlers.scoring.missing_sheets import warn_of_unranked
+from handlers.scoring.wording.missing_sheets import warn_of_unranked
 from handlers.screen import (
     Button,
     Screen,

@@ -7,6 +7,7 @@ from handlers.i18n import Translator
 from handlers.layout import ProgressBar, Status
 from handlers.screen import Button, Role, Rows, button, to_plain_text
 from models.criteria.rules.table import Group
+from models.scoring.queries.appraisal_overview import AppraisalSummary
 from models.scoring.queries.sheets.sheet import ItemState
 
 
@@ -46,3 +47,23 @@ def offer_evidence(sheet_id: int, state: ItemState, t: Translator) -> Rows:
     count = state.proof.pieces
     label = t("📎 Evidence (%(count)s)", count=count)
     return ((button(label, "evidence.of", sheet_id, state.number),),) if count else ()
+
+
+def list_appraisal_buttons(told: AppraisalSummary, t: Translator) -> list[tuple[Button, ...]]:
+    """Offer a unit the appraiser's open questions and the result of its appraisal."""
+    rows: list[tuple[Button, ...]] = []
+    if told.questions:
+        label = t.n(
+            "❓ Answer %(count)s appraisal question",
+            "❓ Answer %(count)s appraisal questions",
+            told.questions,
+        )
+        rows.append((button(label, "explaining.show", told.sheet_id, style="primary"),))
+    if told.told:
+        label = t.n(
+            "⚖️ Appraisal result: %(count)s item changed",
+            "⚖️ Appraisal result: %(count)s items changed",
+            told.differing,
+        )
+        rows.append((button(label, "explaining.show", told.sheet_id),))
+    return rows

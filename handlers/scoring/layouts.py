@@ -15,6 +15,9 @@ from models.criteria.rules.table import Item
 from models.scoring.queries.period import PeriodState
 from models.scoring.queries.sheets.sheet import SheetStatus
 
+SHEET_PAGE = 12
+"""The items on one page of a sheet that is read from the progress board."""
+
 
 def join_with_dots(*parts: object) -> Markup:
     """Join the non-empty strings on one line; False and None are skipped."""

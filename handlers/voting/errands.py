@@ -8,13 +8,13 @@ from handlers.route import get_route_name, unpack
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.casting.ballot import show_ballot
-from handlers.voting.conference.back_to_chair import (
+from handlers.voting.chair_screen.back_to_chair import (
     VOTE_KEY,
     get_meeting_to_return_to,
     keep_way_back,
     show_kept_route,
 )
-from handlers.voting.conference.chair_view import (
+from handlers.voting.chair_screen.chair_view import (
     load_meeting_step,
     move_to_notice,
     show_chair_screen,

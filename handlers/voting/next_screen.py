@@ -9,16 +9,16 @@ from handlers.navigation import make_home_row
 from handlers.route import pack
 from handlers.screen import NO_WORDS, Screen, join_lines
 from handlers.turn import Turn
-from handlers.voting.casting.ballot_call import add_own_ballot
-from handlers.voting.conference.chair_view import show_chair_screen
-from handlers.voting.deciding.next_step import add_consequences, lead_with_step
-from handlers.voting.open_votes import progress_view
-from handlers.voting.open_votes.interrupted_votes_view import (
+from handlers.voting.ballot_screens.ballot_call import add_own_ballot
+from handlers.voting.chair_screen.chair_view import show_chair_screen
+from handlers.voting.due_decisions.next_step import add_consequences, lead_with_step
+from handlers.voting.progress import progress_view
+from handlers.voting.progress.interrupted_votes_view import (
     render_held_votes,
     render_restored_votes,
 )
-from handlers.voting.outcome.count_receipt import add_count_receipt, add_own_checkpoint
-from handlers.voting.outcome.results_letters_view import render_results_letter
+from handlers.voting.result_screens.count_receipt import add_count_receipt, add_own_checkpoint
+from handlers.voting.result_screens.results_letters_view import render_results_letter
 from models.meetings.tables import Meeting
 from models.people.access import Right
 from models.people.tables import Role

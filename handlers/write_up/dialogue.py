@@ -12,8 +12,8 @@ from handlers.pledges.agreement_files import store_signed_agreement_edition
 from handlers.reply_words import Word
 from handlers.screen import NO_WORDS, Screen
 from handlers.turn import Turn
-from handlers.voting.casting.write_up_news import show_write_up
-from handlers.voting.deciding.words import explain_waiting, say_changed_meanwhile
+from handlers.voting.due_decisions.words import explain_waiting, say_changed_meanwhile
+from handlers.voting.result_screens.write_up_news import show_write_up
 from handlers.write_up import answers, form, readers
 from handlers.write_up.answers import Question, Topic
 from handlers.write_up.draft import KEY, PastMeeting, load_past_meeting

@@ -13,7 +13,7 @@ from handlers.meetings.meeting_letters_view import propose_title
 from handlers.pledges.agreement import suggest_deadline
 from handlers.scoring.score_table.stage_changes import load_scores
 from handlers.turn import Turn
-from handlers.voting.words import make_cluster_wording
+from handlers.voting.wording.motion_words import make_cluster_wording
 from models.honours.queries.honour_plan import HonourPlan
 from models.meetings.queries.meeting import invited_ids
 from models.meetings.queries.past_meeting import Occasion, find_meeting_to_write_up

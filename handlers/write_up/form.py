@@ -9,7 +9,7 @@ from handlers.intents.parsing.score_sentences import split_off_units
 from handlers.layout import Layout
 from handlers.route import pack
 from handlers.screen import InputField, Screen, to_plain_text
-from handlers.voting.outcome.write_up_words import name_matter
+from handlers.voting.wording.write_up_words import name_matter
 from handlers.write_up import answers
 from handlers.write_up.answers import DETAILS, Question, Topic
 from handlers.write_up.draft import PastMeeting

@@ -11,9 +11,9 @@ from handlers.layout import Layout
 from handlers.navigation import make_home_row
 from handlers.route import pack
 from handlers.screen import Button, Screen, button, compose, join_lines, shorten_names
-from handlers.voting.deciding.words import Waiting
-from handlers.voting.outcome.write_up_words import name_matter
-from handlers.voting.unit_numbers import ask_for_exceptions
+from handlers.voting.due_decisions.words import Waiting
+from handlers.voting.wording.unit_numbers import ask_for_exceptions
+from handlers.voting.wording.write_up_words import name_matter
 from handlers.write_up import answers
 from handlers.write_up.answers import DETAILS, Question, Topic
 from handlers.write_up.draft import PastMeeting, Ranking

@@ -8,8 +8,8 @@ from markupsafe import Markup
 from handlers.layout import Entry, Layout
 from handlers.route import pack
 from handlers.screen import Screen, button, join_lines, to_plain_text
-from handlers.voting.conference.words import describe_attendance, name_step
-from handlers.voting.outcome.write_up_words import (
+from handlers.voting.wording.step_words import describe_attendance, name_step
+from handlers.voting.wording.write_up_words import (
     describe_matter,
     describe_signatures,
     list_ranks,

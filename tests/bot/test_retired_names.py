@@ -3,7 +3,7 @@
 import pytest
 from sqlmodel import select
 
-from handlers.voting.conference.back_to_chair import VOTE_KEY
+from handlers.voting.chair_screen.back_to_chair import VOTE_KEY
 from models.people.outbox import (
     GROUP_NEWS,
     enqueue_group_letter,

@@ -5,7 +5,7 @@ from decimal import Decimal
 import pytest
 
 from handlers.criteria.criteria_workbook import read_criteria_workbook, write_criteria_workbook
-from handlers.voting.words import make_motion_wording
+from handlers.voting.wording.motion_words import make_motion_wording
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.points import sum_sheet
 from models.criteria.rules.setting_origins import (

@@ -42,6 +42,8 @@ from tests.voting.witnesses import witness_hands
 from tests.voting.write_up.write_up_helpers import PastConference
 
 PAPER_SHEET = 8
+CHAIRING = ("voting.conference", "voting.chair_screen")
+RUNNING_VOTES = ("voting.open_votes", "voting.voters")
 
 
 async def elect_another_unit_in_secret(stage):
@@ -238,15 +240,13 @@ DECIDED_STATES = {
         ),
     ],
     defeat_her_and_begin_the_new_term: [
-        Sweep("agenda.list:1", ("voting.preparing.agenda", "voting.open_votes"), {"agenda.make"}),
+        Sweep("agenda.list:1", ("voting.preparing.agenda", *RUNNING_VOTES), {"agenda.make"}),
     ],
     elect_another_unit_by_hands: [
-        Sweep("chair.show:1", ("voting.conference", "voting.corrections"), {"chair.reopen"}),
+        Sweep("chair.show:1", (*CHAIRING, "voting.corrections"), {"chair.reopen"}),
     ],
     raise_five_hands_against_her: [
-        Sweep(
-            "voting.show:1", ("voting.open_votes", "voting.casting"), {"voting.void", "hands.set"}
-        ),
+        Sweep("voting.show:1", (*RUNNING_VOTES, "voting.casting"), {"voting.void", "hands.set"}),
     ],
     lock_table_and_refuse_her_honour: [
         Sweep(
@@ -285,7 +285,7 @@ DECIDED_STATES = {
     ],
     vote_against_table_that_is_not_counted_yet: [
         Sweep("agreeing.agreed:1", (), set()),  # a button from before the vote
-        Sweep("voting.show:1", ("voting.open_votes",), {"voting.void"}),
+        Sweep("voting.show:1", RUNNING_VOTES, {"voting.void"}),
     ],
     vote_against_table_without_a_quorum: [
         Sweep("agreeing.next:1", ("scoring.score_table",), {"agreeing.agreed"}),
@@ -301,14 +301,14 @@ DECIDED_STATES = {
         Sweep("decide.publishing:1", ("voting.deciding",), {"decide.publish"}),
     ],
     begin_empty_meeting_during_election_from_afar: [
-        Sweep("voting.show:2", ("voting.open_votes",), {"voting.void"}),
+        Sweep("voting.show:2", RUNNING_VOTES, {"voting.void"}),
     ],
     decide_from_afar_before_a_meeting_that_has_passed: [
         Sweep("writeup.show:1:year_end:2026:1", ("write_up",), {"writeup.record"}),
     ],
     write_up_another_head: [Sweep("writeup.show:1:preparatory:2026:0", ("write_up",), set())],
     let_deputy_take_chair: [
-        Sweep("chair.show:1", ("voting.conference",), {"chair.open", "chair.skip"}),
+        Sweep("chair.show:1", CHAIRING, {"chair.open", "chair.skip"}),
         Sweep("ranking.show:1", ("scoring.score_table",), set()),
     ],
     approve_table_and_let_deputy_take_chair: [

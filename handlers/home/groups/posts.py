@@ -26,8 +26,8 @@ from handlers.reminders.reminders import load_public_duties
 from handlers.reminders.restore_notice import render_loss
 from handlers.screen import Rows, Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
-from handlers.voting.casting.write_up_news import describe_days
-from handlers.voting.outcome.write_up_words import describe_decisions
+from handlers.voting.result_screens.write_up_news import describe_days
+from handlers.voting.wording.write_up_words import describe_decisions
 from handlers.year.calling_off import find_cancelled_conference
 from models.meetings.queries.notices import list_coming_meetings, load_meeting_notice
 from models.meetings.tables import Meeting

@@ -9,7 +9,7 @@ from handlers.formatting import bold, period_name
 from handlers.i18n import Translator
 from handlers.reminders.public_duties_view import NAMES_ROOM, format_link
 from handlers.route import pack
-from handlers.scoring.objection_time import announce_objection_time
+from handlers.scoring.wording.objection_time import announce_objection_time
 from handlers.screen import join_lines, shorten_names
 from handlers.year.calling_off_view import say_day_cancelled
 from handlers.year.review_deadlines_view import name_with_year

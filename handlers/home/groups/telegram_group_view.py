@@ -23,7 +23,7 @@ from handlers.screen import (
     join_paragraphs,
     shorten_names,
 )
-from handlers.voting.words import (
+from handlers.voting.wording.motion_words import (
     format_deadline,
     format_title,
     format_turnout,

@@ -15,8 +15,8 @@ from handlers.route import pack
 from handlers.screen import Rows, Screen, join_lines, join_paragraphs
 from handlers.turn import Turn
 from handlers.voting.outcome.results_letters import select_announced
-from handlers.voting.voters_view import list_voter_lines
-from handlers.voting.words import explain_restored_vote, format_title
+from handlers.voting.wording.motion_words import explain_restored_vote, format_title
+from handlers.voting.wording.voters_view import list_voter_lines
 from models.record.queries import read_checkpoint
 from models.shared.refusals import PrivateOnly, UnknownButton
 from models.voting.actions.casting import cast_vote

@@ -18,11 +18,11 @@ from handlers.screen import (
     to_plain_text,
 )
 from handlers.shortening import cut_middle, shorten_among
-from handlers.voting.casting.vote_list_and_receipt_view import shorten_label
-from handlers.voting.majority_words import describe_passing
-from handlers.voting.outcome import hands_words, results_words
-from handlers.voting.outcome.result_sentence import state_result
-from handlers.voting.words import format_title, format_turnout, name_empty_vote
+from handlers.voting.ballot_screens.vote_list_and_receipt_view import shorten_label
+from handlers.voting.wording import hands_words, results_words
+from handlers.voting.wording.majority_words import describe_passing
+from handlers.voting.wording.motion_words import format_title, format_turnout, name_empty_vote
+from handlers.voting.wording.result_sentence import state_result
 from models.voting.queries.open_votes import OnRoll, VoteProgress
 from models.voting.queries.results import Result
 from models.voting.rules.motion import ABSTAIN, NO, YES, Method, VotingForm, is_cast_by_one_tap

@@ -7,11 +7,11 @@ from handlers.formatting import period_name
 from handlers.home.reader_facts import Situation
 from handlers.home.tasks.task import Task, make_task_from_button
 from handlers.layout import Entry, Layout, Status
-from handlers.scoring.score_table.approval_words import summarize_approval
 from handlers.scoring.score_table.doubtful_honours import warn_of_doubtful_honours
 from handlers.scoring.score_table.pending_vote import (
     find_pending_vote,
 )
+from handlers.scoring.wording.approval_words import summarize_approval
 from handlers.screen import Button, button
 from models.dossier.queries.dossier_facts import list_differences
 from models.scoring.queries.score_table.reopening import (

@@ -12,7 +12,7 @@ from handlers.scoring.score_table.pending_vote import (
     PendingVote,
     find_pending_vote,
 )
-from handlers.voting.deciding.next_step import (
+from handlers.voting.due_decisions.next_step import (
     offer_next_round,
     offer_next_step,
     offer_publishing_instead,

@@ -18,7 +18,7 @@ from handlers.people.consent_votes import describe_vote_request
 from handlers.screen import button, join_lines
 from handlers.turn import Turn
 from handlers.voting.casting.witnessing_view import name_witness_request
-from handlers.voting.open_votes.latecomers_view import advise_latecomer
+from handlers.voting.opening_preview.latecomers_view import advise_latecomer
 from models.meetings.queries.chair import is_chair_vacant
 from models.meetings.queries.meeting import ROLL_AFTER, ROLL_BEFORE
 from models.meetings.queries.past_meeting import Occasion

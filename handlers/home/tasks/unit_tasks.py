@@ -13,9 +13,9 @@ from handlers.home.tasks.task import Task, make_duty_task, make_task_from_button
 from handlers.i18n import Translator
 from handlers.layout import Figure, Layout, ProgressBar, Status
 from handlers.people.consent_summary import describe_change
-from handlers.scoring.appraising.explanations_view import list_appraisal_buttons
-from handlers.scoring.score_table.approval_words import make_stage_status
-from handlers.scoring.sheets.on_behalf.proxy_words import describe_proxy
+from handlers.scoring.buttons import list_appraisal_buttons
+from handlers.scoring.wording.approval_words import make_stage_status
+from handlers.scoring.wording.proxy_words import describe_proxy
 from handlers.screen import Button, button, join_lines
 from models.announcements.queries import count_unconfirmed_announcements
 from models.people.access import Right, has_right

@@ -18,7 +18,7 @@ from handlers.intents.commands.command import (
 )
 from handlers.intents.facts import Facts
 from handlers.people.reminder_receipt import mention_quiet_hours, mention_unreached
-from handlers.scoring.period_changes.common import cap_deadlines_to_schedule, warn_of_date
+from handlers.scoring.schedule import cap_deadlines_to_schedule, warn_of_date
 from handlers.screen import Button, button, join_lines
 from models.meetings.actions.review_deadlines import move_review_deadline
 from models.people.access import Right, may

@@ -15,7 +15,7 @@ from handlers.intents.facts import Facts
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.score_sentence import read_score_sentence
 from handlers.route import encode_moment
-from handlers.voting.deciding.ordered_terms import OrderedChange, OrderedTerms
+from handlers.voting.opening_preview.ordered_terms import OrderedChange, OrderedTerms
 from models.shared.refusals import Refusal
 from models.voting.actions.opening import check_closing_time
 from models.voting.rules.motion import MotionKind

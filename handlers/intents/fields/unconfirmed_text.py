@@ -31,7 +31,7 @@ from handlers.intents.fields.read_back import keep_guess
 from handlers.route import get_route_name, unpack
 from handlers.screen import NO_WORDS, Screen
 from handlers.turn import Turn
-from handlers.voting.conference.back_to_chair import strip_return_route
+from handlers.voting.chair_screen.back_to_chair import strip_return_route
 from models.scoring.access import forget_sheets
 from models.shared.refusals import Refusal, StaleCard
 from models.shared.savepoint import open_savepoint

@@ -18,7 +18,7 @@ from handlers.scoring.appraising import appraisal_view
 from handlers.scoring.appraising.explanations_view import format_exchange
 from handlers.scoring.score_table.ranking import read_table
 from handlers.scoring.score_table.ranking_view import join_reasons
-from handlers.scoring.sheets.item_view import format_answer, format_calculation
+from handlers.scoring.wording.item_view import format_answer, format_calculation
 from handlers.screen import Button, Screen, button, join_lines, to_plain_text
 from handlers.turn import Turn
 from models.criteria.rules.items import compute_item_points, parse_answer

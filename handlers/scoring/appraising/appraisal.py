@@ -21,8 +21,8 @@ from handlers.scoring.appraising.appraisal_overview import read_overview, show_o
 from handlers.scoring.appraising.typed_results import read_back_value
 from handlers.scoring.appraising.uncounted_words import warn_of_uncounted
 from handlers.scoring.layouts import keep_to_notice
-from handlers.scoring.period_changes.common import fit_deadline_to_schedule
-from handlers.scoring.proposed_rulings import (
+from handlers.scoring.rule_repair import add_rule_repair
+from handlers.scoring.rulings.proposed_rulings import (
     ScoredSheet,
     describe_rulings,
     join_rulings,
@@ -30,19 +30,19 @@ from handlers.scoring.proposed_rulings import (
     load_rulings,
     propose_rulings,
 )
-from handlers.scoring.rule_repair import add_rule_repair
-from handlers.scoring.typed_points import (
+from handlers.scoring.rulings.typed_points import (
     SCORING_FIELD,
     Subject,
     check_reason,
     list_subjects,
     load_ruling,
 )
-from handlers.scoring.typed_points_view import (
+from handlers.scoring.rulings.typed_points_view import (
     point_to_main_button,
     say_saved,
     say_unchanged,
 )
+from handlers.scoring.schedule import fit_deadline_to_schedule
 from handlers.screen import Screen, join_lines, to_plain_text
 from handlers.turn import Turn
 from handlers.unsaved_input import UnsavedInput, Work

@@ -20,16 +20,16 @@ from handlers.route import pack
 from handlers.scoring.appraising.uncounted_words import warn_of_uncounted
 from handlers.scoring.buttons import make_sheet_part_button, set_button_role
 from handlers.scoring.layouts import join_with_dots, name_item, name_row
-from handlers.scoring.sheets.item_view import (
+from handlers.scoring.rulings.typed_points_view import explain_quick_entry, write_fewer_points
+from handlers.scoring.sheets.submitting.submission_view import describe_lateness, make_total_figure
+from handlers.scoring.wording.item_view import (
     format_answer,
     format_stated_answer,
     is_in_points,
     mark_confirmed_together,
     mark_stated_points,
 )
-from handlers.scoring.sheets.on_behalf.proxy_words import describe_entry_on_behalf, offer_files
-from handlers.scoring.sheets.submitting.submission_view import describe_lateness, make_total_figure
-from handlers.scoring.typed_points_view import explain_quick_entry, write_fewer_points
+from handlers.scoring.wording.proxy_words import describe_entry_on_behalf, offer_files
 from handlers.screen import (
     Button,
     Rows,

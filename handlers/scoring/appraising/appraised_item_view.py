@@ -30,18 +30,18 @@ from handlers.scoring.appraising.explanations_view import (
 from handlers.scoring.appraising.uncounted_words import warn_of_uncounted
 from handlers.scoring.buttons import make_secondary_button, offer_evidence, set_button_role
 from handlers.scoring.layouts import join_with_dots, list_warnings, name_author, name_item
-from handlers.scoring.sheets.attachments.evidence_words import list_reuse_warnings
-from handlers.scoring.sheets.item_view import (
-    describe_declaration,
-    format_answer,
-    lay_out_item,
-    name_required_evidence,
-)
-from handlers.scoring.typed_points_view import (
+from handlers.scoring.rulings.typed_points_view import (
     ask_for_points,
     lay_out_proposal,
     store_ruling,
     write_fewer_points,
+)
+from handlers.scoring.sheets.attachments.evidence_words import list_reuse_warnings
+from handlers.scoring.wording.item_view import (
+    describe_declaration,
+    format_answer,
+    lay_out_item,
+    name_required_evidence,
 )
 from handlers.screen import (
     NO_WORDS,

@@ -8,7 +8,7 @@ from handlers.scoring.appraising.answer_drafts import read_answer_back, weigh_an
 from handlers.scoring.appraising.appraisal import describe_judged_item, load_exchange
 from handlers.scoring.appraising.appraisal_overview import read_overview
 from handlers.scoring.appraising.appraisal_view import can_appraise
-from handlers.scoring.typed_points import (
+from handlers.scoring.rulings.typed_points import (
     ANSWER_FIELD,
     load_confirmed_ruling,
     load_ruling,

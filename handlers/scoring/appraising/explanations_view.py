@@ -33,9 +33,8 @@ from handlers.scoring.layouts import (
     lay_out_sheet_news,
     name_author,
 )
-from handlers.scoring.sheets.on_behalf.proxy_words import format_who_entered_sheet
+from handlers.scoring.wording.proxy_words import format_who_entered_sheet
 from handlers.screen import (
-    Button,
     Rows,
     Screen,
     button,
@@ -50,7 +49,6 @@ from models.scoring.queries.appraisal import (
     AppraisedItem,
     ItemExchange,
 )
-from models.scoring.queries.appraisal_overview import AppraisalSummary
 from models.scoring.queries.period import PeriodState
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import ExchangeKind
@@ -130,26 +128,6 @@ def is_item_open_for_explanation(view: AppraisalView, item: AppraisedItem, now: 
         and differs
         and not item.of_kind(ExchangeKind.EXPLANATION)
     )
-
-
-def list_appraisal_buttons(told: AppraisalSummary, t: Translator) -> list[tuple[Button, ...]]:
-    """Offer a unit the appraiser's open questions and the result of its appraisal."""
-    rows: list[tuple[Button, ...]] = []
-    if told.questions:
-        label = t.n(
-            "❓ Answer %(count)s appraisal question",
-            "❓ Answer %(count)s appraisal questions",
-            told.questions,
-        )
-        rows.append((button(label, "explaining.show", told.sheet_id, style="primary"),))
-    if told.told:
-        label = t.n(
-            "⚖️ Appraisal result: %(count)s item changed",
-            "⚖️ Appraisal result: %(count)s items changed",
-            told.differing,
-        )
-        rows.append((button(label, "explaining.show", told.sheet_id),))
-    return rows
 
 
 def render_result(view: AppraisalView, now: datetime, t: Translator, page: int = 0) -> Screen:

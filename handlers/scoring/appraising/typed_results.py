@@ -1,6 +1,6 @@
 """Read back a typed result of an item whose points come from comparing all units."""
 
-from handlers.scoring.sheets.item_view import format_answer
+from handlers.scoring.wording.item_view import format_answer
 from handlers.screen import to_plain_text
 from handlers.turn import Turn
 from models.criteria.rules.answers import Answer, from_json

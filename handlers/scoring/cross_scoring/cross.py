@@ -8,8 +8,8 @@ from handlers import on
 from handlers.arguments import PageNumber
 from handlers.scoring.cross_scoring import cross_letters_view as letters
 from handlers.scoring.cross_scoring import cross_view as view
-from handlers.scoring.period_changes.common import read_period_state
-from handlers.scoring.proposed_rulings import (
+from handlers.scoring.period_state import read_period_state
+from handlers.scoring.rulings.proposed_rulings import (
     ScoredSheet,
     describe_rulings,
     join_rulings,
@@ -17,14 +17,14 @@ from handlers.scoring.proposed_rulings import (
     load_rulings,
     propose_rulings,
 )
-from handlers.scoring.typed_points import (
+from handlers.scoring.rulings.typed_points import (
     SCORING_FIELD,
     Subject,
     check_reason,
     list_subjects,
     load_ruling,
 )
-from handlers.scoring.typed_points_view import (
+from handlers.scoring.rulings.typed_points_view import (
     point_to_main_button,
     say_items_wait,
     say_saved,

@@ -12,7 +12,7 @@ from handlers.people.reminder_receipt import say_units_reminded
 from handlers.route import decode_moment, encode_moment
 from handlers.scoring.cross_scoring import cross_setup_view as view
 from handlers.scoring.layouts import add_entries, list_warnings
-from handlers.scoring.period_changes.common import cap_deadlines_to_schedule, warn_of_date
+from handlers.scoring.schedule import cap_deadlines_to_schedule, warn_of_date
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.people.access import Right

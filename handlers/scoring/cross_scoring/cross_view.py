@@ -21,11 +21,15 @@ from handlers.paging import find_page_number, list_neighbour_buttons, select_pag
 from handlers.route import pack
 from handlers.scoring.buttons import make_secondary_button, offer_evidence, set_button_role
 from handlers.scoring.layouts import join_with_dots, list_warnings, name_author, name_row
-from handlers.scoring.sheets.item_view import (
+from handlers.scoring.rulings.typed_points_view import (
+    explain_quick_entry,
+    lay_out_proposal,
+    store_ruling,
+)
+from handlers.scoring.wording.item_view import (
     describe_declaration,
 )
-from handlers.scoring.sheets.on_behalf.proxy_words import format_who_entered_sheet
-from handlers.scoring.typed_points_view import explain_quick_entry, lay_out_proposal, store_ruling
+from handlers.scoring.wording.proxy_words import format_who_entered_sheet
 from handlers.screen import (
     NO_WORDS,
     Button,

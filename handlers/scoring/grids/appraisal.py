@@ -21,11 +21,11 @@ from handlers.scoring.appraising.appraisal_view import can_appraise, format_decl
 from handlers.scoring.appraising.typed_results import describe_result
 from handlers.scoring.appraising.uncounted_words import warn_of_uncounted
 from handlers.scoring.grids.base import SheetGrid, make_key
-from handlers.scoring.grids.cells import format_answer_for_cell
 from handlers.scoring.rule_repair import offer_rule_repair
+from handlers.scoring.sheets.cells import format_answer_for_cell
 from handlers.scoring.sheets.importing.pasting.coded_rows import CodedRows, split_coded_rows
 from handlers.scoring.sheets.importing.pasting.rows import FIGURE
-from handlers.scoring.sheets.item_view import (
+from handlers.scoring.wording.item_view import (
     describe_declaration,
     mark_stated_points,
     name_required_evidence,

@@ -9,12 +9,12 @@ from handlers.grid import Cell, Column, Edit, Paste, Row, Summary, make_change_d
 from handlers.layout import Figure, Status
 from handlers.route import pack
 from handlers.scoring.grids.base import SheetGrid, make_key
-from handlers.scoring.grids.cells import format_answer_for_cell
 from handlers.scoring.grids.pasting import prepare_paste
+from handlers.scoring.sheets.cells import format_answer_for_cell
 from handlers.scoring.sheets.importing.filled_table_view import name_total
 from handlers.scoring.sheets.importing.pasting.column import split_column
-from handlers.scoring.sheets.item_view import format_answer, is_in_points
 from handlers.scoring.sheets.on_behalf.proxy import is_saved, open_draft, preview_draft
+from handlers.scoring.wording.item_view import format_answer, is_in_points
 from handlers.screen import button
 from handlers.turn import Turn
 from models.criteria.rules.answers import NOTE_LIMIT

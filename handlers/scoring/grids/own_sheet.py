@@ -27,11 +27,11 @@ from handlers.i18n import Translator
 from handlers.layout import Figure, Status
 from handlers.route import pack
 from handlers.scoring.grids.base import SheetGrid, make_key
-from handlers.scoring.grids.cells import combine_cells_into_answer, edit_cells, make_cells
 from handlers.scoring.grids.pasting import prepare_paste
 from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.sheets.answer_confirmation_view import explain_how_answer_was_read
 from handlers.scoring.sheets.attachments.evidence import convert_upload
+from handlers.scoring.sheets.cells import combine_cells_into_answer, edit_cells, make_cells
 from handlers.scoring.sheets.item import find_known_target_of
 from handlers.scoring.sheets.item_hints_view import (
     KnownTarget,
@@ -39,16 +39,16 @@ from handlers.scoring.sheets.item_hints_view import (
     describe_midyear,
     lacks_attachments,
 )
-from handlers.scoring.sheets.item_view import (
+from handlers.scoring.sheets.part_view import name_confirmation
+from handlers.scoring.sheets.submitting.submission_view import describe_approval, describe_lateness
+from handlers.scoring.sheets.typed_lines_view import describe_reading
+from handlers.scoring.wording.item_view import (
     explain_stating_points,
     format_answer,
     mark_confirmed_together,
     mark_stated_points,
     name_required_evidence,
 )
-from handlers.scoring.sheets.part_view import name_confirmation
-from handlers.scoring.sheets.submitting.submission_view import describe_approval, describe_lateness
-from handlers.scoring.sheets.typed_lines_view import describe_reading
 from handlers.screen import button, join_lines, to_plain_text
 from handlers.turn import Turn, Upload
 from models.criteria.refusals import UnknownLevel, YesOrNoNeeded

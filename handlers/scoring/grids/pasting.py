@@ -6,7 +6,7 @@ from decimal import Decimal
 from handlers.grid import NotSavedError, Paste
 from handlers.grid_paste import ITEM_LINE, place_column
 from handlers.scoring.grids.base import SheetGrid
-from handlers.scoring.grids.cells import combine_cells_into_answer
+from handlers.scoring.sheets.cells import combine_cells_into_answer
 from handlers.scoring.sheets.importing.pasting.column import read_pasted_column
 from handlers.scoring.sheets.importing.pasting.recognition import is_column, is_paste
 from models.criteria.rules.table import Item

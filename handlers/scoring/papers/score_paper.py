@@ -16,7 +16,7 @@ from handlers.documents.paper.typesetting import Data, break_long_words, unescap
 from handlers.formatting import explain_lower_grade
 from handlers.i18n import Translator
 from handlers.scoring.papers import score_table_words
-from handlers.scoring.score_table.tie_breaks import sort_by_honour
+from handlers.scoring.papers.score_table_words import sort_by_honour
 from models.criteria.rules.points import counts_in_full
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Group, Item, walk_tree

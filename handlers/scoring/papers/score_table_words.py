@@ -10,13 +10,13 @@ from itertools import pairwise
 from handlers.documents.paper.typesetting import Data, unescape_text
 from handlers.formatting import format_standard_points, period_of
 from handlers.i18n import Translator
-from handlers.scoring.score_table.approval_words import summarize_approval
-from handlers.scoring.score_table.method_words import (
+from handlers.scoring.wording.approval_words import summarize_approval
+from handlers.scoring.wording.method_words import (
     describe_method,
     has_usual_method,
     list_method_remarks,
 )
-from handlers.scoring.sheets.on_behalf.proxy_words import describe_proxy
+from handlers.scoring.wording.proxy_words import describe_proxy
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Group, Item
 from models.criteria.rules.terms import UNCAPPED
@@ -161,6 +161,12 @@ def name_part(table: ScoreTable, part: Group, t: Translator) -> str:
     if part in (table.table.bonus, table.table.deductions):
         return t.pick(part.name_vi, part.name_en)
     return unescape_text(t("Part %(code)s", code=part.code))
+
+
+def sort_by_honour(table: ScoreTable, rows: list[TableRow]) -> list[TableRow]:
+    """Sort rows by their honours, the highest first; those without one come last."""
+    places = {honour.code: place for place, honour in enumerate(table.table.honours)}
+    return sorted(rows, key=lambda row: places.get(row.honour, len(places)))
 
 
 def label_proposed_honour(table: ScoreTable, code: str, t: Translator) -> str:

@@ -13,7 +13,7 @@ from handlers.formatting import period_of
 from handlers.i18n import Translator
 from handlers.scoring.papers.score_table_words import format_maximum_points
 from handlers.scoring.papers.sheet_picture import describe_state, list_submission_details
-from handlers.scoring.sheets.item_view import format_answer
+from handlers.scoring.wording.item_view import format_answer
 from models.criteria.rules.table import Group, Item, walk_tree
 from models.scoring.queries.sheets.sheet import ItemState, SheetView
 from models.shared.dates import local_date

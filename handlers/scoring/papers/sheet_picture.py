@@ -9,7 +9,7 @@ from decimal import Decimal
 from handlers.documents.paper.typesetting import Data, typeset_png, unescape_text
 from handlers.formatting import format_standard_points, period_of
 from handlers.i18n import Translator
-from handlers.scoring.sheets.on_behalf.proxy_words import describe_proxy
+from handlers.scoring.wording.proxy_words import describe_proxy
 from models.criteria.rules.table import Group, Item
 from models.scoring.queries.sheets.sheet import SheetView
 from models.scoring.tables import SheetState

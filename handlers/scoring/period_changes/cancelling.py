@@ -5,7 +5,8 @@ from typing import Any
 
 from handlers import on
 from handlers.scoring.period_changes import cancelling_view as view
-from handlers.scoring.period_changes.common import read_own_status, read_period_state, show_board
+from handlers.scoring.period_state import read_own_status, read_period_state
+from handlers.scoring.periods.progress_board import show_board
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.people.access import Right, row_for

@@ -5,7 +5,7 @@ from handlers.navigation import home_button, make_back_row, make_home_row
 from handlers.route import pack
 from handlers.scoring.buttons import make_secondary_button, set_button_role
 from handlers.scoring.layouts import lay_out_news, lay_out_period, lay_out_sheet_news, list_warnings
-from handlers.scoring.period_changes.time_limits_view import NAMES_AT_MOST, offer_timer
+from handlers.scoring.score_table.time_limits_view import NAMES_AT_MOST, offer_timer
 from handlers.screen import (
     Screen,
     button,

@@ -11,12 +11,9 @@ from handlers.criteria.import_report_view import describe_sums
 from handlers.criteria.table_rules_view import warn_of_added_rules
 from handlers.route import pack
 from handlers.scoring.period_changes import criteria_swap_view as view
-from handlers.scoring.period_changes.common import (
-    cap_deadlines_to_schedule,
-    read_own_status,
-    read_period_state,
-    show_board,
-)
+from handlers.scoring.period_state import read_own_status, read_period_state
+from handlers.scoring.periods.progress_board import show_board
+from handlers.scoring.schedule import cap_deadlines_to_schedule
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.criteria.actions import adopt_draft

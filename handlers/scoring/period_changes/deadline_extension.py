@@ -8,12 +8,9 @@ from handlers import on
 from handlers.deadlines import is_only_time, parse_extension
 from handlers.field_kinds import ForOthers
 from handlers.scoring.period_changes import deadline_extension_view as view
-from handlers.scoring.period_changes.common import (
-    cap_deadlines_to_schedule,
-    read_own_status,
-    show_board,
-    warn_of_date,
-)
+from handlers.scoring.period_state import read_own_status
+from handlers.scoring.periods.progress_board import show_board
+from handlers.scoring.schedule import cap_deadlines_to_schedule, warn_of_date
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.unsaved_input import UnsavedInput, describe_text

@@ -7,12 +7,14 @@ from typing import Any
 from handlers import on
 from handlers.deadlines import parse_deadline
 from handlers.field_kinds import ForOthers
-from handlers.scoring.missing_sheets import split_missing_sheets
-from handlers.scoring.period_changes import time_limits_view as view
-from handlers.scoring.period_changes.common import read_period_state, show_board, warn_of_date
+from handlers.scoring.period_state import read_period_state
+from handlers.scoring.periods.progress_board import show_board
+from handlers.scoring.schedule import warn_of_date
+from handlers.scoring.score_table import time_limits_view as view
 from handlers.scoring.score_table.ranking import show_table
 from handlers.scoring.score_table.stage_changes import confirm_closing, confirm_next_step
 from handlers.scoring.sheets.on_behalf.proxy_offer import offer_proxy_sheet_entry
+from handlers.scoring.wording.missing_sheets import split_missing_sheets
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.scoring import access

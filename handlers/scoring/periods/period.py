@@ -13,9 +13,9 @@ from handlers.criteria.criteria import list_editable_years, show_draft
 from handlers.deadlines import is_only_time, parse_deadline, parse_extension
 from handlers.field_kinds import ForOthers
 from handlers.formatting import format_table_title, period_name
-from handlers.scoring.period_changes.common import read_period_state
+from handlers.scoring.period_state import read_period_state
 from handlers.scoring.periods import period_view as view
-from handlers.scoring.periods.schedule_words import warn_of_conference_conflict
+from handlers.scoring.schedule import warn_of_conference_conflict
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.autopilot.actions.opening import keep_last_table

@@ -21,7 +21,7 @@ from handlers.paging import select_page
 from handlers.route import pack
 from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.layouts import join_with_dots, lay_out_news, lay_out_period, list_warnings
-from handlers.scoring.score_table.method_words import name_periods
+from handlers.scoring.wording.method_words import name_periods
 from handlers.screen import (
     NO_WORDS,
     Button,

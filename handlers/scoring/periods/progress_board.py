@@ -11,32 +11,34 @@ from handlers.deadlines import parse_deadline
 from handlers.field_kinds import ForOthers
 from handlers.layout import Entry
 from handlers.people.reminder_receipt import mention_unreached, say_units_reminded
-from handlers.scoring.period_changes.common import (
-    cap_deadlines_to_schedule,
-    read_own_status,
-    show_board,
-)
+from handlers.scoring.cross_scoring.cross_view import list_menu_rows
+from handlers.scoring.period_state import find_own_unit, read_own_status
+from handlers.scoring.periods import progress_board_view
 from handlers.scoring.periods import progress_board_view as view
+from handlers.scoring.schedule import cap_deadlines_to_schedule
 from handlers.scoring.sheets.submitting import submission_view
 from handlers.scoring.sheets.submitting.receipt_view import warn_of_papers
-from handlers.screen import Screen, button, join_lines
+from handlers.screen import Rows, Screen, button, join_lines
 from handlers.turn import Turn
 from handlers.unsaved_input import describe_kept_text
 from models.people.queries.members import list_review_speakers
 from models.reports.queries.papers import list_papers
 from models.scoring import access
 from models.scoring.actions import period as act
+from models.scoring.queries.cross_scores import summarize_cross_scoring
 from models.scoring.queries.progress_board import (
     Board,
+    list_cluster_periods,
     load_board,
 )
 from models.scoring.queries.returned_sheets import can_undo_return
 from models.scoring.queries.sheets.sheet import SheetView, sheet_status, sheet_view
-from models.scoring.tables import SheetState
+from models.scoring.tables import Period, SheetState
 from models.scoring.visibility import build_reader
 from models.shared.dates import end_of_day
 from models.shared.duties import make_duty_key
 from models.shared.text import checked_reason
+from models.voting.queries.score_table_votes import awaits_new_vote
 from models.year.rules.review_deadlines import Milestone
 
 RETURN_DAYS = (3, 5, 7, 14)
@@ -46,6 +48,31 @@ RETURN_DAYS = (3, 5, 7, 14)
 def _load_board(turn: Turn, period_id: int) -> Board:
     period = access.period_for(turn.session, turn.me, period_id)
     return load_board(turn.session, period, turn.me, turn.now, turn.today)
+
+
+def show_board(turn: Turn, period_id: int, page: int = 0) -> Screen:
+    """Show a page of a period's progress board; a wide page shows all units as a table."""
+    period = access.period_for(turn.session, turn.me, period_id)
+    board = load_board(turn.session, period, turn.me, turn.now, turn.today)
+    state = replace(board, awaits_new_vote=awaits_new_vote(turn.session, period))
+    unit_id = find_own_unit(turn, period.cluster_id, period.id)
+    links = _list_board_links(turn, period, state)
+    screen = progress_board_view.render_board(state, page, turn.now, turn.t, unit_id, links)
+    if not turn.by_page:
+        return screen
+    return replace(screen, table=progress_board_view.tabulate_board(state, turn.t, unit_id))
+
+
+def _list_board_links(turn: Turn, period: Period, board: Board) -> Rows:
+    """Offer the period's cross-scoring, and the cluster's other periods."""
+    session = turn.session
+    t = turn.t
+    name = board.period.cluster_name
+    crossing = summarize_cross_scoring(session, turn.me, period, name, turn.now, turn.today)
+    rows = list_menu_rows(crossing, appraises=board.may_appraise, t=t) if crossing else []
+    if len(list_cluster_periods(session, period.cluster_id)) > 1:
+        rows.append((button(t("All periods"), "period.all", period.cluster_id),))
+    return tuple(rows)
 
 
 @on.show("board.show", overview=True)

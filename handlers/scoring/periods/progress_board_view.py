@@ -13,15 +13,15 @@ from handlers.paging import select_page
 from handlers.people.representatives_view import offer_unit_correction
 from handlers.route import pack
 from handlers.scoring.buttons import lead_with_primary, make_secondary_button, set_button_role
-from handlers.scoring.layouts import lay_out_sheet_news, name_item
-from handlers.scoring.score_table.approval_words import make_stage_status
-from handlers.scoring.sheets.item_view import format_answer, format_stated_answer
-from handlers.scoring.sheets.on_behalf.proxy_words import format_who_entered_sheet, offer_files
+from handlers.scoring.layouts import SHEET_PAGE, lay_out_sheet_news, name_item
 from handlers.scoring.sheets.submitting.submission_view import (
     describe_lateness,
     describe_receipt,
     make_total_figure,
 )
+from handlers.scoring.wording.approval_words import make_stage_status
+from handlers.scoring.wording.item_view import format_answer, format_stated_answer
+from handlers.scoring.wording.proxy_words import format_who_entered_sheet, offer_files
 from handlers.screen import (
     Button,
     Rows,
@@ -50,7 +50,6 @@ MARKS = {
     BoardStatus.NEVER_JOINED: "🚫",
 }
 PER_PAGE = 12
-SHEET_PAGE = 12
 
 
 def render_board(

@@ -8,18 +8,18 @@ from typing import Any
 from handlers import on
 from handlers.documents.stored_editions import in_cluster_language
 from handlers.people.consent_summary import name_actor
-from handlers.scoring.score_table import correcting_view as view
-from handlers.scoring.score_table.ranking import get_numbered_item, leads_period, show_table
-from handlers.scoring.score_table.stage_changes import load_period_state, load_unit_scores
-from handlers.scoring.sheets.item_view import format_answer
-from handlers.scoring.typed_points import (
+from handlers.scoring.rulings.typed_points import (
     ANSWER_FIELD,
     check_reason,
     load_confirmed_ruling,
     load_ruling,
     read_own_part,
 )
-from handlers.scoring.typed_points_view import say_unchanged
+from handlers.scoring.rulings.typed_points_view import say_unchanged
+from handlers.scoring.score_table import correcting_view as view
+from handlers.scoring.score_table.ranking import get_numbered_item, leads_period, show_table
+from handlers.scoring.score_table.stage_changes import load_period_state, load_unit_scores
+from handlers.scoring.wording.item_view import format_answer
 from handlers.screen import Screen, to_plain_text
 from handlers.turn import Turn
 from handlers.unsaved_input import describe_kept_text

@@ -12,12 +12,12 @@ from handlers.criteria.final_score_words import label_score_layer
 from handlers.field_kinds import OwnDraft
 from handlers.layout import Entry
 from handlers.scoring.layouts import add_entries, join_with_dots, list_warnings
+from handlers.scoring.rulings.typed_points import ANSWER_FIELD, load_ruling, read_answer
 from handlers.scoring.score_table import objections_view as view
 from handlers.scoring.score_table.correcting import read_proposal, weigh_change, weigh_proposal
 from handlers.scoring.score_table.correcting_view import describe_new_result
 from handlers.scoring.score_table.ranking import get_numbered_item, leads_period, show_table
 from handlers.scoring.score_table.stage_changes import load_unit_scores
-from handlers.scoring.typed_points import ANSWER_FIELD, load_ruling, read_answer
 from handlers.screen import Screen, join_lines
 from handlers.turn import Turn
 from handlers.unsaved_input import describe_kept_text

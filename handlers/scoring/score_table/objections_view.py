@@ -13,6 +13,7 @@ from handlers.paging import select_page
 from handlers.route import pack
 from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.layouts import join_with_dots, name_item
+from handlers.scoring.rulings.typed_points_view import ask_for_points, store_ruling
 from handlers.scoring.score_table.correcting_view import (
     ChangeEffect,
     format_points,
@@ -22,7 +23,6 @@ from handlers.scoring.score_table.correcting_view import (
     name_change,
 )
 from handlers.scoring.score_table.unit_result_view import list_layers
-from handlers.scoring.typed_points_view import ask_for_points, store_ruling
 from handlers.screen import (
     NO_WORDS,
     Button,

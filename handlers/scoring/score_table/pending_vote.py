@@ -5,7 +5,7 @@ from typing import NamedTuple
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.scoring.score_table.approval_words import summarize_approval
+from handlers.scoring.wording.approval_words import summarize_approval
 from handlers.screen import Button, button, join_lines
 from handlers.turn import Turn
 from models.scoring.queries.score_table.unfinished_work import count_unanswered

@@ -19,11 +19,10 @@ from handlers.people.representatives_view import offer_unit_correction
 from handlers.scoring.buttons import set_button_role
 from handlers.scoring.papers.score_paper import TEMPLATE, build_score_paper_data
 from handlers.scoring.papers.score_picture import count_score_pictures, render_score_picture
-from handlers.scoring.period_changes.common import find_own_unit
+from handlers.scoring.period_state import find_own_unit
 from handlers.scoring.score_table import ranking_view as view
 from handlers.scoring.score_table import unit_result_view
 from handlers.scoring.score_table.doubtful_honours import warn_of_doubtful_honours
-from handlers.scoring.score_table.method_words import list_method_warnings
 from handlers.scoring.score_table.pending_vote import (
     find_pending_vote,
 )
@@ -32,7 +31,8 @@ from handlers.scoring.score_table.stage_changes_view import list_next_steps
 from handlers.scoring.score_table.tie_breaks import apply_run_offs
 from handlers.scoring.score_workbook.book import build_score_workbook
 from handlers.scoring.sheets.history_view import render_points_history
-from handlers.scoring.sheets.item_view import format_stated_answer
+from handlers.scoring.wording.item_view import format_stated_answer
+from handlers.scoring.wording.method_words import list_method_warnings
 from handlers.screen import Button, File, Rows, Screen, button, split_into_rows
 from handlers.turn import Turn
 from models.criteria.rules.items import parse_given_points

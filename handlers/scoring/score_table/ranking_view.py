@@ -21,13 +21,13 @@ from handlers.route import pack
 from handlers.scoring.buttons import lead_with_primary, make_secondary_button
 from handlers.scoring.layouts import join_with_dots, list_warnings
 from handlers.scoring.papers.score_table_words import has_unchecked_floor
-from handlers.scoring.score_table.approval_words import describe_approval, make_stage_status
-from handlers.scoring.score_table.method_words import (
+from handlers.scoring.wording.approval_words import describe_approval, make_stage_status
+from handlers.scoring.wording.method_words import (
     describe_method,
     has_usual_method,
     note_missing_scores,
 )
-from handlers.scoring.sheets.on_behalf.proxy_words import format_who_entered_sheet
+from handlers.scoring.wording.proxy_words import format_who_entered_sheet
 from handlers.screen import (
     NO_WORDS,
     Rows,

@@ -10,7 +10,7 @@ from handlers.layout import Status
 from handlers.navigation import back_button, make_back_row
 from handlers.route import pack
 from handlers.scoring.layouts import lay_out_news, lay_out_period
-from handlers.scoring.period_changes.time_limits_view import format_deadline_day
+from handlers.scoring.schedule import format_deadline_day
 from handlers.scoring.score_table.stage_changes_view import render_letter_with_table_link
 from handlers.screen import Screen, button, compose, join_lines, join_paragraphs
 from models.scoring.queries.period import PeriodState

@@ -33,7 +33,7 @@ from handlers.scoring.score_table.unit_result_view import (
     format_difference,
     make_total_figure,
 )
-from handlers.scoring.sheets.on_behalf.proxy_words import describe_proxy
+from handlers.scoring.wording.proxy_words import describe_proxy
 from handlers.screen import Rows, Screen, WideRow, WideTable, compose, join_lines, to_plain_text
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Item

@@ -12,25 +12,24 @@ from handlers.field_kinds import ForOthers
 from handlers.i18n import Translator
 from handlers.record.record_view import describe_checkpoint
 from handlers.route import pack
+from handlers.scoring.appraising_first import offer_required_appraisal
 from handlers.scoring.layouts import add_entries, list_warnings
-from handlers.scoring.missing_sheets import split_missing_sheets
-from handlers.scoring.period_changes import time_limits_view
-from handlers.scoring.period_changes.common import warn_of_date
-from handlers.scoring.score_table import reopening_view
+from handlers.scoring.schedule import warn_of_date
+from handlers.scoring.score_table import reopening_view, time_limits_view
 from handlers.scoring.score_table import stage_changes_view as view
-from handlers.scoring.score_table.appraising_first import offer_required_appraisal
-from handlers.scoring.score_table.approval_words import summarize_approval
-from handlers.scoring.score_table.method_words import (
-    list_method_warnings,
-    offer_cross_scoring,
-    uses_appraisal,
-)
 from handlers.scoring.score_table.pending_vote import (
     find_pending_vote,
 )
 from handlers.scoring.score_table.ranking import show_table
 from handlers.scoring.score_table.undecided_matters import warn_of_undecided_matters
 from handlers.scoring.sheets.on_behalf.proxy_offer import offer_proxy_sheet_entry
+from handlers.scoring.wording.approval_words import summarize_approval
+from handlers.scoring.wording.method_words import (
+    list_method_warnings,
+    offer_cross_scoring,
+    uses_appraisal,
+)
+from handlers.scoring.wording.missing_sheets import split_missing_sheets
 from handlers.screen import Screen, button
 from handlers.turn import Turn
 from models.criteria.rules.settings import Layer

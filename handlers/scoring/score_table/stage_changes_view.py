@@ -10,20 +10,17 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.navigation import make_back_row
 from handlers.route import pack
+from handlers.scoring.appraising_first import offer_appraisal
 from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.layouts import add_entries, lay_out_news, lay_out_period, list_warnings
-from handlers.scoring.missing_sheets import describe_returned_sheets, warn_of_unranked
-from handlers.scoring.objection_time import announce_objection_time
-from handlers.scoring.period_changes.time_limits_view import (
-    format_deadline_day,
-    list_time_left,
-    offer_timer,
-)
-from handlers.scoring.score_table.appraising_first import offer_appraisal
-from handlers.scoring.score_table.method_words import offer_cross_scoring, say_unappraised
+from handlers.scoring.schedule import format_deadline_day
 from handlers.scoring.score_table.pending_vote import (
     PendingVote,
 )
+from handlers.scoring.score_table.time_limits_view import list_time_left, offer_timer
+from handlers.scoring.wording.method_words import offer_cross_scoring, say_unappraised
+from handlers.scoring.wording.missing_sheets import describe_returned_sheets, warn_of_unranked
+from handlers.scoring.wording.objection_time import announce_objection_time
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines
 from models.criteria.rules.settings import Layer
 from models.people.access import Actor, Right, may_in_review

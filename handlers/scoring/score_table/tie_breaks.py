@@ -5,8 +5,9 @@ from itertools import groupby
 
 from sqlmodel import Session
 
+from handlers.scoring.papers.score_table_words import sort_by_honour
 from models.honours.queries.proposed import find_run_off_winners
-from models.scoring.queries.score_table.scores import ScoreTable, TableRow
+from models.scoring.queries.score_table.scores import ScoreTable
 
 
 def apply_run_offs(session: Session, table: ScoreTable) -> ScoreTable:
@@ -23,9 +24,3 @@ def apply_run_offs(session: Session, table: ScoreTable) -> ScoreTable:
     ]
     winners = find_run_off_winners(session, table.period.cluster_id, table.period.year)
     return replace(table, rows=tuple(rows), run_offs=winners)
-
-
-def sort_by_honour(table: ScoreTable, rows: list[TableRow]) -> list[TableRow]:
-    """Sort rows by their honours, the highest first; those without one come last."""
-    places = {honour.code: place for place, honour in enumerate(table.table.honours)}
-    return sorted(rows, key=lambda row: places.get(row.honour, len(places)))

@@ -20,7 +20,6 @@ from handlers.paging import find_page_number, select_page
 from handlers.route import pack
 from handlers.scoring.buttons import lead_with_primary, make_secondary_button, set_button_role
 from handlers.scoring.layouts import join_with_dots, name_item
-from handlers.scoring.score_table.method_words import note_missing_scores
 from handlers.scoring.score_table.ranking_view import (
     describe_objection_time,
     explain_grade,
@@ -30,7 +29,8 @@ from handlers.scoring.score_table.ranking_view import (
     make_rank_status,
     name_honour,
 )
-from handlers.scoring.sheets.on_behalf.proxy_words import describe_proxy, format_who_entered_sheet
+from handlers.scoring.wording.method_words import note_missing_scores
+from handlers.scoring.wording.proxy_words import describe_proxy, format_who_entered_sheet
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines, to_plain_text
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import CriteriaTable, Item

@@ -31,7 +31,7 @@ from handlers.scoring.score_workbook.parts import (
     name_column,
     sum_column,
 )
-from handlers.scoring.sheets.on_behalf.proxy_words import format_who_entered_sheet
+from handlers.scoring.wording.proxy_words import format_who_entered_sheet
 from models.scoring.queries.score_table.scores import ScoreTable, TableRow
 from models.scoring.rules.totals_only import WHOLE
 

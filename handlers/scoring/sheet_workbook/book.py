@@ -53,7 +53,7 @@ from handlers.documents.file_names import build_file_name, name_period_in_file
 from handlers.formatting import period_of
 from handlers.i18n import Translator
 from handlers.scoring.sheet_workbook.formulas import Formulas
-from handlers.scoring.sheets.on_behalf.proxy_words import describe_proxy
+from handlers.scoring.wording.proxy_words import describe_proxy
 from models.criteria.rules.answers import NOTE_LIMIT, to_json
 from models.criteria.rules.kinds.rule import Compared
 from models.scoring.queries.sheets.sheet import (

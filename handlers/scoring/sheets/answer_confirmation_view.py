@@ -11,7 +11,8 @@ from handlers.i18n import Translator
 from handlers.layout import Layout, Status
 from handlers.route import pack
 from handlers.scoring.buttons import make_secondary_button, set_button_role
-from handlers.scoring.sheets.item_view import (
+from handlers.scoring.sheets.question_view import describe_present_answer, offer_way_back
+from handlers.scoring.wording.item_view import (
     explain_points,
     format_answer,
     format_resulting_points,
@@ -20,7 +21,6 @@ from handlers.scoring.sheets.item_view import (
     lay_out_item,
     name_file_target,
 )
-from handlers.scoring.sheets.question_view import describe_present_answer, offer_way_back
 from handlers.screen import (
     Rows,
     Screen,

@@ -13,7 +13,7 @@ from handlers.route import pack
 from handlers.scoring.buttons import make_secondary_button, set_button_role
 from handlers.scoring.sheets.answer_confirmation_view import TO_EDIT
 from handlers.scoring.sheets.item_hints_view import KnownTarget
-from handlers.scoring.sheets.item_view import lay_out_item, name_file_target
+from handlers.scoring.wording.item_view import lay_out_item, name_file_target
 from handlers.screen import Button, Screen, button, compose
 from models.criteria.rules.answers import PERCENT, Answer
 from models.criteria.rules.kinds import RuleKind

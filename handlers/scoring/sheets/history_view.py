@@ -9,7 +9,7 @@ from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
 from handlers.navigation import make_back_row
 from handlers.route import pack
-from handlers.scoring.sheets.item_view import format_answer
+from handlers.scoring.wording.item_view import format_answer
 from handlers.screen import (
     Screen,
     compose,

@@ -11,7 +11,7 @@ from math import ceil
 from typing import NamedTuple
 
 from handlers.route import pack
-from handlers.scoring.sheets.item_view import ITEMS_PER_PAGE
+from handlers.scoring.wording.item_view import ITEMS_PER_PAGE
 from models.scoring.queries.sheets.claims import find_claim
 from models.scoring.queries.sheets.sheet import ItemState, SheetView
 

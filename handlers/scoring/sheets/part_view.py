@@ -25,11 +25,6 @@ from handlers.scoring.buttons import set_button_role
 from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.sheets.attachments.unassigned_files_view import pack_file_route
 from handlers.scoring.sheets.importing.pasting.paste_view import offer_pasting
-from handlers.scoring.sheets.item_view import (
-    ITEMS_PER_PAGE,
-    format_answer,
-    is_in_points,
-)
 from handlers.scoring.sheets.next_step import (
     PartPage,
     Step,
@@ -43,6 +38,11 @@ from handlers.scoring.sheets.next_step import (
     pack_step,
 )
 from handlers.scoring.sheets.typed_example import suggest_typing
+from handlers.scoring.wording.item_view import (
+    ITEMS_PER_PAGE,
+    format_answer,
+    is_in_points,
+)
 from handlers.screen import (
     NAMES_SHOWN,
     NO_WORDS,

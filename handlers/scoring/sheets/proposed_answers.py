@@ -12,8 +12,8 @@ from handlers.layout import Entry, Layout, Status
 from handlers.route import pack, unpack
 from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.sheets.answer_confirmation_view import OR, describe_typed_answer
-from handlers.scoring.sheets.item_view import format_answer, is_in_points
 from handlers.scoring.sheets.next_step import PartPage, find_page, has_one_part, list_page_items
+from handlers.scoring.wording.item_view import format_answer, is_in_points
 from handlers.screen import Screen, button, compose, shorten_names
 from handlers.turn import Turn
 from models.criteria.rules.answers import Answer, keep_counts

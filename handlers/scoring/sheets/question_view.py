@@ -30,7 +30,13 @@ from handlers.scoring.sheets.item_hints_view import (
     find_known_target,
     offer_midyear,
 )
-from handlers.scoring.sheets.item_view import (
+from handlers.scoring.sheets.next_step import (
+    find_page,
+    find_step_after_item,
+    list_missing,
+    pack_step,
+)
+from handlers.scoring.wording.item_view import (
     explain_late_evidence,
     explain_stating_points,
     format_answer,
@@ -41,12 +47,6 @@ from handlers.scoring.sheets.item_view import (
     name_file_target,
     name_required_evidence,
     warn_no_evidence,
-)
-from handlers.scoring.sheets.next_step import (
-    find_page,
-    find_step_after_item,
-    list_missing,
-    pack_step,
 )
 from handlers.screen import (
     NO_WORDS,

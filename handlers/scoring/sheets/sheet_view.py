@@ -11,15 +11,17 @@ from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout, Status
 from handlers.navigation import make_back_row, make_home_row
 from handlers.route import pack
-from handlers.scoring.appraising.explanations_view import list_appraisal_buttons
-from handlers.scoring.buttons import lead_with_primary, make_secondary_button, set_button_role
+from handlers.scoring.buttons import (
+    lead_with_primary,
+    list_appraisal_buttons,
+    make_secondary_button,
+    set_button_role,
+)
 from handlers.scoring.sheets.answer_confirmation_view import explain_how_answer_was_read
 from handlers.scoring.sheets.importing.pasting.paste_view import offer_pasting
-from handlers.scoring.sheets.item_view import lay_out_item, list_note_lines
 from handlers.scoring.sheets.next_step import (
     find_first_step,
 )
-from handlers.scoring.sheets.on_behalf.proxy_words import offer_files
 from handlers.scoring.sheets.part_view import offer_step
 from handlers.scoring.sheets.submitting.receipt_view import lay_out_receipt, offer_missing_papers
 from handlers.scoring.sheets.submitting.submission_view import (
@@ -31,6 +33,8 @@ from handlers.scoring.sheets.submitting.submission_view import (
     list_lateness,
     offer_signed_copy,
 )
+from handlers.scoring.wording.item_view import lay_out_item, list_note_lines
+from handlers.scoring.wording.proxy_words import offer_files
 from handlers.screen import (
     NO_WORDS,
     Rows,

@@ -18,15 +18,15 @@ from handlers.field_kinds import ForOthers
 from handlers.reply_words import Word
 from handlers.screen import File, Screen
 from handlers.turn import Turn
-from handlers.voting.casting import choice_view, secrecy_view
-from handlers.voting.casting import vote_list_and_receipt_view as view
-from handlers.voting.casting.ballot_call import (
+from handlers.voting.ballot_screens import choice_view, secrecy_view
+from handlers.voting.ballot_screens import vote_list_and_receipt_view as view
+from handlers.voting.ballot_screens.ballot_call import (
     acknowledge_choice,
     keep_subject,
     render_call,
     render_ended_call,
 )
-from handlers.voting.casting.choice import (
+from handlers.voting.ballot_screens.choice import (
     NOTHING,
     BallotPaper,
     Choices,
@@ -38,17 +38,20 @@ from handlers.voting.casting.choice import (
     list_rank_choices,
     list_toggle_choices,
 )
+from handlers.voting.ballot_screens.opening_letter_view import (
+    render_ended_letter,
+    render_opening_letter,
+)
 from handlers.voting.casting.dissent import (
     keep_reason,
     list_dissent_offers,
     load_reason,
     say_reason_is_unsent,
 )
-from handlers.voting.casting.opening_letter_view import render_ended_letter, render_opening_letter
 from handlers.voting.next_screen import find_chair_screen, show_vote
-from handlers.voting.open_votes.latecomers_view import advise_latecomer
-from handlers.voting.outcome.result_sentence import state_result
-from handlers.voting.voters_view import add_voter_lines
+from handlers.voting.opening_preview.latecomers_view import advise_latecomer
+from handlers.voting.wording.result_sentence import state_result
+from handlers.voting.wording.voters_view import add_voter_lines
 from models.people.access import Right
 from models.reminders.duties.ballots import make_duty_subject
 from models.shared.duties import make_duty_key

@@ -7,10 +7,13 @@ from markupsafe import Markup
 
 from handlers.screen import Rows, join_lines, shorten_names
 from handlers.turn import Turn
-from handlers.voting.casting.choice import map_choice_labels
-from handlers.voting.casting.choice_view import NONE
+from handlers.voting.ballot_screens.choice import map_choice_labels
+from handlers.voting.ballot_screens.choice_view import NONE
+from handlers.voting.ballot_screens.vote_list_and_receipt_view import (
+    describe_motion,
+    format_ballot_choice,
+)
 from handlers.voting.casting.dissent import UnsentReason, list_dissent_offers, say_reason_is_unsent
-from handlers.voting.casting.vote_list_and_receipt_view import describe_motion, format_ballot_choice
 from models.people.queries.members import unit_names
 from models.people.refusals import NoSuchChoice
 from models.shared.vocabulary import is_acknowledgement

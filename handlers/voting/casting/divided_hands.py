@@ -13,10 +13,11 @@ from handlers.route import pack
 from handlers.screen import Button, Screen, button, compose, join_lines
 from handlers.turn import Turn
 from handlers.unsaved_input import UnsavedInput
-from handlers.voting.casting.show_of_hands_view import map_answers_to_labels, summarise_hands
+from handlers.voting.casting.show_of_hands_view import summarise_hands
 from handlers.voting.next_screen import follow_vote
-from handlers.voting.unit_numbers import decode_numbers, encode_numbers, number_voting_units
-from handlers.voting.words import format_title, join_unit_names
+from handlers.voting.wording.hands_words import map_answers_to_labels
+from handlers.voting.wording.motion_words import format_title, join_unit_names
+from handlers.voting.wording.unit_numbers import decode_numbers, encode_numbers, number_voting_units
 from models.shared.refusals import UnknownButton
 from models.shared.topic_names import turnout_topic
 from models.voting.actions.show_of_hands import enter_hand

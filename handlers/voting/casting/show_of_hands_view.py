@@ -20,32 +20,25 @@ from handlers.screen import (
     join_lines,
     shorten_names,
     split_into_rows,
-    to_plain_text,
 )
 from handlers.shortening import shorten_among
-from handlers.voting.unit_numbers import decode_numbers, number_voting_units
-from handlers.voting.words import as_links, format_title, join_unit_names, make_choice_button
+from handlers.voting.wording.hands_words import NO_OPTION, map_answers_to_labels
+from handlers.voting.wording.motion_words import (
+    as_links,
+    format_title,
+    join_unit_names,
+    make_choice_button,
+)
+from handlers.voting.wording.unit_numbers import decode_numbers, number_voting_units
 from models.shared.topic_names import turnout_topic
 from models.voting.queries.open_votes import OnRoll
 from models.voting.queries.show_of_hands import ShowOfHands
-from models.voting.rules.motion import ABSTAIN, NO, YES, Method, Option
+from models.voting.rules.motion import NO, YES
 
-NO_OPTION = "-"
-"""Stands for abstaining in a choice between options, which is a vote without marks."""
 _ANSWER_SHOWN = 30
 _ANSWER_ON_BUTTON = 40
 _SHORTEST_ANSWER = 15
 _UNITS_NAMED = 3
-
-
-def map_answers_to_labels(
-    method: Method, options: Sequence[Option], t: Translator
-) -> dict[str, str]:
-    """Map everything that a hand can be raised for to its label."""
-    abstain = to_plain_text(t("No opinion"))
-    if method is Method.APPROVE:
-        return {YES: to_plain_text(t("Agree")), NO: to_plain_text(t("Disagree")), ABSTAIN: abstain}
-    return {option.key: option.label for option in options} | {NO_OPTION: abstain}
 
 
 def list_answers_as_asked(answers: Iterable[str]) -> list[str]:

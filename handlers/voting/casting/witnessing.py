@@ -10,15 +10,14 @@ from handlers.arguments import PageNumber
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.casting import witnessing_view as view
-from handlers.voting.casting.show_of_hands_view import NO_OPTION
-from handlers.voting.casting.write_up_news import show_write_up
-from handlers.voting.conference.back_to_chair import get_meeting_to_return_to
-from handlers.voting.conference.chair_view import show_step
+from handlers.voting.chair_screen.back_to_chair import get_meeting_to_return_to
+from handlers.voting.chair_screen.chair_view import show_step
 from handlers.voting.next_screen import find_chair_screen
 from handlers.voting.outcome import results
-from handlers.voting.outcome.hands_words import list_reservations
 from handlers.voting.outcome.results_letters import write_results_letter
-from handlers.voting.words import format_title
+from handlers.voting.result_screens.write_up_news import show_write_up
+from handlers.voting.wording.hands_words import NO_OPTION, list_reservations
+from handlers.voting.wording.motion_words import format_title
 from models.people.access import Right, list_own_unit_ids
 from models.people.queries.members import member_units
 from models.voting.actions import witnessing as act

@@ -24,17 +24,16 @@ from handlers.screen import (
     to_plain_text,
 )
 from handlers.shortening import shorten_among
-from handlers.voting.casting.provisional_results_view import (
+from handlers.voting.casting.show_of_hands_view import (
+    describe_raised_hand_choice,
+    shorten_hand_choice,
+)
+from handlers.voting.result_screens.provisional_results_view import (
     explain_confirmation,
     offer_confirmation,
 )
-from handlers.voting.casting.show_of_hands_view import (
-    NO_OPTION,
-    describe_raised_hand_choice,
-    map_answers_to_labels,
-    shorten_hand_choice,
-)
-from handlers.voting.words import extend_letter, format_title, shorten_title
+from handlers.voting.wording.hands_words import NO_OPTION, map_answers_to_labels
+from handlers.voting.wording.motion_words import extend_letter, format_title, shorten_title
 from models.shared.topic_names import group_topic
 from models.voting.queries.results import Result
 from models.voting.queries.show_of_hands import OwnHand, list_other_answers

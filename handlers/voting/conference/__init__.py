@@ -1,1 +1,1 @@
-"""The chair's screen: a meeting step by step, with one next action."""
+"""Running a meeting: what the chair's buttons do, the hall screen, and fetching the minutes."""

@@ -10,10 +10,10 @@ from handlers.layout import Layout
 from handlers.reply_words import Word
 from handlers.screen import Screen, button, compose, join_lines
 from handlers.turn import Turn
-from handlers.voting.conference.acting_chair_view import name_offices
+from handlers.voting.chair_screen.acting_chair_view import name_offices
+from handlers.voting.chair_screen.chair_question import asks_for_signer, identify_attendee
+from handlers.voting.chair_screen.chair_view import show_chair_screen
 from handlers.voting.conference.chair import show_closing_step
-from handlers.voting.conference.chair_question import asks_for_signer, identify_attendee
-from handlers.voting.conference.chair_view import show_chair_screen
 from models.meetings.queries.meeting import meeting_for
 from models.people.access import Right, reload_rights
 from models.shared.name_parsing import strip_name_courtesies

@@ -8,7 +8,7 @@ from handlers.route import get_route_name, unpack
 from handlers.scoring.score_table.session_view import tabulate_items
 from handlers.screen import Screen, WideRow, WideTable
 from handlers.turn import Turn
-from handlers.voting.conference.back_to_chair import get_meeting_to_return_to
+from handlers.voting.chair_screen.back_to_chair import get_meeting_to_return_to
 from models.people.refusals import NotForYou, NotYourCluster
 from models.scoring.queries.score_table.scores import ScoreTable, TableRow
 from models.voting.actions.conferences.hall_codes import show_in_hall

@@ -21,13 +21,13 @@ from handlers.scoring.score_table.session_view import (
     tabulate_proposal,
 )
 from handlers.screen import WideTable, join_lines, to_plain_text
-from handlers.voting.casting.score_words import describe_score_motion
 from handlers.voting.conference.hall_scores import tabulate_shown_items
-from handlers.voting.conference.words import lay_out_count, name_step
-from handlers.voting.outcome import results_words
-from handlers.voting.outcome.hands_words import describe_entered_vote_count
-from handlers.voting.outcome.results_view import list_votes, name_verdict
-from handlers.voting.words import format_deadline, format_title
+from handlers.voting.result_screens.results_view import list_votes, name_verdict
+from handlers.voting.wording import results_words
+from handlers.voting.wording.hands_words import describe_entered_vote_count
+from handlers.voting.wording.motion_words import format_deadline, format_title
+from handlers.voting.wording.score_words import describe_score_motion
+from handlers.voting.wording.step_words import lay_out_count, name_step
 from models.criteria.rules.items import parse_given_points
 from models.criteria.rules.kinds.rule import Compared
 from models.scoring.queries.score_table.changes import map_earlier_points

@@ -5,17 +5,17 @@ from dataclasses import replace
 from handlers import on
 from handlers.screen import Screen
 from handlers.turn import Turn
-from handlers.voting.conference.chair import draft_next_votes
-from handlers.voting.conference.chair_view import (
+from handlers.voting.chair_screen.chair_view import (
     load_meeting_step,
     render_conference_step,
     show_moved_on,
 )
-from handlers.voting.conference.election_panel import (
+from handlers.voting.chair_screen.election_panel import (
     EVERYBODY,
     find_office_to_nominate,
     list_eligible,
 )
+from handlers.voting.conference.chair import draft_next_votes
 from models.meetings.queries.meeting import meeting_for
 from models.people.access import Right
 from models.people.tables import Office

@@ -7,8 +7,8 @@ from handlers.correction_preview import Correction, preview_correction
 from handlers.route import pack
 from handlers.screen import Screen, button
 from handlers.turn import Turn
-from handlers.voting.conference.chair_view import load_meeting_step, show_chair_screen
-from handlers.voting.conference.unfinished_steps import describe_unfinished_step
+from handlers.voting.chair_screen.chair_view import load_meeting_step, show_chair_screen
+from handlers.voting.chair_screen.unfinished_steps import describe_unfinished_step
 from models.meetings.actions.rollcall import get_right_to_reopen, resume_meeting
 from models.meetings.refusals import ReopeningTooLate
 from models.meetings.tables import can_reopen, is_after_last_day

@@ -7,11 +7,15 @@ from handlers.reply_words import Word
 from handlers.route import pack, unpack
 from handlers.screen import Screen, button, compose, join_lines, shorten_names
 from handlers.turn import Turn
-from handlers.voting.conference.back_to_chair import show_kept_route
-from handlers.voting.conference.chair_view import load_meeting_step, show_chair_screen
-from handlers.voting.conference.words import describe_attendance
-from handlers.voting.deciding.roll_first import get_route_after_roll
-from handlers.voting.unit_numbers import decode_numbers, encode_numbers, number_invited_units
+from handlers.voting.chair_screen.back_to_chair import show_kept_route
+from handlers.voting.chair_screen.chair_view import load_meeting_step, show_chair_screen
+from handlers.voting.chair_screen.roll_first import get_route_after_roll
+from handlers.voting.wording.step_words import describe_attendance
+from handlers.voting.wording.unit_numbers import (
+    decode_numbers,
+    encode_numbers,
+    number_invited_units,
+)
 from models.meetings.actions.start_now import mark_units_present
 from models.meetings.queries.meeting import meeting_for
 from models.people.access import Right

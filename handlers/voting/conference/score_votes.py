@@ -21,15 +21,15 @@ from handlers.scoring.score_table.correcting_view import (
 )
 from handlers.screen import Screen, to_plain_text
 from handlers.turn import Turn
+from handlers.voting.chair_screen.chair_view import load_meeting_step, show_chair_screen
+from handlers.voting.chair_screen.roll_first import render_roll_question
 from handlers.voting.conference.chair import open_step_votes, restart_table_vote
-from handlers.voting.conference.chair_view import load_meeting_step, show_chair_screen
-from handlers.voting.deciding.ordered_terms import amend_ordered_terms
 from handlers.voting.deciding.planned_vote import plan_vote
 from handlers.voting.deciding.read_back import open_planned_vote
-from handlers.voting.deciding.roll_first import render_roll_question
-from handlers.voting.deciding.words import name_review_session
+from handlers.voting.due_decisions.words import name_review_session
 from handlers.voting.next_screen import follow_opened_vote
 from handlers.voting.open_votes.opening import open_or_warn
+from handlers.voting.opening_preview.ordered_terms import amend_ordered_terms
 from models.people.access import Right
 from models.voting.actions.conferences.scoring_session import draft_score_motion
 from models.voting.queries.due_decisions import (

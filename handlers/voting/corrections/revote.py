@@ -18,23 +18,23 @@ from handlers.route import pack
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines, to_plain_text
 from handlers.turn import Turn
 from handlers.unsaved_input import UnsavedInput, describe_text
-from handlers.voting.conference.chair_view import load_meeting_step
-from handlers.voting.conference.vote_panels import list_repeatable_votes
+from handlers.voting.chair_screen.chair_view import load_meeting_step
+from handlers.voting.chair_screen.roll_first import ask_roll
+from handlers.voting.chair_screen.vote_panels import list_repeatable_votes
 from handlers.voting.corrections import revote_plan as plans
-from handlers.voting.corrections.correction_words import describe_corrections, state_reason
-from handlers.voting.corrections.revote_buttons import name_revote, offer_reopening
 from handlers.voting.corrections.revote_plan import ALL_UNITS, SAME_UNIT, EarlierVote, Mistake
-from handlers.voting.deciding.ordered_terms import amend_ordered_terms, get_ordered_terms
-from handlers.voting.deciding.roll_first import ask_roll
 from handlers.voting.next_screen import follow_opened_vote
-from handlers.voting.open_votes.decided_matter_view import render_reason_question
 from handlers.voting.open_votes.opening import (
     open_or_warn,
     preview_drafts,
 )
 from handlers.voting.open_votes.paper_ballots import send_ballots
-from handlers.voting.outcome.results_words import abbreviate_outcome, describe_outcome
-from handlers.voting.words import as_links, shorten_title
+from handlers.voting.opening_preview.decided_matter_view import render_reason_question
+from handlers.voting.opening_preview.ordered_terms import amend_ordered_terms, get_ordered_terms
+from handlers.voting.result_screens.revote_buttons import name_revote, offer_reopening
+from handlers.voting.wording.correction_words import describe_corrections, state_reason
+from handlers.voting.wording.motion_words import as_links, shorten_title
+from handlers.voting.wording.results_words import abbreviate_outcome, describe_outcome
 from models.honours.queries.honour_plan import PlanRow
 from models.meetings.queries.meeting import meeting_for
 from models.meetings.tables import Meeting

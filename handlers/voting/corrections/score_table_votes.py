@@ -6,7 +6,7 @@ from typing import Any
 from handlers import on
 from handlers.formatting import period_name
 from handlers.layout import Layout
-from handlers.scoring.score_table.approval_words import describe_approval
+from handlers.scoring.wording.approval_words import describe_approval
 from handlers.screen import Screen, button, compose
 from handlers.turn import Turn
 from handlers.voting.deciding.read_back import show_decision

@@ -12,14 +12,14 @@ from handlers.navigation import make_home_row
 from handlers.route import pack
 from handlers.screen import Screen, compose, to_plain_text
 from handlers.turn import Turn
-from handlers.voting.deciding.next_step import list_own_decisions
-from handlers.voting.deciding.ordered_terms import (
+from handlers.voting.due_decisions.next_step import list_own_decisions
+from handlers.voting.due_decisions.programme_entries import list_programme_entries
+from handlers.voting.due_decisions.words import explain_waiting, name_decision
+from handlers.voting.opening_preview.ordered_terms import (
     OrderedTerms,
     amend_ordered_terms,
     get_ordered_terms,
 )
-from handlers.voting.deciding.programme_entries import list_programme_entries
-from handlers.voting.deciding.words import explain_waiting, name_decision
 from handlers.voting.preparing.quick_vote import ask_question, may_ask_question
 from handlers.voting.preparing.quick_vote_view import QuickQuestion
 from models.shared.text import fold_text

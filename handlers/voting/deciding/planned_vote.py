@@ -11,8 +11,8 @@ from sqlmodel import Session
 from handlers.route import decode_moment, encode_moment
 from handlers.screen import Screen
 from handlers.turn import Turn
-from handlers.voting.deciding.ordered_terms import OrderedTerms, get_ordered_terms
-from handlers.voting.words import format_title, make_cluster_wording
+from handlers.voting.opening_preview.ordered_terms import OrderedTerms, get_ordered_terms
+from handlers.voting.wording.motion_words import format_title, make_cluster_wording
 from models.criteria.rules.settings import BallotRules
 from models.people.queries.members import MemberUnit, member_units
 from models.record.rules import hash_value

@@ -9,7 +9,7 @@ from handlers.scoring.score_table.ranking import show_table
 from handlers.scoring.score_table.undecided_matters import warn_of_undecided_matters
 from handlers.screen import Screen, button, compose, join_lines
 from handlers.turn import Turn
-from handlers.voting.conference.election_panel import describe_term
+from handlers.voting.chair_screen.election_panel import describe_term
 from handlers.year.layout_parts import make_rows
 from models.elections.queries.election import Election, load_election
 from models.scoring import access

@@ -15,19 +15,13 @@ from handlers.reply_words import Word
 from handlers.route import encode_moment, pack
 from handlers.screen import Screen
 from handlers.turn import Turn
-from handlers.voting.conference.back_to_chair import set_vote_to_return_to
-from handlers.voting.conference.words import name_table_change
+from handlers.voting.chair_screen.back_to_chair import set_vote_to_return_to
+from handlers.voting.chair_screen.roll_first import ask_roll
 from handlers.voting.deciding import read_back_view as view
 from handlers.voting.deciding.decision_list import list_decisions
-from handlers.voting.deciding.ordered_terms import (
-    amend_ordered_terms,
-    get_ordered_terms,
-    warn_of_unmet_terms,
-)
 from handlers.voting.deciding.planned_vote import PlannedVote, keep_planned_vote, plan_vote
-from handlers.voting.deciding.roll_first import ask_roll
 from handlers.voting.deciding.unit_points import ask_unit
-from handlers.voting.deciding.words import (
+from handlers.voting.due_decisions.words import (
     Waiting,
     explain_waiting,
     name_decision,
@@ -37,8 +31,14 @@ from handlers.voting.deciding.words import (
 from handlers.voting.next_screen import follow_opened_votes, follow_session
 from handlers.voting.open_votes.opening import open_or_warn, open_selected_motions, plan_opening
 from handlers.voting.open_votes.paper_ballots import send_ballots
+from handlers.voting.opening_preview.ordered_terms import (
+    amend_ordered_terms,
+    get_ordered_terms,
+    warn_of_unmet_terms,
+)
 from handlers.voting.outcome.results import show_result
-from handlers.voting.words import make_cluster_wording
+from handlers.voting.wording.motion_words import make_cluster_wording
+from handlers.voting.wording.step_words import name_table_change
 from models.honours.queries.honour_plan import load_plan
 from models.people.access import Right, get_chaired_year, require
 from models.people.refusals import ConsentNeeded

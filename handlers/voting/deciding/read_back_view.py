@@ -25,23 +25,27 @@ from handlers.screen import (
     shorten_names,
     split_into_rows,
 )
-from handlers.voting.conference.voting_method import name_manner
-from handlers.voting.deciding.next_step import offer_publishing_instead
-from handlers.voting.deciding.ordered_terms import warn_of_unmet_terms
+from handlers.voting.chair_screen.voting_method import name_manner
 from handlers.voting.deciding.planned_vote import PlannedVote
-from handlers.voting.deciding.table_view import (
+from handlers.voting.due_decisions.next_step import offer_publishing_instead
+from handlers.voting.due_decisions.table_view import (
     explain_presenting,
     list_totals,
     offer_appraising_first,
 )
-from handlers.voting.deciding.words import Waiting
-from handlers.voting.majority_words import describe_passing
+from handlers.voting.due_decisions.words import Waiting
 from handlers.voting.open_votes.opening import MEETING_MINUTES
-from handlers.voting.open_votes.opening_view import lay_out_shortage
-from handlers.voting.open_votes.opening_warnings import list_voter_warnings
-from handlers.voting.outcome.result_sentence import describe_sequel
-from handlers.voting.round_words import describe_last_round
-from handlers.voting.words import describe_voting_duration, join_short_names, warn_of_printing
+from handlers.voting.opening_preview.opening_view import lay_out_shortage
+from handlers.voting.opening_preview.opening_warnings import list_voter_warnings
+from handlers.voting.opening_preview.ordered_terms import warn_of_unmet_terms
+from handlers.voting.wording.majority_words import describe_passing
+from handlers.voting.wording.motion_words import (
+    describe_voting_duration,
+    join_short_names,
+    warn_of_printing,
+)
+from handlers.voting.wording.result_sentence import describe_sequel
+from handlers.voting.wording.round_words import describe_last_round
 from handlers.year.layout_parts import make_rows
 from models.elections.queries.election import OFFICE_OF
 from models.honours.queries.honour_plan import load_plan

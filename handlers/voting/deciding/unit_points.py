@@ -17,10 +17,10 @@ from handlers.scoring.score_table.stage_changes import (
 )
 from handlers.screen import Screen, button, compose
 from handlers.turn import Turn
-from handlers.voting.deciding.ordered_terms import OrderedChange, get_ordered_terms
 from handlers.voting.deciding.planned_vote import hash_table_state
-from handlers.voting.deciding.table_view import explain_presenting, offer_appraising_first
-from handlers.voting.deciding.words import say_changed_meanwhile
+from handlers.voting.due_decisions.table_view import explain_presenting, offer_appraising_first
+from handlers.voting.due_decisions.words import say_changed_meanwhile
+from handlers.voting.opening_preview.ordered_terms import OrderedChange, get_ordered_terms
 from handlers.year.layout_parts import make_rows
 from models.scoring import access
 from models.scoring.actions.stage_changes import close_and_open_table

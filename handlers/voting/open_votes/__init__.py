@@ -1,1 +1,1 @@
-"""The head opens votes, settles who casts them, follows them and ends them."""
+"""The head opens votes, follows them, extends them and ends them."""

@@ -11,9 +11,9 @@ from handlers.screen import Screen, button
 from handlers.turn import Turn
 from handlers.unsaved_input import describe_kept_text
 from handlers.voting.next_screen import follow_vote
-from handlers.voting.open_votes import extend_or_end_view
 from handlers.voting.open_votes.opening import preview_drafts
-from handlers.voting.words import as_links, format_title
+from handlers.voting.progress import extend_or_end_view
+from handlers.voting.wording.motion_words import as_links, format_title
 from models.people.access import Right
 from models.people.queries.consent import needs_second_office
 from models.shared.refusals import ReasonNeeded, UnknownButton

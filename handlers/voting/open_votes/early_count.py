@@ -8,14 +8,14 @@ from handlers.navigation import make_back_row
 from handlers.route import pack
 from handlers.screen import Button, Screen, button, compose, join_lines
 from handlers.turn import Turn
-from handlers.voting.majority_words import describe_passing
 from handlers.voting.next_screen import follow_vote
-from handlers.voting.open_votes.progress_view import (
+from handlers.voting.progress.progress_view import (
     list_hand_steps,
     offer_last_call,
     warn_of_doubts,
 )
-from handlers.voting.words import as_links, format_title, join_unit_names
+from handlers.voting.wording.majority_words import describe_passing
+from handlers.voting.wording.motion_words import as_links, format_title, join_unit_names
 from handlers.year.layout_parts import make_rows
 from models.shared.dates import local_date
 from models.shared.topic_names import turnout_topic

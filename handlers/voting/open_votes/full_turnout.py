@@ -7,11 +7,11 @@ from handlers import on
 from handlers.layout import Layout
 from handlers.screen import Screen, button, compose
 from handlers.turn import Turn
-from handlers.voting.casting.opening_letter_view import render_ended_letter
-from handlers.voting.open_votes.extend_or_end_view import list_turnouts
+from handlers.voting.ballot_screens.opening_letter_view import render_ended_letter
 from handlers.voting.open_votes.opening import confirm_end, end_vote
-from handlers.voting.open_votes.progress_view import warn_of_doubts
-from handlers.voting.words import format_title
+from handlers.voting.progress.extend_or_end_view import list_turnouts
+from handlers.voting.progress.progress_view import warn_of_doubts
+from handlers.voting.wording.motion_words import format_title
 from models.people.access import Right
 from models.shared.messaging_tables import Card
 from models.voting.queries.motion import session_for

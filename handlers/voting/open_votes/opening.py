@@ -15,22 +15,19 @@ from handlers.people.consent import request_consent
 from handlers.route import decode_moment
 from handlers.screen import Screen
 from handlers.turn import Turn
-from handlers.voting.casting.ballot_call import render_call
-from handlers.voting.deciding.ordered_terms import get_ordered_terms
-from handlers.voting.deciding.roll_first import ask_roll_for_agenda
+from handlers.voting.ballot_screens.ballot_call import render_call
+from handlers.voting.chair_screen.roll_first import ask_roll_for_agenda
 from handlers.voting.next_screen import follow_session, follow_vote, show_session, show_vote
-from handlers.voting.open_votes import (
-    extend_or_end_view,
-    opening_lists_view,
-    progress_view,
-    reminder_letters_view,
-)
-from handlers.voting.open_votes import opening_view as view
-from handlers.voting.open_votes.decided_matter_view import render_reason_question
-from handlers.voting.open_votes.opening_plan import OpeningPlan, get_vote_opening_plan
-from handlers.voting.open_votes.opening_warnings import needs_roll_call
-from handlers.voting.open_votes.progress_view import render_vote_options
-from handlers.voting.words import join_unit_names, warn_of_printing
+from handlers.voting.open_votes import reminder_letters_view
+from handlers.voting.opening_preview import opening_lists_view
+from handlers.voting.opening_preview import opening_view as view
+from handlers.voting.opening_preview.decided_matter_view import render_reason_question
+from handlers.voting.opening_preview.opening_plan import OpeningPlan, get_vote_opening_plan
+from handlers.voting.opening_preview.opening_warnings import needs_roll_call
+from handlers.voting.opening_preview.ordered_terms import get_ordered_terms
+from handlers.voting.progress import extend_or_end_view, progress_view
+from handlers.voting.progress.progress_view import render_vote_options
+from handlers.voting.wording.motion_words import join_unit_names, warn_of_printing
 from models.people import access
 from models.people.access import Right
 from models.people.queries.members import list_representatives

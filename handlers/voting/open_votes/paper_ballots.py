@@ -12,9 +12,9 @@ from handlers.screen import File, Screen, button, compose, join_lines
 from handlers.turn import Turn
 from handlers.voting.next_screen import follow_session
 from handlers.voting.open_votes import opening
-from handlers.voting.open_votes.opening_plan import get_vote_opening_plan
+from handlers.voting.opening_preview.opening_plan import get_vote_opening_plan
 from handlers.voting.papers.printed_ballots import print_ballots
-from handlers.voting.words import format_title
+from handlers.voting.wording.motion_words import format_title
 from handlers.year.layout_parts import make_rows
 from models.people.access import Right
 from models.shared.refusals import UnknownButton

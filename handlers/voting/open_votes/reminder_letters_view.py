@@ -11,7 +11,7 @@ from handlers.screen import (
     button,
     compose,
 )
-from handlers.voting.words import (
+from handlers.voting.wording.motion_words import (
     format_deadline,
 )
 from models.voting.queries.open_votes import VoteProgress

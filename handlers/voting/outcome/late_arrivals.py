@@ -13,7 +13,7 @@ from handlers.turn import Turn
 from handlers.voting.next_screen import find_chair_screen
 from handlers.voting.outcome.slip_count import show_slip_count
 from handlers.voting.outcome.tellers import ask_next_count_number, show_tellers
-from handlers.voting.outcome.tellers_view import describe_surplus, offer_roll
+from handlers.voting.progress.surplus_view import describe_surplus, offer_roll
 from handlers.year.layout_parts import make_rows
 from models.meetings.actions.start_now import mark_units_present
 from models.meetings.refusals import NotKeepingRoll

@@ -11,9 +11,9 @@ from handlers.record.record_view import describe_checkpoint
 from handlers.route import get_route_name
 from handlers.screen import Screen, compose, join_lines
 from handlers.turn import Turn
-from handlers.voting.deciding.next_step import add_consequences
-from handlers.voting.outcome import results_letters_view
-from handlers.voting.words import extend_letter
+from handlers.voting.due_decisions.next_step import add_consequences
+from handlers.voting.result_screens import results_letters_view
+from handlers.voting.wording.motion_words import extend_letter
 from models.meetings.queries.meeting import meeting_for
 from models.people.access import Right
 from models.people.tables import Cluster

@@ -5,7 +5,7 @@ from handlers.layout import Layout
 from handlers.record.record_view import describe_checkpoint
 from handlers.screen import Screen, button, compose, join_paragraphs
 from handlers.turn import Turn
-from handlers.voting.outcome import results_letters_view
+from handlers.voting.result_screens import results_letters_view
 from models.record.queries import find_chain_head
 from models.shared.refusals import UnknownButton
 from models.voting.queries.results import session_results

@@ -8,8 +8,9 @@ from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
 from handlers.route import pack
 from handlers.screen import Button, Screen, button, compose, shorten_names
-from handlers.voting.outcome.tellers_view import name_count_line, offer_roll, warn_of_surplus
-from handlers.voting.words import list_agenda_and_home_links
+from handlers.voting.outcome.tellers_view import name_count_line
+from handlers.voting.progress.surplus_view import offer_roll, warn_of_surplus
+from handlers.voting.wording.motion_words import list_agenda_and_home_links
 from models.shared.topic_names import turnout_topic
 from models.voting.queries.tellers import PaperCounts
 from models.voting.rules.motion import Method

@@ -22,16 +22,16 @@ from handlers.screen import (
     join_paragraphs,
 )
 from handlers.shortening import shorten_among
-from handlers.voting.majority_words import describe_required_turnout
-from handlers.voting.words import (
+from handlers.voting.progress.surplus_view import offer_roll, warn_of_surplus
+from handlers.voting.wording.majority_words import describe_required_turnout
+from handlers.voting.wording.motion_words import (
     as_links,
     format_title,
-    join_unit_names,
     list_agenda_and_home_links,
 )
 from handlers.year.layout_parts import make_rows
 from models.shared.topic_names import turnout_topic
-from models.voting.queries.tellers import TELLERS, PaperCounts, PaperRoll
+from models.voting.queries.tellers import TELLERS, PaperCounts
 from models.voting.refusals import CountsDoNotAddUp
 from models.voting.rules.motion import ABSTAIN, NO, YES, Method
 from models.voting.rules.paper_count_and_lots import (
@@ -42,7 +42,6 @@ from models.voting.rules.paper_count_and_lots import (
     OPTION,
     WRITTEN,
     check_numbers,
-    count_ballots_in_room,
 )
 from models.voting.tables import MotionState
 
@@ -75,34 +74,6 @@ def find_count_error(state: PaperCounts, counts: Sequence[int]) -> CountsDoNotAd
     except CountsDoNotAddUp as error:
         return error
     return None
-
-
-def describe_surplus(ballots: int, roll: PaperRoll, t: Translator) -> Markup:
-    """Say that there are more ballots than units present, and which units are absent."""
-    return join_lines(
-        t(
-            "⚠️ There are %(ballots)s ballots, but only %(present)s units are present to vote.",
-            ballots=ballots,
-            present=roll.present,
-        ),
-        roll.absent and t("Not here: %(units)s", units=join_unit_names(roll.absent, t)),
-        roll.is_final
-        and t("The meeting has ended, so its attendance list stays. Check the figures."),
-    )
-
-
-def warn_of_surplus(state: PaperCounts, numbers: Mapping[str, int] | None, t: Translator) -> Markup:
-    """Describe how a count outnumbers the roll; nothing if it does not."""
-    if state.roll is None or numbers is None or not state.outnumbers_roll(numbers):
-        return Markup()
-    return describe_surplus(count_ballots_in_room(state.terms.absent, numbers), state.roll, t)
-
-
-def offer_roll(state: PaperCounts, t: Translator) -> Button | None:
-    """Return the button that records a late arrival, if the reader keeps the roll."""
-    if not (state.may_print and state.roll and state.roll.absent) or state.roll.is_final:
-        return None
-    return button(t("Record a late arrival"), "tellers.roll", state.motion_id, style="primary")
 
 
 # -- all counts -----------------------------------------------------------------------------------

@@ -7,7 +7,7 @@ from handlers import on
 from handlers.field_kinds import ForOthers
 from handlers.screen import Screen
 from handlers.turn import Turn
-from handlers.voting.outcome import results_letters_view, tie_break_lots_view
+from handlers.voting.result_screens import results_letters_view, tie_break_lots_view
 from models.people.access import Right
 from models.voting.actions import tie_break_lots as act
 from models.voting.queries.motion import may_in_vote, motion_for

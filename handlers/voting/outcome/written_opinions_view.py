@@ -26,7 +26,7 @@ from handlers.screen import (
     to_uncut_text,
 )
 from handlers.shortening import shorten_among
-from handlers.voting.words import as_links, format_title
+from handlers.voting.wording.motion_words import as_links, format_title
 from models.shared.topic_names import turnout_topic
 from models.voting.queries.open_votes import OnRoll
 from models.voting.queries.tellers import Opinion, Writing

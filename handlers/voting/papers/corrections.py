@@ -3,7 +3,7 @@
 from handlers.documents.paper_content import Official, to_paper_text
 from handlers.i18n import Translator
 from handlers.meetings.rollcall_view import format_hour
-from handlers.voting.corrections.correction_words import describe_corrections, state_reason
+from handlers.voting.wording.correction_words import describe_corrections, state_reason
 from models.honours.queries.honours import Vote
 from models.voting.queries.minutes import Minutes
 from models.voting.queries.results import Result

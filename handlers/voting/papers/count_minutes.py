@@ -17,8 +17,6 @@ from handlers.documents.paper_content import (
 )
 from handlers.formatting import office_name
 from handlers.i18n import Translator
-from handlers.voting.majority_words import describe_poll_rule, format_share, name_plurality
-from handlers.voting.outcome import results_words
 from handlers.voting.papers.corrections import add_corrections, add_table_corrections
 from handlers.voting.papers.resolution import (
     NO_NAMES,
@@ -42,7 +40,9 @@ from handlers.voting.papers.signers import (
     list_recipients,
     make_signer,
 )
-from handlers.voting.words import describe_tie_steps
+from handlers.voting.wording import results_words
+from handlers.voting.wording.majority_words import describe_poll_rule, format_share, name_plurality
+from handlers.voting.wording.motion_words import describe_tie_steps
 from models.people.tables import Office
 from models.record.rules import SHORT
 from models.shared.dates import local_date

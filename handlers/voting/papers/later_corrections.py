@@ -11,10 +11,10 @@ from handlers.documents.paper_content import to_paper_text
 from handlers.i18n import Translator
 from handlers.scoring.papers.correction_words import describe_corrections
 from handlers.scoring.papers.score_table_words import format_plain_points, format_rank
-from handlers.scoring.score_table.approval_words import summarize_approval
-from handlers.voting.corrections import correction_words
-from handlers.voting.outcome.results_words import format_result_title
+from handlers.scoring.wording.approval_words import summarize_approval
 from handlers.voting.papers.resolution import describe_votes
+from handlers.voting.wording import correction_words
+from handlers.voting.wording.results_words import format_result_title
 from models.honours.rules.honour_plan import merge_honours
 from models.honours.rules.honours import strip_honour_prefix
 from models.scoring.queries.score_table.reopening import rewind_totals

@@ -8,10 +8,10 @@ from handlers.meetings.rollcall_view import get_meeting_day
 from handlers.navigation import make_home_row
 from handlers.paging import select_page
 from handlers.screen import Button, Screen, button, compose, join_lines, join_paragraphs
-from handlers.voting.outcome.result_sentence import state_result
-from handlers.voting.outcome.results_words import format_result_title
 from handlers.voting.papers.attendance import describe_days_of_entry
 from handlers.voting.papers.resolution import introduce_prior_vote
+from handlers.voting.wording.result_sentence import state_result
+from handlers.voting.wording.results_words import format_result_title
 from models.voting.queries.minutes import Minutes
 
 _PAGE_LENGTH = 1600

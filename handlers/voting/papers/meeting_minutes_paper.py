@@ -23,7 +23,6 @@ from handlers.i18n import Translator
 from handlers.meetings.rollcall_view import format_hour, get_meeting_day
 from handlers.scoring.papers import score_table_words
 from handlers.scoring.papers.correction_words import describe_corrections
-from handlers.voting.conference.words import list_step_names
 from handlers.voting.papers.attendance import (
     add_attendance,
     describe_days_of_entry,
@@ -51,6 +50,7 @@ from handlers.voting.papers.resolution import (
 )
 from handlers.voting.papers.score_changes import add_score_changes
 from handlers.voting.papers.signers import get_real_name, list_recipients, make_signer
+from handlers.voting.wording.step_words import list_step_names
 from models.criteria.rules.settings import Layer
 from models.people.tables import Office
 from models.scoring.queries.score_table.scores import ScoreTable

@@ -11,12 +11,12 @@ from handlers.criteria.version_words import introduce_changes_in_minutes, list_c
 from handlers.documents.paper_content import Official, to_paper_text
 from handlers.formatting import explain_extension
 from handlers.i18n import Translator
-from handlers.voting.majority_words import describe_poll_rule
-from handlers.voting.outcome import results_words
-from handlers.voting.outcome.hands_words import describe_who_witnessed, list_reservations
 from handlers.voting.papers.corrections import add_corrections
-from handlers.voting.voters_view import describe_voter_exceptions
-from handlers.voting.words import name_empty_vote
+from handlers.voting.wording import results_words
+from handlers.voting.wording.hands_words import describe_who_witnessed, list_reservations
+from handlers.voting.wording.majority_words import describe_poll_rule
+from handlers.voting.wording.motion_words import name_empty_vote
+from handlers.voting.wording.voters_view import describe_voter_exceptions
 from models.record.rules import SHORT
 from models.voting.queries.minutes import Checkpoint
 from models.voting.queries.results import NamedVote, Result

@@ -9,8 +9,8 @@ from handlers.i18n import Translator
 from handlers.scoring.papers.score_table_words import format_plain_points
 from handlers.scoring.score_table.session_view import get_change_reason
 from handlers.screen import to_plain_text
-from handlers.voting.outcome.hands_words import describe_entered_vote_count
-from handlers.voting.outcome.results_words import get_base_size
+from handlers.voting.wording.hands_words import describe_entered_vote_count
+from handlers.voting.wording.results_words import get_base_size
 from models.scoring.queries.score_table.changes import ListedChange
 from models.shared import audit_verbs
 from models.voting.queries.conferences.table_events import TableEvent

@@ -4,8 +4,8 @@ from datetime import datetime
 
 from handlers.documents.paper.typesetting import Data, typeset_png, unescape_text
 from handlers.i18n import Translator
-from handlers.voting.outcome import results_words
-from handlers.voting.words import format_vote_number
+from handlers.voting.wording import results_words
+from handlers.voting.wording.motion_words import format_vote_number
 from models.voting.queries.results import Result, SessionResults
 from models.voting.rules.motion import YES, Method
 

@@ -9,10 +9,10 @@ from handlers.arguments import PageNumber
 from handlers.field_kinds import OwnDraft
 from handlers.screen import Screen, join_lines
 from handlers.turn import Turn
-from handlers.voting.deciding.next_step import has_own_decisions
+from handlers.voting.due_decisions.next_step import has_own_decisions
 from handlers.voting.preparing import agenda_view as view
 from handlers.voting.preparing.motion import add_motion, load_standing_session
-from handlers.voting.words import make_motion_wording, make_session_title
+from handlers.voting.wording.motion_words import make_motion_wording, make_session_title
 from models.honours.actions.honour_plan import set_level
 from models.honours.queries.honour_plan import load_plan
 from models.meetings.queries.meeting import may_in_meeting, meeting_for

@@ -23,8 +23,8 @@ from handlers.screen import (
     join_lines,
     to_plain_text,
 )
-from handlers.voting.corrections.correction_words import name_standing_correction
-from handlers.voting.words import (
+from handlers.voting.wording.correction_words import name_standing_correction
+from handlers.voting.wording.motion_words import (
     as_links,
     describe_draft_gaps,
     format_title,

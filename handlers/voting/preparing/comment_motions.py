@@ -7,7 +7,7 @@ from handlers.i18n import Translator, load_cluster_translator
 from handlers.screen import Screen, to_plain_text
 from handlers.turn import Turn
 from handlers.voting.preparing.agenda import show_agenda
-from handlers.voting.words import make_motion_wording, make_session_title
+from handlers.voting.wording.motion_words import make_motion_wording, make_session_title
 from models.consultation.queries import CommentState, ConsultationState
 from models.people.tables import Cluster
 from models.voting.actions.comment_motions import Titled, put_to_vote

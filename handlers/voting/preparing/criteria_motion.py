@@ -7,7 +7,7 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.open_votes.opening import preview_drafts
 from handlers.voting.preparing.motion import show_motion
-from handlers.voting.words import make_motion_wording, make_session_title
+from handlers.voting.wording.motion_words import make_motion_wording, make_session_title
 from models.consultation.actions.consulted_table import ensure_table
 from models.criteria.queries import newest_version
 from models.people.access import Right, require

@@ -10,7 +10,7 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.preparing import motion_view as view
 from handlers.voting.preparing.motion_rules_view import PARTS
-from handlers.voting.words import Wording, make_motion_wording
+from handlers.voting.wording.motion_words import Wording, make_motion_wording
 from models.criteria.queries import newest_version
 from models.criteria.rules.settings import Honour
 from models.criteria.tables import SetState

@@ -16,7 +16,8 @@ from handlers.screen import (
     button,
     join_lines,
 )
-from handlers.voting.majority_words import (
+from handlers.voting.preparing.motion_view import compose_motion_screen
+from handlers.voting.wording.majority_words import (
     describe_majority_rules,
     describe_passing,
     format_bare_share,
@@ -24,8 +25,7 @@ from handlers.voting.majority_words import (
     format_of_base,
     name_quorum,
 )
-from handlers.voting.preparing.motion_view import compose_motion_screen
-from handlers.voting.words import (
+from handlers.voting.wording.motion_words import (
     as_links,
     describe_tie_steps,
     name_absent_rule,

@@ -20,15 +20,13 @@ from handlers.screen import (
     join_lines,
     to_plain_text,
 )
-from handlers.voting.majority_words import (
+from handlers.voting.preparing.agenda_view import compose_agenda_screen
+from handlers.voting.wording.majority_words import (
     describe_majority_rules,
     describe_poll_rule,
     name_quorum,
 )
-from handlers.voting.outcome.results_words import name_honour
-from handlers.voting.preparing.agenda_view import compose_agenda_screen
-from handlers.voting.round_words import describe_tie_rules
-from handlers.voting.words import (
+from handlers.voting.wording.motion_words import (
     as_links,
     describe_draft_gaps,
     describe_motion_kind,
@@ -39,6 +37,8 @@ from handlers.voting.words import (
     name_own_unit_rule,
     name_voting_form,
 )
+from handlers.voting.wording.results_words import name_honour
+from handlers.voting.wording.round_words import describe_tie_rules
 from handlers.year.layout_parts import list_warnings
 from models.criteria.rules.settings import Honour
 from models.people.queries.members import MemberUnit

@@ -13,12 +13,12 @@ from handlers.route import encode_moment
 from handlers.screen import Screen, to_plain_text
 from handlers.turn import Turn
 from handlers.unsaved_input import UnsavedInput
-from handlers.voting.majority_words import format_share
 from handlers.voting.next_screen import follow_opened_vote
 from handlers.voting.open_votes.opening import open_or_warn
-from handlers.voting.open_votes.opening_warnings import list_voter_warnings
+from handlers.voting.opening_preview.opening_warnings import list_voter_warnings
 from handlers.voting.preparing import quick_vote_view as view
 from handlers.voting.preparing.quick_vote_view import QuickQuestion
+from handlers.voting.wording.majority_words import format_share
 from models.people import access
 from models.people.access import Right
 from models.people.queries.members import member_units

@@ -22,15 +22,19 @@ from handlers.screen import (
     shorten_names,
     split_into_rows,
 )
-from handlers.voting.majority_words import (
+from handlers.voting.preparing.motion_rules_view import QUORUMS
+from handlers.voting.wording.majority_words import (
     describe_passing,
     describe_threshold,
     format_share,
     name_plurality,
     say_no_quorum_needed,
 )
-from handlers.voting.preparing.motion_rules_view import QUORUMS
-from handlers.voting.words import as_links, describe_voting_duration, name_absent_rule
+from handlers.voting.wording.motion_words import (
+    as_links,
+    describe_voting_duration,
+    name_absent_rule,
+)
 from models.voting.rules.motion import Base, Op, Threshold, choose_method
 from models.voting.rules.motion_edits import MotionContent
 from models.voting.rules.quick_vote import asks_which

@@ -2,7 +2,7 @@
 
 from sqlmodel import delete, select
 
-from handlers.voting.open_votes.stand_ins_view import hash_person_name
+from handlers.voting.opening_preview.stand_ins_view import hash_person_name
 from models.meetings.tables import Presence
 from models.people.tables import Charge, Mandate, Person, Role
 from models.scoring.tables import Period

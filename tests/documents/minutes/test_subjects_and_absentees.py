@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from handlers.voting.outcome.results_words import abbreviate_outcome
+from handlers.voting.wording.results_words import abbreviate_outcome
 from models.meetings.actions import rollcall
 from models.pledges.actions.agreement import (
     publish_agreement,

@@ -4,7 +4,7 @@ import pytest
 from markupsafe import Markup
 
 from handlers.screen import Screen
-from handlers.voting.casting.choice import Uncast
+from handlers.voting.ballot_screens.choice import Uncast
 from models.shared.messaging_tables import Card
 from models.voting.ballot_sealing import read_ballot
 from models.voting.rules.motion import MotionKind, Option, VotingForm

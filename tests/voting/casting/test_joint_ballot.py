@@ -7,7 +7,7 @@ from datetime import timedelta
 import pytest
 
 from bot.sending.screen_json import decrypt_screen
-from handlers.voting.casting import choice
+from handlers.voting.ballot_screens import choice
 from models.shared.messaging_tables import Card
 from models.voting.actions import casting
 from models.voting.actions.open_votes import void_vote

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from handlers.voting.open_votes.opening_plan import OpeningPlan
+from handlers.voting.opening_preview.opening_plan import OpeningPlan
 from models.voting.rules.motion import MotionKind, VotingForm
 from tests.stage import MONDAY
 from tests.voting.room import Room

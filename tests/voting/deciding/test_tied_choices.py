@@ -3,8 +3,8 @@
 import pytest
 
 from handlers.i18n import translator
-from handlers.voting.outcome.result_sentence import state_result
 from handlers.voting.papers.resolution import describe_votes
+from handlers.voting.wording.result_sentence import state_result
 from models.elections.actions.election import record_elected_term
 from models.elections.rules.terms_of_office import usual_term
 from models.people.tables import ConsentRequest

@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy import delete
 
 from handlers.i18n import translator
-from handlers.voting.voters_view import describe_voter_exceptions
+from handlers.voting.wording.voters_view import describe_voter_exceptions
 from models.people.tables import Account, Mandate, Role
 from models.record.tables import RecordEntry
 from models.voting.actions.show_of_hands import enter_remaining_hands

@@ -4,8 +4,8 @@ from dataclasses import replace
 from functools import partial
 
 from handlers.i18n import translator
-from handlers.voting.outcome.result_sentence import state_result
-from handlers.voting.outcome.results_words import abbreviate_outcome
+from handlers.voting.wording.result_sentence import state_result
+from handlers.voting.wording.results_words import abbreviate_outcome
 from models.voting.queries.results import load_group_result
 from models.voting.rules.motion import PRESETS, MotionKind, MotionTerms, Option, VotingForm
 from tests.voting.sessions import SessionDriver

@@ -6,13 +6,13 @@ from dataclasses import replace
 import pytest
 
 from handlers.i18n import translator
-from handlers.voting.outcome import results_words as words
 from handlers.voting.papers import vote_picture as picture_maker
 from handlers.voting.papers.vote_picture import (
     build_vote_picture_data,
     count_vote_pictures,
     render_vote_picture,
 )
+from handlers.voting.wording import results_words as words
 from models.people.refusals import NotForYou, NotYourCluster
 from models.voting.actions import casting, open_votes
 from models.voting.actions import motion as order

@@ -5,7 +5,7 @@ from fractions import Fraction
 
 import pytest
 
-from handlers.voting.majority_words import format_share
+from handlers.voting.wording.majority_words import format_share
 from models.shared.refusals import UnknownButton
 from models.voting.refusals import OptionsNeeded, OptionTwice, ShareNeeded
 from models.voting.rules.motion import (

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from handlers.i18n import translator
-from handlers.voting.majority_words import describe_passing
+from handlers.voting.wording.majority_words import describe_passing
 from models.voting.rules.motion import Base, Method, MotionTerms, Op, QuorumOn, Threshold
 
 HALF = MotionTerms((Threshold(Op.MORE_THAN, 1, 2, Base.ENTITLED),))

@@ -6,7 +6,7 @@ from decimal import Decimal
 
 from sqlalchemy import delete
 
-from handlers.voting.words import make_cluster_wording
+from handlers.voting.wording.motion_words import make_cluster_wording
 from models.criteria.rules.answers import Answer
 from models.dossier.tables import DossierDraft
 from models.honours.rules.honour_plan import LEVELS

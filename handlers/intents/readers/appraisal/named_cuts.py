@@ -20,7 +20,7 @@ from handlers.intents.replies import ScreenOpening, pass_on_dictated
 from handlers.intents.request import LONGEST, extract_meaningful_words
 from handlers.intents.rulebook.subjects import find_item_subject
 from handlers.route import pack
-from handlers.scoring.proposed_rulings import load_rulings
+from handlers.scoring.rulings.proposed_rulings import load_rulings
 from handlers.screen import Screen, button
 from handlers.turn import Turn
 from models.scoring.queries.appraisal_overview import UnitAppraisal

@@ -18,9 +18,9 @@ from handlers.intents.replies import ScreenOpening
 from handlers.intents.reply_view import add_reply
 from handlers.route import get_route_name, unpack
 from handlers.scoring.appraising.appraised_item_view import JUST_SAVED
+from handlers.scoring.rulings.typed_points import ANSWER_FIELD, SCORING_FIELD, load_ruling
 from handlers.scoring.sheets.loading import get_item_code, load_sheet
 from handlers.scoring.sheets.proposed_answers import ProposedAnswers, propose_answers
-from handlers.scoring.typed_points import ANSWER_FIELD, SCORING_FIELD, load_ruling
 from handlers.screen import Button, Screen, button
 from handlers.turn import Turn
 from models.criteria.rules.item_names import find_item_names

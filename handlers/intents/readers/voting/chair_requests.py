@@ -11,7 +11,7 @@ from handlers.intents.request import LONGEST
 from handlers.intents.typed_confirmations import TypedPress
 from handlers.route import pack, unpack
 from handlers.turn import Turn
-from handlers.voting.conference.chair_view import load_meeting_step
+from handlers.voting.chair_screen.chair_view import load_meeting_step
 from models.autopilot.queries.ended_reviews import ASKED_WITHIN
 from models.meetings.queries.meeting_year import choose_meeting_year
 from models.meetings.queries.past_meeting import find_unclosed_meeting, identify_occasion

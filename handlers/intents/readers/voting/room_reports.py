@@ -30,9 +30,9 @@ from handlers.voting.casting.divided_hands import (
     list_item_ids,
 )
 from handlers.voting.casting.show_of_hands_view import is_raised, number_units
-from handlers.voting.conference.chair_view import load_meeting_step
-from handlers.voting.conference.step_panels import may_call_roll
-from handlers.voting.unit_numbers import (
+from handlers.voting.chair_screen.chair_view import load_meeting_step
+from handlers.voting.chair_screen.step_panels import may_call_roll
+from handlers.voting.wording.unit_numbers import (
     decode_numbers,
     encode_numbers,
     number_invited_units,

@@ -19,7 +19,7 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.casting.ballot import show_ballot
 from handlers.voting.deciding.decision_list import list_decisions, put_decisions_first
-from handlers.voting.deciding.next_step import has_own_decisions
+from handlers.voting.due_decisions.next_step import has_own_decisions
 from handlers.voting.preparing.quick_vote import (
     may_ask_question,
     preview_typed_question,

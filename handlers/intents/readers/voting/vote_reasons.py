@@ -18,6 +18,7 @@ from handlers.scoring.score_table.ranking import show_own_result
 from handlers.screen import Screen, button, compose, join_lines, to_plain_text
 from handlers.turn import Turn
 from handlers.unsaved_input import UnsavedInput, describe_text
+from handlers.voting.ballot_screens.vote_list_and_receipt_view import format_ballot_choice
 from handlers.voting.casting.ballot import show_ballot
 from handlers.voting.casting.dissent import (
     UnsentReason,
@@ -26,7 +27,6 @@ from handlers.voting.casting.dissent import (
     load_reason,
     name_sending_reason,
 )
-from handlers.voting.casting.vote_list_and_receipt_view import format_ballot_choice
 from models.people.actions.questions_to_head import ask_head
 from models.people.refusals import NotForYou
 from models.shared.refusals import StaleCard

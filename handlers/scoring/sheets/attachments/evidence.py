@@ -7,7 +7,7 @@ from handlers.arguments import PageNumber
 from handlers.field_kinds import OwnValue
 from handlers.reply_words import Word
 from handlers.route import get_route_name, pack, unpack
-from handlers.scoring.periods.progress_board_view import SHEET_PAGE
+from handlers.scoring.layouts import SHEET_PAGE
 from handlers.scoring.sheets import answer_confirmation_view
 from handlers.scoring.sheets.answer_confirmation import confirm_doubtful_answer
 from handlers.scoring.sheets.attachments import evidence_view as view

@@ -23,14 +23,14 @@ from handlers.scoring.sheets.attachments.evidence_words import (
     name_evidence,
     name_sender,
 )
-from handlers.scoring.sheets.item_view import (
+from handlers.scoring.sheets.next_step import find_step_after_evidence, pack_step
+from handlers.scoring.wording.item_view import (
     explain_late_evidence,
     lay_out_item,
     name_file_target,
     name_required_evidence,
     warn_no_evidence,
 )
-from handlers.scoring.sheets.next_step import find_step_after_evidence, pack_step
 from handlers.screen import (
     NO_WORDS,
     Button,

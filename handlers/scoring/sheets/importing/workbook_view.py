@@ -26,11 +26,11 @@ from handlers.scoring.sheets.importing.pasting.paste_view import (
     name_open_items,
     name_staying_answers,
 )
-from handlers.scoring.sheets.item_view import (
+from handlers.scoring.sheets.submitting.submission_view import name_sheet
+from handlers.scoring.wording.item_view import (
     format_answer,
     format_resulting_points,
 )
-from handlers.scoring.sheets.submitting.submission_view import name_sheet
 from handlers.screen import (
     Button,
     Rows,

@@ -21,7 +21,6 @@ from handlers.scoring.sheets.importing.filled_table_view import (
     say_points_rounded,
     say_what_is_left_out,
 )
-from handlers.scoring.sheets.item_view import format_answer, format_scored_answer
 from handlers.scoring.sheets.on_behalf.proxy_draft import ProxyDraft
 from handlers.scoring.sheets.sheet_view import make_part_entry
 from handlers.scoring.sheets.submitting.submission_view import (
@@ -29,6 +28,7 @@ from handlers.scoring.sheets.submitting.submission_view import (
     describe_receipt,
     name_sheet,
 )
+from handlers.scoring.wording.item_view import format_answer, format_scored_answer
 from handlers.screen import (
     Button,
     InputField,

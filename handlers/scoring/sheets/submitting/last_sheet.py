@@ -10,7 +10,7 @@ from handlers import on
 from handlers.formatting import period_name
 from handlers.i18n import Translator
 from handlers.layout import Layout
-from handlers.scoring.score_table.appraising_first import offer_appraisal
+from handlers.scoring.appraising_first import offer_appraisal
 from handlers.screen import Rows, Screen, button, compose
 from handlers.turn import Turn
 from models.people.access import Right, may

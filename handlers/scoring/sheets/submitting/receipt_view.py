@@ -12,13 +12,13 @@ from handlers.route import pack
 from handlers.scoring.buttons import set_button_role
 from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.sheets.attachments.papers_view import name_paper, offer_paper
-from handlers.scoring.sheets.on_behalf.proxy_words import describe_entry_on_behalf
 from handlers.scoring.sheets.submitting.submission_view import (
     describe_lateness,
     lay_out_sheet,
     make_total_figure,
     name_sheet,
 )
+from handlers.scoring.wording.proxy_words import describe_entry_on_behalf
 from handlers.screen import Rows, Screen, button, compose, join_lines, split_into_rows
 from models.reports.queries.papers import PaperState, SheetPaper, select_missing_papers
 from models.scoring.queries.sheets.sheet import SheetStatus, SheetView

@@ -8,8 +8,8 @@ from handlers.paging import select_page
 from handlers.route import pack
 from handlers.scoring.layouts import name_item, name_row
 from handlers.scoring.sheets.answer_confirmation_view import TO_EDIT
-from handlers.scoring.sheets.item_view import ITEMS_PER_PAGE, format_answer, is_in_points
 from handlers.scoring.sheets.next_step import has_one_part
+from handlers.scoring.wording.item_view import ITEMS_PER_PAGE, format_answer, is_in_points
 from handlers.screen import Screen, compose, to_plain_text
 from models.scoring.queries.sheets.sheet import ItemState, SheetView
 from models.shared.points import ZERO

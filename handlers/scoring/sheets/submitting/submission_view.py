@@ -13,10 +13,9 @@ from handlers.navigation import make_back_row
 from handlers.route import pack
 from handlers.scoring.buttons import make_secondary_button, set_button_role
 from handlers.scoring.layouts import list_warnings
-from handlers.scoring.period_changes.time_limits_view import format_deadline_day
+from handlers.scoring.schedule import format_deadline_day
 from handlers.scoring.sheets.answer_confirmation_view import TO_EDIT
 from handlers.scoring.sheets.attachments.papers_view import list_paper_rows
-from handlers.scoring.sheets.item_view import format_answer
 from handlers.scoring.sheets.next_step import (
     PartPage,
     find_part_index,
@@ -24,10 +23,11 @@ from handlers.scoring.sheets.next_step import (
     list_blank_extra_parts,
     pack_step,
 )
-from handlers.scoring.sheets.on_behalf.proxy_words import describe_entry_on_behalf
 from handlers.scoring.sheets.submitting.shortfall_view import (
     sum_up_shortfalls,
 )
+from handlers.scoring.wording.item_view import format_answer
+from handlers.scoring.wording.proxy_words import describe_entry_on_behalf
 from handlers.screen import (
     NO_WORDS,
     Button,

@@ -4,8 +4,8 @@ import pytest
 
 from handlers.criteria.kinds import get_kind_view
 from handlers.criteria.proposals_view import list_scoring_entries
-from handlers.scoring.grids.cells import make_cells
-from handlers.scoring.sheets.item_view import format_answer
+from handlers.scoring.sheets.cells import make_cells
+from handlers.scoring.wording.item_view import format_answer
 from models.criteria.rules.items import compute_item_points, parse_answer
 from models.criteria.rules.table import read_table
 from models.criteria.rules.transcript.issues import IssueCause

@@ -1,0 +1,1 @@
+"""The ballot and its receipt, on a screen of their own or inside another message."""

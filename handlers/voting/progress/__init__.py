@@ -1,0 +1,1 @@
+"""What the head sees of a running vote: who has voted, and what holds up its count."""

@@ -1,0 +1,1 @@
+"""The screens and letters that show a result: counted, drawn by lot, provisional or written up."""

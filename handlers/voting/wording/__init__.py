@@ -1,0 +1,1 @@
+"""Motions, votes and results in the words that screens, letters and papers share."""
