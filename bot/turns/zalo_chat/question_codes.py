@@ -26,7 +26,22 @@ _PREFIXES = tuple(map("".join, product(_PREFIX_LETTERS, repeat=3)))
 _SLOT_SECONDS = 180
 """A restore's time, in slots of this length, chooses its prefix. Prefixes recur after 8.5 days."""
 _BALLOT = re.compile(r"ballot\.(?!list)\w+:([0-9]+):([0-9]+)")
-_CODE = re.compile(r"(?<![^\W0-9])([A-Z]+)[ .]?([0-9]{1,2})(?![0-9/:]|[.,][0-9])", re.IGNORECASE)
+_CODE = re.compile(
+    r"(?<![^\W0-9])(?P<letter>[A-Z]+)[ .]?(?P<number>[0-9]{1,2})(?![0-9/:]|[.,][0-9])",
+    re.IGNORECASE,
+)
+
+
+@dataclass(frozen=True, slots=True, repr=False)
+class Code:
+    """A code that was found in a message."""
+
+    text: str
+    """The code as it was typed, such as “p 2”."""
+    letter: str
+    number: int
+    start: int
+    end: int
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,9 +79,13 @@ def is_code(key: str) -> bool:
     return key[:1].isalpha() and key[-1:].isdecimal()
 
 
-def find_codes(text: str, questions: Mapping[str, Question]) -> list[re.Match[str]]:
-    """Find the codes of these questions in a text; the groups are the letter and the number."""
-    return [code for code in _CODE.finditer(text) if code[1].upper() in questions]
+def find_codes(text: str, questions: Mapping[str, Question]) -> list[Code]:
+    """Find the codes of these questions in a text."""
+    codes = (
+        Code(match.group(), match["letter"].upper(), int(match["number"]), *match.span())
+        for match in _CODE.finditer(text)
+    )
+    return [code for code in codes if code.letter in questions]
 
 
 def choose_code_prefix(turn: Turn, screen: Screen) -> str:
