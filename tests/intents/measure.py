@@ -39,7 +39,7 @@ from bot.files.import_export import (
 from bot.sending.screen_json import restore_buttons
 from bot.turns import reading
 from handlers.i18n import translator
-from handlers.intents import conversation
+from handlers.intents import conversation, general_readers
 from handlers.intents.fields import open_field
 from handlers.route import get_route_name
 from handlers.routing_tables import on
@@ -287,7 +287,7 @@ def read_phrases(files):
 async def measure(groups, *, show_all):
     counts = defaultdict(Counter)
     timings = {
-        "reading": time_calls([conversation, open_field], "read_message"),
+        "reading": time_calls([conversation, general_readers, open_field], "read_message"),
         "with the reply": time_calls([reading], "interpret_text"),
     }
     for setting, phrases in groups.items():
