@@ -56,6 +56,13 @@ def test_nothing_that_handle_event_reaches_calls_it_again():
     assert callers == []
 
 
+def test_reading_a_zalo_message_cannot_reach_handle_event():
+    graph = grimp.build_graph("bot", cache_dir=None)
+
+    assert not graph.chain_exists("bot.turns.zalo_chat.reading", "bot.turns.routing")
+    assert graph.chain_exists("bot.turns.zalo_chat.acting", "bot.turns.routing")
+
+
 @pytest.mark.parametrize(
     ("question", "names"),
     [
