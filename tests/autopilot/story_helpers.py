@@ -16,7 +16,6 @@ from models.meetings.actions.review_deadlines import adopt_schedule, propose_sch
 from models.meetings.actions.rollcall import end_meeting
 from models.meetings.queries.meeting_year import choose_meeting_year
 from models.meetings.queries.rollcall import load_roll_call
-from models.meetings.tables import Meeting, MeetingKind
 from models.people.tables import Cluster
 from models.scoring.tables import Period, PeriodCode
 from models.shared.dates import is_working, local_date, working_day_by, working_day_from
@@ -304,14 +303,10 @@ class Life(PeriodDriver):
             lambda s: load_minutes(s, load_roll_call(s, self.head(s), meeting_id, self.today))
         )
         self.minutes.append(Paper(self.today, minutes.roll.title, minutes.chair.unit))
-        (meeting,) = self.stage.rows(Meeting, id=meeting_id)
-        if meeting.kind is MeetingKind.YEAR_END:
-            self.plan(self.today, self.record_successor, meeting.year + 1)
 
         held = [x for x in self.conferences if x.day <= self.today][-1]
         if held.code is YEAR_END:
-            head = self.people[self.find_year_head(held.year)]
-            await self.record_successor(head, held.year + 1)
+            await self.record_successor(held.year + 1)
 
     def turn_to(self, conference):
         self.year = conference.year

@@ -22,6 +22,7 @@ from tests.autopilot.calendar_helpers import (
     vote_on_table,
 )
 from tests.autopilot.years_helpers import Mornings, set_clock
+from tests.home.walking import draw, list_buttons
 from tests.journeys.installation_helpers import install
 from tests.journeys.people_helpers import ZaloUser
 from tests.journeys.school_year_helpers import invite_schools
@@ -129,7 +130,8 @@ async def test_without_a_conference_only_the_successor_is_asked_for(either_stage
 
     assert Year(stage, 2026).state(YearStep.YEAR_REVIEW).is_waived
     assert count_texts(head, "đã họp chưa") == 0
-    assert count_texts(head, "Chưa có Cụm trưởng mới") == 1
+    routes = [button.to for button in list_buttons(draw(stage, head, "home.show"))]
+    assert "handover.show:1:2026" in routes
 
 
 async def test_home_turns_to_a_year_end_that_has_no_date_yet(stage):
