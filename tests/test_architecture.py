@@ -20,6 +20,7 @@ from handlers.route import LIMIT, decode_moment, encode_moment, pack, unpack
 from handlers.routing_tables import on
 from models.people.outbox import GROUP_NEWS
 from models.people.rules.consent import ConsentKind, SeatChange
+from models.record.queries import MEETING_CHECKPOINT
 from models.schema import METADATA
 from models.scoring.rules.stages import Stage
 from models.shared.dates import end_of_day
@@ -234,8 +235,8 @@ def test_every_letter_that_is_owed_can_be_worded():
         and isinstance(node.args[place], ast.Constant)
     }
 
-    assert owed == set(on.LETTERS)
-    assert {*on.LETTER_TRAITS, *on.FOLLOW_UPS} <= owed
+    assert {*owed, MEETING_CHECKPOINT} == set(on.LETTERS)
+    assert {*on.LETTER_TRAITS, *on.FOLLOW_UPS} <= set(on.LETTERS)
 
 
 def test_every_notice_that_a_group_is_owed_can_be_worded():
@@ -246,7 +247,7 @@ def test_every_notice_that_a_group_is_owed_can_be_worded():
         if isinstance(node, ast.Call) and getattr(node.func, "id", "") == "enqueue_group_letter"
     }
 
-    assert {*owed, GROUP_NEWS} == set(on.GROUP_LETTERS)
+    assert {*owed, GROUP_NEWS, MEETING_CHECKPOINT} == set(on.GROUP_LETTERS)
     assert not owed & set(on.LETTERS)
 
 

@@ -161,7 +161,17 @@ class PastMeeting:
             return None
         period = find_period(self.turn.session, cluster_id, year, REVIEWED[kind])
         # What is due depends on there being a meeting, even one that is not stored yet.
-        meeting = self.stored or Meeting(cluster_id=cluster_id, kind=kind, year=year)
+        now = self.turn.now
+        meeting = self.stored or Meeting(
+            cluster_id=cluster_id,
+            kind=kind,
+            year=year,
+            title=self.title,
+            starts_at=now,
+            answer_by=now,
+            made_by=self.turn.me.person_id,
+            made_at=now,
+        )
         return ReviewState(self.cluster, year, REVIEWED[kind], period, meeting)
 
     @cached_property

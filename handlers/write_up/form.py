@@ -113,7 +113,8 @@ def _list_unit_fields(meeting: PastMeeting) -> Iterator[InputField]:
 def _list_matter_fields(meeting: PastMeeting, matter: HallMatter) -> Iterator[InputField]:
     t = meeting.turn.t
     name = name_matter(matter, meeting.cluster, meeting.occasion.year, t)
-    ways = {**list_ways(t), Way.LATER: t("Not decided yet")}
+    ways: dict[str, str] = dict(list_ways(t).items())
+    ways[Way.LATER] = t("Not decided yet")
     if matter in ELECTIONS:
         units = {str(number): unit.short_name for number, unit in meeting.numbered.items()}
         yield replace(_make_choice(f"{Topic.OFFICES}-{matter}", name, units), needed=False)

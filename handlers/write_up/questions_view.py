@@ -21,6 +21,7 @@ from handlers.year.layout_parts import make_rows
 from models.honours.queries.honour_plan import PlanRow, Stand
 from models.honours.rules.honour_plan import LEVELS
 from models.people.queries.members import MemberUnit
+from models.shared.points import ZERO
 from models.voting.rules.write_up import ELECTIONS, HallMatter, Way
 from models.year.queries.review_deadlines import REVIEW_OF
 
@@ -52,7 +53,7 @@ def introduce(meeting: PastMeeting, screen: Screen) -> Screen:
     """Name the meeting above a write-up's first screen, and offer to do without one."""
     t = meeting.turn.t
     held_at = meeting.draft.held_at
-    name = ", ".join(filter(None, (meeting.title, held_at and t.moment(held_at))))
+    name = ", ".join(filter(None, (meeting.title, t.moment(held_at) if held_at else "")))
     screen = screen.with_notice(t("Writing up: %(meeting)s.", meeting=name))
 
     cluster_id, kind, year, _ = meeting.occasion
@@ -168,7 +169,7 @@ def _list_ranking(ranking: Ranking, t: Translator) -> list[str]:
     lines = []
     for row, name in zip(rows, shorten_names([row.short_name for row in rows]), strict=True):
         planned = ranking.plan.find_row(row.unit_id) if ranking.plan else None
-        parts = (f"{name} {t.points(row.final or 0)}", *_name_honours(planned, t))
+        parts = (f"{name} {t.points(row.final or ZERO)}", *_name_honours(planned, t))
         lines.append(" · ".join(parts))
     if unscored := [row.short_name for row in ranking.table.rows if row.final is None]:
         lines.append(t("No scores, so no rank: %(units)s", units=t.joined(unscored)))

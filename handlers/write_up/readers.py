@@ -214,7 +214,7 @@ def read_slips(
     is_whole = len(tokens) == 2 * len(marks) == 2 * len(figures) == 2 * len({*marks} - {None})
     if not (marks and is_paired and is_whole):
         raise SlipsNotRead
-    return dict(zip(marks, map(int, figures), strict=True))
+    return dict(zip(filter(None, marks), map(int, figures), strict=True))
 
 
 def _mark_slips(sentence: Sentence, blank: str, *, is_choice: bool) -> Sentence:

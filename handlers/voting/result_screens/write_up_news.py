@@ -203,6 +203,7 @@ def _render_state(turn: Turn, conference: Conference, checkpoint: ChainHead | No
     t = turn.t
     meeting = conference.meeting
     links: list[Button | None] = []
+    action: Button | None
     if meeting.closed_at:
         status = Status(t("Meeting closed"), "good")
         body = t("Everything is recorded, and the minutes are ready.")

@@ -9,6 +9,7 @@ from handlers.i18n import Translator
 from handlers.layout import Figure, Layout, ProgressBar
 from handlers.screen import shorten_names
 from models.meetings.queries.rollcall import RollUnit
+from models.people.queries.members import MemberUnit
 from models.people.tables import ClusterKind, Office
 from models.voting.queries.conferences.conference import Conference
 from models.voting.rules.conference import StepKind
@@ -31,7 +32,9 @@ def lay_out_count(conference: Conference, kind: StepKind, title: str, t: Transla
     return Layout(title, figure=Figure(str(done), caption), progress=ProgressBar(done, total))
 
 
-def describe_attendance(invited: int, away: Sequence[RollUnit], t: Translator) -> Markup:
+def describe_attendance(
+    invited: int, away: Sequence[RollUnit | MemberUnit], t: Translator
+) -> Markup:
     """Count the units that are present, and name the others."""
     if not away:
         return t("All %(all)s units are present.", all=invited)

@@ -5,6 +5,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from decimal import Decimal
 from enum import Enum, auto
+from typing import Any
 
 from sqlalchemy import bindparam
 from sqlmodel import Session, col, select
@@ -446,7 +447,8 @@ _ANSWERS = (
 
 def _answers(session: Session, period: Period) -> dict[int, dict[str, Answer]]:
     answers: dict[int, dict[str, Answer]] = {}
-    for sheet_id, code, stored in fetch_prepared(session, _ANSWERS, period=period.id):
+    rows: Sequence[Any] = fetch_prepared(session, _ANSWERS, period=period.id)
+    for sheet_id, code, stored in rows:
         if stored is not None and (answer := from_text(stored)) is not None:
             answers.setdefault(sheet_id, {})[code] = answer
     return answers

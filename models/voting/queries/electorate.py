@@ -88,5 +88,14 @@ def preview_electorate(
     agendas = select(ReviewSession).filter_by(meeting_id=meeting_id, dropped_at=None)
     newest_first = agendas.order_by(col(ReviewSession.id).desc())
     agenda = session.exec(newest_first).first() if meeting else None
-    unsaved = ReviewSession(id=0, cluster_id=cluster_id, meeting_id=meeting_id)
+    unsaved = ReviewSession(
+        id=0,
+        cluster_id=cluster_id,
+        meeting_id=meeting_id,
+        year=0,
+        title="",
+        draft="",
+        made_by=me.person_id,
+        made_at=now,
+    )
     return load_electorate(session, me, agenda or unsaved, now)

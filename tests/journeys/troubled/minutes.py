@@ -51,8 +51,8 @@ def _check_attendance(part, hall, counts):
         is_named = name_delegate(unit) in rows[unit.name]
         if unit.name in substituted or _has_voted_by_phone(unit, counts):
             assert is_named
-        elif unit.channel:
-            assert is_named or f"Đại diện Xã {unit.name}" in listing
+        elif unit.channel and not is_named:
+            assert f"Đại diện Xã {unit.name}" in listing
 
 
 def _has_voted_by_phone(unit, counts):

@@ -77,7 +77,7 @@ def _find_past_meeting(facts: Facts) -> str | None:
     if meeting := find_unclosed_meeting(turn.session, facts.cluster, turn.now, ASKED_WITHIN):
         return pack("writeup.show", *identify_occasion(meeting))
 
-    for step, kind in reversed(MEETING_OF.items()):
+    for step, kind in reversed([*MEETING_OF.items()]):
         year = choose_meeting_year(turn.session, facts.cluster, kind, turn.now)
         state = year_calendar(turn.session, facts.cluster, year, turn.now).state(step)
         if not state.done and turn.now - ASKED_WITHIN <= state.starts_at <= turn.now:

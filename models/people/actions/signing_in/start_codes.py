@@ -50,12 +50,14 @@ def use_start_code(session: Session, user_id: int, code: str, now: datetime) -> 
 def holds_start_code(session: Session, text: str) -> bool:
     """Say whether a start code, used or not, stands in a text. Its shape could be a name's."""
     hashes = hash_possible_codes(text, CODE_LENGTH)
-    return not hashes.isdisjoint(session.exec(select(StartCode.code_hash)))
+    stored = session.exec(select(StartCode.code_hash)).all()
+    return not hashes.isdisjoint(stored)
 
 
 def find_answers(session: Session, user_id: int) -> dict[str, str] | None:
     """Return what an account has said of its cluster; None unless it has used a start code."""
-    return session.exec(select(StartCode.answers).filter_by(user_id=user_id)).first()
+    code = session.exec(select(StartCode).filter_by(user_id=user_id)).first()
+    return code.answers if code else None
 
 
 def save_answers(session: Session, user_id: int, answers: Mapping[str, str]) -> None:

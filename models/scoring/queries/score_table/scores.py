@@ -4,12 +4,13 @@ Nothing is hidden here, so never show these scores directly: `ranking.py` leaves
 may not see before anything is added up.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from decimal import Decimal
 from enum import Enum, auto
 from functools import lru_cache
+from typing import Any
 
 from sqlalchemy import Text, bindparam, cast
 from sqlmodel import Session, col
@@ -164,7 +165,7 @@ _APPRAISALS = (
 def load_period_appraisals(session: Session, period: Period) -> dict[int, dict[str, Recognised]]:
     """Load a period's appraisals by sheet id and item code."""
     recognitions: dict[int, dict[str, Recognised]] = {}
-    rows = fetch_prepared(session, _APPRAISALS, period=period.id)
+    rows: Sequence[Any] = fetch_prepared(session, _APPRAISALS, period=period.id)
     for sheet_id, code, points, answer, reason in rows:
         recognitions.setdefault(sheet_id, {})[code] = _read_appraisal(points, answer, reason)
     return recognitions
