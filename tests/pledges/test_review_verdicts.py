@@ -92,6 +92,35 @@ def test_only_a_chosen_answer_or_a_compared_figure_is_counted(flat, text, answer
     assert target.read_counts() == counts
 
 
+@pytest.mark.parametrize(
+    ("answers", "remark"),
+    [
+        (["chưa", "còn hai phòng chưa học tập", "xong rồi ạ"], ""),
+        (["còn hai phòng", False, True], ""),
+        ([True, "đã quán triệt đầy đủ", "chưa"], ""),
+        (["đã quán triệt đầy đủ", "xong rồi ạ"], "đã quán triệt đầy đủ"),
+        ([False, "còn hai phòng", False], "còn hai phòng"),
+    ],
+)
+def test_a_remark_ends_with_the_answer_that_it_explained(flat, answers, remark):
+    target = Target(flat, WORDED)
+    for answer in answers:
+        target.report(answer)
+
+    assert max(flat.rows(GoalReport), key=lambda row: row.id).said == remark
+
+
+def test_junes_remark_does_not_explain_the_years_answer(flat):
+    target = Target(flat, WORDED)
+    target.report("còn hai phòng chưa học tập", JUNE)
+    target.report("xong rồi ạ")
+
+    assert [(row.done, row.said) for row in flat.rows(GoalReport)] == [
+        (False, "còn hai phòng chưa học tập"),
+        (True, ""),
+    ]
+
+
 def test_an_answer_that_an_earlier_version_stored_still_counts(flat):
     target = Target(flat, WORDED)
     target.report(False)

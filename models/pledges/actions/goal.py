@@ -50,12 +50,17 @@ def report_progress(
 def set_target_reached(
     session: Session, me: Actor, place: Place, key: str, now: datetime, *, done: bool
 ) -> None:
-    """Record whether a target without a figure is reached, keeping the unit's remark.
+    """Record whether a target without a figure is reached.
 
-    Otherwise like `report_progress`. Refuses: NotYourCluster, NotAMember, UnknownButton.
+    The unit's remark stays, unless it explained the opposite answer or was written for an earlier
+    review. Otherwise like `report_progress`. Refuses: NotYourCluster, NotAMember, UnknownButton.
     """
     goal = _mine(session, me, place, key, now)
-    standing = replace(_get_standing(goal), done=done, is_under_way=not done)
+    earlier = _get_standing(goal)
+    standing = replace(earlier, done=done, is_under_way=not done)
+    is_reversed = earlier.is_under_way if done else earlier.done
+    if is_reversed or goal.is_awaited:
+        standing = replace(standing, said="")
     _keep(session, me, place, goal, standing, now)
 
 
