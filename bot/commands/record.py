@@ -6,12 +6,22 @@ from typing import Annotated
 import typer
 
 from bot.commands.terminal import (
+    err,
     exit_on_error,
     get_translator,
     open_database_for_reading,
     print_line,
     read_time,
 )
+from bot.installation_folder import read_language_setting
+
+_VERDICTS = {
+    0: "The record is valid. In the Vietnamese report, lines that begin with CHÚ Ý are warnings.",
+    1: "The record is NOT valid, or lacks what you asked for. The Vietnamese report says why.",
+    2: "The file or an argument cannot be read. The Vietnamese report says why.",
+}
+"""The verifier's exit status -> its meaning for a reader of English."""
+_NO_CHECKPOINT = "Without --checkpoint, a shortened or rewritten record would pass too."
 
 record = typer.Typer(no_args_is_help=True, help="Export or verify the record of a cluster's year.")
 
@@ -69,4 +79,10 @@ def record_verify(
     words = ["verify", str(path)]
     for name, given in (("--checkpoint", checkpoint), ("--fingerprint", fingerprint)):
         words += [f"{name}={mark}" for mark in given or ()]
-    raise typer.Exit(verify.main(words))
+    status = verify.main(words)
+    if read_language_setting() == "en":
+        # The standalone verifier has no catalogue, and scripts read its report on standard output.
+        print_line(_VERDICTS[status], to=err)
+        if status == 0 and not checkpoint:
+            print_line(_NO_CHECKPOINT, to=err)
+    raise typer.Exit(status)

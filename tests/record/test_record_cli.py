@@ -64,6 +64,22 @@ def test_an_export_is_checked_here_too(recorded):
     assert run("record", "verify", folder / "none.json").exit_code == 2
 
 
+def test_the_verdict_is_also_given_in_english_on_request(recorded, monkeypatch):
+    mark = run("record", "export", CLUSTER, 2026, "-o", "a.json").output.split()[-1]
+    usual = run("record", "verify", "a.json")
+    monkeypatch.setenv("LANGUAGE", "en")
+    unchecked = run("record", "verify", "a.json")
+    checked = run("record", "verify", "a.json", "--checkpoint", mark)
+    broken = run("record", "verify", "a.json", "--checkpoint", "1:" + "0" * 16)
+
+    assert (usual.stderr, usual.stdout) == ("", unchecked.stdout)
+    assert "Without --checkpoint" in unchecked.stderr
+    assert checked.stderr.startswith("The record is valid.")
+    assert "Without --checkpoint" not in checked.stderr
+    assert (broken.exit_code, broken.stderr.startswith("The record is NOT valid")) == (1, True)
+    assert "cannot be read" in run("record", "verify", "none.json").stderr
+
+
 def test_no_file_is_written_over_and_no_cluster_made_up(recorded):
     run("record", "export", CLUSTER, 2026, "-o", "a.json")
     again = run("record", "export", CLUSTER, 2026, "-o", "a.json")
