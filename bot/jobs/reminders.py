@@ -26,6 +26,7 @@ from bot.sending.outbox import OutgoingLetter, claim_outdated_letters, record_le
 from models.people.tables import identify_channel
 from models.reminders.actions.due_reminders import due_clusters, queue_due_reminders, set_alarms
 from models.reminders.actions.last_ballots import send_last_ballots
+from models.shared.common_facts import sharing_common_facts
 
 PAUSE = 0.05
 """Seconds between two edits, to stay within Telegram's rate limit."""
@@ -118,9 +119,10 @@ class ReminderJobs:
         return asyncio.get_running_loop().time() < self._not_before
 
     def _claim_outdated(self, session: Session) -> list[OutgoingLetter]:
-        return claim_outdated_letters(
-            session, self._clock(), self._rng, self._channel.username, page=self._address
-        )
+        with sharing_common_facts(session):
+            return claim_outdated_letters(
+                session, self._clock(), self._rng, self._channel.username, page=self._address
+            )
 
     async def _edit_letter(self, letter: OutgoingLetter) -> bool:
         """Edit a letter's messages; return False if this should be retried."""

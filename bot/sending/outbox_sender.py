@@ -28,6 +28,7 @@ from bot.logs import log_error
 from bot.sending.outbox import SENDING, LetterResult, OutgoingLetter, claim_due_letters, take_lease
 from bot.sending.write_batch import BatchWriter
 from models.people.tables import identify_channel
+from models.shared.common_facts import sharing_common_facts
 from models.shared.messaging_tables import LetterState
 
 # -- rate limits ----------------------------------------------------------------------------------
@@ -184,9 +185,10 @@ class LetterSender:
         now = self._clock()
         if not take_lease(session, SENDING, self._holder, now):
             return []
-        return claim_due_letters(
-            session, now, self._rng, self._channel.username, AT_ONCE, self._address, but
-        )
+        with sharing_common_facts(session):
+            return claim_due_letters(
+                session, now, self._rng, self._channel.username, AT_ONCE, self._address, but
+            )
 
     async def _send_batch(self, batch: list[OutgoingLetter]) -> set[asyncio.Task[None]]:
         """Send a batch, and return the tasks that are still in flight."""

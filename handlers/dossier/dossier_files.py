@@ -243,21 +243,22 @@ def keep_download(turn: Turn, dossier: DossierState) -> File:
     turn = in_cluster_language(turn, dossier.cluster_id)
     snapshot = load_dossier_year_data(turn, dossier, turn.today)
     kept = _find_download(turn, snapshot)
-    if kept is None or kept.fingerprint != _hash_papers(turn, snapshot, kept):
+    if kept is None or kept.fingerprint != _hash_papers(_draft_like(turn, snapshot, kept)):
         number = len(list_editions(turn.session, dossier.download_subject)) + 1
-        kept = Edition(
-            dossier.download_subject, number, turn.today, False, _hash_papers(turn, snapshot)
-        )
-        store_edition(turn, kept, draft_all_dossier_papers(turn, snapshot))
+        papers = draft_all_dossier_papers(turn, snapshot)
+        kept = Edition(dossier.download_subject, number, turn.today, False, _hash_papers(papers))
+        store_edition(turn, kept, papers)
     note_download(turn.session, turn.me, dossier.cluster_id, dossier.year, snapshot.fingerprint)
     return _zip_papers(dossier, len(dossier.editions) + 1, load_edition(turn, kept))
 
 
-def _hash_papers(turn: Turn, snapshot: DossierSnapshot, like: Edition | None = None) -> str:
-    """Hash what the papers say, under the date and hour of `like` if that is given."""
-    if like:
-        snapshot = replace(snapshot, dated=like.dated, at=read_storing_time(turn.session, like))
-    papers = draft_all_dossier_papers(turn, snapshot)
+def _draft_like(turn: Turn, snapshot: DossierSnapshot, edition: Edition) -> tuple[File, ...]:
+    """Draft the papers under the date and hour of an earlier edition."""
+    stored_at = read_storing_time(turn.session, edition)
+    return draft_all_dossier_papers(turn, replace(snapshot, dated=edition.dated, at=stored_at))
+
+
+def _hash_papers(papers: Sequence[File]) -> str:
     contents = [x.paper_id or x.stored or (x.wording or {})["data"] for x in papers]
     return hash_value(json.dumps(contents))
 

@@ -19,7 +19,7 @@ from handlers.voting.wording.step_words import describe_attendance
 from handlers.voting.wording.write_up_words import (
     describe_decisions,
     describe_signatures,
-    list_ranks,
+    list_own_ranks,
 )
 from handlers.year.layout_parts import make_rows
 from models.meetings.queries.meeting import may_in_meeting, meeting_for
@@ -132,7 +132,7 @@ def _render_notice(turn: Turn, conference: Conference, checkpoint: ChainHead | N
         join_lines(*describe_decisions(turn, conference)),
         signatures and Markup("{}: {}").format(t("Emulation agreement"), signatures),
         join_lines(
-            list_ranks(turn, conference, own),
+            list_own_ranks(turn, conference, own),
             hands and t("Your unit's hand was entered in favour, except where it is named above."),
             any(unit.unit_id in own for unit in away)
             and t(

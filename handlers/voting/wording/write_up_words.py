@@ -1,8 +1,9 @@
 """What a written-up meeting has decided, in the words of its read-back, letters and post."""
 
 from collections import defaultdict
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
+from decimal import Decimal
 
 from markupsafe import Markup
 
@@ -20,8 +21,9 @@ from models.honours.queries.honours import list_proposals
 from models.honours.rules.honours import strip_honour_prefix
 from models.honours.tables import HonourState
 from models.meetings.tables import REVIEWED
-from models.people.queries.members import member_units
+from models.people.queries.members import member_units, unit_names
 from models.people.tables import Cluster
+from models.scoring.queries.score_table.published import list_open_standings
 from models.scoring.tables import PeriodCode
 from models.voting.queries.conferences.conference import Conference
 from models.voting.queries.conferences.programme import list_motions
@@ -184,25 +186,36 @@ def _list_agreed(
     return [Markup("{}. {}.").format(names.get(term.unit_id, ""), agreed)]
 
 
-def list_ranks(
-    turn: Turn, conference: Conference, unit_ids: Collection[int] | None = None
-) -> Markup:
-    """Give the ranks and points of a table that the units can see: all, or these units'."""
+def list_ranks(turn: Turn, conference: Conference) -> Markup:
+    """Give the ranks and points of a table that the units can see."""
     period = conference.period
     if period is None or not period.stage.is_open:
         return Markup()
     rows = load_scores(turn, period).rows
+    return _join_ranks(turn, [(row.short_name, row.final, row.rank) for row in rows])
+
+
+def list_own_ranks(turn: Turn, conference: Conference, unit_ids: Collection[int]) -> Markup:
+    """Give the ranks and points of the reader's units in a table that they can see."""
+    period = conference.period
+    if period is None or not period.stage.is_open or not unit_ids:
+        return Markup()
+    names = unit_names(turn.session, [*unit_ids], turn.today)
     places = [
-        turn.t(
-            "%(unit)s %(points)s, rank %(rank)s",
-            unit=row.short_name,
-            points=turn.t.points(row.final),
-            rank=row.rank,
-        )
-        for row in rows
-        if row.rank and row.final is not None and (unit_ids is None or row.unit_id in unit_ids)
+        (names[standing.unit_id][1], standing.final, standing.rank)
+        for standing in list_open_standings(turn.session, period)
+        if standing.unit_id in unit_ids
     ]
-    return Markup("; ").join(places)
+    return _join_ranks(turn, places)
+
+
+def _join_ranks(turn: Turn, places: Iterable[tuple[str, Decimal | None, int | None]]) -> Markup:
+    t = turn.t
+    return Markup("; ").join(
+        t("%(unit)s %(points)s, rank %(rank)s", unit=name, points=t.points(points), rank=rank)
+        for name, points, rank in places
+        if rank and points is not None
+    )
 
 
 def describe_signatures(conference: Conference, t: Translator) -> Markup:

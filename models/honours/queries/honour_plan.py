@@ -1,6 +1,5 @@
 """The ranking with each unit's honour, from the suggestion to the proposal."""
 
-import json
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime
@@ -24,7 +23,7 @@ from models.honours.tables import HonourChoice, HonourProposal
 from models.meetings.tables import REVIEWED, Meeting, MeetingKind
 from models.people.queries.members import unit_names
 from models.people.tables import Cluster
-from models.scoring.queries.period import agreed_version
+from models.scoring.queries.period import agreed_version, parse_agreed_table
 from models.scoring.queries.score_table.departures import map_departures
 from models.scoring.tables import PeriodCode, TableVersion
 from models.shared.dates import local_date
@@ -331,7 +330,8 @@ def _list_rows(
     stands: Mapping[Pair, Stand],
     proposals: Sequence[HonourProposal],
 ) -> Iterator[PlanRow]:
-    finals = {unit["unit"]: unit["final"] for unit in json.loads(version.content)["units"]}
+    units = parse_agreed_table(version.content)["units"]
+    finals = {unit["unit"]: unit["final"] for unit in units}
     contenders = {contender.unit_id: contender for contender in ground.contenders}
     ranks = {unit_id: None for unit_id, _ in stands} | {x: y.rank for x, y in contenders.items()}
     names = unit_names(session, [*ranks], local_date(version.at))

@@ -1,6 +1,5 @@
 """A year's honours and proposals, the table and votes behind them, and a unit's history."""
 
-import json
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime
@@ -30,7 +29,7 @@ from models.people.access import Actor, Right, has_right
 from models.people.queries.members import unit_names
 from models.people.refusals import NotYourCluster
 from models.people.tables import Cluster, Membership
-from models.scoring.queries.period import agreed_version, find_period
+from models.scoring.queries.period import agreed_version, find_period, parse_agreed_table
 from models.scoring.tables import PeriodCode, TableVersion
 from models.shared.dates import end_of_day, local_date
 from models.shared.refusals import UnknownButton
@@ -127,7 +126,7 @@ def load_proposal_basis(
     if agreed_table is None:
         raise NoAgreedTable
     period, kept = agreed_table
-    content = json.loads(kept.content)
+    content = parse_agreed_table(kept.content)
     listed = list_honours(session, cluster_id, year)
     criteria = session.get_one(CriteriaSet, content["criteria"])
     table = get_cached_table(session, criteria.id, criteria.content_hash).table
@@ -144,7 +143,7 @@ def load_proposal_basis(
 
 def list_contenders(version: TableVersion) -> tuple[Contender, ...]:
     """List the units of an agreed score table."""
-    return tuple(_contender(unit) for unit in json.loads(version.content)["units"])
+    return tuple(_contender(unit) for unit in parse_agreed_table(version.content)["units"])
 
 
 def _contender(stored: Mapping[str, Any]) -> Contender:

@@ -32,7 +32,7 @@ from models.scoring.actions.period_helpers import list_period_heads, list_period
 from models.scoring.actions.score_table.versions import begin_version, freeze_targets
 from models.scoring.actions.sheets.reinstating import reinstate_returned_sheets
 from models.scoring.actions.sheets.submission import compute_leaders
-from models.scoring.queries.period import is_of_periods
+from models.scoring.queries.period import is_of_periods, parse_agreed_table
 from models.scoring.queries.score_table.ranking import serialize_score_table
 from models.scoring.queries.score_table.reopening import (
     describe_request,
@@ -133,7 +133,7 @@ def record_step(
     further facts of the entry.
     """
     agreed = session.get(TableVersion, (period.id, version or period.version))
-    facts = _about(period, json.loads(agreed.content)) if agreed else {}
+    facts = _about(period, parse_agreed_table(agreed.content)) if agreed else {}
     if facts and _is_recorded(session, period, facts):
         append_entry(
             session, period.cluster_id, period.year, kind, {**facts, **(more or {})}, now, me

@@ -19,12 +19,7 @@ from models.criteria.rules.derived_periods import (
 )
 from models.criteria.rules.settings import AVERAGE, SUM, Layer
 from models.people.queries.year_kind import load_year_kind
-from models.scoring.queries.period import (
-    find_period,
-    is_of_periods,
-    load_agreed_results,
-    load_agreed_units,
-)
+from models.scoring.queries.period import find_period, is_of_periods, load_agreed_units
 from models.scoring.queries.period_units import list_period_units
 from models.scoring.queries.progress_board import sheets_in, table_for
 from models.scoring.rules.stages import Stage
@@ -217,5 +212,5 @@ def _list_derived_in_year(session: Session, period: Period) -> list[Period]:
 
 def load_agreed_totals(session: Session, period_id: int) -> dict[int, Decimal]:
     """Map unit ids to their final points in the period's newest agreed table."""
-    results = load_agreed_results(session, period_id).items()
-    return {unit_id: result.total for unit_id, result in results if result.total is not None}
+    units = load_agreed_units(session, period_id)
+    return {unit["unit"]: Decimal(unit["final"]) for unit in units if unit["final"] is not None}

@@ -22,6 +22,7 @@ from models.people.rules.consent import ANSWER_DAYS
 from models.record.rules import hash_value
 from models.shared import audit_verbs
 from models.shared.audit import Audit
+from models.shared.common_facts import common_fact
 from models.shared.dates import end_of_working_day, local_date
 from models.shared.messaging_tables import Card
 from models.shared.tables import CLUSTERS, fetch_prepared, same_fields, select_columns
@@ -116,6 +117,7 @@ class HandList:
         return min((unit for unit in mine if self.witnesses[unit] == me.person_id), default=None)
 
 
+@common_fact
 def load_hand_list(session: Session, motion: Motion, now: datetime) -> HandList | None:
     """Load what was entered in a vote; None if nothing was, or it has ended for good."""
     is_counted = motion.state is MotionState.CLOSED

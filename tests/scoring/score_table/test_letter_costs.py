@@ -2,17 +2,23 @@
 
 import re
 from dataclasses import replace
+from functools import partial
 from unittest.mock import Mock
 
 from bot.sending.outbox import claim_due_letters
 from handlers.i18n import translator
 from handlers.scoring.papers import score_table_words
 from handlers.scoring.papers.score_paper import _describe_steps
-from models.scoring.queries.period import _parse_results
+from models.scoring.queries.period import parse_agreed_table
+from models.scoring.queries.score_table.published import list_open_standings
+from models.scoring.tables import Period
+from models.shared.common_facts import sharing_common_facts
+from models.shared.messaging_tables import Letter
 from tests.scoring.score_table.agreeing_helpers import under_review
 from tests.scoring.score_tables import score_table
 from tests.scoring.way import PeriodDriver
 from tests.statements import record_statements
+from tests.voting.write_up.write_up_helpers import PastConference
 
 UNITS = ("Cục Hải quan", "Cục Thống kê", "Cục Dự trữ")
 
@@ -43,14 +49,14 @@ async def test_the_letters_of_the_publication_parse_the_agreed_table_once(stage)
     await stage.later(days=5)
     way.agree()
     way.publish()
-    _parse_results.cache_clear()
+    parse_agreed_table.cache_clear()
     with record_statements(stage.database.engine) as statements:
         await stage.app.letter_sender.send_due()
 
     assert ["990" in phone.text for phone in phones] == [False, True, False]
     assert list_reads(statements, "entry") == []
     assert len(list_reads(statements, "tableversion")) == len(UNITS)
-    assert _parse_results.cache_info().misses == 1
+    assert parse_agreed_table.cache_info().misses == 1
 
 
 def test_a_paper_lists_no_steps_of_an_item_without_a_reason(monkeypatch):
@@ -62,3 +68,27 @@ def test_a_paper_lists_no_steps_of_an_item_without_a_reason(monkeypatch):
     assert _describe_steps(table, replace(item, reasons={}), translator("vi")) == ""
     assert list_steps.call_count == 0
     assert item.why in _describe_steps(table, item, translator("vi"))
+
+
+async def test_the_letters_of_a_write_up_share_one_score_table(stage):
+    conference = PastConference(stage)
+    await conference.wait()
+    conference.record()
+    with record_statements(stage.database.engine) as statements:
+        batch = await stage.app.letter_sender._claim_batch()
+
+    notices = {letter.id for letter in stage.rows(Letter, kind="written-up")}
+    assert sum(letter.letter_id in notices for letter in batch) >= 7
+    assert len(list_reads(statements, "entry")) == 1
+
+
+async def test_a_common_fact_is_shared_only_inside_its_block(stage):
+    way = await under_review(stage)
+
+    def work(session):
+        load = partial(list_open_standings, session, session.get_one(Period, way.period_id))
+        with sharing_common_facts(session):
+            first, second = load(), load()
+        return first is second, first is load(), first == load()
+
+    assert stage.do(work) == (True, False, True)

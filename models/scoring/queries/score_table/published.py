@@ -1,5 +1,6 @@
 """What everybody may know of a period's table: its stage, and its totals once published."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
 from decimal import Decimal
@@ -7,12 +8,14 @@ from decimal import Decimal
 from sqlmodel import Session, col, select
 
 from models.people.queries.members import unit_names
-from models.scoring.queries.period import load_agreed_results
+from models.scoring.queries.period import load_agreed_units
 from models.scoring.queries.progress_board import table_for
 from models.scoring.queries.score_table.ranking import compute_unfiltered_score_table, is_ranked
 from models.scoring.queries.score_table.reopening import was_published_again
+from models.scoring.rules.ranking import Standing
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
+from models.shared.common_facts import common_fact
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,11 +76,19 @@ def find_agreed_result(
     session: Session, period: Period, unit_id: int
 ) -> tuple[Decimal | None, int | None]:
     """Return a unit's total and rank in the agreed table; no rank if the period gives none."""
-    result = load_agreed_results(session, period.id).get(unit_id)
-    if result is None:
+    units = load_agreed_units(session, period.id)
+    entry = next((unit for unit in units if unit["unit"] == unit_id), None)
+    if entry is None or entry["final"] is None:
         return None, None
     has_ranks = is_ranked(table_for(session, period).table, period)
-    return result.total, result.rank if has_ranks else None
+    return Decimal(entry["final"]), entry["rank"] if has_ranks else None
+
+
+@common_fact
+def list_open_standings(session: Session, period: Period) -> Sequence[Standing]:
+    """List the standings in a table that is open to the units, the best first."""
+    _, _, ranking = compute_unfiltered_score_table(session, period)
+    return ranking.standings
 
 
 def _list_places(session: Session, period: Period, today: date) -> tuple[PublishedPlace, ...]:

@@ -1,11 +1,11 @@
 """Build the score table for a reader, take its snapshot, and load objections to it."""
 
-import json
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from datetime import date, datetime
 from decimal import Decimal
 from fractions import Fraction
+from functools import cached_property
 from typing import Any
 
 from sqlalchemy import ColumnElement
@@ -15,7 +15,7 @@ from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import CriteriaTable
 from models.people.queries.members import unit_names
 from models.people.tables import Cluster, Person
-from models.scoring.queries.period import is_of_periods, period_state
+from models.scoring.queries.period import is_of_periods, parse_agreed_table, period_state
 from models.scoring.queries.progress_board import find_item_label
 from models.scoring.queries.score_table.departures import map_departures
 from models.scoring.queries.score_table.scores import (
@@ -147,7 +147,7 @@ def _suggests_honours(session: Session, period: Period) -> bool:
     agreed = session.get(TableVersion, (period.id, period.version))
     if agreed is None:
         return False
-    content = json.loads(agreed.content)
+    content = parse_agreed_table(agreed.content)
     return bool(content.get("undecided")) or any(unit.get("honour") for unit in content["units"])
 
 
@@ -234,7 +234,7 @@ def _row(
         sheet.unit_id,
         *names,
         submitted=unit.submitted,
-        items=_items(scores, sheet, unit, standing),
+        items=_RowItems(scores, sheet, unit, standing),
         by_part=standing.sums.by_part,
         layers=kept,
         late_points=unit.late_points,
@@ -272,25 +272,55 @@ def _layer_total(table: CriteriaTable, unit: UnitScores, layer: Layer) -> Decima
     return layer_total(table, replace(unit, layers=together), Layer.SELF)
 
 
-def _items(
-    scores: PeriodScores, sheet: Sheet, unit: UnitScores, standing: Standing
-) -> dict[str, TableItem]:
-    reasons = scores.reasons.get(sheet.id, {})
-    told = Layer.STANDING in unit.layers
-    agreed = standing.points if _has_agreed(scores) and Layer.AGREED in unit.layers else {}
-    has_gaps = is_of_periods(scores.declared.period) and unit.submitted
-    return {
-        code: TableItem(
-            layers={layer: points[code] for layer, points in unit.layers.items() if code in points}
-            | ({Layer.AGREED: agreed[code]} if code in agreed else {}),
-            final=standing.points.get(code),
-            not_assigned=code in unit.not_assigned,
-            why=reasons.get(code, "") if told else "",
-            reasons=scores.layer_reasons.get((sheet.id, code), {}) if told else {},
-            gap=_find_gap(scores, sheet, code) if has_gaps else None,
+class _RowItems(Mapping[str, TableItem]):
+    """A row's items, built at their first use: most screens show only the totals.
+
+    It holds no database row, because a paper reads it after the transaction has ended.
+    """
+
+    def __init__(
+        self, scores: PeriodScores, sheet: Sheet, unit: UnitScores, standing: Standing
+    ) -> None:
+        is_told = Layer.STANDING in unit.layers
+        is_agreed = _has_agreed(scores) and Layer.AGREED in unit.layers
+        has_gaps = is_of_periods(scores.declared.period) and unit.submitted
+        self._sheet_id = sheet.id
+        self._unit = unit
+        self._codes = (unit.collapsed or scores.declared.loaded.table).codes
+        self._finals = standing.points
+        self._agreed = standing.points if is_agreed else {}
+        self._last_reasons = scores.reasons.get(sheet.id, {}) if is_told else {}
+        self._layer_reasons = scores.layer_reasons if is_told else {}
+        self._gaps = {x: _find_gap(scores, sheet, x) for x in self._codes} if has_gaps else {}
+
+    @cached_property
+    def _items(self) -> dict[str, TableItem]:
+        return {code: self._build_item(code) for code in self._codes}
+
+    def _build_item(self, code: str) -> TableItem:
+        layers = {x: points[code] for x, points in self._unit.layers.items() if code in points}
+        if code in self._agreed:
+            layers[Layer.AGREED] = self._agreed[code]
+        return TableItem(
+            layers=layers,
+            final=self._finals.get(code),
+            not_assigned=code in self._unit.not_assigned,
+            why=self._last_reasons.get(code, ""),
+            reasons=self._layer_reasons.get((self._sheet_id, code), {}),
+            gap=self._gaps.get(code),
         )
-        for code in (unit.collapsed or scores.declared.loaded.table).codes
-    }
+
+    def __getitem__(self, code: str) -> TableItem:
+        return self._items[code]
+
+    def __contains__(self, code: object) -> bool:
+        return code in self._items
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(self._items)
+
+    def __len__(self) -> int:
+        return len(self._items)
 
 
 def _find_gap(scores: PeriodScores, sheet: Sheet, code: str) -> PeriodGap | None:

@@ -1,6 +1,5 @@
 """Requests to reopen or correct an agreed score table: who may confirm one, and those confirmed."""
 
-import json
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 from datetime import date, datetime
@@ -27,6 +26,7 @@ from models.people.refusals import NotForYou
 from models.people.rules.consent import ConsentKind, ConsentState, SeatChange
 from models.people.rules.second_offices import choose_confirmers
 from models.people.tables import ConsentRequest, Person
+from models.scoring.queries.period import parse_agreed_table
 from models.scoring.queries.progress_board import find_item_label
 from models.scoring.queries.score_table.scores import ScoreTable, TableCorrection
 from models.scoring.rules.stages import Stage
@@ -245,7 +245,7 @@ def rewind_totals(session: Session, table: ScoreTable, moment: datetime) -> Scor
     ):
         return None
     rows = {row.unit_id: row for row in table.rows}
-    units = [unit for unit in json.loads(locked.content)["units"] if unit["unit"] in rows]
+    units = [unit for unit in parse_agreed_table(locked.content)["units"] if unit["unit"] in rows]
     ranks = [unit["rank"] for unit in units]
     earlier = tuple(
         replace(
