@@ -30,6 +30,7 @@ from tests.bench import (
     browser,
     compare,
     conference,
+    costs,
     decade,
     first_use,
     growth,
@@ -327,6 +328,7 @@ def main():
             "pair",
             "profile",
             "decade",
+            "costs",
             "browser",
             "uploads",
         ),
@@ -369,6 +371,8 @@ def main():
                     compare_checkouts(chosen, checkouts, kinds, Path(folder))
             elif chosen.part == "decade":
                 decade.run(Path(folder), quick=chosen.quick)
+            elif chosen.part == "costs":
+                costs.run(Path(folder), quick=chosen.quick)
             elif chosen.part == "browser":
                 browser.run(Path(folder), quick=chosen.quick)
             elif chosen.part == "uploads":
