@@ -42,5 +42,7 @@ def common_fact(
 
 
 def _identify(argument: Any) -> Any:
-    """Return a row's primary key, since a row is not hashable; any other value as it is."""
+    """Make an argument hashable: a row is known by its primary key, and a list by its members."""
+    if isinstance(argument, list | tuple):
+        return tuple(map(_identify, argument))
     return inspect(argument, raiseerr=True).key if isinstance(argument, SQLModel) else argument
