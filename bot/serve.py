@@ -60,7 +60,7 @@ from handlers.i18n import set_default_language, translator
 from handlers.intents.preloading import preload_indexes
 from models.people.queries.zalo_consent import ZALO_KINDS
 from models.people.tables import AddressKind
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.restores import redate_future_restore
 
 if TYPE_CHECKING:
@@ -108,7 +108,7 @@ def schedule_silence_alarm(app: App, config: Config) -> SilenceAlarm:
 
 def schedule_preloading(app: App) -> None:
     """Have the app build the indexes for typed requests, outside the database's thread."""
-    preload = partial(asyncio.to_thread, preload_indexes, local_date(app.clock()))
+    preload = partial(asyncio.to_thread, preload_indexes, get_local_date(app.clock()))
     soon = DateTrigger(system_clock() + PRELOAD_AFTER, timezone="UTC")
     app.jobs.add_job("preload", preload, soon)
 

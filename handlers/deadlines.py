@@ -23,11 +23,11 @@ from handlers.grammar.sentence import Sentence
 from handlers.grammar.time_phrases import read_time_alone
 from models.shared.dates import (
     LONGEST,
+    convert_to_local,
     end_of_day,
-    local_date,
+    get_local_date,
     parse_moment,
     round_up_to_minute,
-    to_local_time,
 )
 from models.shared.refusals import NotADate, Refusal
 from models.year.rules.steps import USUAL_HOUR
@@ -66,12 +66,12 @@ def read_extension(words: Sentence, present: datetime, now: datetime) -> datetim
         (hour,) = words.list_values(HOUR)
         length = timedelta(hours=hour.hour, minutes=hour.minute)
     elif not length:
-        return read_moment(words, now, DEADLINE_HOURS, local_date(present))
+        return read_moment(words, now, DEADLINE_HOURS, get_local_date(present))
     elif DAY in slots or HOUR in slots:
         return None
 
     deadline = present + length
-    is_whole_day = deadline == end_of_day(local_date(deadline))
+    is_whole_day = deadline == end_of_day(get_local_date(deadline))
     return deadline if is_whole_day else round_up_to_minute(deadline)
 
 
@@ -108,7 +108,7 @@ def rewrite_end(text: str, start: datetime, now: datetime) -> str:
 
     with suppress(Refusal):
         end = parse_deadline(text, now)
-        if local_date(end) == local_date(start):
+        if get_local_date(end) == get_local_date(start):
             return _write_moment(end)
     return text
 
@@ -124,9 +124,9 @@ def _rewrite(text: str, now: datetime, hours: dict[str, time]) -> str:
 
 
 def _write_moment(moment: datetime) -> str:
-    if moment == end_of_day(local_date(moment)):
-        return f"{local_date(moment):%d/%m/%Y}"
-    return f"{to_local_time(moment):%H:%M %d/%m/%Y}"
+    if moment == end_of_day(get_local_date(moment)):
+        return f"{get_local_date(moment):%d/%m/%Y}"
+    return f"{convert_to_local(moment):%H:%M %d/%m/%Y}"
 
 
 def _is_worded(text: str, now: datetime) -> bool:

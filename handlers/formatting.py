@@ -15,7 +15,7 @@ from models.people.tables import ClusterKind, Office, Role
 from models.reminders.rules.plan import Sent
 from models.scoring.queries.period import PeriodState
 from models.scoring.tables import PeriodCode
-from models.shared.dates import days_between, local_date
+from models.shared.dates import count_days_between, get_local_date
 
 
 def bold(words: str | Markup) -> Markup:
@@ -72,7 +72,7 @@ def period_of(period: PeriodState, t: Translator) -> Markup:
 
 def describe_overdue(due_at: datetime, now: datetime, t: Translator) -> Markup:
     """Say by how many days a deadline has passed; on its own day, only that it has."""
-    days = days_between(due_at, now)
+    days = count_days_between(due_at, now)
     if not days:
         return t("overdue")
     return t.n("overdue by %(count)s day", "overdue by %(count)s days", days)
@@ -80,7 +80,7 @@ def describe_overdue(due_at: datetime, now: datetime, t: Translator) -> Markup:
 
 def describe_time_left(due_at: datetime, now: datetime, t: Translator) -> Markup:
     """Say how many days are left, or by how many the deadline has passed."""
-    days = days_between(now, due_at)
+    days = count_days_between(now, due_at)
     if now > due_at:
         return describe_overdue(due_at, now, t)
     return t.n("%(count)s day to go", "%(count)s days to go", days) if days else t("today")
@@ -92,7 +92,7 @@ def format_deadline(
     """Format a deadline with the days that are left or overdue; a suggested date is only named."""
     if is_suggested:
         return t("Expected: %(day)s", day=t.day(due_at, now))
-    days = days_between(now, due_at)
+    days = count_days_between(now, due_at)
     when = t.moment(due_at)
     if now > due_at:
         return t("Due %(when)s (%(late)s)", when=when, late=describe_overdue(due_at, now, t))
@@ -199,7 +199,7 @@ def describe_absence(t: Translator, since: datetime, until: datetime) -> Markup:
         return t("The system was down briefly at %(when)s.", when=t.moment(until))
     return t(
         "The system was down from %(since)s to %(until)s.",
-        since=t.time(since) if local_date(since) == local_date(until) else t.moment(since),
+        since=t.time(since) if get_local_date(since) == get_local_date(until) else t.moment(since),
         until=t.moment(until),
     )
 

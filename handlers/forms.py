@@ -14,9 +14,9 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime
 from typing import Any, Generic, NamedTuple, TypeVar
 
-from models.shared.dates import ZONE, local_date
+from models.shared.dates import ZONE, get_local_date
 from models.shared.refusals import Refusal, UnknownButton
-from models.shared.text import one_line
+from models.shared.text import clean_line
 
 Draft = TypeVar("Draft", bound=Any)
 
@@ -55,7 +55,7 @@ class Field(Generic[Draft]):
 
 def make_line_reader(limit: int) -> Callable[[str, Any, datetime], str]:
     """Return a field's reader for one line of at most `limit` characters."""
-    return lambda text, _draft, _now: one_line(text, limit)
+    return lambda text, _draft, _now: clean_line(text, limit)
 
 
 def format_as_typed(answer: Any) -> str:
@@ -99,7 +99,7 @@ class Form(Generic[Draft]):
         """Return the draft with a field's typed answer, and with what follows from it."""
         field = self.field(name)
         answer = field.read(text, draft, now)
-        return field.follows(replace(draft, **{name: answer}), local_date(now))
+        return field.follows(replace(draft, **{name: answer}), get_local_date(now))
 
     def filled(
         self, draft: Draft, texts: Mapping[str, str], now: datetime, empty: Iterable[str] = ()

@@ -135,7 +135,7 @@ def add_form_faults(
     shown: Screen, texts: Mapping[str, str], wrong: Mapping[str, Refusal], t: Translator
 ) -> Screen:
     """Return a page's form with each refused text in its field, and the reasons on top."""
-    reasons = {name: refusal.said(t) for name, refusal in wrong.items()}
+    reasons = {name: refusal.describe(t) for name, refusal in wrong.items()}
     fields = tuple(
         replace(
             field,

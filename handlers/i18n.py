@@ -26,7 +26,7 @@ from babel.messages.pofile import read_po
 from babel.numbers import format_decimal
 from markupsafe import Markup, escape
 
-from models.shared.dates import local_date, to_local_time
+from models.shared.dates import convert_to_local, get_local_date
 from models.shared.points import round_points
 from models.shared.text import is_placeholder_name
 from models.shared.years import YearKind
@@ -202,7 +202,7 @@ class Translator:
 
     def time(self, moment: datetime, zone: tzinfo | None = None) -> str:
         """Format the hour and minute in Vietnam, or in `zone`: "17:00"."""
-        there = moment.astimezone(zone) if zone else to_local_time(moment)
+        there = moment.astimezone(zone) if zone else convert_to_local(moment)
         return _format_minute(there.hour, there.minute, self.locale)
 
     def moment(self, moment: datetime) -> str:
@@ -364,4 +364,4 @@ def compile_catalogue(file: BinaryIO) -> NullTranslations:
 
 
 def _day_of(moment: When) -> date:
-    return local_date(moment) if isinstance(moment, datetime) else moment
+    return get_local_date(moment) if isinstance(moment, datetime) else moment

@@ -20,7 +20,7 @@ from handlers.upload import Upload as Upload  # noqa: PLC0414 - handlers import 
 from models.people.access import Actor, Seat, get_year_kind
 from models.people.refusals import NoSeat, Stranger
 from models.people.tables import identify_channel
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import FileNotExpected, TextTooLong, UnknownButton
 from models.shared.years import YearKind
 from models.voting.ballot_sealing import Keys, NoKeys
@@ -127,7 +127,7 @@ class Turn:
     @property
     def today(self) -> date:
         """The date in Vietnam."""
-        return local_date(self.now)
+        return get_local_date(self.now)
 
     def year_kind(self, cluster_id: int) -> YearKind:
         """Return the kind of year of one of the actor's clusters. Raises NotYourCluster."""
@@ -135,7 +135,7 @@ class Turn:
 
     def this_year(self, cluster_id: int) -> int:
         """Return today's year in one of the actor's clusters. Raises NotYourCluster."""
-        return self.year_kind(cluster_id).year_of(self.today)
+        return self.year_kind(cluster_id).get_year(self.today)
 
     @property
     def written(self) -> datetime:

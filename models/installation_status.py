@@ -10,8 +10,8 @@ from sqlmodel import Session, col
 
 from models.people.queries.logins import map_unused_code_expiries
 from models.people.queries.push import DeliveryFault, list_delivery_faults
-from models.people.tables import Account, Cluster, Mandate, Membership, has_account, valid_on
-from models.shared.dates import local_date
+from models.people.tables import Account, Cluster, Mandate, Membership, has_account, is_valid_on
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import (
     IS_WAITING,
     Card,
@@ -81,7 +81,7 @@ def load_overview(session: Session, now: datetime) -> Overview:
         return int(session.execute(query).scalar_one())
 
     return Overview(
-        clusters=_clusters(session, now),
+        clusters=_list_cluster_states(session, now),
         unreachable=many(select_columns(func.count(col(Account.unreachable_at)))),
         updates_waiting=updates[0],
         updates_since=updates[1],
@@ -99,12 +99,14 @@ def load_overview(session: Session, now: datetime) -> Overview:
     )
 
 
-def _clusters(session: Session, now: datetime) -> tuple[ClusterState, ...]:
+def _list_cluster_states(session: Session, now: datetime) -> tuple[ClusterState, ...]:
     """Count each cluster's units and people; sort by code, with 2 before 10."""
-    today = local_date(now)
+    today = get_local_date(now)
     clusters = session.execute(select_columns(Cluster.id, Cluster.code, Cluster.name)).all()
     members = session.execute(
-        select_columns(Membership.cluster_id, Membership.unit_id).where(valid_on(Membership, today))
+        select_columns(Membership.cluster_id, Membership.unit_id).where(
+            is_valid_on(Membership, today)
+        )
     ).all()
     people = session.execute(
         select_columns(
@@ -112,7 +114,7 @@ def _clusters(session: Session, now: datetime) -> tuple[ClusterState, ...]:
             Mandate.cluster_id,
             Mandate.unit_id,
             has_account(Mandate.person_id).label("joined"),
-        ).where(valid_on(Mandate, today))
+        ).where(is_valid_on(Mandate, today))
     ).all()
     coded = map_unused_code_expiries(session, None, now)
     units_of = defaultdict[int, set[int]](set)

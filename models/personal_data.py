@@ -17,7 +17,7 @@ from models.elections.tables import Handover
 from models.meetings.tables import Presence
 from models.people.actions.name_erasure import replace_in_screens
 from models.people.queries.logins import map_unused_code_expiries
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.people.queries.paper_mails import list_paper_mails
 from models.people.refusals import StillSpeaks
 from models.people.rules.consent import ConsentState
@@ -39,7 +39,7 @@ from models.people.tables import (
 from models.pledges.tables import AgreementWord, Registration
 from models.schema import METADATA
 from models.shared.audit import Audit, write_audit_entry
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import (
     Card,
     Inbox,
@@ -198,7 +198,7 @@ def load_personal_data(
         locale=person.locale,
         zone=person.zone,
         quiet=(person.quiet_from, person.quiet_to),
-        seats=_seats(session, person_id, now),
+        seats=_list_seats(session, person_id, now),
         ways=tuple(WayIn(a.channel, a.user_id, a.made_at, a.unreachable_at) for a in accounts),
         devices=tuple((device.kind, device.made_at, device.seen_at) for device in devices),
         addresses=(*((row.kind.value, row.address or row.asked) for row in address_rows), *pushed),
@@ -214,8 +214,8 @@ def load_personal_data(
             )
             for letter in letters
         ),
-        work=() if brief else _work(session, person_id),
-        papers=() if brief else _papers(session, person_id),
+        work=() if brief else _count_work(session, person_id),
+        papers=() if brief else _list_naming_papers(session, person_id),
         reminders=tuple(
             (letter.not_before, letter.params["text"])
             for letter in letters
@@ -227,7 +227,7 @@ def load_personal_data(
     )
 
 
-def _seats(session: Session, person_id: int, now: datetime) -> tuple[SeatHeld, ...]:
+def _list_seats(session: Session, person_id: int, now: datetime) -> tuple[SeatHeld, ...]:
     rows = session.exec(
         select(Mandate, Cluster.name)
         .join(Cluster, col(Cluster.id) == Mandate.cluster_id)
@@ -235,7 +235,7 @@ def _seats(session: Session, person_id: int, now: datetime) -> tuple[SeatHeld, .
         .order_by(col(Mandate.from_on).desc(), col(Mandate.id).desc())
     ).all()
     units = [mandate.unit_id for mandate, _ in rows if mandate.unit_id]
-    names = unit_names(session, units, local_date(now))
+    names = map_unit_names(session, units, get_local_date(now))
     codes: dict[int, datetime] = {}
     for cluster_id in {mandate.cluster_id for mandate, _ in rows}:
         codes |= map_unused_code_expiries(session, cluster_id, now)
@@ -254,7 +254,7 @@ def _seats(session: Session, person_id: int, now: datetime) -> tuple[SeatHeld, .
     )
 
 
-def _subjects() -> dict[str, str]:
+def _map_table_subjects() -> dict[str, str]:
     """Map each table's name to its subject, such as `voting`."""
     registry: Any = SQLModel
     packages = {
@@ -264,16 +264,16 @@ def _subjects() -> dict[str, str]:
     return {table: _COUNTED_UNDER.get(package, package) for table, package in packages.items()}
 
 
-def _naming(table: Table) -> list[Any]:
+def _list_person_columns(table: Table) -> list[Any]:
     """List the columns of a table that refer to a person."""
     return [column for column in table.columns if column.references(METADATA.tables["person"].c.id)]
 
 
-def _work(session: Session, person_id: int) -> tuple[Work, ...]:
-    subjects = _subjects()
+def _count_work(session: Session, person_id: int) -> tuple[Work, ...]:
+    subjects = _map_table_subjects()
     done = dict[str, int]()
     for name, table in METADATA.tables.items():
-        person_columns = _naming(table)
+        person_columns = _list_person_columns(table)
         if not person_columns or name in OWN:
             continue
         mine = or_(*(column == person_id for column in person_columns))
@@ -285,7 +285,7 @@ def _work(session: Session, person_id: int) -> tuple[Work, ...]:
     return tuple(Work(subject, count) for subject, count in done.items() if count)
 
 
-def _papers(session: Session, person_id: int) -> tuple[str, ...]:
+def _list_naming_papers(session: Session, person_id: int) -> tuple[str, ...]:
     def stands(column: Any) -> bool:
         rows = session.execute(select_columns(column).where(column == person_id).limit(1))
         return rows.first() is not None
@@ -300,7 +300,7 @@ def erase_person(session: Session, person_id: int, called: str, now: datetime) -
     settings. The name becomes `called` unless a paper of the cluster names the person. Work done
     for units stays attributed to them. Raises StillSpeaks while they represent a unit.
     """
-    today = local_date(now)
+    today = get_local_date(now)
     before = load_personal_data(session, person_id, now)
     if any(seat.to_on is None or seat.to_on >= today for seat in before.seats):
         raise StillSpeaks(before.name)
@@ -349,14 +349,14 @@ def erase_person(session: Session, person_id: int, called: str, now: datetime) -
     ):
         setattr(person, name, getattr(plain, name))
     if not before.papers:
-        _unname(session, person_id)
+        _remove_name(session, person_id)
         replace_in_screens(session, person_id, before.name, called)
         _rename_in_voter_notes(session, before, called)
     write_audit_entry(session, now, "forgotten", f"person:{person_id}")
     return before
 
 
-def _unname(session: Session, person_id: int) -> None:
+def _remove_name(session: Session, person_id: int) -> None:
     """Remove a person's name from their mandates and from the audit log."""
     things = [f"person:{person_id}"]
     for mandate in session.exec(select(Mandate).where(Mandate.person_id == person_id)).all():

@@ -97,7 +97,7 @@ def list_required_files(session: Session) -> frozenset[str]:
     return frozenset(file_hashes)
 
 
-def known_files(session: Session) -> frozenset[str]:
+def list_known_files(session: Session) -> frozenset[str]:
     """List the hashes of all files that a row or an unsent draft refers to.
 
     Removed evidence keeps its row, and so its file. Cards hold unsent work, such as the file of an

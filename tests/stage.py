@@ -26,13 +26,13 @@ from bot.zalo.channel import ZaloChats
 from bot.zalo.quota import Quota
 from models.people import access
 from models.people.actions import joining, mandates
-from models.people.queries.members import list_representatives, member_units
+from models.people.queries.members import list_member_units, list_representatives
 from models.people.tables import Cluster, Role
 from models.reminders.queries import load_snapshots
 from models.scoring.actions import period as period_act
-from models.scoring.queries.progress_board import latest_period
+from models.scoring.queries.progress_board import find_latest_period
 from models.scoring.tables import PeriodCode
-from models.shared.dates import ZONE, end_of_day, local_date
+from models.shared.dates import ZONE, end_of_day, get_local_date
 from models.shared.messaging_tables import Alarm, Letter
 from tests.databases import CLUSTER, AtOnce, share_statements
 from tests.inprocess import InProcess
@@ -211,8 +211,8 @@ class Stage:
 
     def _mandate(self, session, unit, role, cluster):
         row = session.exec(select(Cluster).where(Cluster.code == cluster)).one()
-        today = local_date(self.clock())
-        units = {unit.unit_id: unit.name for unit in member_units(session, row.id, today)}
+        today = get_local_date(self.clock())
+        units = {unit.unit_id: unit.name for unit in list_member_units(session, row.id, today)}
         for speaker in list_representatives(session, row.id, today):
             if speaker.role == role and unit in units.get(speaker.unit_id, ""):
                 return speaker.mandate_id
@@ -243,7 +243,9 @@ class Stage:
         """What using an invitation does, without the talk about it (which has tests of its own)."""
         now, mandate = self.clock(), self._mandate(session, unit, role, cluster)
         code = mandates.create_invitation(session, None, mandate, now, self.rng)
-        invitation = joining.load_invitation_for_code(session, user_id, code, now, local_date(now))
+        invitation = joining.load_invitation_for_code(
+            session, user_id, code, now, get_local_date(now)
+        )
         joining.accept_invitation(session, user_id, invitation.invitation_id, now)
         session.execute(
             delete(Letter).where(col(Letter.key).startswith(f"seat-changed:{mandate}:"))
@@ -259,12 +261,12 @@ class Stage:
         def work(session):
             row = session.exec(select(Cluster).where(Cluster.code == cluster)).one()
             now = self.clock()
-            for speaker in list_representatives(session, row.id, local_date(now)):
-                me = access.load_person_as_actor(session, speaker.person_id, local_date(now))
+            for speaker in list_representatives(session, row.id, get_local_date(now)):
+                me = access.load_person_as_actor(session, speaker.person_id, get_local_date(now))
                 if any(access.has_right(seat, access.Right.RUN) for seat in me.seats):
-                    due = end_of_day(local_date(now + timedelta(days=days)))
+                    due = end_of_day(get_local_date(now + timedelta(days=days)))
                     return period_act.open_period(
-                        session, me, row.id, local_date(now).year, code, due, grace, now
+                        session, me, row.id, get_local_date(now).year, code, due, grace, now
                     )
             raise LookupError("no head")
 
@@ -275,7 +277,7 @@ class Stage:
 
         def work(session):
             row = session.exec(select(Cluster).where(Cluster.code == cluster)).one()
-            return latest_period(session, row.id)
+            return find_latest_period(session, row.id)
 
         return self.do(work)
 
@@ -289,7 +291,7 @@ class Stage:
                 steps = [
                     slot.at
                     for duty in book.duties
-                    for slot in book.steps(duty, ZONE.key)
+                    for slot in book.list_steps(duty, ZONE.key)
                     if slot.at > now
                 ]
                 assert alarms[cluster_id] <= min(steps, default=alarms[cluster_id])

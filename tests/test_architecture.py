@@ -73,7 +73,7 @@ def example_of(refusal):
 @pytest.mark.parametrize("locale", LOCALES)
 def test_every_refusal_can_be_said(locale):
     t = translator(locale)
-    sentences = {refusal: example_of(refusal).said(t) for refusal in all_refusals()}
+    sentences = {refusal: example_of(refusal).describe(t) for refusal in all_refusals()}
 
     assert len(sentences) > 200
     assert [refusal.__name__ for refusal, words in sentences.items() if not words.strip()] == []

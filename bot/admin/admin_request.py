@@ -172,12 +172,12 @@ class AdminPage:
                 raise LostByRestore
             return await self.act(visit)
         except Refusal as refusal:
-            visit.error = refusal.said(visit.t)
+            visit.error = refusal.describe(visit.t)
         return await self._show(visit)
 
     async def _show(self, visit: Visit) -> Response:
         try:
             return await self.show(visit)
         except Refusal as refusal:
-            visit.error = refusal.said(visit.t)
+            visit.error = refusal.describe(visit.t)
             return await self.fallback(visit) if self.fallback else visit.page("refused")

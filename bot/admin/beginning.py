@@ -11,18 +11,18 @@ from models.admin.refusals import AdministratorsOnly
 from models.admin.tables import AdminRole
 from models.people.rules.beginning import Beginning, list_beginnings, read_beginning
 from models.people.tables import Cluster
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.year.actions.beginning import correct_beginning
 from models.year.queries.beginning import load_beginning
 
 
 async def show_choices(visit: Visit) -> Response:
     """Ask again what comes next."""
-    today = local_date(visit.now)
+    today = get_local_date(visit.now)
 
     def load(session: Session) -> tuple[Cluster, Beginning]:
         cluster = find_cluster(visit, session)
-        return cluster, load_beginning(session, cluster.id).as_of(today)
+        return cluster, load_beginning(session, cluster.id).narrow_to_day(today)
 
     cluster, chosen = await visit.run(load)
     choices = list_beginnings(today)
@@ -31,7 +31,7 @@ async def show_choices(visit: Visit) -> Response:
 
 async def take_choice(visit: Visit) -> Response:
     """Correct the choice. Once the head has joined, the standing body's desk may not."""
-    today = local_date(visit.now)
+    today = get_local_date(visit.now)
     chosen = read_beginning(visit.get("next"), today)
 
     def correct(session: Session) -> str:

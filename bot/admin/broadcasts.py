@@ -28,9 +28,9 @@ from models.admin.refusals import (
 )
 from models.meetings.rules import read_start
 from models.people.tables import Cluster
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import DateInPast, NoSuchDay, NotADate, Refusal, UnknownButton
-from models.shared.text import WORDS_AT_MOST, many_lines, sort_key
+from models.shared.text import WORDS_AT_MOST, clean_lines, sort_key
 from models.shared.years import find_common_kind
 from models.year.queries.open_conferences import YearConference, list_open_conferences
 
@@ -66,7 +66,7 @@ async def apply_to_each(
         except Refusal as refusal:
             if len(clusters) == 1:
                 raise
-            results.append((cluster, refusal.said(visit.t)))
+            results.append((cluster, refusal.describe(visit.t)))
     if [outcome for _, outcome in results] == [OfferOutcome.APPLIED]:
         return redirect_to(f"/cum/{clusters[0].code}")
     return visit.page("outcomes", results=results, Outcome=OfferOutcome)
@@ -108,7 +108,7 @@ def _read_day(visit: Visit) -> datetime:
     except DateInPast:
         raise ConferenceDayPast from None
     except (NotADate, NoSuchDay):
-        example = visit.t.date(local_date(visit.now) + timedelta(days=30))
+        example = visit.t.date(get_local_date(visit.now) + timedelta(days=30))
         raise ConferenceDayUnread(str(example)) from None
 
 
@@ -134,7 +134,7 @@ def _list_conferences(
 ) -> list[YearConference]:
     conferences = []
     for cluster in select_same_kind(clusters):
-        conferences += list_open_conferences(session, cluster.id, local_date(at), now)
+        conferences += list_open_conferences(session, cluster.id, get_local_date(at), now)
     return list(dict.fromkeys(conferences))
 
 
@@ -167,7 +167,7 @@ async def ask_for_notice(visit: Visit) -> Response:
 async def take_notice(visit: Visit) -> Response:
     """Send the notice. Submitting the form again does not send it twice."""
     clusters = await load_chosen(visit)
-    text = many_lines(visit.get("text"))
+    text = clean_lines(visit.get("text"))
     key = hashlib.sha256(f"{visit.get('form')}:{text}".encode()).hexdigest()[:24]
     return await apply_to_each(
         visit,

@@ -25,7 +25,7 @@ from models.admin.queries.results import list_results
 from models.people.actions.channels.zalo_plan import list_reported_limits
 from models.people.tables import AddressKind
 from models.shared.channel_status import NEARLY_SPENT, list_silent_channels, load_proof
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.hearing import list_unheard_channels
 from models.shared.years import find_common_kind
 
@@ -33,7 +33,7 @@ LIMITS_SHOWN_FOR = timedelta(days=7)
 
 
 def _choose_year(visit: Visit, session: Session) -> tuple[list[int], int]:
-    years, usual = list_years(session, local_date(visit.now))
+    years, usual = list_years(session, get_local_date(visit.now))
     wanted = visit.request.query_params.get("nam")
     return years, next((year for year in years if str(year) == wanted), usual)
 
@@ -102,7 +102,7 @@ async def show_desk(visit: Visit) -> Response:
 async def export_results(visit: Visit) -> Response:
     """Download a workbook of a year's rankings and proposed honours."""
     _, year = await visit.run(partial(_choose_year, visit))
-    results = await visit.run(partial(list_results, year=year, today=local_date(visit.now)))
+    results = await visit.run(partial(list_results, year=year, today=get_local_date(visit.now)))
     content = await asyncio.to_thread(build_results_workbook, results, year, visit.t)
     return respond_with_file(
         build_file_name("tong-hop-ket-qua-thi-dua", "", str(year), "xlsx"), content

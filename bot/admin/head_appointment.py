@@ -9,9 +9,9 @@ from handlers.formatting import office_name
 from models.admin.actions.clusters import lock_administration
 from models.admin.refusals import HeadNotChosen
 from models.elections.actions.succession import appoint_head
-from models.people.queries.members import MemberUnit, member_units
+from models.people.queries.members import MemberUnit, list_member_units
 from models.people.tables import Cluster, Office
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 
 
 async def name_head(visit: Visit) -> Response:
@@ -34,7 +34,7 @@ async def name_head(visit: Visit) -> Response:
 async def _confirm_appointment(visit: Visit, unit_id: int) -> Response:
     def load(session: Session) -> tuple[Cluster, tuple[MemberUnit, ...]]:
         cluster = find_cluster(visit, session)
-        return cluster, member_units(session, cluster.id, local_date(visit.now))
+        return cluster, list_member_units(session, cluster.id, get_local_date(visit.now))
 
     cluster, units = await visit.run(load)
     chosen = next((unit for unit in units if unit.unit_id == unit_id), None)

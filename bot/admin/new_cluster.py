@@ -21,8 +21,8 @@ from models.people.rules.beginning import (
     read_beginning,
 )
 from models.people.rules.unit_change import NAME_LIMIT
-from models.shared.dates import local_date
-from models.shared.text import one_line
+from models.shared.dates import get_local_date
+from models.shared.text import clean_line
 
 
 async def show_form(visit: Visit) -> Response:
@@ -32,7 +32,7 @@ async def show_form(visit: Visit) -> Response:
     return visit.page(
         "new_cluster",
         council=visit.t("Emulation and Commendation Council"),
-        choices=list_beginnings(local_date(visit.now)),
+        choices=list_beginnings(get_local_date(visit.now)),
     )
 
 
@@ -44,8 +44,8 @@ def _show_units(visit: Visit, form: UnitForm) -> Response:
 
 async def take_form(visit: Visit) -> Response:
     """Read the list, or create the cluster."""
-    name, council = (one_line(visit.get(field), NAME_LIMIT) for field in ("name", "council"))
-    first = read_beginning(visit.get("next"), local_date(visit.now))
+    name, council = (clean_line(visit.get(field), NAME_LIMIT) for field in ("name", "council"))
+    first = read_beginning(visit.get("next"), get_local_date(visit.now))
     if visit.get("step") != "create":
         if namesake := await visit.run(partial(find_namesake, name=name)):
             raise ClusterNameTaken(namesake.name)

@@ -16,7 +16,7 @@ from bot.database import Database
 from bot.disk_space import measure_free
 from bot.installation_folder import is_in_installation
 from bot.logs import LOG
-from models.shared.dates import ZONE, to_local_time
+from models.shared.dates import ZONE, convert_to_local
 
 _START = "nightly-%Y-%m-%d-%H%M%S"
 _NAME = re.compile(
@@ -39,7 +39,7 @@ class NightlyBackup:
 def name_backup(mark: str, now: datetime, *, complete: bool) -> str:
     """Return the file name of a nightly backup."""
     ending = "" if complete else "-incomplete"
-    return f"{to_local_time(now).strftime(_START)}-{mark}{ending}.tar"
+    return f"{convert_to_local(now).strftime(_START)}-{mark}{ending}.tar"
 
 
 def list_backups(config: Config, database: Database, now: datetime) -> list[NightlyBackup]:

@@ -21,7 +21,7 @@ from bot.disk_space import LOW_BELOW
 from bot.logs import LOG, log_error
 from bot.refusals import NoRoomForBackup
 from bot.scheduler import Scheduler, repeat_every
-from models.shared.dates import to_local_time
+from models.shared.dates import convert_to_local
 
 NIGHT_HOUR = 2
 CHECK_EVERY = timedelta(minutes=15)
@@ -99,7 +99,7 @@ async def watch_sign_outs(config: Config, database: Database, clock: Clock) -> A
 
 
 def _is_due(config: Config, database: Database, now: datetime) -> bool:
-    night = to_local_time(now).replace(hour=NIGHT_HOUR, minute=0, second=0, microsecond=0)
+    night = convert_to_local(now).replace(hour=NIGHT_HOUR, minute=0, second=0, microsecond=0)
     if night > now:
         night -= timedelta(days=1)
     newest = find_newest_backup(config, database, now)

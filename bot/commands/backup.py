@@ -46,14 +46,14 @@ def backup(
 def _write(path: Path | None) -> None:
     from bot.backups.create import back_up
     from bot.refusals import NoDatabaseYet
-    from models.shared.dates import to_local_time
+    from models.shared.dates import convert_to_local
 
     config = load_config_or_exit(storage_only=True)
     t = get_translator()
     if path is None:
         # `sudo -u` keeps the caller's working folder, where a service's user may not write.
         folder = Path() if os.access(".", os.W_OK | os.X_OK) else config.backup_dir
-        path = folder / f"thidua-{to_local_time(read_time()):%Y-%m-%d-%H%M%S}.tar"
+        path = folder / f"thidua-{convert_to_local(read_time()):%Y-%m-%d-%H%M%S}.tar"
     with open_database(config) as database:
         if not read_revision(database):
             raise NoDatabaseYet(config.sqlite_path or Path("DATABASE_URL"))

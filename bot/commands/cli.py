@@ -184,7 +184,7 @@ def run_bot(
         except PortTaken as taken:
             if config.telegram_token is None:
                 raise
-            print_line(taken.said(t), to=err)  # people still come by Telegram
+            print_line(taken.describe(t), to=err)  # people still come by Telegram
         if config.sqlite_path and not config.sqlite_path.exists():
             require_installation_folder()
         with lock_sqlite_file(config.sqlite_path):
@@ -275,9 +275,9 @@ def files_sweep(
     with exit_on_error(), open_migrated_database(config := load_config_or_exit()) as database:
         from bot.clock import system_clock
         from bot.files.store import Store
-        from models.schema import known_files
+        from models.schema import list_known_files
 
-        known = database.do(known_files)
+        known = database.do(list_known_files)
         now = system_clock()
         swept = Store(config.files_dir).sweep(known, now - timedelta(days=days))
     t = get_translator()

@@ -32,15 +32,15 @@ from bot.files.roster_year import find_beginning, fit_defaults
 from bot.refusals import FaultyFileError
 from handlers.i18n import Translator
 from models.admin.rules.roster_defaults import RosterDefaults
-from models.people.actions.roster_people import people_changes
-from models.people.actions.roster_units import KnownUnit, refuse_outdated, units_left_out
+from models.people.actions.roster_people import preview_people_changes
+from models.people.actions.roster_units import KnownUnit, list_units_left_out, refuse_outdated
 from models.people.queries.roster import list_unjoined_codes
 from models.people.rules.beginning import (
     Beginning,
 )
 from models.people.rules.roster import read_roster
 from models.people.rules.roster_people import PeopleChanges
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 
 Data = dict[str, Any]
 
@@ -64,11 +64,11 @@ class Take:
             database.do(partial(refuse_outdated, roster=read_roster(data)))
         refused = ask_about_shared_units(database, read, sure=self.same_units, look=self.check)
         t = get_translator()
-        today = local_date(now)
+        today = get_local_date(now)
         for data in read:
             code = data["cluster"]["code"]
             roster = read_roster(data)
-            look = partial(people_changes, roster=roster, now=now)
+            look = partial(preview_people_changes, roster=roster, now=now)
             changes = database.do(look)
             same = self.same_people or (not self.check and ask_if_names_corrected(code, changes, t))
             if same:
@@ -86,7 +86,7 @@ class Take:
             database.do(partial(import_cluster, data=data, now=now, same_people=same))
             beginning = database.do(partial(find_beginning, code=code))
             if beginning and (beginning != before or roster.cluster.first_step):
-                print_line(_describe_beginning(code, beginning.as_of(today), t), to=err)
+                print_line(_describe_beginning(code, beginning.narrow_to_day(today), t), to=err)
             count = partial(count_members, code=code, year=roster.cluster.year, today=today)
             members = database.do(count)
             print_line(f"{code}: {members} units")  # for programs to read, so never translated
@@ -95,7 +95,7 @@ class Take:
 def _print_units_left_out(database: Database, data: Data, today: date, t: Translator) -> None:
     """Name the members that a file omits, and say on standard error how to remove each."""
     code = data["cluster"]["code"]
-    left_out = database.do(partial(units_left_out, roster=read_roster(data), today=today))
+    left_out = database.do(partial(list_units_left_out, roster=read_roster(data), today=today))
     stored = database.do(partial(find_stored_roster, data=data)) if left_out else None
     if stored is None:
         return
@@ -111,7 +111,7 @@ def _describe_beginning(code: str, beginning: Beginning, t: Translator) -> str:
         "%(code)s: begins with “%(beginning)s”. A roster chooses this by next (start or review) "
         "and year_kind (calendar or school).",
         code=code,
-        beginning=beginning.said(t),
+        beginning=beginning.describe(t),
     )
     return line.unescape()
 

@@ -11,7 +11,7 @@ from bot.files.store import Store
 from bot.installation_folder import find_installation_folder
 from handlers.i18n import Translator
 from models.people.tables import Cluster
-from models.schema import known_files
+from models.schema import list_known_files
 from models.scoring.tables import Evidence, Period, Sheet
 
 MEGABYTE = 10**6
@@ -22,7 +22,7 @@ def disk_report(database: Database, config: Config, t: Translator) -> list[str]:
     store = Store(config.files_dir)
     sizes = {path.name: path.stat().st_size for path in store.root.glob("??/*")}
     evidence = database.do(_evidence)
-    known = database.do(known_files)
+    known = database.do(list_known_files)
     of = {
         where: sum(sizes.get(file_hash, 0) for file_hash in files)
         for where, files in evidence.items()

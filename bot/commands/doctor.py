@@ -84,7 +84,7 @@ async def run_checks() -> list[Finding]:
     """Run all checks, skipping those that depend on something broken."""
     home = find_installation_folder()
     if is_relocating(home):
-        message = RelocationUnfinished(home).said(get_translator()).unescape()
+        message = RelocationUnfinished(home).describe(get_translator()).unescape()
         return [Finding(t("folder"), good=False, said=message)]
     try:
         config = load_config()
@@ -198,7 +198,8 @@ def _open_votes_keys(config: Config) -> list[Finding]:
         faults = database.do(partial(list_key_faults, keys_dir=config.keys_dir))
     translator = get_translator()
     return [
-        Finding(t("keys"), good=False, said=fault.said(translator).unescape()) for fault in faults
+        Finding(t("keys"), good=False, said=fault.describe(translator).unescape())
+        for fault in faults
     ]
 
 
@@ -216,7 +217,9 @@ def _database(config: Config) -> Finding:
             elif revision < NEWEST:
                 database.check_migration()
     except Refusal as refusal:
-        return Finding(t("database"), good=False, said=refusal.said(get_translator()).unescape())
+        return Finding(
+            t("database"), good=False, said=refusal.describe(get_translator()).unescape()
+        )
     except (SQLAlchemyError, OSError) as error:
         return Finding(
             t("database"),
@@ -228,7 +231,7 @@ def _database(config: Config) -> Finding:
             ),
         )
     if revision > NEWEST:
-        newer = NewerDatabase(revision, NEWEST).said(get_translator())
+        newer = NewerDatabase(revision, NEWEST).describe(get_translator())
         return Finding(t("database"), good=False, said=str(newer))
     current = revision == NEWEST
     message = t("newest schema" if current else "old schema")

@@ -18,7 +18,7 @@ from bot.commands.terminal import (
     read_time,
     show_progress,
 )
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 
 if TYPE_CHECKING:
     from models.criteria.tables import CriteriaSet
@@ -119,7 +119,7 @@ def cluster_import(
         files = expand_document_paths(paths)
         t = terminal.get_translator()
         file_language = translator(config.language)
-        defaults = make_roster_defaults(file_language, local_date(now))
+        defaults = make_roster_defaults(file_language, get_local_date(now))
         read = list[dict[str, Any]]()
         with show_progress(t("Checking")) as told_to:
             for path in files:
@@ -147,7 +147,7 @@ def cluster_export(
         from bot.files.import_export import choose_year, export_roster_data
         from handlers.people.roster_workbook import build_roster_workbook
 
-        today = local_date(read_time())
+        today = get_local_date(read_time())
         chosen = database.do(lambda session: choose_year(session, code, year, today))
         data = database.do(lambda session: export_roster_data(session, code, chosen))
         _give(data, form, output, build_roster_workbook)
@@ -171,7 +171,7 @@ def criteria_check(path: Document, year: FileYear = None) -> None:
     Of a table of the cluster's own shape it says what is still to be settled.
     """
     config = load_config_or_exit(storage_only=True)
-    today = local_date(read_time())
+    today = get_local_date(read_time())
     with exit_on_error():
         from bot.files.criteria_conversion import report_import
         from bot.files.import_export import read_criteria
@@ -216,7 +216,7 @@ def criteria_import(
         from models.criteria.rules.editing.settings import move_to_year
 
         t = translator(config.language)
-        today = local_date(now)
+        today = get_local_date(now)
         ask = _choice if sys.stdin.isatty() else None
         with open_migrated_database(config) as database:
             chosen = database.do(
@@ -255,7 +255,7 @@ def criteria_adopt(cluster: Cluster, year: TableYear = None) -> None:
         from bot.files.import_export import adopt_newest, choose_criteria_year
 
         chosen = database.do(
-            lambda session: choose_criteria_year(session, cluster, year, local_date(now))
+            lambda session: choose_criteria_year(session, cluster, year, get_local_date(now))
         )
         row = database.do(lambda session: adopt_newest(session, cluster, chosen, now))
     _say_version(cluster, row)
@@ -270,7 +270,7 @@ def criteria_export(
         from bot.files.import_export import choose_criteria_year, export_criteria_data
         from handlers.criteria.criteria_workbook import write_criteria_workbook
 
-        today = local_date(read_time())
+        today = get_local_date(read_time())
         chosen = database.do(lambda session: choose_criteria_year(session, cluster, year, today))
         data = database.do(lambda session: export_criteria_data(session, cluster, chosen))
         _give(data, form, output, write_criteria_workbook)
@@ -284,7 +284,7 @@ def criteria_template(path: Template, year: FileYear = None) -> None:
         from bot.files.import_export import is_workbook
         from bot.files.templates import make_criteria_template
 
-        year = year or local_date(read_time()).year
+        year = year or get_local_date(read_time()).year
         _write(path, make_criteria_template(language, year, as_workbook=is_workbook(path)))
 
 

@@ -13,7 +13,7 @@ from bot.commands.terminal import (
     open_migrated_database,
     print_line,
 )
-from models.people.rules.invitation_expiry import VALID_FOR, last_day
+from models.people.rules.invitation_expiry import VALID_FOR, get_last_valid_day
 
 inviting = typer.Typer()
 
@@ -83,7 +83,7 @@ def invite(
             "%(count)s code, good once, until the end of %(day)s.",
             "%(count)s codes, each good once, until the end of %(day)s.",
             len(made),
-            day=t.date(last_day(made[0].until)),
+            day=t.date(get_last_valid_day(made[0].until)),
         )
         print_line(count, to=err)
     else:

@@ -32,7 +32,7 @@ def prepare_keys(config: Config, database: Database, *, adopt: bool) -> None:
     for fault in database.do(lambda session: list_key_faults(session, config.keys_dir)):
         if isinstance(fault, KeyOfOtherUser) and not adopt:
             raise fault
-        print_warning(fault.said(get_translator()).unescape())
+        print_warning(fault.describe(get_translator()).unescape())
     if state := choose_state_folder(config):
         move_keys_out(config.keys_dir, state)
 

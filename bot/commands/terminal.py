@@ -68,7 +68,7 @@ def load_config_or_exit(*, storage_only: bool = False, uses_proxy: bool = False)
 
     home = find_installation_folder()
     if is_relocating(home):
-        print_line(RelocationUnfinished(home).said(get_translator()).unescape(), to=err)
+        print_line(RelocationUnfinished(home).describe(get_translator()).unescape(), to=err)
         raise typer.Exit(2)
     warn_of_endangered_data()
     config = None
@@ -262,7 +262,7 @@ def _said(error: Exception) -> tuple[list[str], str]:
         case NoCriteria():
             return [], str(t("There is no adopted criteria table for %(year)s.", year=error.year))
         case Refusal():
-            return [], error.said(t).unescape()
+            return [], error.describe(t).unescape()
         case LookupError() | OSError() | ConfigError():
             return [], _describe_error(error, t)
         case SQLAlchemyError():

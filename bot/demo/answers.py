@@ -18,13 +18,13 @@ def parse_scripted_answer(state: ItemState, text: str | None) -> Answer:
     if text is None and isinstance(state.item.rule, Compared):
         text = "52/50"  # like all others, so that nobody is ahead
     if text is None:
-        return state.item.rule.best(state.item, state.target)
+        return state.item.rule.make_best_answer(state.item, state.target)
     return parse_answer(state.item, text, state.target)
 
 
 def pick_likely_answer(item: Item, rng: Random) -> Answer:
     """Return a random answer typical of a good unit; for some rule kinds, the best one."""
-    best = item.rule.best(item, None)
+    best = item.rule.make_best_answer(item, None)
     return _LIKELY[item.kind](best, rng) if item.kind in _LIKELY else best
 
 

@@ -35,9 +35,9 @@ from handlers.route import pack, url_of
 from handlers.voting.conference.hall_codes import PATH as HALL_PATH
 from models.people import access
 from models.people.actions.channels.zalo_group import link_group, make_link_code
-from models.people.queries.members import office_people
+from models.people.queries.members import list_office_people
 from models.people.tables import AddressKind
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.actions.conferences.hall_codes import make_code
 from models.voting.queries.agenda import find_running_meeting
 
@@ -137,8 +137,8 @@ def _open_group(platform: BotPlatform, window: Window, person: str) -> Window:
 def _link_group(cluster_id: int, clock: Clock, session: Session) -> None:
     """Link the group with a code, as the cluster's head would."""
     now = clock()
-    head_id = office_people(session, cluster_id, local_date(now))[0]
-    if head := access.load_person_as_actor(session, head_id, local_date(now)):
+    head_id = list_office_people(session, cluster_id, get_local_date(now))[0]
+    if head := access.load_person_as_actor(session, head_id, get_local_date(now)):
         code = make_link_code(session, head, cluster_id, now, SystemRandom())
         link_group(session, GROUP, code, now)
 
@@ -179,6 +179,6 @@ def _enter_hall(persona: Persona, window: Window, clock: Clock, session: Session
     me = load_persona_actor(session, persona, now)
     cluster_id = persona.seat.cluster.id
     meeting = find_running_meeting(session, cluster_id, now)
-    if meeting and meeting.id and access.may(me, cluster_id, access.Right.RUN):
+    if meeting and meeting.id and access.holds_right(me, cluster_id, access.Right.RUN):
         window.path = url_of(pack("chair.show", meeting.id))
         window.hall = f"{HALL_PATH}#{make_code(session, me, meeting.id, now, SystemRandom())}"

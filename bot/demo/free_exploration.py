@@ -50,7 +50,7 @@ from models.people.actions.features import set_features
 from models.people.rules.features import Feature
 from models.people.tables import Cluster
 from models.reminders.actions.due_reminders import queue_due_reminders
-from models.reminders.queries import next_deadline, next_reminder
+from models.reminders.queries import find_next_deadline, find_next_reminder_time
 from models.reminders.requested import find_next_requested_time
 from models.shared.messaging_tables import Letter, LetterState
 
@@ -140,7 +140,9 @@ async def _play(
     ):
         begin_zalo_chats(world)
         world.language_changed.append(partial(_write_in_zalo_again, world))
-        world.next_deadline = lambda: database.do(lambda session: next_deadline(session, clock()))
+        world.next_deadline = lambda: database.do(
+            lambda session: find_next_deadline(session, clock())
+        )
         world.next_reminder = lambda: database.do(partial(find_next_reminder, now=clock()))
         world.clock_moved.append(app.upkeep.force_daily_redraw)
         mark_personas_reachable(world, cast)
@@ -164,7 +166,7 @@ async def _play(
 
 def find_next_reminder(session: Session, now: datetime) -> datetime | None:
     """Return when the next reminder is due, be it a scheduled one or one that was asked for."""
-    moments = (next_reminder(session, now), find_next_requested_time(session, now))
+    moments = (find_next_reminder_time(session, now), find_next_requested_time(session, now))
     return min(filter(None, moments), default=None)
 
 

@@ -6,7 +6,7 @@ from bot.database import Database
 from bot.playground.telegram.state import World
 from models.people.outbox import invalidate_screens
 from models.people.tables import Person
-from models.shared.topic_names import person_topic
+from models.shared.topic_names import make_person_topic
 
 
 async def adopt_language(world: World, database: Database) -> None:
@@ -19,7 +19,7 @@ async def adopt_language(world: World, database: Database) -> None:
         for person in session.exec(select(Person)).all():
             if person.id and person.locale != world.language:
                 person.locale = world.language
-                invalidate_screens(session, person_topic(person.id))
+                invalidate_screens(session, make_person_topic(person.id))
 
     for user in world.people.values():
         user.language_code = world.language

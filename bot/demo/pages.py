@@ -26,7 +26,7 @@ from models.people.actions.channels.zalo_consent import allow_chat
 from models.people.actions.signing_in import devices
 from models.people.queries.zalo_consent import ZALO_KINDS
 from models.people.tables import PAGE_NUMBERS, Account, AddressKind, NotificationAddress
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 
 FRAMED_BY = "http://127.0.0.1:* http://localhost:*"
 
@@ -99,7 +99,7 @@ class Pages:
         """Return the page of somebody in Telegram, opened at first use; None if not joined."""
         async with self._opening:
             if user_id not in self._of_telegram:
-                today = local_date(self._world.clock())
+                today = get_local_date(self._world.clock())
                 me = await self._database.run(lambda x: access.find_actor(x, user_id, today))
                 if me is None:
                     return None

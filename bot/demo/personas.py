@@ -12,7 +12,12 @@ from bot.playground.telegram.state import World
 from models.people import access
 from models.people.access import Actor
 from models.people.actions import joining, mandates
-from models.people.queries.members import MemberUnit, Speaker, list_representatives, member_units
+from models.people.queries.members import (
+    MemberUnit,
+    Speaker,
+    list_member_units,
+    list_representatives,
+)
 from models.people.tables import (
     PAGE_NUMBERS,
     AddressKind,
@@ -21,7 +26,7 @@ from models.people.tables import (
     Office,
     Role,
 )
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Letter
 
 CLUSTER = "cum-10-thanh-hoa"
@@ -155,7 +160,7 @@ def invite_and_join_everybody(
 ) -> Cast:
     """Invite everybody and join them at `begun`, except those who keep a code to try."""
     personas = []
-    for seat in _seats(session, local_date(now)):
+    for seat in _seats(session, get_local_date(now)):
         if seat.key in BY_PAGE:
             user_id = PAGE_NUMBERS + 8 * (1 + list(BY_PAGE).index(seat.key))
         else:
@@ -176,7 +181,7 @@ def take_seat(
 ) -> Persona:
     """Invite a seat's person, and have them accept with this account."""
     code = mandates.create_invitation(session, None, seat.speaker.mandate_id, now, rng)
-    invitation = joining.load_invitation_for_code(session, user_id, code, now, local_date(now))
+    invitation = joining.load_invitation_for_code(session, user_id, code, now, get_local_date(now))
     joining.accept_invitation(session, user_id, invitation.invitation_id, now)
     return Persona(user_id, seat)
 
@@ -210,7 +215,7 @@ def _heads(seats: Iterator[DemoSeat]) -> list[DemoSeat]:
 def list_seats(session: Session, code: str, today: date) -> Iterator[DemoSeat]:
     """Yield the seats of a cluster, unit by unit; observers come last."""
     cluster = session.exec(select(Cluster).where(Cluster.code == code)).one()
-    units = member_units(session, cluster.id, today)
+    units = list_member_units(session, cluster.id, today)
     representatives = list_representatives(session, cluster.id, today)
     for unit in (*units, None):
         for speaker in representatives:
@@ -220,7 +225,7 @@ def list_seats(session: Session, code: str, today: date) -> Iterator[DemoSeat]:
 
 def load_persona_actor(session: Session, persona: Persona, now: datetime) -> Actor:
     """Return the persona's Actor on that day. Raises LookupError if they have not joined."""
-    me = access.find_actor(session, persona.user_id, local_date(now))
+    me = access.find_actor(session, persona.user_id, get_local_date(now))
     if me is None:
         raise LookupError("the persona has not joined")
     return me

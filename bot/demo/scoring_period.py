@@ -17,11 +17,11 @@ from models.scoring import access
 from models.scoring.actions import appraisal
 from models.scoring.actions import period as period_act
 from models.scoring.actions.sheets import sheet, submission
-from models.scoring.actions.sheets.sheet import Wanted
+from models.scoring.actions.sheets.sheet import WantedEntry
 from models.scoring.queries.progress_board import find_sheet_id
-from models.scoring.queries.sheets.sheet import sheet_view
+from models.scoring.queries.sheets.sheet import load_sheet_details
 from models.scoring.tables import PeriodCode
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import end_of_day, get_local_date
 
 Typed = Mapping[str, Mapping[str, str]]
 """Unit -> item -> the typed answer. Items left out get the best answer."""
@@ -92,9 +92,9 @@ def open_month(session: Session, month: Month, opened: int, due: int) -> Month:
         session,
         month.head(session, now),
         month.cluster_id,
-        local_date(now).year,
+        get_local_date(now).year,
         PeriodCode.YEAR_END,
-        end_of_day(local_date(month.ago(due))),
+        end_of_day(get_local_date(month.ago(due))),
         period_act.DEFAULT_GRACE_DAYS,
         now,
     )
@@ -107,11 +107,11 @@ def hand_in(session: Session, month: Month, days: int, declared: Typed, proven: 
         now = month.ago(days, 25 * number)
         me = load_persona_actor(session, leader, now)
         sheet_id = month.sheet(session, unit)
-        open_sheet = access.own_sheet(session, me, sheet_id, local_date(now))
-        view = sheet_view(session, open_sheet, now)
+        open_sheet = access.load_own_sheet(session, me, sheet_id, get_local_date(now))
+        view = load_sheet_details(session, open_sheet, now)
         answers = declared[unit]
         wanted = {
-            code: Wanted(parse_scripted_answer(state, answers.get(code)), "")
+            code: WantedEntry(parse_scripted_answer(state, answers.get(code)), "")
             for code, state in view.items.items()
         }
         sheet.apply_workbook(session, me, sheet_id, wanted, compute_sheet_stamp(view), now)

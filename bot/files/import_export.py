@@ -31,14 +31,14 @@ from handlers.people.roster_workbook import read_roster_workbook
 from models.admin.queries.clusters import find_year
 from models.admin.rules.roster_defaults import RosterDefaults, complete_roster
 from models.criteria.actions import add_version, adopt_version
-from models.criteria.queries import current_set, latest_content, read_table_document
+from models.criteria.queries import load_current_criteria, load_latest_content, read_table_document
 from models.criteria.refusals import NoCriteria
 from models.criteria.rules.numbering import assign_unique_codes
 from models.criteria.rules.validation import check_table
 from models.criteria.tables import CriteriaSet
 from models.people.actions.roster import take_roster
-from models.people.actions.roster_units import KnownUnit, known_units
-from models.people.queries.members import member_units
+from models.people.actions.roster_units import KnownUnit, list_known_units
+from models.people.queries.members import list_member_units
 from models.people.queries.roster import build_roster
 from models.people.rules.roster import read_roster
 from models.people.rules.roster_check import check_roster
@@ -126,7 +126,7 @@ def _complete_if_needed(data: Any, defaults: RosterDefaults | None) -> Any:
 def make_roster_defaults(t: Translator, today: date) -> RosterDefaults:
     """Return the values that the set-up pages would give a new cluster."""
     council = t("Emulation and Commendation Council").striptags()
-    year = YearKind.CALENDAR.year_of(today)
+    year = YearKind.CALENDAR.get_year(today)
     return RosterDefaults(
         year=year,
         language=t.locale,
@@ -189,7 +189,7 @@ def _naming_file(path: Path, t: Translator) -> Iterator[None]:
     try:
         yield
     except Refusal as refusal:
-        raise FaultyFileError([f"{path}: {refusal.said(t).striptags()}"]) from None
+        raise FaultyFileError([f"{path}: {refusal.describe(t).striptags()}"]) from None
 
 
 def find_own_kind(content: bytes, suffix: str) -> str:
@@ -252,7 +252,7 @@ def _from_workbook(
 
 def list_renamed_or_shared_units(session: Session, data: dict[str, Any]) -> tuple[KnownUnit, ...]:
     """List the units that an import would rename, or that another cluster also has."""
-    return known_units(session, read_roster(data))
+    return list_known_units(session, read_roster(data))
 
 
 def import_cluster(
@@ -269,8 +269,10 @@ def import_cluster(
 def count_members(session: Session, code: str, year: int, today: date) -> int:
     """Count a cluster's members on that day of a year which is nearest to today."""
     cluster = cluster_by_code(session, code)
-    day = min(max(today, cluster.year_kind.first_day(year)), cluster.year_kind.last_day(year))
-    return len(member_units(session, cluster.id, day))
+    day = min(
+        max(today, cluster.year_kind.get_first_day(year)), cluster.year_kind.get_last_day(year)
+    )
+    return len(list_member_units(session, cluster.id, day))
 
 
 def import_criteria(
@@ -286,7 +288,7 @@ def import_criteria(
 
 def load_latest_criteria(session: Session, code: str, year: int) -> Mapping[str, Any]:
     """Return the cluster's table of this or the latest earlier year; empty if there is none."""
-    return latest_content(session, cluster_by_code(session, code).id, year)
+    return load_latest_content(session, cluster_by_code(session, code).id, year)
 
 
 def load_closing_year(session: Session, code: str, today: date) -> ClosingYear:
@@ -344,7 +346,7 @@ def export_roster_data(session: Session, code: str, year: int) -> dict[str, Any]
 def export_criteria_data(session: Session, code: str, year: int) -> dict[str, Any]:
     """Return the year's adopted table. Raises NoCriteria if there is none."""
     cluster = cluster_by_code(session, code)
-    return dict(read_table_document(current_set(session, cluster.id, year)))
+    return dict(read_table_document(load_current_criteria(session, cluster.id, year)))
 
 
 def as_yaml(data: Mapping[str, Any]) -> bytes:

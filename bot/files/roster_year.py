@@ -11,7 +11,7 @@ from models.admin.rules.roster_defaults import RosterDefaults
 from models.people.rules.beginning import Beginning, FirstStep, list_beginnings
 from models.people.rules.roster import read_first_step
 from models.people.tables import Cluster
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.years import YearKind
 from models.year.actions.beginning import correct_beginning
 from models.year.queries.beginning import can_correct_beginning, load_beginning
@@ -42,13 +42,13 @@ def find_present_year(session: Session, cluster_id: int, today: date) -> int:
     current = find_current_review(session, cluster_id, today)
     if first.step is FirstStep.REVIEW and current.year == first.year:
         return first.year
-    return max(first.year, first.year_kind.year_of(today))
+    return max(first.year, first.year_kind.get_year(today))
 
 
 def apply_beginning(session: Session, entry: ClusterEntry, now: datetime) -> None:
     """Let a stored cluster begin as its roster says. Raises what `correct_beginning` raises."""
     cluster_id = _find_cluster_id(session, entry["code"])
-    today = local_date(now)
+    today = get_local_date(now)
     if cluster_id is None or not _is_correction(session, cluster_id, entry, today):
         return
 

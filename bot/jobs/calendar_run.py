@@ -9,7 +9,7 @@ from bot.logs import log_error
 from models.autopilot.actions.daily_run import run_calendar
 from models.autopilot.queries.clusters import map_first_joinings
 from models.autopilot.rules import is_active_time
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 
 SETTLING_IN = timedelta(hours=2)
 """A new cluster is left alone for so long, while its people join and the head sets it up."""
@@ -29,7 +29,7 @@ class CalendarJob:
         if not is_active_time(now):
             return
 
-        today = local_date(now)
+        today = get_local_date(now)
         for cluster_id, joined_at in (await self._database.run(map_first_joinings)).items():
             is_new = joined_at is not None and now < joined_at + SETTLING_IN
             if is_new or self._ran_on.get(cluster_id) == today:

@@ -19,7 +19,7 @@ from handlers.pledges.agreement_files import store_signed_agreement_edition
 from handlers.turn import Turn
 from handlers.voting.papers.count_files import issue_count_minutes
 from models.people.access import load_person_as_actor
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.issued_papers import list_unrendered
 from models.shared.refusals import Refusal
 from models.voting.queries.unstored_papers import Unstored, list_expired, list_unstored
@@ -67,7 +67,7 @@ class PaperKeeper:
         """Store the backlog, to which each new day adds the agreements past their deadline."""
         now = self._clock()
         since = self._looked_at
-        if local_date(since) != local_date(now):
+        if get_local_date(since) != get_local_date(now):
             self._backlog += await self._database.run(partial(list_expired, since=since, until=now))
             self._looked_at = now
         for paper in self._backlog[:AT_ONCE]:
@@ -79,7 +79,7 @@ class PaperKeeper:
 
 def _issue_paper(session: Session, paper: Unstored, now: datetime) -> None:
     """Store a paper's edition as its issuer could see it on the day of issue."""
-    issuer = load_person_as_actor(session, paper.by, local_date(paper.at))
+    issuer = load_person_as_actor(session, paper.by, get_local_date(paper.at))
     turn = Turn(
         session=session,
         now=now,

@@ -29,10 +29,10 @@ from models.people.actions.channels.bot_account import record_bot_account
 from models.people.actions.channels.zalo_guests import delete_old_guests
 from models.people.outbox import recheck_reminders
 from models.scoring.actions.membership import align_sheets, list_scoring_clusters
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.duties import list_clusters_to_recheck
 from models.shared.messaging_tables import Card
-from models.shared.topic_names import cluster_topic, list_topic_ids
+from models.shared.topic_names import list_topic_ids, make_cluster_topic
 
 EACH_DAY = timedelta(days=400)
 """Cards drawn within this time are redrawn daily; deadlines recur once a year."""
@@ -162,9 +162,9 @@ class Upkeep:
         """Once each local day, redraw the cards, since they say how many days are left."""
         now = self._clock()
         await self._align_sheets(now)
-        if self._day == local_date(now):
+        if self._day == get_local_date(now):
             return
-        self._day = local_date(now)
+        self._day = get_local_date(now)
         await self._record_bot_account()
         await self._database.run(recheck_calls)
         is_forced = self._is_forced
@@ -173,7 +173,7 @@ class Upkeep:
 
     async def _align_sheets(self, now: datetime) -> None:
         """Once a day, match sheets to memberships, which begin and end on dates set earlier."""
-        if self._aligned_on == local_date(now):
+        if self._aligned_on == get_local_date(now):
             return
         for cluster_id in await self._database.run(list_scoring_clusters):
             try:
@@ -182,7 +182,7 @@ class Upkeep:
                 raise
             except Exception as error:  # noqa: BLE001 - one cluster must not hold up the others
                 log_error("membership", error)
-        self._aligned_on = local_date(now)
+        self._aligned_on = get_local_date(now)
 
     async def _record_bot_account(self) -> None:
         """Record the Telegram bot's id: people who knew another bot cannot be reached by it."""
@@ -247,7 +247,7 @@ class Upkeep:
             )
             trial.rollback()
             if not changes:
-                card.holds_until = local_date(now + AHEAD)
+                card.holds_until = get_local_date(now + AHEAD)
         return delivery
 
     async def wait_until_idle(self) -> None:
@@ -276,7 +276,7 @@ def _finish_invalidations(session: Session, stale: cards.StaleCards, now: dateti
     """Pass invalidations on to alarms, calls and groups' vote cards, and delete them."""
     for cluster_id in list_clusters_to_recheck(stale.marks):
         recheck_reminders(session, cluster_id, now)
-    recheck_cluster_calls(session, list_topic_ids(stale.marks, cluster_topic))
+    recheck_cluster_calls(session, list_topic_ids(stale.marks, make_cluster_topic))
     postponed = stale.postponed | requeue_vote_cards(session, stale.marks, now)
     return cards.delete_invalidations(session, replace(stale, postponed=postponed))
 
@@ -291,7 +291,7 @@ def _select_active_chats(since: datetime) -> SelectOfScalar[int]:
 
 def _list_aging_chats(session: Session, now: datetime) -> list[int]:
     """List the chats whose card may look different today."""
-    day = local_date(now)
+    day = get_local_date(now)
     holds = col(Card.holds_until)
     # A date beyond what is ever looked ahead was set before the clock stepped back.
     due = or_(holds.is_(None), holds <= day, holds > day + AHEAD)

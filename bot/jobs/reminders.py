@@ -24,7 +24,11 @@ from bot.database import TRANSIENT, Database
 from bot.logs import log_error
 from bot.sending.outbox import OutgoingLetter, claim_outdated_letters, record_letter_edits
 from models.people.tables import identify_channel
-from models.reminders.actions.due_reminders import due_clusters, queue_due_reminders, set_alarms
+from models.reminders.actions.due_reminders import (
+    list_due_clusters,
+    queue_due_reminders,
+    set_alarms,
+)
 from models.reminders.actions.last_ballots import send_last_ballots
 from models.shared.common_facts import sharing_common_facts
 
@@ -79,7 +83,7 @@ class ReminderJobs:
             log_error("remind", error)
 
         checked = 0
-        find_clusters = partial(due_clusters, now=now, most=AT_ONCE, but=postponed)
+        find_clusters = partial(list_due_clusters, now=now, most=AT_ONCE, but=postponed)
         for cluster_id in await self._database.run(find_clusters):
             checked += await self._check_cluster(cluster_id, now)
         return checked

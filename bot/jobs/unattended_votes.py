@@ -9,7 +9,7 @@ from bot.clock import Clock
 from bot.database import TRANSIENT, Database
 from bot.logs import log_error
 from models.elections.actions.election import record_due_term
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import Refusal
 from models.voting.actions.counting import close_agreed_count
 from models.voting.actions.witnessing import settle_unattended_results
@@ -31,7 +31,7 @@ async def settle_unattended_votes(database: Database, clock: Clock) -> None:
         await _try(database, partial(settle_unattended_results, session_id=session_id, now=now))
     for meeting_id in await database.run(list_unclosed_write_ups):
         await _try(database, partial(settle_write_up, meeting_id=meeting_id, now=now))
-    for motion_id in await database.run(partial(list_due_elections, today=local_date(now))):
+    for motion_id in await database.run(partial(list_due_elections, today=get_local_date(now))):
         await _try(database, partial(record_due_term, motion_id=motion_id, now=now))
 
 

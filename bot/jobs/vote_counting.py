@@ -17,7 +17,7 @@ from models.voting.actions.witnessing import invalidate_overdue_witness_screens
 from models.voting.ballot_sealing import StoreAway
 from models.voting.queries.full_turnout import FullTurnout, find_full_turnouts
 from models.voting.queries.interruptions import find_next_deadline
-from models.voting.queries.open_votes import due_motions
+from models.voting.queries.open_votes import list_due_motions
 from models.voting.tables import Motion, MotionState
 
 PARTIAL_KEY_GRACE = timedelta(hours=1)
@@ -61,7 +61,7 @@ class VoteCounter:
         complete = find_full_turnouts(session, now)
         for turnout in sorted(complete - self._announced):
             announce_full_turnout(session, turnout, now)
-        return due_motions(session, now, self._since), complete
+        return list_due_motions(session, now, self._since), complete
 
     async def _count_vote(self, motion_id: int, now: datetime) -> bool:
         """Count one vote; after a failure it is retried later, and delays no other."""

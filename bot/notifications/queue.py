@@ -26,9 +26,9 @@ from handlers.turn import Turn
 from models.people import access
 from models.people.actions.channels.notification_addresses import (
     MAIL_CODE_LASTS,
-    addresses_topic,
     cancel_undelivered_code,
-    new_mail_code,
+    make_addresses_topic,
+    make_mail_code,
     note_fault,
     record_address_delivery,
     suspend_address,
@@ -48,7 +48,7 @@ from models.reminders.actions.notifications import (
     mark_notified,
 )
 from models.shared.channel_status import record_traffic
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Letter, PendingNotification
 from models.shared.tables import select_columns
 
@@ -145,7 +145,7 @@ class NotificationQueue:
             words = logins_view.write_recovery_mail(code, self.page, turn.t)
         elif address_row.asked:
             address = address_row.asked
-            code = new_mail_code(address_row, blank.now, self.rng)
+            code = make_mail_code(address_row, blank.now, self.rng)
             words = notifications_view.write_code_mail(code, turn.t)
         else:
             address = address_row.address
@@ -237,7 +237,7 @@ def _hold_notification(
 
 def make_reader_turn(blank: Turn, person_id: int) -> Turn:
     """Return the turn in which a text is rendered for this person, in their language."""
-    person = access.load_person_as_actor(blank.session, person_id, local_date(blank.now))
+    person = access.load_person_as_actor(blank.session, person_id, get_local_date(blank.now))
     return replace(blank, t=choose_translator(person=person), person=person)
 
 
@@ -304,7 +304,7 @@ def record_delivery(session: Session, outgoing: OutgoingNotification, now: datet
         address_row.due_at = None
         address_row.attempts = 0
         address_row.wants_in = False
-        invalidate_screens(session, addresses_topic(address_row.person_id))
+        invalidate_screens(session, make_addresses_topic(address_row.person_id))
     if outgoing.content.address == address_row.address:
         record_address_delivery(session, address_row, now)
     elif not address_row.address:

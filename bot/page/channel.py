@@ -24,7 +24,7 @@ from bot.sending.page_letters import find_page_letter_id, store_page_letter
 from bot.turns.dispatch import Dispatcher
 from models.shared.messaging_tables import PageLetter
 from models.shared.stored_screen import StoredScreen
-from models.shared.topic_versions import add_changes, chat_topic
+from models.shared.topic_versions import add_changes, make_chat_topic
 
 FILE_LASTS = timedelta(days=1)
 CAME_LASTS = timedelta(days=2)
@@ -130,7 +130,7 @@ class PageChannel(TextOnlyChannel):
 
 def _keep(session: Session, chat: int, letter: int, shown: StoredScreen, now: datetime) -> int:
     store_page_letter(session, chat, letter, shown, now)
-    add_changes(session, [chat_topic(chat)])
+    add_changes(session, [make_chat_topic(chat)])
     return find_page_letter_id(session, letter)
 
 
@@ -140,5 +140,5 @@ def _reword(session: Session, chat: int, message: int, shown: StoredScreen) -> b
     ).first()
     if row is not None:
         row.screen = shown.copy()
-        add_changes(session, [chat_topic(chat)])
+        add_changes(session, [make_chat_topic(chat)])
     return row is not None

@@ -33,7 +33,7 @@ from handlers import formatting
 from handlers.route import is_ballot_route
 from handlers.routing_tables import on
 from handlers.turn import Turn
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Letter as QueuedLetter
 from models.shared.messaging_tables import PageLetter
 from models.shared.stored_screen import StoredScreen
@@ -187,7 +187,7 @@ def _list_exchanges(turn: Turn, replies: Replies, key: BrowserKey) -> list[Bubbl
         reply
         for reply in replies
         if reply.sealed
-        and local_date(reply.made_at) == turn.today
+        and get_local_date(reply.made_at) == turn.today
         and not any(is_ballot_route(route) for route in (reply.origin, reply.route))
     ]
     bubbles = []

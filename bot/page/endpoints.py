@@ -35,7 +35,7 @@ from handlers.route import is_ballot_route, url_of
 from handlers.routing_tables import on
 from handlers.turn import Turn
 from handlers.voting.casting.ballot_routes import is_ballot_paper
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.queries.conferences.vote_auto_open import is_opening_topic
 
 SERVED_WITHIN = 8.0
@@ -121,7 +121,7 @@ class Talk:
         if secret:
             view = replace(view, toast=t("On a secret ballot, use the buttons.").striptags())
         elif excess:
-            toast = excess.said(t).striptags()
+            toast = excess.describe(t).striptags()
             view = replace(view, toast=toast, typed=posted.text, filled=posted.filled)
         response = await self._respond(request, replace(shown, view=view))
         response.headers[OUTCOME] = "refused"
@@ -190,7 +190,7 @@ class Talk:
         shown: TabDelivery | str | None
         if seen is None:
             shown = await self._read(request, lambda screens: screens.resume(""))
-        elif seen.day != local_date(self._clock()).toordinal():
+        elif seen.day != get_local_date(self._clock()).toordinal():
             shown = await self._read(request, partial(Screens.refresh, seen=seen))
         else:
             shown = await self._wait_for_change(request, seen, ticket, lambda: until - now())

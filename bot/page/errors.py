@@ -58,7 +58,7 @@ def _describe(error: Exception, t: Translator) -> tuple[int, Markup]:
                 t("Your request is still being processed. Please reload in a moment."),
             )
         case Refusal():
-            description = 413 if isinstance(error, FileTooLarge) else 403, error.said(t)
+            description = 413 if isinstance(error, FileTooLarge) else 403, error.describe(t)
         case _:
             description = _report(error, t)
     return description

@@ -18,7 +18,7 @@ from bot.page.signing_in.visitor_cookies import Visits
 from bot.turns.events import Event
 from handlers.turn import Turn
 from models.people.actions.signing_in import devices
-from models.shared.tables import is_sharing_reads, sharing_reads
+from models.shared.tables import is_sharing_reads, share_reads
 
 T = TypeVar("T")
 
@@ -44,7 +44,7 @@ def reading_snapshot(session: Session) -> Iterator[None]:
             stack.enter_context(roll_back_afterwards(session))
         else:
             session.execute(text("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY"))
-        stack.enter_context(sharing_reads(session))
+        stack.enter_context(share_reads(session))
         yield
 
 

@@ -11,9 +11,9 @@ from models.people.outbox import GROUP_NEWS, make_group_key
 from models.people.queries.zalo_group import load_group
 from models.people.rules.zalo_posts import MEETING_CHECKED_EVERY, POST_RULES, find_daytime
 from models.people.tables import Cluster
-from models.scoring.queries.progress_board import cluster_of_group
+from models.scoring.queries.progress_board import find_cluster_of_group
 from models.shared.messaging_tables import IS_WAITING, Letter, LetterState
-from models.shared.topic_names import list_topic_ids, turnout_topic
+from models.shared.topic_names import list_topic_ids, make_turnout_topic
 from models.voting.actions.vote_messages import repost_open_calls
 from models.voting.queries.agenda import find_running_meeting
 from models.voting.tables import Motion
@@ -77,7 +77,7 @@ def replace_pointer(session: Session, letter: Letter) -> None:
 
 def follow_group(session: Session, old: int, new: int, now: datetime) -> None:
     """Follow a group that has become a supergroup, and post the cards of its open votes there."""
-    cluster = cluster_of_group(session, old)
+    cluster = find_cluster_of_group(session, old)
     migrate_group(session, old, new, now)
     if cluster is not None:
         repost_open_calls(session, cluster.id, now)
@@ -88,7 +88,7 @@ def requeue_vote_cards(session: Session, topics: Iterable[str], now: datetime) -
 
     Returns the topics that must stay invalid, because one of their posts is locked or being sent.
     """
-    motion_ids = list_topic_ids(topics, turnout_topic)
+    motion_ids = list_topic_ids(topics, make_turnout_topic)
     if not motion_ids:
         return set()
     topic_by_id = _find_vote_posts(session, motion_ids)
@@ -129,5 +129,5 @@ def _find_vote_posts(session: Session, motion_ids: Collection[int]) -> dict[int,
             col(Letter.key).startswith(f"{GROUP_NEWS}:due:ballot:{agenda}:{opening}:"),
         )
         letter_ids = session.scalars(calls.union_all(reminders))
-        topic_by_id |= dict.fromkeys(letter_ids, turnout_topic(motion))
+        topic_by_id |= dict.fromkeys(letter_ids, make_turnout_topic(motion))
     return topic_by_id

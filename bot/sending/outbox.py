@@ -41,7 +41,7 @@ from models.reminders.actions.standing import carry_out_reminder
 from models.reminders.queries import HELD_AT_MOST as HOLD
 from models.reminders.queries import list_checked_since
 from models.reminders.requested import REQUESTED_KINDS, is_promised_now
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import (
     IS_WAITING,
     REPLY_ROUTES,
@@ -55,7 +55,7 @@ from models.shared.messaging_tables import (
 from models.shared.refusals import Refusal
 from models.shared.stored_screen import StoredScreen
 from models.shared.tables import insert_new
-from models.shared.topic_versions import add_changes, chat_topic
+from models.shared.topic_versions import add_changes, make_chat_topic
 from models.voting.queries.asked_votes import CALLS
 
 LEASE = timedelta(seconds=15)
@@ -314,7 +314,7 @@ def claim_outdated_letters(
     blank = _make_blank_turn(session, now, rng, bot_name, page)
     unsent = [letter for letter in rows if _is_held_for_quiet_hours(blank, letter)]
     pages = [_show_on_page(blank, letter) for letter in unsent]
-    add_changes(session, [chat_topic(chat) for chat in pages if chat])
+    add_changes(session, [make_chat_topic(chat) for chat in pages if chat])
 
     sent = [letter for letter in rows if letter not in unsent]
     edits = [edit for edit in (_prepare_edit(blank, letter) for letter in sent) if edit]
@@ -479,7 +479,7 @@ def _make_reader_turn(blank: Turn, letter: Letter, chats: Sequence[int]) -> Turn
         return _make_group_turn(blank, letter)
     if not chats:
         return None
-    person = access.load_person_as_actor(blank.session, letter.person_id, local_date(blank.now))
+    person = access.load_person_as_actor(blank.session, letter.person_id, get_local_date(blank.now))
     words = choose_translator(person=person)
     return replace(blank, t=words, chat_id=chats[0], user_id=chats[0], person=person)
 

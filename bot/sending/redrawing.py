@@ -15,24 +15,24 @@ from handlers.route import get_route_name, is_ballot_route, is_home
 from handlers.screen import Button, Screen
 from handlers.voting.chair_screen.back_to_chair import RETURN_KEYS
 from handlers.voting.conference.chair_routes import is_chair_route
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Card
 from models.shared.stored_screen import StoredButton, StoredScreen, is_encrypted
 from models.shared.topic_names import (
-    ballot_topic,
-    cluster_topic,
-    group_topic,
-    person_topic,
+    make_ballot_topic,
+    make_cluster_topic,
+    make_group_topic,
+    make_person_topic,
     read_topic_id,
 )
 
 
 def is_dialog(screen: Screen) -> bool:
     """Say whether a screen awaits an answer or gives one, and does not ask to follow everything."""
-    is_chairs = is_chair_route(screen.route) and read_topic_id(screen.topic, group_topic)
-    if is_chairs or read_topic_id(screen.topic, cluster_topic):
+    is_chairs = is_chair_route(screen.route) and read_topic_id(screen.topic, make_group_topic)
+    if is_chairs or read_topic_id(screen.topic, make_cluster_topic):
         return False
-    if read_topic_id(screen.topic, person_topic):  # home without a seat, which may come back
+    if read_topic_id(screen.topic, make_person_topic):  # home without a seat, which may come back
         return False
     layout = screen.layout
     if layout is None or layout.question or layout.kind != "card":
@@ -54,7 +54,7 @@ def follows_cluster(route: str, topic: str, stored: StoredScreen) -> bool:
     A ballot follows only its vote. A reply to a text, and a screen that speaks of one browser,
     cannot be drawn again without their request.
     """
-    if is_encrypted(stored) or (is_ballot_route(route) and read_topic_id(topic, ballot_topic)):
+    if is_encrypted(stored) or (is_ballot_route(route) and read_topic_id(topic, make_ballot_topic)):
         return False
     return bool(route) and not is_reply(stored) and not stored.get("per_device")
 
@@ -68,7 +68,7 @@ def merge_redrawn_screen(
     """
     if is_reply(card.screen):
         return None
-    is_of_today = card.drawn_at is not None and local_date(card.drawn_at) == local_date(now)
+    is_of_today = card.drawn_at is not None and get_local_date(card.drawn_at) == get_local_date(now)
     if is_of_today and _is_same_step(card, fresh):
         fresh = _carry_notice(card, fresh)
     if not card.screen.get("dialog") or has_own_change:

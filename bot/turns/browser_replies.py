@@ -16,8 +16,8 @@ from handlers.route import get_route_name, is_ballot_route
 from handlers.routing_tables import on
 from handlers.screen import Screen, to_plain_text
 from models.shared.messaging_tables import Card, Inbox, PageReply
-from models.shared.tables import execute_write, fetch_prepared, new_row, select_columns
-from models.shared.topic_versions import add_changes, chat_topic
+from models.shared.tables import build_insert, execute_write, fetch_prepared, select_columns
+from models.shared.topic_versions import add_changes, make_chat_topic
 
 RECENT = 24
 """How many of a browser's replies its tabs search; more than the parts of any one form."""
@@ -25,7 +25,7 @@ HISTORY = 150
 """How many are read for the chat, including those to presses that only led somewhere."""
 BUBBLE_LIMIT = 500
 
-_NEW = new_row(PageReply)
+_NEW = build_insert(PageReply)
 _ALL = select_columns(*_NEW.table.columns)
 _ONE = _ALL.where(col(PageReply.update_id) == bindparam("update_id"))
 _RECENT = (
@@ -134,7 +134,7 @@ def attach_files(
     session.execute(
         update(PageReply).where(col(PageReply.update_id) == update_id).values(files=files)
     )
-    add_changes(session, [chat_topic(chat_id)])
+    add_changes(session, [make_chat_topic(chat_id)])
 
 
 def list_replies(

@@ -17,8 +17,8 @@ from handlers.turn import Turn
 from models.people import access
 from models.people.outbox import enqueue_telegram_news
 from models.people.rules.zalo_posts import GroupQuestion
-from models.scoring.queries.progress_board import cluster_of_group
-from models.shared.dates import local_date
+from models.scoring.queries.progress_board import find_cluster_of_group
+from models.shared.dates import get_local_date
 from models.shared.refusals import Refusal
 
 VOTE_ROUTE = "group.vote"
@@ -39,7 +39,7 @@ def handle_vote_press(turn: Turn, event: Event, update_id: int) -> Effects:
 
 def refuse_vote_press(turn: Turn, event: Event, update_id: int, refusal: Refusal) -> Effects:
     """Tell the presser alone why her press did not count."""
-    sentence = turn.t("This press did not count. %(why)s", why=refusal.said(turn.t))
+    sentence = turn.t("This press did not count. %(why)s", why=refusal.describe(turn.t))
     return answer_presser(event, update_id, sentence)
 
 
@@ -68,7 +68,7 @@ def route_message(session: Session, event: Event, bot_name: str, now: datetime) 
     text = re.sub(rf"@{re.escape(bot_name)}\b[ ,:]*", "", event.text, flags=re.IGNORECASE)
     is_asked = event.kind == "command" or text != event.text
     is_addressed = is_asked or is_ours
-    cluster = cluster_of_group(session, event.chat_id)
+    cluster = find_cluster_of_group(session, event.chat_id)
     if cluster is None or (event.command == "start" and not event.thread):
         return replace(event, kind="command", text="") if is_addressed else None
     typed = f"/{event.command}" if event.kind == "command" else text
@@ -78,7 +78,7 @@ def route_message(session: Session, event: Event, bot_name: str, now: datetime) 
     if question is None:
         return None
     may_forward = event.user_id and typed.strip() and event.kind != "file"
-    writer = access.find_actor(session, event.user_id, local_date(now)) if may_forward else None
+    writer = access.find_actor(session, event.user_id, get_local_date(now)) if may_forward else None
     is_private = pass_to_private_chat(session, question, writer, cluster.id)
     key = f"{question}:{is_private}:{is_asked}:{event.thread}:{now:%F %R}"
     enqueue_telegram_news(

@@ -37,7 +37,7 @@ from handlers.screen import NoticeCue, Screen
 from handlers.turn import Turn
 from handlers.unsaved_input import ORDER_PART
 from models.shared.messaging_tables import Card
-from models.shared.topic_names import read_topic_id, sheet_topic
+from models.shared.topic_names import make_sheet_topic, read_topic_id
 
 
 def guard_unsaved_input(
@@ -86,7 +86,7 @@ class _InputGuard:
         is_new = held is not None and find_waiting(inputs, reply.route) is None
         if left and ORDER_PART in left.parts and self._ends_order(reply, has_new_input=is_new):
             self._inputs.remove(left)
-        if read_topic_id(reply.topic, sheet_topic) is not None:
+        if read_topic_id(reply.topic, make_sheet_topic) is not None:
             self._drop_outdated([waiting for waiting in others if waiting.is_kept], reply)
         if left and left in self._inputs and not left.holds_files:
             self._drop_withdrawn(left)
@@ -231,7 +231,7 @@ class _InputGuard:
 
 def _list_blocked_acts(reply: Screen, waiting: WaitingInput) -> list[str]:
     """List the buttons of a sheet's screen that would conclude an input's work at once."""
-    if read_topic_id(reply.topic, sheet_topic) is None:
+    if read_topic_id(reply.topic, make_sheet_topic) is None:
         return []
     acts = (button.to for button in reply.buttons if get_route_name(button.to) not in on.ROUTES)
     return [act for act in acts if waiting.blocks(act)]

@@ -17,11 +17,11 @@ from models.people import access
 from models.people.actions.channels.zalo_group import link_group
 from models.people.actions.signing_in.exposed_codes import spend_exposed_codes
 from models.people.outbox import enqueue_group_post
-from models.people.queries.zalo_consent import find_link, number_chat
+from models.people.queries.zalo_consent import find_link, get_chat_number
 from models.people.queries.zalo_group import find_group_cluster
 from models.people.refusals import GroupTaken
 from models.people.rules.zalo_posts import GroupQuestion
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 
 ANSWERED_FOR = 300
 """Seconds during which one answer serves everybody who asks the same."""
@@ -60,9 +60,9 @@ def _answer_question(
 ) -> bool:
     """Queue the group's answer, and say whether the writer's private chat serves the message."""
     question = read_question(message.text, is_mention=message.is_mention)
-    chat = number_chat(message.kind, message.address)
+    chat = get_chat_number(message.kind, message.address)
     may_forward = message.text and find_link(session, chat)
-    writer = access.find_actor(session, chat, local_date(now)) if may_forward else None
+    writer = access.find_actor(session, chat, get_local_date(now)) if may_forward else None
     is_private = pass_to_private_chat(session, question, writer, cluster_id)
     # Every post costs one of the month's messages, and a new vote is soon posted itself.
     if not (is_private and question is GroupQuestion.NEW_VOTE):

@@ -9,7 +9,7 @@ from models.people.actions.channels.notification_addresses import resume_spent
 from models.people.actions.channels.zalo_plan import report_nearly_spent
 from models.people.tables import AddressKind
 from models.shared.channel_status import record_traffic
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import ZaloUsage
 from models.shared.tables import insert_new
 
@@ -108,4 +108,4 @@ def lock_usage(session: Session, kind: AddressKind, now: datetime) -> ZaloUsage:
 
 
 def _name_month(now: datetime) -> str:
-    return f"{local_date(now):%Y-%m}"
+    return f"{get_local_date(now):%Y-%m}"

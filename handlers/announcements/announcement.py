@@ -27,25 +27,25 @@ from models.announcements.queries import (
 )
 from models.announcements.refusals import AnnouncementWithdrawn, NotAddressed
 from models.people import access
-from models.people.access import Right, list_own_unit_ids, may
+from models.people.access import Right, holds_right, list_own_unit_ids
 from models.people.queries.features import load_features
-from models.people.queries.members import member_units
+from models.people.queries.members import list_member_units
 from models.people.tables import Cluster
 from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.tables import EvidenceKind
 from models.shared.refusals import UnknownButton
-from models.shared.text import checked_reason, says_something
+from models.shared.text import require_reason, says_something
 
 
 @on.show("announce.list")
 def list_announcements(turn: Turn, cluster_id: int, page: int = 0) -> Screen:
     """List all announcements to office holders, and to others those addressed to their units."""
     name = access.seat_in(turn.me, cluster_id).cluster_name
-    sees_all = may(turn.me, cluster_id, Right.SEE_BOARD)
+    sees_all = holds_right(turn.me, cluster_id, Right.SEE_BOARD)
     rows = list_cluster_announcements(
         turn.session, cluster_id, list_own_unit_ids(turn.me, cluster_id), everything=sees_all
     )
-    may_run = may(turn.me, cluster_id, Right.RUN)
+    may_run = holds_right(turn.me, cluster_id, Right.RUN)
     features = load_features(turn.session, cluster_id)
     return view.render_list(
         cluster_id, name, rows, page, turn.t, may_run=may_run, sees_all=sees_all, features=features
@@ -54,7 +54,7 @@ def list_announcements(turn: Turn, cluster_id: int, page: int = 0) -> Screen:
 
 def _load_draft(turn: Turn, cluster_id: int) -> AnnouncementDraft:
     """Return the head's unsent draft, or a new one."""
-    access.require(turn.me, cluster_id, Right.RUN)
+    access.require_right(turn.me, cluster_id, Right.RUN)
     return draft_view.read_draft(turn.kept, cluster_id) or AnnouncementDraft(
         cluster_id, turn.draft_id
     )
@@ -130,7 +130,7 @@ def choose_recipients(turn: Turn, cluster_id: int, page: int = 0) -> Screen:
 
 
 def _show_recipients(turn: Turn, draft: AnnouncementDraft, page: int) -> Screen:
-    members = member_units(turn.session, draft.cluster_id, turn.today)
+    members = list_member_units(turn.session, draft.cluster_id, turn.today)
     return draft_view.render_recipients(draft, members, page, turn.t)
 
 
@@ -140,7 +140,7 @@ def set_unit_as_recipient(
 ) -> Screen:
     """Add a unit to the recipients, or remove it."""
     draft = _load_draft(turn, cluster_id)
-    members = [member.unit_id for member in member_units(turn.session, cluster_id, turn.today)]
+    members = [member.unit_id for member in list_member_units(turn.session, cluster_id, turn.today)]
     wanted = set(members if draft.units is None else draft.units)
     wanted = wanted | {unit_id} if chosen else wanted - {unit_id}
     recipients = tuple(member_id for member_id in members if member_id in wanted)
@@ -158,7 +158,7 @@ def set_all_recipients(turn: Turn, cluster_id: int, chosen: bool, page: int) -> 
 @on.act("announce.send")
 def send_announcement(turn: Turn, cluster_id: int, draft_id: str) -> Screen:
     """Send the draft. A second press shows the announcement that was sent."""
-    access.require(turn.me, cluster_id, Right.RUN)
+    access.require_right(turn.me, cluster_id, Right.RUN)
     announcement_id = find_announcement_by_key(turn.session, turn.me, draft_id)
     if announcement_id is None:
         draft = draft_view.read_draft(turn.kept, cluster_id)
@@ -171,14 +171,14 @@ def send_announcement(turn: Turn, cluster_id: int, draft_id: str) -> Screen:
     return show_announcement(turn, announcement_id).with_notice(notice)
 
 
-def _to_send(draft: AnnouncementDraft) -> act.ToSend:
+def _to_send(draft: AnnouncementDraft) -> act.NewAnnouncement:
     file = (
         NewEvidence(EvidenceKind(draft.file_kind), draft.sha256, draft.file_name)
         if draft.sha256
         else None
     )
     units = None if draft.units is None else frozenset(draft.units)
-    return act.ToSend(draft.draft_id, draft.said, file, units)
+    return act.NewAnnouncement(draft.draft_id, draft.said, file, units)
 
 
 @on.show("announce.show", overview=True)
@@ -186,7 +186,7 @@ def show_announcement(turn: Turn, announcement_id: int, page: int = 0) -> Screen
     """Show the delivery status to office holders, and the text to everybody else."""
     announcement = _load_readable(turn, announcement_id)
     confirmed = _list_own_confirmations(turn, announcement)
-    if not may(turn.me, announcement.cluster_id, Right.SEE_BOARD):
+    if not holds_right(turn.me, announcement.cluster_id, Right.SEE_BOARD):
         return view.render_announcement(announcement, confirmed, turn.me.person_id, turn.t)
     is_addressed = bool(_find_own_addressed_units(turn, announcement))
     return delivery_view.render_delivery_status(
@@ -195,10 +195,10 @@ def show_announcement(turn: Turn, announcement_id: int, page: int = 0) -> Screen
         page,
         turn.now,
         turn.t,
-        may_remind=may(turn.me, announcement.cluster_id, Right.REMIND),
+        may_remind=holds_right(turn.me, announcement.cluster_id, Right.REMIND),
         mine=is_addressed
         and all(confirmation.person_id != turn.me.person_id for confirmation in confirmed),
-        may_run=may(turn.me, announcement.cluster_id, Right.RUN),
+        may_run=holds_right(turn.me, announcement.cluster_id, Right.RUN),
     )
 
 
@@ -206,7 +206,7 @@ def _load_readable(turn: Turn, announcement_id: int) -> Announced:
     """Load an announcement. Raises NotAddressed unless the person is a recipient or in office."""
     announcement = load_announcement(turn.session, turn.me, announcement_id)
     is_addressed = _find_own_addressed_units(turn, announcement)
-    if not is_addressed and not may(turn.me, announcement.cluster_id, Right.SEE_BOARD):
+    if not is_addressed and not holds_right(turn.me, announcement.cluster_id, Right.SEE_BOARD):
         raise NotAddressed
     return announcement
 
@@ -267,7 +267,7 @@ def remind_unconfirmed(turn: Turn, announcement_id: int) -> Screen:
 def _load_editable(turn: Turn, announcement_id: int) -> Announced:
     """Load an announcement for the head. Raises AnnouncementWithdrawn."""
     announcement = load_announcement(turn.session, turn.me, announcement_id)
-    access.require(turn.me, announcement.cluster_id, Right.RUN)
+    access.require_right(turn.me, announcement.cluster_id, Right.RUN)
     if announcement.withdrawn_at is not None:
         raise AnnouncementWithdrawn
     return announcement
@@ -319,7 +319,7 @@ def ask_withdrawal_reason(turn: Turn, announcement_id: int) -> Screen:
 def preview_withdrawal(turn: Turn, announcement_id: int) -> Screen:
     """Show the typed reason for confirmation."""
     return delivery_view.ask_withdrawal_reason(
-        _load_editable(turn, announcement_id), checked_reason(turn.text), turn.t
+        _load_editable(turn, announcement_id), require_reason(turn.text), turn.t
     )
 
 

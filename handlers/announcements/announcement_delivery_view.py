@@ -22,7 +22,7 @@ from handlers.route import pack
 from handlers.screen import Button, Screen, button, compose, join_lines, to_plain_text
 from handlers.year.layout_parts import count_units, make_rows
 from models.announcements.queries import Announced, AnnouncementRecipient, Reached, UnitDelivery
-from models.shared.topic_names import announcement_topic
+from models.shared.topic_names import make_announcement_topic
 
 UNITS_PER_PAGE = 8
 
@@ -85,7 +85,7 @@ def render_delivery_status(
         ),
         (make_list_button(announcement.cluster_id, t), home_button(t)),
     )
-    return compose(layout, rows, route=pager.route, topic=announcement_topic(announcement_id))
+    return compose(layout, rows, route=pager.route, topic=make_announcement_topic(announcement_id))
 
 
 def _make_keep_button(announcement: Announced, t: Translator) -> Button:

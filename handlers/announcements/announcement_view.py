@@ -21,10 +21,10 @@ from handlers.screen import (
     to_plain_text,
 )
 from handlers.year.layout_parts import collect, make_rows
-from models.announcements.queries import Announced, Confirmed, ListedAnnouncement, unread_key
+from models.announcements.queries import Announced, Confirmed, ListedAnnouncement, make_unread_key
 from models.people.rules.features import Feature
 from models.people.tables import Office
-from models.shared.topic_names import announcement_topic
+from models.shared.topic_names import make_announcement_topic
 
 PER_PAGE = 5
 LABEL_LENGTH = 32
@@ -164,7 +164,7 @@ def _list_duties(
         t("Received: “%(title)s”", title=format_title(announcement.said, announcement.file_name))
     )
     return tuple(
-        (unread_key(announcement.cluster_id, announcement.announcement_id, unit_id), label)
+        (make_unread_key(announcement.cluster_id, announcement.announcement_id, unit_id), label)
         for unit_id in units
     )
 
@@ -217,7 +217,7 @@ def render_announcement(
             (make_list_button(announcement.cluster_id, t), home_button(t)),
         ),
         route=pack("announce.show", announcement.announcement_id),
-        topic=announcement_topic(announcement.announcement_id),
+        topic=make_announcement_topic(announcement.announcement_id),
     )
 
 

@@ -11,14 +11,14 @@ from models.autopilot.queries.reviews import Question, Review, find_unused_perio
 from models.elections.queries.vacancy import find_acting_term
 from models.people import access
 from models.people.access import Right
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.scoring.tables import PeriodCode
-from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar import load_year_calendar
 
 
 def _load_review(turn: Turn, params: Mapping[str, Any]) -> Review:
-    access.require(turn.me, params["cluster"], Right.OPEN_SCORING, params["year"])
-    calendar = year_calendar(turn.session, params["cluster"], params["year"], turn.now)
+    access.require_right(turn.me, params["cluster"], Right.OPEN_SCORING, params["year"])
+    calendar = load_year_calendar(turn.session, params["cluster"], params["year"], turn.now)
     return Review(turn.session, calendar, PeriodCode(params["code"]), turn.now)
 
 
@@ -28,7 +28,7 @@ def write_opening_notice(turn: Turn, params: Mapping[str, Any]) -> Screen | None
     review = _load_review(turn, params)
     if review.opening is None or review.opening.notice_key != params["notice"]:
         return None
-    is_head = access.may(turn.me, params["cluster"], Right.RUN)
+    is_head = access.holds_right(turn.me, params["cluster"], Right.RUN)
     return view.render_opening_notice(review, review.opening, turn.t, is_head=is_head)
 
 
@@ -42,7 +42,7 @@ def write_question(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
 
 def _ask_question(turn: Turn, review: Review, question: Question) -> Screen:
     cluster_id = review.calendar.cluster_id
-    is_head = access.may(turn.me, cluster_id, Right.RUN)
+    is_head = access.holds_right(turn.me, cluster_id, Right.RUN)
     match question:
         case Question.OUTCOME:
             return view.ask_whether_held(review, turn.t)
@@ -66,8 +66,8 @@ def write_acting_head_notice(turn: Turn, params: Mapping[str, Any]) -> Screen | 
     term = find_acting_term(turn.session, seat.cluster_id, turn.today)
     if term is None:
         return None
-    unit, _ = unit_names(turn.session, [term.unit_id], turn.today)[term.unit_id]
-    is_head = access.may(turn.me, seat.cluster_id, Right.RUN)
+    unit, _ = map_unit_names(turn.session, [term.unit_id], turn.today)[term.unit_id]
+    is_head = access.holds_right(turn.me, seat.cluster_id, Right.RUN)
     return view.render_acting_head(
         seat, unit, turn.this_year(seat.cluster_id), turn.t, is_head=is_head
     )
@@ -77,5 +77,5 @@ def write_acting_head_notice(turn: Turn, params: Mapping[str, Any]) -> Screen | 
 def write_appointment_notice(turn: Turn, params: Mapping[str, Any]) -> Screen:
     """Say which unit the administrator has named as the head."""
     seat = access.seat_in(turn.me, params["cluster"])
-    unit, _ = unit_names(turn.session, [params["unit"]], turn.today)[params["unit"]]
+    unit, _ = map_unit_names(turn.session, [params["unit"]], turn.today)[params["unit"]]
     return view.render_appointment(seat, unit, params["year"], turn.t)

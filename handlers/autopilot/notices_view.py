@@ -27,7 +27,7 @@ from models.meetings.queries.past_meeting import Occasion
 from models.people.access import Seat
 from models.people.tables import Office, ScoringScope
 from models.scoring.tables import PeriodCode
-from models.year.queries.half_years import Half
+from models.year.queries.half_years import HalfYear
 from models.year.queries.review_deadlines import REVIEW_OF
 
 
@@ -78,7 +78,7 @@ def ask_for_conference(review: Review, t: Translator, *, is_head: bool) -> Scree
     """Ask for the day of a conference that the cluster has never dated."""
     title = t(
         "%(conference)s %(year)s has no date yet",
-        conference=review.conference.step.said(t),
+        conference=review.conference.step.describe(t),
         year=review.calendar.year,
     )
     body = t(
@@ -171,7 +171,7 @@ def ask_for_new_date(review: Review, t: Translator) -> Screen:
     """Ask for the day of a conference that was put off without one."""
     calendar = review.calendar
     title, body = write_date_question(review.conference, calendar.year, t)
-    dating = offer_new_date(Half(calendar.cluster_id, calendar.year, review.code), t)
+    dating = offer_new_date(HalfYear(calendar.cluster_id, calendar.year, review.code), t)
     return _render_letter(review, title, body, [dating])
 
 

@@ -21,10 +21,10 @@ from models.shared.refusals import UnknownButton
 def show_settings(turn: Turn, cluster_id: int) -> Screen:
     """Show what the bot does by itself, with the choices that the reader has."""
     seat = access.seat_in(turn.me, cluster_id)
-    access.require(turn.me, cluster_id, Right.OPEN_SCORING, seat.finishes)
+    access.require_right(turn.me, cluster_id, Right.OPEN_SCORING, seat.finishes)
     cluster = access.load_own_cluster(turn.session, turn.me, cluster_id)
     reviews = list_coming_reviews(turn.session, cluster_id, turn.now)
-    is_head = access.may(turn.me, cluster_id, Right.RUN)
+    is_head = access.holds_right(turn.me, cluster_id, Right.RUN)
     return view.render_settings(cluster, reviews, turn.t, is_head=is_head)
 
 

@@ -14,7 +14,7 @@ from handlers.year.layout_parts import make_rows
 from models.autopilot.queries.reviews import Opening, Review
 from models.autopilot.rules import propose_postponement
 from models.people.tables import Cluster, OpeningMode, ScoringScope
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 
 
 def render_settings(
@@ -28,7 +28,7 @@ def render_settings(
     )
     rows = make_rows(*_list_choices(cluster, reviews, t, is_head=is_head), home_button(t))
     return compose(
-        layout, rows, route=pack("autopilot.show", cluster.id), topic=cluster_topic(cluster.id)
+        layout, rows, route=pack("autopilot.show", cluster.id), topic=make_cluster_topic(cluster.id)
     )
 
 

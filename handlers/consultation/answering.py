@@ -41,8 +41,8 @@ def accept_comment(turn: Turn, comment_id: int) -> Screen:
 def ask_verdict_reason(turn: Turn, comment_id: int, verdict: CommentVerdict) -> Screen:
     """Ask why a comment is declined, or accepted only in part."""
     state = load_consultation_of_comment(turn.session, turn.me, comment_id, turn.today)
-    access.require(turn.me, state.cluster_id, Right.RUN)
-    return view.ask_verdict_reason(state, state.comment(comment_id), verdict, turn.t)
+    access.require_right(turn.me, state.cluster_id, Right.RUN)
+    return view.ask_verdict_reason(state, state.get_comment(comment_id), verdict, turn.t)
 
 
 @on.text("consult.because", kind=ForOthers())

@@ -84,7 +84,7 @@ def _offer_change(
     if state.followed_table and comment in _list_repairs(state):
         return _offer_wording(state, comment, t)
     has_reason = is_comment_accepted(comment, outcome) or is_in_table(state, comment)
-    if not has_reason or not state.draft.article(comment.article):
+    if not has_reason or not state.draft.find_article(comment.article):
         return None
     if state.followed_table and not state.find_row(comment.article):
         return None

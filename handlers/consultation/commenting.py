@@ -22,10 +22,10 @@ from handlers.turn import Turn
 from models.consultation.actions import commenting as act
 from models.consultation.queries import (
     ConsultationState,
-    consultation_for,
     find_comment_by_key,
     list_cluster_consultations,
     load_consultation_of_comment,
+    load_consultation_state,
 )
 from models.consultation.rules.consultation import (
     WHOLE,
@@ -33,10 +33,10 @@ from models.consultation.rules.consultation import (
     find_cited_article,
 )
 from models.people import access
-from models.people.access import Right, draft_key, list_own_unit_ids, may, unit_for
+from models.people.access import Right, draft_key, find_own_unit, holds_right, list_own_unit_ids
 from models.shared.refusals import UnknownButton
 from models.shared.vocabulary import is_consent
-from models.voting.queries.comment_motions import CommentOutcome, load_comment_outcomes, with_votes
+from models.voting.queries.comment_motions import CommentOutcome, add_votes, load_comment_outcomes
 
 FILE_NAME_PARTS = {
     ConsultedKind.REGULATION: "quy-che",
@@ -49,28 +49,28 @@ FILE_NAME_PARTS = {
 
 def load_consultation(turn: Turn, consultation_id: int) -> ConsultationState:
     """Load a consultation of the person's cluster, with what the units have adopted by a vote."""
-    state = consultation_for(turn.session, turn.me, consultation_id, turn.today)
-    return with_votes(turn.session, state)
+    state = load_consultation_state(turn.session, turn.me, consultation_id, turn.today)
+    return add_votes(turn.session, state)
 
 
 def load_for_head(turn: Turn, consultation_id: int) -> ConsultationState:
     """Load a consultation of the cluster that the person heads. Raises NotForYou."""
     state = load_consultation(turn, consultation_id)
-    access.require(turn.me, state.cluster_id, Right.RUN)
+    access.require_right(turn.me, state.cluster_id, Right.RUN)
     return state
 
 
 def _make_reader(turn: Turn, state: ConsultationState) -> ConsultationReader:
     my_units = list_own_unit_ids(turn.me, state.cluster_id)
     units = [(unit.unit_id, unit.short_name) for unit in state.units if unit.unit_id in my_units]
-    return ConsultationReader(units, runs=may(turn.me, state.cluster_id, Right.RUN))
+    return ConsultationReader(units, runs=holds_right(turn.me, state.cluster_id, Right.RUN))
 
 
 @on.show("consult.list")
 def list_consultations(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
     """List the cluster's consultations."""
     name = access.seat_in(turn.me, cluster_id).cluster_name
-    is_head = may(turn.me, cluster_id, Right.RUN)
+    is_head = holds_right(turn.me, cluster_id, Right.RUN)
     rows = list_cluster_consultations(turn.session, cluster_id, whole=is_head)
     return view.render_list(cluster_id, name, rows, page, turn.t, runs=is_head)
 
@@ -110,10 +110,10 @@ def list_comments(
 @on.show("consult.comment")
 def show_comment(turn: Turn, comment_id: int, page: PageNumber = 0) -> Screen:
     """Show a comment, with buttons for its own unit, for other units, or for the head."""
-    state = with_votes(
+    state = add_votes(
         turn.session, load_consultation_of_comment(turn.session, turn.me, comment_id, turn.today)
     )
-    comment = state.comment(comment_id)
+    comment = state.get_comment(comment_id)
     reader = _make_reader(turn, state)
     outcome = load_comment_outcomes(turn.session, [comment]).get(comment_id)
     is_own = act.is_mine(turn.me, state.cluster_id, comment.unit_id, comment.person_id)
@@ -143,9 +143,9 @@ def preview_comment(turn: Turn, consultation_id: int, key: int) -> Screen:
     recorded at once.
     """
     state = load_consultation(turn, consultation_id)
-    text = act.checked_comment(turn.text)
+    text = act.clean_comment(turn.text)
     if key == WHOLE and not turn.kept.get("comment"):
-        if is_consent(text) and unit_for(turn.me, state.cluster_id):
+        if is_consent(text) and find_own_unit(turn.me, state.cluster_id):
             return agree_to_draft(turn, consultation_id, state.draft.number)
         key = find_cited_article(state.draft.articles, text)
     return _confirm_comment(turn, state, key, text)
@@ -199,7 +199,7 @@ def send_comment(
 def withdraw_comment(turn: Turn, comment_id: int) -> Screen:
     """Withdraw a comment; its text stays on screen, to be changed and sent again."""
     before = load_consultation_of_comment(turn.session, turn.me, comment_id, turn.today)
-    comment = before.comment(comment_id)
+    comment = before.get_comment(comment_id)
     act.withdraw_comment(turn.session, turn.me, comment_id, turn.now)
     state = load_consultation(turn, before.consultation_id)
     notice = turn.t("↩️ The comment has been taken back.")
@@ -317,4 +317,4 @@ def write_end_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
 
 
 def _load_for_letter(turn: Turn, params: Mapping[str, Any]) -> ConsultationState:
-    return consultation_for(turn.session, turn.me, params["consultation"], turn.today)
+    return load_consultation_state(turn.session, turn.me, params["consultation"], turn.today)

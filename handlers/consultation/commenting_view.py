@@ -32,7 +32,7 @@ from models.consultation.rules.consultation import (
     DiffPiece,
     diff_words,
 )
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 
 ARTICLES_PER_PAGE = 6
 """Articles on one page of a draft, each with a button."""
@@ -71,7 +71,7 @@ def render_list(
     )
     new = button(t("✏️ New draft"), "consult.new", cluster_id, style="primary")
     buttons = make_rows(runs and new, *pager.turning, home_button(t))
-    return compose(layout, buttons, route=pager.route, topic=cluster_topic(cluster_id))
+    return compose(layout, buttons, route=pager.route, topic=make_cluster_topic(cluster_id))
 
 
 def _make_list_entry(listed: ListedConsultation, t: Translator) -> Entry:
@@ -109,7 +109,9 @@ def render_draft(
     pager = select_page(draft.articles, page, ARTICLES_PER_PAGE, "consult.show", consultation_id)
     asks = consultation.takes(now) and not reader.runs
     before = consultation.drafts[1].articles if len(consultation.drafts) > 1 else ()
-    removed = [name_article(article, t) for article in before if not draft.article(article.key)]
+    removed = [
+        name_article(article, t) for article in before if not draft.find_article(article.key)
+    ]
     question = (
         t("Press an article to read it, or type a comment: “Điều 5: …”.")
         if asks and pager.rows
@@ -145,13 +147,13 @@ def render_draft(
         layout,
         rows,
         route=pager.route,
-        topic=cluster_topic(consultation.cluster_id),
+        topic=make_cluster_topic(consultation.cluster_id),
         asks=pack("consult.typed", consultation_id, WHOLE) if asks else "",
     )
 
 
 def _make_article_entry(state: ConsultationState, article: Article, t: Translator) -> Entry:
-    count = len(state.about(article.key))
+    count = len(state.list_comments_on(article.key))
     before = find_earlier_article(state, article)
     return replace(
         make_article_entry(article, before, EXCERPT_LENGTH, t),
@@ -162,7 +164,7 @@ def _make_article_entry(state: ConsultationState, article: Article, t: Translato
 
 def find_earlier_article(state: ConsultationState, article: Article) -> Article | None:
     """Return the article in the draft before; in a first draft, nothing counts as new."""
-    return state.earlier(article.key) if len(state.drafts) > 1 else article
+    return state.find_earlier_article(article.key) if len(state.drafts) > 1 else article
 
 
 def add_progress(
@@ -255,11 +257,11 @@ def render_article(
 ) -> Screen:
     """Show an article with its changes marked; typed text is a comment on it."""
     consultation_id = consultation.consultation_id
-    (article, draft) = consultation.article(key)
+    (article, draft) = consultation.locate_article(key)
     pager = select_page(
         _split_article(consultation, article), page, 1, "consult.read", consultation_id, key
     )
-    count = len(consultation.about(key))
+    count = len(consultation.list_comments_on(key))
     is_current = draft == consultation.draft
     takes = consultation.takes(now) and not reader.runs and is_current
     before = find_earlier_article(consultation, article) if article and is_current else None
@@ -310,7 +312,7 @@ def render_article(
         layout,
         rows,
         route=pager.route,
-        topic=cluster_topic(consultation.cluster_id),
+        topic=make_cluster_topic(consultation.cluster_id),
         asks=pack("consult.typed", consultation_id, key) if takes else "",
     )
 
@@ -319,8 +321,8 @@ def _split_article(state: ConsultationState, article: Article | None) -> list[Ma
     """Split an article into pages, marking what the newest draft has changed."""
     if article is None:
         return [Markup("")]
-    before = state.earlier(article.key)
-    if before is not None and state.draft.article(article.key) is not None:
+    before = state.find_earlier_article(article.key)
+    if before is not None and state.draft.find_article(article.key) is not None:
         return split_into_pages(diff_words(before.text, article.text))
     return split_into_pages([DiffPiece("", article.text)])
 

@@ -48,7 +48,7 @@ def render_comments(
 ) -> Screen:
     """List the comments on an article (0: on the draft as a whole), or all if `key` is None."""
     consultation_id = consultation.consultation_id
-    comments = consultation.in_order if key is None else consultation.about(key)
+    comments = consultation.in_order if key is None else consultation.list_comments_on(key)
     pager = select_page(
         comments,
         page,
@@ -57,7 +57,9 @@ def render_comments(
         consultation_id,
         "all" if key is None else key,
     )
-    title = t("All comments") if key is None else name_article(consultation.article(key)[0], t)
+    title = (
+        t("All comments") if key is None else name_article(consultation.locate_article(key)[0], t)
+    )
     layout = replace(
         lay_out_part(consultation, consultation.draft.number, title, t),
         body="" if comments else t("Nobody has commented yet."),
@@ -151,11 +153,11 @@ def _describe_later_change(
     """Say if the article has been changed or removed since it was commented on."""
     if comment.article == WHOLE:
         return Markup("")
-    now = state.draft.article(comment.article)
+    now = state.draft.find_article(comment.article)
     if now is None:
         return t("This article is not in draft %(number)s.", number=state.draft.number)
     commented_draft = next(draft for draft in state.drafts if draft.number == comment.draft)
-    then = commented_draft.article(comment.article)
+    then = commented_draft.find_article(comment.article)
     if then is None or then.text == now.text:
         return Markup("")
     return t("It has been changed since, in draft %(number)s.", number=state.draft.number)
@@ -201,7 +203,7 @@ def confirm_comment(
 ) -> Screen:
     """Show the typed comment for confirmation, beside the article's present text."""
     consultation_id = consultation.consultation_id
-    (article, draft) = consultation.article(key)
+    (article, draft) = consultation.locate_article(key)
     is_removed = draft != consultation.draft
     is_open = consultation.takes(now)
     name = name_article(article, t)

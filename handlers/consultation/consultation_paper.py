@@ -149,7 +149,7 @@ def _split_title(state: ConsultationState, t: Translator) -> tuple[str, str, Seq
 
 
 def _make_default_title(state: ConsultationState, t: Translator) -> tuple[str, str]:
-    return to_paper_text(state.kind.said(t)).upper(), to_paper_text(
+    return to_paper_text(state.kind.describe(t)).upper(), to_paper_text(
         t("Year %(year)s", year=state.year)
     )
 

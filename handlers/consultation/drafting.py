@@ -37,9 +37,9 @@ from models.consultation.refusals import DraftChanged, NothingDrafted, WordNeede
 from models.consultation.rules.consultation import ConsultedKind, apply_proposed_text
 from models.people import access
 from models.people.access import Right
-from models.shared.dates import end_of_day, working_day_from
+from models.shared.dates import end_of_day, find_working_day_from
 from models.shared.refusals import DateInPast, OldWordUnreadable, UnknownButton
-from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar import load_year_calendar
 from models.year.queries.current_review import find_year_to_plan
 
 USUAL_DAYS = 10
@@ -49,7 +49,7 @@ OFFERED_DAYS = (3, 7, 10, 15, 20, 30)
 @on.show("consult.new")
 def ask_document_kind(turn: Turn, cluster_id: int, year: int | None = None) -> Screen:
     """Ask which document is drafted, for this year or the next."""
-    access.require(turn.me, cluster_id, Right.RUN)
+    access.require_right(turn.me, cluster_id, Right.RUN)
     this_year = turn.this_year(cluster_id)
     next_year = this_year + 1
     if year is None:
@@ -70,7 +70,7 @@ def begin_document(turn: Turn, cluster_id: int, year: int, kind: ConsultedKind) 
 @on.act("consult.open", idempotent=True)
 def open_consultation(turn: Turn, cluster_id: int, year: int, kind: ConsultedKind) -> Screen:
     """Show the year's consultation on a document; without one, prepare it for sending."""
-    access.require(turn.me, cluster_id, Right.RUN)
+    access.require_right(turn.me, cluster_id, Right.RUN)
     state = find_consultation(turn.session, cluster_id, year, kind, turn.today)
     if state and state.drafts:
         return show_consultation(turn, state.consultation_id)
@@ -97,7 +97,7 @@ def _start_draft(turn: Turn, cluster_id: int, year: int, kind: ConsultedKind) ->
             session, me, consultation_id, convert_criteria_to_articles(turn, state, state.table)
         )
     elif kind is ConsultedKind.PLAN and not draft.articles:
-        calendar = year_calendar(session, cluster_id, year, turn.now)
+        calendar = load_year_calendar(session, cluster_id, year, turn.now)
         if text := write_plan_text(calendar, in_cluster_language(turn, cluster_id).t):
             act.append_draft_text(session, me, consultation_id, text)
     return consultation_id
@@ -193,7 +193,7 @@ def attach_or_import_file(turn: Turn, consultation_id: int) -> Screen:
         try:
             return import_word_text(turn, consultation_id)
         except OldWordUnreadable as refusal:
-            notice += "\n" + refusal.said(turn.t)
+            notice += "\n" + refusal.describe(turn.t)
     act.attach_draft_file(turn.session, turn.me, consultation_id, upload.sha256, upload.name)
     return _show_unsent(turn, consultation_id).with_notice(notice)
 
@@ -202,14 +202,14 @@ def attach_or_import_file(turn: Turn, consultation_id: int) -> Screen:
 def edit_article(turn: Turn, consultation_id: int, key: int, page: PageNumber = 0) -> Screen:
     """Ask for an article's new text; if the article is gone, show the draft."""
     state, draft = _load_unsent(turn, consultation_id)
-    article = draft.article(key)
+    article = draft.find_article(key)
     if article is None:
         return _show_unsent(turn, consultation_id)
     return view.ask_article_text(state, draft, article, page, turn.t)
 
 
 def _read_article(turn: Turn, consultation_id: int, _version: int, key: int) -> str:
-    article = _load_unsent(turn, consultation_id)[1].article(key)
+    article = _load_unsent(turn, consultation_id)[1].find_article(key)
     return article.text if article else ""
 
 
@@ -238,9 +238,9 @@ def _write_article(turn: Turn, consultation_id: int, version: int, key: int, tex
 def apply_proposed_wording(turn: Turn, comment_id: int, version: int) -> Screen:
     """Put the wording that a comment proposes into its article."""
     state = load_consultation_of_comment(turn.session, turn.me, comment_id, turn.today)
-    comment = state.comment(comment_id)
+    comment = state.get_comment(comment_id)
     notice = turn.t("✅ The article reads as %(unit)s proposed.", unit=comment.short_name)
-    article = state.writing.article(comment.article) if state.writing else None
+    article = state.writing.find_article(comment.article) if state.writing else None
     text = apply_proposed_text(article.text, comment.said) if article else comment.said
     screen = _write_article(turn, state.consultation_id, version, comment.article, text)
     return screen.with_notice(notice)
@@ -251,7 +251,7 @@ def apply_proposed_wording(turn: Turn, comment_id: int, version: int) -> Screen:
 
 def _make_deadline(turn: Turn, days: int) -> datetime:
     """Return the end of the first working day that is at least so many days away."""
-    return end_of_day(working_day_from(turn.today + timedelta(days=days)))
+    return end_of_day(find_working_day_from(turn.today + timedelta(days=days)))
 
 
 @on.show("consult.date")
@@ -282,7 +282,7 @@ def _preview_sending(
         raise NothingDrafted
     if comment_by <= turn.now:
         raise DateInPast(comment_by)
-    own_unit_id = access.require(turn.me, state.cluster_id, Right.RUN).unit_id
+    own_unit_id = access.require_right(turn.me, state.cluster_id, Right.RUN).unit_id
     recipients = sum(unit.unit_id != own_unit_id for unit in state.units)
     return view.confirm_sending(state, draft, comment_by, turn.now, turn.t, units=recipients)
 

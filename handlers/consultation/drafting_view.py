@@ -25,7 +25,7 @@ from handlers.screen import Button, Screen, button, compose, join_lines, split_i
 from handlers.year.layout_parts import collect, list_warnings, make_rows
 from models.consultation.queries import CommentState, ConsultationState, ConsultedTable, DraftState
 from models.consultation.rules.consultation import Article, CommentVerdict, ConsultedKind, DiffPiece
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 
 OFFERED_PROPOSALS = 2
 """Proposals, accepted or put to the vote, that are offered as an article's new text."""
@@ -38,7 +38,7 @@ def ask_document_kind(cluster_id: int, name: str, year: int, other: int, t: Tran
         context=name,
         body=t("Which document is it?"),
         entries=tuple(
-            Entry(kind.said(t), to=pack("consult.begin", cluster_id, year, kind.value))
+            Entry(kind.describe(t), to=pack("consult.begin", cluster_id, year, kind.value))
             for kind in ConsultedKind
         ),
         footnote=t("It begins with the text of the year before, if there is one."),
@@ -126,7 +126,7 @@ def render_unsent_draft(
         layout,
         rows,
         route=pager.route,
-        topic=cluster_topic(consultation.cluster_id),
+        topic=make_cluster_topic(consultation.cluster_id),
         asks=pack("consult.more", consultation_id),
         expects="text",
         takes=pack("consult.enclose", consultation_id),
@@ -154,7 +154,7 @@ def _render_table_draft(
 
 
 def _make_article_entry(state: ConsultationState, article: Article, t: Translator) -> Entry:
-    before = state.draft.article(article.key) if state.drafts else article
+    before = state.draft.find_article(article.key) if state.drafts else article
     return make_article_entry(article, before, EXCERPT_LENGTH, t)
 
 
@@ -201,7 +201,7 @@ def ask_article_text(
         question=t("Please type what is to stand there instead."),
         placeholder=t("The new wording"),
     )
-    comments = consultation.about(key)
+    comments = consultation.list_comments_on(key)
     proposed = [
         comment
         for comment in comments
@@ -364,6 +364,6 @@ def _describe_changes(
     if new := [name_article(article, t) for article in draft.articles if article.key not in old]:
         yield t("New: %(articles)s", articles=t.joined(new))
     if removed := [
-        name_article(article, t) for key, article in old.items() if not draft.article(key)
+        name_article(article, t) for key, article in old.items() if not draft.find_article(key)
     ]:
         yield t("Left out: %(articles)s", articles=t.joined(removed))

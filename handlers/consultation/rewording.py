@@ -26,7 +26,7 @@ def _load_rewording(
     row = state.find_row(key)
     if state.table is None or row is None:
         raise RowGone
-    comment = state.comment(comment_id) if comment_id else None
+    comment = state.get_comment(comment_id) if comment_id else None
     if comment and comment.article != key:
         raise UnknownButton
     *kept_for, unconfirmed = turn.kept.get("wording") or [""]

@@ -24,7 +24,7 @@ from handlers.year.layout_parts import make_rows
 from models.consultation.queries import CommentState, ConsultationState, ConsultedTable
 from models.consultation.rules.consulted_table import ConsultedRow
 from models.criteria.rules.editing.values import LONG_NAME
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 
 OFFERED_COMMENTS = 3
 
@@ -83,7 +83,7 @@ def render_rewording(rewording: Rewording, t: Translator) -> Screen:
         layout,
         make_rows(*actions, points, _make_back_button(rewording, t)),
         route=pack("consult.wording", *rewording.place),
-        topic=cluster_topic(state.cluster_id),
+        topic=make_cluster_topic(state.cluster_id),
         asks=pack("consult.worded", *rewording.place),
         kept={"wording": [*rewording.place, rewording.typed]} if rewording.typed else {},
     )
@@ -103,7 +103,9 @@ def _make_confirm_button(rewording: Rewording, t: Translator) -> Button:
 
 def _offer_comments(rewording: Rewording, t: Translator) -> list[Button]:
     state = rewording.state
-    accepted = [comment for comment in state.about(rewording.key) if state.is_accepted(comment)]
+    accepted = [
+        comment for comment in state.list_comments_on(rewording.key) if state.is_accepted(comment)
+    ]
     return [
         button(
             t("📥 Put in the words of %(unit)s", unit=comment.short_name),

@@ -30,7 +30,7 @@ SIGNS = {"": Markup("{}"), "-": Markup("<s>{}</s>"), "+": Markup("<u>{}</u>")}
 
 def name_document(kind: ConsultedKind, year: int, t: Translator) -> Markup:
     """Name the document that is being drafted, with its year."""
-    return t("%(document)s of %(year)s", document=kind.said(t), year=year)
+    return t("%(document)s of %(year)s", document=kind.describe(t), year=year)
 
 
 def lay_out_heading(consultation: ConsultationState, number: int, t: Translator) -> Layout:
@@ -161,7 +161,7 @@ def name_commented_article(
     """Return the present or last label of the article that a comment is about."""
     if comment.article == WHOLE:
         return name_article(None, t)
-    article, _ = consultation.article(comment.article)
+    article, _ = consultation.locate_article(comment.article)
     return name_article(article, t)
 
 

@@ -4,10 +4,10 @@ from markupsafe import Markup
 
 from handlers.screen import Button, Rows, button, join_lines
 from handlers.turn import Turn
-from models.consultation.queries import find_consultation, with_table
+from models.consultation.queries import find_consultation, link_to_table
 from models.consultation.rules.consultation import ConsultedKind
 from models.criteria.tables import CriteriaSet
-from models.voting.queries.comment_motions import with_votes
+from models.voting.queries.comment_motions import add_votes
 
 
 def warn_of_consultation(turn: Turn, version: CriteriaSet) -> tuple[Markup, Rows]:
@@ -22,7 +22,7 @@ def warn_of_consultation(turn: Turn, version: CriteriaSet) -> tuple[Markup, Rows
     )
     if state is None or not state.drafts:
         return Markup(), ()
-    state = with_table(with_votes(session, state), version)
+    state = link_to_table(add_votes(session, state), version)
     missing = state.missing_wording
     is_open = state.ended_at is None
     labels = [state.find_article(comment).label for comment in missing]

@@ -43,7 +43,7 @@ from models.criteria.rules.transcript.proposals import RuleProposal, list_propos
 from models.criteria.tables import SetState
 from models.scoring.tables import PeriodCode
 from models.shared.document_validation import Fault
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 
 FAULTS_SHOWN = 15
 FAULTS_KEPT = 300
@@ -120,7 +120,7 @@ def render_table(state: CriteriaScreenState, t: Translator) -> Screen:
         layout,
         _list_buttons(state, t),
         route=pack("criteria.show", state.cluster_id, state.year),
-        topic=cluster_topic(state.cluster_id),
+        topic=make_cluster_topic(state.cluster_id),
         takes=pack("criteria.take", state.cluster_id, state.year),
         asks=pack("transcript.paste", state.cluster_id, state.year),
     )
@@ -411,7 +411,7 @@ def render_draft(
             make_back_row(t, "criteria.show", outline.cluster_id, outline.year),
         ),
         route=pack("criteria.preview", set_id),
-        topic=cluster_topic(outline.cluster_id),
+        topic=make_cluster_topic(outline.cluster_id),
         takes=pack("criteria.take", outline.cluster_id, outline.year),
     )
 
@@ -464,7 +464,7 @@ def confirm_adoption(
         layout,
         (*repairs, (no,), (yes,)),
         route=pack("criteria.adopting", set_id),
-        topic=cluster_topic(state.cluster_id),
+        topic=make_cluster_topic(state.cluster_id),
     )
 
 

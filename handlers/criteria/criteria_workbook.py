@@ -44,7 +44,13 @@ from handlers.documents.list_workbook.writing import (
 )
 from models.criteria.rules.kinds import ADDED, RULES, RuleKind
 from models.criteria.rules.numbering import SHORT, assign_unique_codes
-from models.shared.document_validation import Path, as_list, as_mapping, as_number, get_at_path
+from models.shared.document_validation import (
+    Path,
+    coerce_list,
+    coerce_mapping,
+    coerce_number,
+    get_at_path,
+)
 
 if TYPE_CHECKING:
     from xlsxwriter.worksheet import Worksheet
@@ -284,10 +290,10 @@ def list_rows(data: Data) -> Iterator[tuple[Listing, list[Data]]]:
     yield ITEMS, [row for row, _ in nodes]
     yield TIERS, list(_list_owned_rows(nodes, "tiers"))
     yield VIOLATIONS, [*_list_owned_rows(nodes, "violations", "item_deductions")]
-    kinds = as_mapping(data.get("evidence_types"))
-    yield EVIDENCE, [{"code": code, **as_mapping(entry)} for code, entry in kinds.items()]
+    kinds = coerce_mapping(data.get("evidence_types"))
+    yield EVIDENCE, [{"code": code, **coerce_mapping(entry)} for code, entry in kinds.items()]
     for sheet, path in LISTS:
-        yield sheet, [as_mapping(entry) for entry in as_list(get_at_path(data, path))]
+        yield sheet, [coerce_mapping(entry) for entry in coerce_list(get_at_path(data, path))]
 
 
 def collect_form_values(data: Data) -> dict[str, Any]:
@@ -316,7 +322,7 @@ def _list_leaves(value: Any, key: str) -> Iterator[tuple[str, Any]]:
 
 def _list_nodes(data: Data) -> Iterator[tuple[Data, Data]]:
     """Yield every group and item as its row and its entry in the document."""
-    for section in as_list(data.get("sections")):
+    for section in coerce_list(data.get("sections")):
         yield from _list_subtree(section, "", RuleKind.GROUP)
     for kind in (BONUS_PART, DEDUCTION_PART):
         part = data.get(PARTS[kind])
@@ -325,18 +331,18 @@ def _list_nodes(data: Data) -> Iterator[tuple[Data, Data]]:
 
 
 def _list_subtree(node: Data, parent: str, kind: str) -> Iterator[tuple[Data, Data]]:
-    row = {**as_mapping(node.get("params")), **node, "parent": parent or None}
+    row = {**coerce_mapping(node.get("params")), **node, "parent": parent or None}
     row["kind"] = node.get("kind") or kind
     yield row, node
     for key in ("children", "items"):
-        for child in as_list(node.get(key)):
+        for child in coerce_list(node.get(key)):
             yield from _list_subtree(child, node["code"], "")
 
 
 def _list_owned_rows(nodes: list[tuple[Data, Data]], *keys: str) -> Iterator[Data]:
     for _, node in nodes:
         for key in keys:
-            for entry in as_list(node.get(key)):
+            for entry in coerce_list(node.get(key)):
                 yield {"owner": node["code"], **entry}
 
 
@@ -459,4 +465,4 @@ def _compute_sum_check(rows: tuple[Mapping[str, Any], ...], index: int) -> str:
 
 
 def _read_maximum(row: Mapping[str, Any]) -> Decimal:
-    return as_number(row.get("max")) or Decimal(0)
+    return coerce_number(row.get("max")) or Decimal(0)

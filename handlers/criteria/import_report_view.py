@@ -18,7 +18,7 @@ from models.criteria.rules.editing.rows import Cursor
 from models.criteria.rules.import_report import StatedSum, UnusedKind
 from models.criteria.rules.transcript.model import FULL_SCALE
 from models.criteria.tables import SetState
-from models.shared.document_validation import as_mapping
+from models.shared.document_validation import coerce_mapping
 
 SUMS_SHOWN = 4
 UNUSED_SHOWN = 3
@@ -149,7 +149,7 @@ def render_unused_entries(table: Editable, page: int, t: Translator) -> Screen:
             short=f"{position}. {to_plain_text(line.name, BRIEF // 2)}",
         )
         entries.append(entry)
-    more = as_mapping(table.data.get("source")).get("more")
+    more = coerce_mapping(table.data.get("source")).get("more")
     pages = t("Page %(page)s of %(pages)s", page=paging.number + 1, pages=paging.last + 1)
     layout = Layout(
         t("Not used for scoring (%(count)s)", count=len(table.unused)),

@@ -33,7 +33,7 @@ from models.criteria.rules.kinds.rule import SECTIONS
 from models.criteria.rules.validation import MOST_ROWS
 from models.criteria.tables import SetState
 from models.shared.refusals import Refusal
-from models.shared.topic_names import criteria_topic
+from models.shared.topic_names import make_criteria_topic
 
 DIFFERENCES_SHOWN = 3
 
@@ -66,7 +66,7 @@ class OutlineGrid(Grid):
 
     @classmethod
     def list_topics(cls, _turn: Turn, subject_id: int) -> set[str]:
-        return {criteria_topic(subject_id)}
+        return {make_criteria_topic(subject_id)}
 
     def name_columns(self) -> dict[Column, str]:
         t = self.t

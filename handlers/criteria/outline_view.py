@@ -40,7 +40,7 @@ from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.kinds.rule import BONUS, DEDUCTIONS, SECTIONS
 from models.criteria.rules.labels import write_label
 from models.criteria.tables import SetState
-from models.shared.document_validation import as_list, read_number
+from models.shared.document_validation import coerce_list, read_number
 from models.shared.points import ZERO
 
 PER_PAGE = 8
@@ -334,7 +334,7 @@ def describe_rule(line: EditorLine, t: Translator) -> list[Markup]:
 def _list_entries(line: EditorLine, rule: RowEdit, t: Translator) -> list[tuple[str, Decimal, str]]:
     """List the levels or violations: name, points, and any cap as it is typed behind them."""
     entries = []
-    for entry in as_list(line.node.get(_ENTRY_KEYS.get(rule, ""))):
+    for entry in coerce_list(line.node.get(_ENTRY_KEYS.get(rule, ""))):
         cap = read_number(entry, "cap")
         typed_cap = f", {t('up to %(points)s', points=_write_typed(cap, t))}" if cap else ""
         entries.append((entry["vi"], read_number(entry, "points") or ZERO, typed_cap))

@@ -43,7 +43,7 @@ from models.criteria.rules.setting_origins import (
 )
 from models.criteria.rules.settings import Band
 from models.shared.points import HUNDREDTH
-from models.voting.rules.motion import exact_share
+from models.voting.rules.motion import convert_to_exact_share
 
 TITLE = "title"
 BASIS = "basis"
@@ -146,7 +146,7 @@ def _list_entries(table: Editable, key: str, t: Translator) -> list[Markup]:
         return [
             t(
                 "In favour: %(share)s %(basis)s",
-                share=_describe_share(exact_share(rules.ballot.min_share), t),
+                share=_describe_share(convert_to_exact_share(rules.ballot.min_share), t),
                 basis=basis,
             ),
             t("Taking part: at least %(share)s of the units", share=rules.ballot.quorum),
@@ -254,7 +254,7 @@ def _list_ballot_choices(table: Editable, t: Translator) -> Rows:
     def offer(words: str, key: str, value: object, present: object) -> Button:
         return make_choice(words, "rules.set", *table.key, key, value, selected=value == present)
 
-    share = exact_share(ballot.min_share)
+    share = convert_to_exact_share(ballot.min_share)
     shares = map(Fraction, ("1/2", "2/3", "7/10", "4/5"))
     return (
         tuple(offer(_describe_share(majority, t), BALLOT, majority, share) for majority in shares),

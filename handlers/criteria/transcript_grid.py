@@ -56,7 +56,7 @@ from models.criteria.rules.transcript.review import Review, RowReview
 from models.criteria.rules.transcript.structure.blocks import TableRun
 from models.criteria.rules.transcript.structure.columns import get_cell
 from models.criteria.rules.transcript.structure.outline import IN, OUT
-from models.criteria.rules.transcript.wording import CellAmount, cell_points
+from models.criteria.rules.transcript.wording import CellAmount, parse_cell_points
 from models.criteria.rules.validation import MOST_PARTS
 
 ROLES: Mapping[ColumnRole, str] = {
@@ -448,7 +448,9 @@ def _build_cells(
     priced = [at for at in places if roles[at] is ColumnRole.POINTS]
     # Of several columns of points, the field stands in the one that counts.
     priced.sort(
-        key=lambda at: not row.points or cell_points(texts.get(at, "")) != CellAmount(row.points)
+        key=lambda at: (
+            not row.points or parse_cell_points(texts.get(at, "")) != CellAmount(row.points)
+        )
     )
     scored = next((at for at in priced if texts.get(at)), next(iter(priced), None))
     while places:

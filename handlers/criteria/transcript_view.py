@@ -39,7 +39,7 @@ from models.criteria.rules.transcript.review import Review
 from models.criteria.rules.transcript.structure.tables import Line
 from models.criteria.rules.validation import check_table
 from models.shared.points import ZERO
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 
 NAME_SHOWN = 100
 MOST_LISTED = 30
@@ -116,7 +116,7 @@ def render_reading(
         layout,
         (*rows, *((link_button,) for link_button in links), _offer_back(transcript, t)),
         route=route,
-        topic=cluster_topic(transcript.cluster_id),
+        topic=make_cluster_topic(transcript.cluster_id),
         asks=pack("transcript.number", *args) if has_start else "",
         takes=pack("criteria.take", *_name_table(transcript)),
         fills=pack("transcript.correct", transcript.id) if grid else "",
@@ -159,7 +159,7 @@ def render_issue(
         layout,
         (*fixes, *paging.turning, (button(t("◀️ Back"), "transcript.show", transcript.id),)),
         route=paging.route,
-        topic=cluster_topic(transcript.cluster_id),
+        topic=make_cluster_topic(transcript.cluster_id),
         asks=pack("transcript.points", *args) if typed else "",
         takes=pack("criteria.take", *_name_table(transcript)),
     )

@@ -10,7 +10,7 @@ from models.scoring.queries.period import PeriodState
 from models.scoring.tables import PeriodCode
 from models.shared.text import fold_text
 from models.shared.years import YearKind
-from models.year.queries.half_years import Half
+from models.year.queries.half_years import HalfYear
 
 LONGEST = 40
 """The most letters of a file's name that name its owner."""
@@ -29,7 +29,9 @@ def _slugify(name: str) -> str:
     return "-".join(words)[:LONGEST]
 
 
-def name_period_in_file(period: PeriodState | Half, year_kind: YearKind = YearKind.CALENDAR) -> str:
+def name_period_in_file(
+    period: PeriodState | HalfYear, year_kind: YearKind = YearKind.CALENDAR
+) -> str:
     """Name a period in a file name: “2026”, “6-thang-2026”, “quy-1-2026”, “hoc-ky-1-2026-2027”."""
     code = period.code
     year = year_kind.format_number(period.year).replace("–", "-")

@@ -233,7 +233,7 @@ def _write_tasks(paper: Official, report: ClusterReport, t: Translator) -> None:
     """Write the common targets on which units gave a verdict, then each unit's own account."""
     rows: list[list[str]] = []
     for target in report.goals.common:
-        goals = [unit.goal(target.key) for unit in report.goals.units]
+        goals = [unit.get_goal(target.key) for unit in report.goals.units]
         reported = [goal for goal in goals if goal.has_verdict]
         if reported:
             reached = f"{sum(goal.done for goal in reported)}/{len(reported)}"

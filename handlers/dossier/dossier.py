@@ -17,7 +17,7 @@ from handlers.voting.papers.count_files import issue_count_minutes
 from models.dossier.actions import dossier as act
 from models.dossier.actions.dossier_facts import accept_spellings
 from models.dossier.actions.enclosures import number_enclosed_minutes
-from models.dossier.queries.dossier import DossierState, dossier_state
+from models.dossier.queries.dossier import DossierState, load_dossier_state
 from models.dossier.queries.dossier_facts import list_differences
 from models.dossier.rules.dossier import PaperKind, parse_receipt
 from models.elections.queries.handover import find_handover
@@ -38,12 +38,12 @@ def _read_dossier(turn: Turn, cluster_id: int, year: int) -> DossierState:
         turn.session, cluster_id, year
     ):
         raise UnknownButton
-    return dossier_state(turn.session, turn.me, cluster_id, year, turn.now)
+    return load_dossier_state(turn.session, turn.me, cluster_id, year, turn.now)
 
 
 def load_dossier(turn: Turn, cluster_id: int, year: int) -> DossierState:
     """Return the dossier for its head to work on; one sent without being stored is stored first."""
-    access.require(turn.me, cluster_id, Right.MANAGE, year)
+    access.require_right(turn.me, cluster_id, Right.MANAGE, year)
     files.store_missing_sent_edition(turn, cluster_id, year)
     return _read_dossier(turn, cluster_id, year)
 

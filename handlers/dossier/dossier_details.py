@@ -14,18 +14,18 @@ from handlers.scoring.score_table.ranking import find_agreed_table
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.dossier.actions.paper_details import set_detail
-from models.dossier.queries.dossier import dossiers_sent, read_details
+from models.dossier.queries.dossier import list_sent_dossiers, read_details
 from models.dossier.queries.paper_details import PaperDetails, suggest_details
 from models.dossier.rules.paper_details import REPORT_TEXTS, PaperDetail
-from models.people.access import Right, may
+from models.people.access import Right, holds_right
 from models.scoring.tables import PeriodCode
 from models.shared.name_parsing import strip_name_courtesies
 from models.shared.refusals import Refusal, UnknownButton
-from models.voting.queries.minutes import only_announces_results
+from models.voting.queries.minutes import is_only_announcing_results
 
 
 def _load_details(turn: Turn, cluster_id: int, year: int, code: str) -> PaperDetails:
-    if code == YEAR_END and dossiers_sent(turn.session, cluster_id, [year]):
+    if code == YEAR_END and list_sent_dossiers(turn.session, cluster_id, [year]):
         load_dossier(turn, cluster_id, year)  # a dossier that is not stored yet must not get them
     half = load_half_year_review(turn, cluster_id, year, code)
     return read_details(turn.session, half, turn.now).drop_sent_numbers()
@@ -35,7 +35,7 @@ def _suggest_answers(turn: Turn, details: PaperDetails) -> dict[PaperDetail, str
     """Suggest what the data show; the causes of shortcomings only the head can know."""
     suggestions = suggest_details(turn.session, details, turn.today)
     only_announces = bool(
-        details.meeting_id and only_announces_results(turn.session, details.meeting_id)
+        details.meeting_id and is_only_announcing_results(turn.session, details.meeting_id)
     )
     suggestions[PaperDetail.CONCLUSION] = view.suggest_conclusion(
         details.half, turn.t, only_announces=only_announces
@@ -51,7 +51,7 @@ def _suggest_answers(turn: Turn, details: PaperDetails) -> dict[PaperDetail, str
 
 def _return_to_papers(turn: Turn, details: PaperDetails) -> Screen:
     cluster_id, year, code = details.half
-    keeps_dossier = may(turn.me, cluster_id, Right.MANAGE, year)
+    keeps_dossier = holds_right(turn.me, cluster_id, Right.MANAGE, year)
     if code is PeriodCode.MID_YEAR or details.is_report_due or not keeps_dossier:
         screen = show_report(turn, cluster_id, year, code.value)
     else:

@@ -12,7 +12,7 @@ from handlers.screen import Button, InputField, Screen, button, compose, to_plai
 from models.dossier.queries.paper_details import PaperDetails
 from models.dossier.rules.paper_details import LONG_TEXTS, NUMBERS, PaperDetail
 from models.scoring.tables import PeriodCode
-from models.year.queries.half_years import Half
+from models.year.queries.half_years import HalfYear
 
 _HINT_LIMIT = 200
 
@@ -59,7 +59,7 @@ def _explain_detail(details: PaperDetails, detail: PaperDetail, t: Translator) -
 
 
 def suggest_conclusion(
-    half: Half, t: Translator, *, is_preparatory: bool = False, only_announces: bool = False
+    half: HalfYear, t: Translator, *, is_preparatory: bool = False, only_announces: bool = False
 ) -> str:
     """Return a usual conclusion, for the head to confirm or rewrite."""
     if is_preparatory:

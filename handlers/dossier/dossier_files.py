@@ -44,8 +44,8 @@ from models.dossier.queries.cluster_report import ClusterReport
 from models.dossier.queries.dossier import (
     DossierPaperState,
     DossierState,
-    dossier_state,
     find_open_session,
+    load_dossier_state,
     read_details,
     read_report,
     read_sent_state,
@@ -54,17 +54,17 @@ from models.dossier.queries.dossier_facts import FactDifference, list_difference
 from models.dossier.queries.paper_details import PaperDetails
 from models.dossier.rules.dossier import PaperKind
 from models.dossier.rules.paper_details import PaperDetail, complete_number
-from models.honours.queries.honours import year_honours
+from models.honours.queries.honours import load_year_honours
 from models.honours.queries.proposed import group_proposals
 from models.meetings.queries.rollcall import load_roll_call
-from models.people.access import Right, may
+from models.people.access import Right, holds_right
 from models.people.queries.unit_spelling import find_corrected_names
 from models.people.queries.year_kind import load_year_kind
 from models.record.rules import hash_value
 from models.scoring.queries.period import find_period
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.tables import PeriodCode
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import end_of_day, get_local_date
 from models.shared.issued_papers import Edition, list_editions, read_storing_time
 from models.shared.text import is_placeholder_name
 from models.voting.queries.corrections import find_open_revote
@@ -157,14 +157,14 @@ def load_dossier_year_data(turn: Turn, dossier: DossierState, dated: date) -> Do
     report = read_report(turn.session, turn.me, dossier, then.now)
     key = (dossier.cluster_id, dossier.year)
     if dossier.sent_at and not dossier.as_sent:  # a correction knows what became of each vote since
-        decided = year_honours(turn.session, turn.me, *key, then.today, turn.now)
+        decided = load_year_honours(turn.session, turn.me, *key, then.today, turn.now)
         report = replace(report, honours=decided.honours)
     table = find_agreed_table(then, *key, PeriodCode.YEAR_END, group_proposals(report.proposals))
     issuer = load_issuer(turn.session, dossier.cluster_id, turn.today, dossier.year)
     details = read_details(turn.session, report.half, turn.now).drop_sent_numbers()
     differences = list_differences(turn.session, *key) if dossier.sent_on else ()
     year_began = end_of_day(
-        load_year_kind(turn.session, dossier.cluster_id).last_day(dossier.year - 1)
+        load_year_kind(turn.session, dossier.cluster_id).get_last_day(dossier.year - 1)
     )
     names = len(find_corrected_names(turn.session, dossier.cluster_id, year_began))
     return DossierSnapshot(
@@ -196,7 +196,7 @@ def check_dossier(turn: Turn, snapshot: DossierSnapshot) -> DossierProgress:
         proposals=len(snapshot.report.proposals),
         stage=period.stage if period else None,
         needs_new_vote=_needs_new_vote(snapshot),
-        may_open_scoring=may(turn.me, dossier.cluster_id, Right.OPEN_SCORING, dossier.year),
+        may_open_scoring=holds_right(turn.me, dossier.cluster_id, Right.OPEN_SCORING, dossier.year),
         is_closing_year=dossier.year == closing_year,
         is_downloaded=snapshot.is_downloaded,
         open_session=find_open_session(turn.session, count.refs[: count.missing]),
@@ -284,9 +284,9 @@ def issue_dossier(
     require_final_year(turn.session, cluster_id, year)
     turn = in_cluster_language(turn, cluster_id)
     dated = signed.dated if signed else dated
-    dossier = dossier_state(turn.session, turn.me, cluster_id, year, turn.now)
+    dossier = load_dossier_state(turn.session, turn.me, cluster_id, year, turn.now)
     snapshot = load_dossier_year_data(turn, dossier, dated)
-    _store_dossier(turn, snapshot, dossier.next_edition(dated), signed)
+    _store_dossier(turn, snapshot, dossier.get_next_edition(dated), signed)
     note_sent_numbers(turn.session, snapshot.details)
     announce_edition(turn.session, cluster_id, year, turn.now)
 
@@ -299,7 +299,7 @@ def store_missing_sent_edition(turn: Turn, cluster_id: int, year: int) -> None:
         snapshot = load_dossier_year_data(
             replace(turn, now=dossier.sent_at), dossier, dossier.sent_on
         )
-        edition = replace(dossier.next_edition(dossier.sent_on), redrawn=True)
+        edition = replace(dossier.get_next_edition(dossier.sent_on), redrawn=True)
         _store_dossier(turn, snapshot, edition)
 
 
@@ -445,7 +445,7 @@ def _list_what_is_corrected(turn: Turn, snapshot: DossierSnapshot) -> list[str]:
     if not sent:
         return []
     sentences = []
-    named_on = local_date(snapshot.dossier.sent_at or turn.now)
+    named_on = get_local_date(snapshot.dossier.sent_at or turn.now)
     if table is not None:
         sent_at = read_storing_time(session, sent[-1])
         later = tuple(

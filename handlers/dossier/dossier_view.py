@@ -36,7 +36,7 @@ from models.dossier.queries.dossier_facts import FactDifference
 from models.dossier.rules.dossier import PaperKind
 from models.scoring.tables import PeriodCode
 from models.shared.issued_papers import Edition
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 from models.year.queries.conferences import ConferenceStatus
 
 YEAR_END = PeriodCode.YEAR_END.value
@@ -185,7 +185,7 @@ def _compose_papers(
         ),
         rows,
         table=WideTable(columns, tuple(map(_tabulate_entry, entries))),
-        topic=cluster_topic(key[0]),
+        topic=make_cluster_topic(key[0]),
         **fields,
     )
 

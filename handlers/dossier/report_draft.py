@@ -16,8 +16,8 @@ from handlers.screen import File, Screen
 from handlers.turn import Turn
 from handlers.voting.conference.meeting_minutes_download import send_minutes
 from handlers.year.report_names import CODE
-from models.dossier.queries.cluster_report import ClusterReport, cluster_report
-from models.dossier.queries.dossier import dossiers_sent, read_details
+from models.dossier.queries.cluster_report import ClusterReport, load_cluster_report
+from models.dossier.queries.dossier import list_sent_dossiers, read_details
 from models.dossier.rules.paper_details import PaperDetail
 from models.people import access
 from models.people.access import Right
@@ -30,7 +30,7 @@ from models.shared.issued_papers import list_editions
 from models.shared.refusals import UnknownButton
 from models.voting.queries.conferences.programme import find_report_cutoff
 from models.voting.queries.minutes import load_issuer
-from models.year.queries.half_years import Half
+from models.year.queries.half_years import HalfYear
 
 _NUMBERS = {
     PeriodCode.MID_YEAR: PaperDetail.MID_REPORT_NO,
@@ -38,15 +38,15 @@ _NUMBERS = {
 }
 
 
-def load_half_year_review(turn: Turn, cluster_id: int, year: int, code: str) -> Half:
+def load_half_year_review(turn: Turn, cluster_id: int, year: int, code: str) -> HalfYear:
     """Return the review that a button names, for the head of its year."""
-    access.require(turn.me.as_chair_of_review(year, code), cluster_id, Right.RUN, year)
-    is_known = abs(year - turn.this_year(cluster_id)) <= 1 or dossiers_sent(
+    access.require_right(turn.me.grant_review_chair_rights(year, code), cluster_id, Right.RUN, year)
+    is_known = abs(year - turn.this_year(cluster_id)) <= 1 or list_sent_dossiers(
         turn.session, cluster_id, [year]
     )
     if code not in _NUMBERS or not is_known:
         raise UnknownButton
-    return Half(cluster_id, year, PeriodCode(code))
+    return HalfYear(cluster_id, year, PeriodCode(code))
 
 
 @on.show("report.review")
@@ -63,9 +63,9 @@ def send_report(turn: Turn, cluster_id: int, year: int, code: str) -> Screen:
     return _prepare_report(turn, half, is_downloaded=True)
 
 
-def _prepare_report(turn: Turn, half: Half, *, is_downloaded: bool) -> Screen:
+def _prepare_report(turn: Turn, half: HalfYear, *, is_downloaded: bool) -> Screen:
     session = turn.session
-    sent = dossiers_sent(session, half.cluster_id, [half.year])
+    sent = list_sent_dossiers(session, half.cluster_id, [half.year])
     then = replace(turn, now=sent[0].at) if sent else turn  # a closed year keeps its members
     details = read_details(session, half, turn.now)
     table = find_agreed_table(then, *half)
@@ -73,7 +73,7 @@ def _prepare_report(turn: Turn, half: Half, *, is_downloaded: bool) -> Screen:
     if half.code is PeriodCode.MID_YEAR and details.meeting_id:
         cutoff = find_report_cutoff(session, details.meeting_id)
         then = replace(then, now=min(then.now, cutoff or then.now))
-    report = cluster_report(session, turn.me, half, then.now)
+    report = load_cluster_report(session, turn.me, half, then.now)
     issuer = load_issuer(session, half.cluster_id, then.today, half.year)
     number = details.values[_NUMBERS[half.code]]
     dated = then.today

@@ -20,7 +20,7 @@ from models.elections.refusals import TermDays, TwoDaysNeeded
 from models.elections.rules.terms_of_office import MONTHS_AT_MOST, check_term
 from models.people import access
 from models.people.access import Right
-from models.shared.dates import ZONE, local_date, parse_moment
+from models.shared.dates import ZONE, get_local_date, parse_moment
 from models.shared.refusals import DateInPast, UnknownButton
 from models.voting.tables import Motion, is_set_aside
 
@@ -66,7 +66,7 @@ def _render_election(turn: Turn, state: Election) -> Screen:
 
 def _load_for_head(turn: Turn, motion_id: int) -> Election:
     state = _load_election(turn, motion_id)
-    access.require(turn.me, state.cluster_id, Right.RUN)
+    access.require_right(turn.me, state.cluster_id, Right.RUN)
     return state
 
 
@@ -90,7 +90,7 @@ def take_typed_term(turn: Turn, motion_id: int) -> Screen:
         last = parse_moment(parts[1], first)
     except DateInPast:  # the last day is before the first
         raise TermDays(_get_tomorrow(turn), MONTHS_AT_MOST) from None
-    days = (local_date(first), local_date(last))
+    days = (get_local_date(first), get_local_date(last))
     check_term(*days, turn.today)
     return _render_election(turn, _load_election(turn, motion_id, days))
 

@@ -20,7 +20,7 @@ from handlers.screen import (
 )
 from handlers.voting.wording.motion_words import as_links
 from handlers.year.layout_parts import list_warnings, make_rows
-from models.elections.queries.election import Election, TermState, day_before
+from models.elections.queries.election import Election, TermState, get_day_before
 from models.people.tables import Office
 
 
@@ -94,7 +94,7 @@ def _warn_of_shortened_term(term: TermState, election: Election, t: Translator) 
         "⚠️ The term of %(unit)s (%(office)s) ends on %(day)s.",
         unit=term.unit_name,
         office=office_name(term.office, election.kind, t),
-        day=t.date(day_before(election.from_on)),
+        day=t.date(get_day_before(election.from_on)),
     )
 
 

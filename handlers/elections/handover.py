@@ -21,18 +21,18 @@ from models.elections.queries.election import find_staying_deputy
 from models.elections.queries.handover import (
     HandoverState,
     Outlook,
+    build_handover_state,
     find_handover,
-    handover_for,
-    handover_state,
+    load_handover,
     load_outlook,
 )
 from models.elections.queries.succession import list_election_states
 from models.elections.refusals import HandoverDone, NoSuchHandoverLine
 from models.elections.rules.handover import parse_notes
-from models.elections.rules.terms_of_office import usual_term
+from models.elections.rules.terms_of_office import compute_usual_term
 from models.people import access
-from models.people.access import Right, may, speaks_for
-from models.people.queries.members import list_representatives, unit_names
+from models.people.access import Right, holds_right, speaks_for
+from models.people.queries.members import list_representatives, map_unit_names
 from models.people.refusals import NotForYou
 from models.people.rules.invitation_expiry import VALID_FOR
 from models.shared.refusals import UnknownButton
@@ -61,7 +61,7 @@ def show_handover(turn: Turn, cluster_id: int, year: int, page: PageNumber = 0) 
             cluster_id, year, outlook, t, is_mine=is_mine
         )
     term = make_record_term_button(turn, cluster_id, year)
-    if term is None and outlook.takes_successor and may(turn.me, cluster_id, Right.RUN):
+    if term is None and outlook.takes_successor and holds_right(turn.me, cluster_id, Right.RUN):
         elections = list_election_states(turn.session, cluster_id, year)
         if MotionState.OPEN in elections:
             return view.render_open_election(cluster_id, year, t)
@@ -79,7 +79,9 @@ def _load_outlook(turn: Turn, cluster_id: int, year: int) -> Outlook:
 
 def _offer_next_year(turn: Turn, cluster_id: int, year: int, head_id: int) -> Button | None:
     """Return the button that leads the next year's head to that year's calendar."""
-    is_head = may(turn.me, cluster_id, Right.RUN) and speaks_for(turn.me, cluster_id, head_id)
+    is_head = holds_right(turn.me, cluster_id, Right.RUN) and speaks_for(
+        turn.me, cluster_id, head_id
+    )
     if not is_head or year + 1 < turn.this_year(cluster_id):
         return None
     label = turn.t("Calendar for %(year)s", year=year + 1)
@@ -89,11 +91,11 @@ def _offer_next_year(turn: Turn, cluster_id: int, year: int, head_id: int) -> Bu
 @on.show("handover.successor")
 def confirm_successor(turn: Turn, cluster_id: int, year: int, unit_id: int) -> Screen:
     """Ask before a unit is recorded as the next head."""
-    access.require(turn.me, cluster_id, Right.RUN)
+    access.require_right(turn.me, cluster_id, Right.RUN)
     outlook = _load_outlook(turn, cluster_id, year)
     if not outlook.takes_successor or unit_id not in outlook.units:
         return show_handover(turn, cluster_id, year)
-    days = usual_term(year, turn.today, turn.year_kind(cluster_id))
+    days = compute_usual_term(year, turn.today, turn.year_kind(cluster_id))
     deputy_id = find_staying_deputy(turn.session, cluster_id, unit_id, days, turn.today)
     deputy = outlook.units.get(deputy_id, "") if deputy_id else ""
     head = (unit_id, outlook.units[unit_id])
@@ -112,7 +114,7 @@ def record_next_head(turn: Turn, cluster_id: int, year: int, unit_id: int) -> Sc
 @on.show("handover.unnaming")
 def confirm_withdrawal(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Ask before the naming of the next head is taken back."""
-    access.require(turn.me, cluster_id, Right.RUN)
+    access.require_right(turn.me, cluster_id, Right.RUN)
     outlook = _load_outlook(turn, cluster_id, year)
     if offer_withdrawal(turn, cluster_id, year) is None:
         return show_handover(turn, cluster_id, year)
@@ -122,7 +124,7 @@ def confirm_withdrawal(turn: Turn, cluster_id: int, year: int) -> Screen:
 @on.act("handover.unname")
 def withdraw_next_head(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Take back the naming of the next head."""
-    access.require(turn.me, cluster_id, Right.RUN)
+    access.require_right(turn.me, cluster_id, Right.RUN)
     if not _load_outlook(turn, cluster_id, year).takes_successor:  # else a second press
         succession_act.withdraw_naming(turn.session, turn.me, cluster_id, year, turn.now)
     notice = turn.t("✅ Withdrawn. All units are being told.")
@@ -138,8 +140,8 @@ def create_handover_list(turn: Turn, cluster_id: int, year: int) -> Screen:
 
 
 def _load_state(turn: Turn, handover_id: int) -> HandoverState:
-    row = handover_for(turn.session, turn.me, handover_id)
-    return handover_state(turn.session, turn.me, row, turn.today)
+    row = load_handover(turn.session, turn.me, handover_id)
+    return build_handover_state(turn.session, turn.me, row, turn.today)
 
 
 def _show_list(turn: Turn, handover_id: int) -> Screen:
@@ -249,7 +251,7 @@ def write_next_head_notice(turn: Turn, params: Mapping[str, Any]) -> Screen | No
     """Tell a member which unit the head has recorded as the next one."""
     seat = access.seat_in(turn.me, params["cluster"])
     unit_id = params["unit"]
-    name, _ = unit_names(turn.session, [unit_id], turn.today)[unit_id]
+    name, _ = map_unit_names(turn.session, [unit_id], turn.today)[unit_id]
     after_vote = bool(params.get("after_vote"))
     return view.render_next_head_notice(seat, params["year"], name, turn.t, after_vote=after_vote)
 
@@ -259,7 +261,7 @@ def write_head_withdrawn_notice(turn: Turn, params: Mapping[str, Any]) -> Screen
     """Tell a member that the naming of the next head has been taken back."""
     seat = access.seat_in(turn.me, params["cluster"])
     unit_id = params["unit"]
-    name, _ = unit_names(turn.session, [unit_id], turn.today)[unit_id]
+    name, _ = map_unit_names(turn.session, [unit_id], turn.today)[unit_id]
     return view.render_head_withdrawn_notice(seat, params["year"], name, turn.t)
 
 

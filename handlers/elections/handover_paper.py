@@ -15,12 +15,12 @@ from handlers.voting.papers.signers import add_elected_name, describe_member, ma
 from models.elections.queries.handover_minutes import HandoverMinutes
 from models.elections.rules.handover import HandoverLine
 from models.people.tables import Office
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 
 
 def draft_handover_minutes(state: HandoverMinutes, t: Translator) -> Official:
     """Word the minutes, dated on the day of the second confirmation unless that was on paper."""
-    head = build_letterhead(state.issuing, local_date(state.completed_at))
+    head = build_letterhead(state.issuing, get_local_date(state.completed_at))
     if state.is_taken_on_paper:
         head = replace(head, dated=None)
     params = {"office": office_name(Office.HEAD, state.issuing.kind, t), "cluster": head.issuer}

@@ -30,7 +30,7 @@ from models.elections.refusals import ElectionOpen
 from models.elections.rules.handover import HandoverLine
 from models.people.access import Seat
 from models.people.tables import Office
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 
 TEXT_LENGTH = 80
 """Characters of a line and of a note: twenty of each fit on one screen."""
@@ -254,7 +254,7 @@ def _render_before_list(
 ) -> Screen:
     rows = split_into_rows([*filter(None, buttons), home_button(t)], 1)
     route = pack("handover.show", cluster_id, year)
-    topic = cluster_topic(cluster_id)
+    topic = make_cluster_topic(cluster_id)
     return compose(Layout(_name_handover(year, t), body=body), rows, route=route, topic=topic)
 
 
@@ -298,7 +298,7 @@ def render_successor_without_checklist(
 
 def render_open_election(cluster_id: int, year: int, t: Translator) -> Screen:
     """Say that the handover waits for an election."""
-    return _render_before_list(cluster_id, year, ElectionOpen().said(t), t)
+    return _render_before_list(cluster_id, year, ElectionOpen().describe(t), t)
 
 
 def ask_successor(
@@ -327,7 +327,7 @@ def ask_successor(
         ),
     )
     rows = (*current_page.turning, make_home_row(t))
-    return compose(layout, rows, route=current_page.route, topic=cluster_topic(cluster_id))
+    return compose(layout, rows, route=current_page.route, topic=make_cluster_topic(cluster_id))
 
 
 def confirm_successor(

@@ -3,13 +3,13 @@
 from handlers.screen import Button, button
 from handlers.turn import Turn
 from models.elections.queries.succession import find_revocable_naming
-from models.people.access import Right, may
+from models.people.access import Right, holds_right
 from models.voting.queries.conferences.conference import find_unrecorded_election
 
 
 def make_record_term_button(turn: Turn, cluster_id: int, year: int) -> Button | None:
     """Return the button to the first election of the year whose term is not recorded."""
-    if not may(turn.me, cluster_id, Right.RUN):
+    if not holds_right(turn.me, cluster_id, Right.RUN):
         return None
     motion = find_unrecorded_election(turn.session, cluster_id, year)
     label = turn.t("🏛 Record the term of office")
@@ -18,7 +18,7 @@ def make_record_term_button(turn: Turn, cluster_id: int, year: int) -> Button | 
 
 def offer_withdrawal(turn: Turn, cluster_id: int, year: int) -> Button | None:
     """Return the button that takes back the naming of the next head, while that is possible."""
-    is_head = may(turn.me, cluster_id, Right.RUN)
+    is_head = holds_right(turn.me, cluster_id, Right.RUN)
     if not (is_head and find_revocable_naming(turn.session, cluster_id, year, turn.today)):
         return None
     return button(turn.t("Chose the wrong unit"), "handover.unnaming", cluster_id, year)

@@ -5,7 +5,7 @@ from datetime import date, datetime, time, timedelta
 
 from handlers.grammar import english_times as english
 from handlers.grammar.sentence import Sentence, compile_pattern
-from models.shared.dates import ZONE, local_date, parse_moment, read_hour, to_local_time
+from models.shared.dates import ZONE, convert_to_local, get_local_date, parse_moment, read_hour
 from models.shared.number_words import SMALL_NUMBER, read_small_number
 from models.shared.refusals import DateInPast, NoSuchDay, NotADate
 from models.shared.text import fold_text
@@ -155,7 +155,7 @@ def read_moment(
         else typed_hours
     )
     hour = typed_hours[0].to_time(part) if typed_hours else hours.get(part, hours.get(""))
-    wording = days[-1] if days else f"{day or local_date(now):%d/%m/%Y}"
+    wording = days[-1] if days else f"{day or get_local_date(now):%d/%m/%Y}"
     return _read_day_at(wording, hour, now)
 
 
@@ -183,9 +183,9 @@ def _refuse_passed_date(wording: str, moment: datetime, now: datetime) -> None:
     """Read a date without a year that has just passed as this year's, which raises DateInPast."""
     has_no_year = not re.search(r"20[0-9]{2}|[/-].*[/-]|^(?:cuoi|het) ", fold_text(wording))
     # In January, “1/11” is still to come, though “28/12” has just passed.
-    is_this_year = local_date(moment).year == local_date(now).year
+    is_this_year = get_local_date(moment).year == get_local_date(now).year
     if has_no_year and moment - now > timedelta(days=335 if is_this_year else 270):
-        parse_moment(f"{local_date(moment):%d/%m}/{local_date(moment).year - 1}", now)
+        parse_moment(f"{get_local_date(moment):%d/%m}/{get_local_date(moment).year - 1}", now)
 
 
 # -- the time of a reminder -----------------------------------------------------------------------
@@ -381,7 +381,9 @@ def read_reminder_time(
     hour = choose_hour(when, get_default_hour(earlier))
     if hour is None:
         return None
-    day = local_date(now + _sum_durations(when) if when.find(SPAN) else max(earlier or now, now))
+    day = get_local_date(
+        now + _sum_durations(when) if when.find(SPAN) else max(earlier or now, now)
+    )
     wordings = when.list_values(DAY) or [f"{day:%d/%m/%Y}"]
     moments = {_read_next_day_at(wording, hour, now) for wording in wordings}
     return moments.pop() if len(moments) == 1 else None
@@ -407,7 +409,7 @@ def read_deadline_time(
             if when.list_values(PART) == [_USUAL_HOURS[part]]:
                 when = when.drop(PART)
                 last_hour = end
-    return read_reminder_time(when, now, datetime.combine(local_date(now), last_hour, ZONE))
+    return read_reminder_time(when, now, datetime.combine(get_local_date(now), last_hour, ZONE))
 
 
 def _count_back(
@@ -420,12 +422,12 @@ def _count_back(
     if ahead and not ahead.days:
         return event - ahead
     hour = choose_hour(when, get_default_hour(None))
-    return _read_day_at(f"{local_date(event - ahead):%d/%m/%Y}", hour, now)
+    return _read_day_at(f"{get_local_date(event - ahead):%d/%m/%Y}", hour, now)
 
 
 def get_default_hour(earlier: datetime | None) -> time:
     """Return the hour of a reminder that names none: that of the time it corrects, or 9:00."""
-    return to_local_time(earlier).time() if earlier else time(_USUAL_HOURS["sang"].hour)
+    return convert_to_local(earlier).time() if earlier else time(_USUAL_HOURS["sang"].hour)
 
 
 def choose_hour(when: Sentence, default: time) -> time | None:
@@ -445,5 +447,5 @@ def _read_next_day_at(wording: str, hour: time, now: datetime) -> datetime:
         raise NoSuchDay(wording) from None
     except DateInPast as passed:
         if not compile_pattern(WEEKDAY).fullmatch(wording):
-            raise DateInPast(datetime.combine(local_date(passed.moment), hour, ZONE)) from None
+            raise DateInPast(datetime.combine(get_local_date(passed.moment), hour, ZONE)) from None
     return _read_day_at(f"{wording} tới", hour, now)

@@ -11,7 +11,7 @@ from handlers.grammar.dates_and_times import DAY, NUMBER, REPEATED
 from handlers.grammar.sentence import Sentence, compile_pattern
 from models.reminders.refusals import OtherRhythm
 from models.reminders.rules.timing import LAST_DAY, Frequency, Rhythm
-from models.shared.dates import local_date, parse_moment
+from models.shared.dates import get_local_date, parse_moment
 from models.shared.refusals import NoSuchDay
 from models.shared.text import fold_text
 
@@ -184,7 +184,7 @@ def _begin_rhythm(frequency: Frequency, earlier: Rhythm | datetime | None) -> Rh
     hour = times.get_default_hour(earlier)
     if earlier is None:
         return Rhythm(frequency, 0, hour)
-    first = local_date(earlier)
+    first = get_local_date(earlier)
     if frequency is Frequency.QUARTERLY:
         return Rhythm(frequency, first.day, hour, _find_month_of_quarter(first))
     return Rhythm(frequency, first.isoweekday() if is_weekly else first.day, hour)
@@ -197,7 +197,7 @@ def _find_month_of_quarter(day: date) -> int:
 def _read_day(wording: str, now: datetime) -> Repetition:
     """Read a day that every week or month has; nothing for a single one, such as “mai”."""
     if compile_pattern(f"{_WEEKDAY}|(?:đầu|cuối) tuần").fullmatch(wording):
-        return Repetition(Frequency.WEEKLY, local_date(parse_moment(wording, now)).isoweekday())
+        return Repetition(Frequency.WEEKLY, get_local_date(parse_moment(wording, now)).isoweekday())
     if compile_pattern("(?:cuối|hết) tháng").fullmatch(wording):
         return Repetition(Frequency.MONTHLY, LAST_DAY)
     if match := compile_pattern("ngày ([0-9]+)").fullmatch(wording):

@@ -23,15 +23,15 @@ from models.year.refusals import BeginningSettled
 @on.show("beginning.ask")
 def ask_what_comes_next(turn: Turn, cluster_id: int) -> Screen:
     """Show what was chosen at set-up, and offer the other choices."""
-    access.require(turn.me, cluster_id, Right.RUN)
+    access.require_right(turn.me, cluster_id, Right.RUN)
     if not can_correct_beginning(turn.session, cluster_id, turn.today):
         raise BeginningSettled
 
     t = turn.t
-    chosen = load_beginning(turn.session, cluster_id).as_of(turn.today)
-    body = t("Chosen so far: %(beginning)s", beginning=chosen.said(t))
+    chosen = load_beginning(turn.session, cluster_id).narrow_to_day(turn.today)
+    body = t("Chosen so far: %(beginning)s", beginning=chosen.describe(t))
     rows = [
-        (button(choice.said(t), "beginning.sure", cluster_id, choice.key),)
+        (button(choice.describe(t), "beginning.sure", cluster_id, choice.key),)
         for choice in list_beginnings(turn.today)
         if choice != chosen
     ]
@@ -42,11 +42,11 @@ def ask_what_comes_next(turn: Turn, cluster_id: int) -> Screen:
 @on.show("beginning.sure")
 def preview_beginning(turn: Turn, cluster_id: int, key: str) -> Screen:
     """Show what another choice changes."""
-    access.require(turn.me, cluster_id, Right.RUN)
+    access.require_right(turn.me, cluster_id, Right.RUN)
     t = turn.t
     correction = Correction(
         section=t("Change the emulation year"),
-        change=read_beginning(key, turn.today).said(t),
+        change=read_beginning(key, turn.today).describe(t),
         consequences=(t("Dates must be chosen again, and any open self-scoring is cancelled."),),
         stays=t("Units, people, the criteria table and votes are kept."),
     )
@@ -66,7 +66,7 @@ def save_beginning(turn: Turn, cluster_id: int, key: str) -> Screen:
     correct_beginning(turn.session, turn.me, cluster_id, chosen, turn.now)
 
     turn = replace(turn, person=access.find_actor(turn.session, turn.me.chat, turn.today))
-    notice = turn.t("✅ Changed to “%(beginning)s”.", beginning=chosen.said(turn.t))
+    notice = turn.t("✅ Changed to “%(beginning)s”.", beginning=chosen.describe(turn.t))
     return show_home(turn).with_notice(notice)
 
 
@@ -75,10 +75,10 @@ def write_beginning_letter(turn: Turn, params: Mapping[str, Any]) -> Screen:
     """Tell a member that the dates which it was sent are withdrawn."""
     t = turn.t
     seat = access.seat_in(turn.me, params["cluster"])
-    chosen = load_beginning(turn.session, seat.cluster_id).as_of(turn.today)
+    chosen = load_beginning(turn.session, seat.cluster_id).narrow_to_day(turn.today)
     layout = Layout(
         t("The dates announced earlier no longer apply"),
         context=seat.cluster_name,
-        body=t("Next: %(step)s", step=chosen.said(t)),
+        body=t("Next: %(step)s", step=chosen.describe(t)),
     )
     return compose(layout, (make_home_row(t),))

@@ -16,7 +16,7 @@ from models.meetings.tables import Meeting
 from models.people.access import find_actor
 from models.people.actions.preferences import switch_active_seat
 from models.scoring.tables import Period, Sheet
-from models.shared.topic_names import cluster_topic, read_topic_id, sheet_topic
+from models.shared.topic_names import make_cluster_topic, make_sheet_topic, read_topic_id
 from models.voting.tables import Motion, ReviewSession
 
 _SUBJECTS: dict[str, type[Any]] = {
@@ -74,14 +74,14 @@ def select_seat(turn: Turn, cluster_id: int | None, unit_id: int | None) -> Turn
 def _find_subject(turn: Turn, route: str, topic: str) -> tuple[int | None, int | None]:
     """Return the ids of the cluster and unit that a screen's route or topic leads to."""
     ids = _read_route_ids(route)
-    sheet_id = ids.get("sheet_id") or read_topic_id(topic, sheet_topic)
+    sheet_id = ids.get("sheet_id") or read_topic_id(topic, make_sheet_topic)
     if sheet_id and (sheet := turn.session.get(Sheet, sheet_id)):
         return turn.session.get_one(Period, sheet.period_id).cluster_id, sheet.unit_id
     for parameter, table in _SUBJECTS.items():
         if parameter in ids and (row := turn.session.get(table, ids[parameter])):
             return row.cluster_id, ids.get("unit_id")
 
-    cluster_id = ids.get("cluster_id") or read_topic_id(topic, cluster_topic)
+    cluster_id = ids.get("cluster_id") or read_topic_id(topic, make_cluster_topic)
     if cluster_id is None and route.startswith("ask.") and turn.me.seat:
         # A typed request is read for the selected seat.
         return turn.seat.cluster_id, turn.seat.unit_id

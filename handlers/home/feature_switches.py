@@ -8,14 +8,14 @@ from handlers.route import pack
 from handlers.screen import Screen, button, compose, join_lines
 from handlers.turn import Turn
 from handlers.year.layout_parts import make_rows
-from models.people.access import Right, require
+from models.people.access import Right, require_right
 from models.people.queries.features import load_features
 from models.people.rules.features import Feature
 from models.people.tables import Cluster
 from models.reminders.actions.features import switch_feature
 from models.reminders.queries import count_owing_units
 from models.scoring.actions.sheets.parts import require_item_by_item
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 
 _WORDS = {
     Feature.CONSULTATION: (
@@ -45,7 +45,7 @@ _WORDS = {
 @on.show("features.list")
 def list_features(turn: Turn, cluster_id: int) -> Screen:
     """List the features with their states."""
-    require(turn.me, cluster_id, Right.RUN)
+    require_right(turn.me, cluster_id, Right.RUN)
     t = turn.t
     used = load_features(turn.session, cluster_id)
     buttons = {
@@ -71,14 +71,14 @@ def list_features(turn: Turn, cluster_id: int) -> Screen:
     )
     rows = ((rule,), make_home_row(t))
     return compose(
-        layout, rows, route=pack("features.list", cluster_id), topic=cluster_topic(cluster_id)
+        layout, rows, route=pack("features.list", cluster_id), topic=make_cluster_topic(cluster_id)
     )
 
 
 @on.show("features.show")
 def explain_feature(turn: Turn, cluster_id: int, feature: Feature) -> Screen:
     """Explain a feature, and what switching it off would do to running work."""
-    require(turn.me, cluster_id, Right.RUN)
+    require_right(turn.me, cluster_id, Right.RUN)
     t = turn.t
     on = feature in load_features(turn.session, cluster_id)
     (name, purpose) = _WORDS[feature]

@@ -62,7 +62,7 @@ def load_draft(session: Session, chat_id: int, today: date) -> ClusterDraft | No
 def map_choices(name: str, draft: ClusterDraft, today: date, t: Translator) -> dict[str, str]:
     """Map the answers that a field offers to their labels; empty if its answer is typed."""
     if name == "beginning":
-        return {choice.key: choice.said(t).unescape() for choice in list_beginnings(today)}
+        return {choice.key: choice.describe(t).unescape() for choice in list_beginnings(today)}
     if name == "head":
         return {unit.name: unit.short_name for unit in draft.list_units()}
     if name == "deputy":

@@ -12,13 +12,13 @@ from handlers.screen import Button, Screen, button, compose, join_lines
 from handlers.turn import Turn
 from models.people.access import Seat
 from models.people.visibility import KeptPlace
-from models.reminders.queries import own_duties
-from models.scoring.access import own_sheet
-from models.scoring.queries.sheet_deadlines import is_sheet_closed, sheet_due
+from models.reminders.queries import load_own_duties
+from models.scoring.access import load_own_sheet
+from models.scoring.queries.sheet_deadlines import get_sheet_deadline, is_sheet_closed
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Sheet, SheetState
 from models.shared.duties import DutyKind
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 from models.voting.queries.score_table_votes import awaits_new_vote
 
 
@@ -26,7 +26,7 @@ def show_former_member_home(turn: Turn, seat: Seat) -> Screen:
     """Show the unit's latest period with the ways to its sheet and result."""
     t = turn.t
     place = seat.places[-1]
-    opened = own_sheet(turn.session, turn.me, place.sheet_id, turn.today)
+    opened = load_own_sheet(turn.session, turn.me, place.sheet_id, turn.today)
     period = opened.period
     sheet = opened.sheet
     is_awaited = sheet.state != SheetState.SUBMITTED and not is_sheet_closed(
@@ -40,7 +40,7 @@ def show_former_member_home(turn: Turn, seat: Seat) -> Screen:
         context=f"{seat.cluster_name} · {seat.unit_name}",
         status=Status(t("Not submitted") if is_awaited else stage.label, "waiting"),
         body=join_lines(
-            is_awaited and t("Due: %(when)s", when=t.moment(sheet_due(sheet, period))),
+            is_awaited and t("Due: %(when)s", when=t.moment(get_sheet_deadline(sheet, period))),
             t(
                 "Your unit has not been a member since %(day)s. It is still scored for this "
                 "period, but has no vote.",
@@ -60,7 +60,7 @@ def show_former_member_home(turn: Turn, seat: Seat) -> Screen:
         button(t("Help"), "help.show", role="menu"),
     )
     rows = (*((way,) for way in ways), menu)
-    return compose(layout, rows, route="home.show", topic=cluster_topic(seat.cluster_id))
+    return compose(layout, rows, route="home.show", topic=make_cluster_topic(seat.cluster_id))
 
 
 def _list_results(period: Period, sheet: Sheet, t: Translator) -> Iterator[Button]:
@@ -75,5 +75,5 @@ def _has_other_duties(turn: Turn, place: KeptPlace) -> bool:
     """Say whether the reader owes anything besides this sheet, such as cross-scores or a reply."""
     return any(
         (duty.kind, duty.ref) != (DutyKind.SHEET, str(place.sheet_id))
-        for duty in own_duties(turn.session, turn.me, turn.now)
+        for duty in load_own_duties(turn.session, turn.me, turn.now)
     )

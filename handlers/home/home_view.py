@@ -63,8 +63,8 @@ from handlers.year.review_deadlines_view import make_edit_button
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import SheetState
 from models.shared.duties import DutyKind
-from models.shared.topic_names import cluster_topic
-from models.voting.queries.ballot import ballot_state
+from models.shared.topic_names import make_cluster_topic
+from models.voting.queries.ballot import load_ballot
 from models.voting.queries.recent_decisions import RECENT
 from models.voting.rules.motion import VotingForm
 
@@ -134,7 +134,7 @@ def render_home_screen(here: Situation, seats: Mapping[int, str]) -> Screen:
     if choices:
         layout = replace(layout, footnote=name_voting_form(VotingForm.OPEN, t))
     layout = _add_overview(here, layout, write_overview(here, first.layout, others))
-    return compose(layout, rows, route="home.show", topic=cluster_topic(here.cluster_id))
+    return compose(layout, rows, route="home.show", topic=make_cluster_topic(here.cluster_id))
 
 
 def _name_like_tasks(first: Task, others: Sequence[Task]) -> list[Task]:
@@ -154,7 +154,7 @@ def _list_quick_choices(situation: Situation, task: Task) -> Rows:
     duty = task.duty
     if not (turn.by_page and duty and duty.kind is DutyKind.BALLOT and duty.about["all"] == 1):
         return ()
-    ballot = ballot_state(turn.session, turn.me, duty.about["motion"], turn.now)
+    ballot = load_ballot(turn.session, turn.me, duty.about["motion"], turn.now)
     if ballot.score_motion:  # only its ballot gives the reason for the change
         return ()
     # The card cuts a long question, and does not say which option a later round is about.

@@ -20,7 +20,7 @@ from models.people.access import Right, Seat, has_right
 from models.scoring.queries.cross_scores import Crossing
 from models.scoring.queries.progress_board import Board
 from models.scoring.tables import PeriodCode
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,7 +60,7 @@ def _render_menu(
     rows = (*((restyle_button(choice),) for choice in choices), make_home_row(t))
     layout = Layout(title, section=menu.seat.cluster_name)
     route = pack(f"menu.{name}", menu.cluster_id, 0)
-    return compose(layout, rows, route=route, topic=cluster_topic(menu.cluster_id))
+    return compose(layout, rows, route=route, topic=make_cluster_topic(menu.cluster_id))
 
 
 def render_scoring_menu(ways: MenuFacts, t: Translator) -> Screen:

@@ -32,7 +32,7 @@ from handlers.year.calendar_words import (
 )
 from handlers.year.layout_parts import join_parts
 from handlers.year.review_deadlines_view import describe_conference_start, warn_of_overrun
-from models.movements.queries import OnHome, list_ongoing_movements
+from models.movements.queries import MovementOnHome, list_ongoing_movements
 from models.people.rules.features import Feature
 from models.people.tables import Office
 from models.scoring.rules.stages import Stage
@@ -133,12 +133,12 @@ def _describe_calendar(calendar: YearCalendar, now: datetime, t: Translator) -> 
                 step=name_calendar_step(overdue.step, t),
                 progress=f" ({format_units_done(overdue, units, t)})" if overdue.by_units else "",
             )
-            for overdue in calendar.overdue(now)[-1:]
+            for overdue in calendar.list_overdue(now)[-1:]
         ),
     )
 
 
-def _load_movements(situation: Situation) -> Sequence[OnHome]:
+def _load_movements(situation: Situation) -> Sequence[MovementOnHome]:
     survey = situation.survey
     unit_id = situation.seat.unit_id
     if (
@@ -152,7 +152,7 @@ def _load_movements(situation: Situation) -> Sequence[OnHome]:
     return ()
 
 
-def _describe_movement(movement: OnHome, t: Translator) -> Markup:
+def _describe_movement(movement: MovementOnHome, t: Translator) -> Markup:
     if not movement.registered:
         day = t.date(movement.register_by)
         return t("🚩 %(name)s: registration until %(day)s", name=movement.name, day=day)

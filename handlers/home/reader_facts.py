@@ -7,7 +7,7 @@ from functools import cached_property
 from handlers.reminders.duty_view import Names
 from handlers.turn import Turn
 from models.people.access import Right, has_right
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.pledges.actions.agreement import SIGNERS
 from models.reminders.duties.ended_reviews import find_review_end
 from models.reminders.queries import (
@@ -16,7 +16,7 @@ from models.reminders.queries import (
     select_own_duties,
     sort_duties_by_priority,
 )
-from models.scoring.access import list_entries, own_sheet
+from models.scoring.access import list_entries, load_own_sheet
 from models.scoring.queries.appraisal_overview import AppraisalSummary, summarize_appraisal
 from models.scoring.queries.derived_periods import load_agreed_totals
 from models.scoring.queries.latest_period import load_glance
@@ -30,7 +30,7 @@ from models.year.queries.calendar import build_calendar
 from models.year.queries.calendar_rows import YearRecords
 from models.year.queries.calendar_state import StepState, YearCalendar
 from models.year.queries.current_review import pick_closing_year, pick_current_review
-from models.year.queries.half_years import Half
+from models.year.queries.half_years import HalfYear
 from models.year.rules.steps import USUAL, Who, YearStep
 
 SOON = timedelta(days=14)
@@ -74,10 +74,10 @@ class Situation:
     @property
     def this_year(self) -> int:
         """The year to which today belongs."""
-        return self.seat.year_kind.year_of(self.turn.today)
+        return self.seat.year_kind.get_year(self.turn.today)
 
     @cached_property
-    def review(self) -> Half:
+    def review(self) -> HalfYear:
         """The review that is under way or next."""
         return pick_current_review(self.survey.records, self.cluster_id, self.turn.today)
 
@@ -124,7 +124,7 @@ class Situation:
         members = {row.unit_id: (row.name, row.short_name) for row in self.survey.records.members}
         names = {unit_id: members[unit_id] for unit_id in ids & members.keys()}
         if others := sorted(ids - members.keys()):
-            names |= unit_names(self.turn.session, others, self.turn.today)
+            names |= map_unit_names(self.turn.session, others, self.turn.today)
         return names
 
     @property
@@ -173,7 +173,7 @@ class Situation:
             return None
         if sheet.appraised_at is None and not self.survey.has.exchange:
             return None
-        opened = own_sheet(turn.session, turn.me, sheet.id, turn.today)
+        opened = load_own_sheet(turn.session, turn.me, sheet.id, turn.today)
         return summarize_appraisal(turn.session, turn.me, opened, self.now)
 
     @cached_property

@@ -24,17 +24,17 @@ from handlers.voting.result_screens.revote_buttons import name_revote
 from handlers.voting.wording.motion_words import format_title
 from handlers.voting.wording.results_words import abbreviate_outcome
 from handlers.year.layout_parts import make_rows
-from models.honours.queries.honours import proposal_state
+from models.honours.queries.honours import build_proposal_state
 from models.honours.queries.recent_awards import list_recent_awards
 from models.people import access
 from models.people.access import Right, Seat
-from models.people.queries.members import member_units
+from models.people.queries.members import list_member_units
 from models.people.rules.unit_change import UnitRequest
 from models.people.tables import Office
 from models.scoring.queries.period import find_period
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode, Sheet, SheetState
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 from models.voting.queries.corrections import list_winners
 from models.voting.queries.motion import find_rights_year
 from models.voting.queries.recent_decisions import Decisions, load_decisions
@@ -71,18 +71,18 @@ def list_repairs(
 ) -> Screen:
     """List what the head can mend, the newest first; before all, what concerns `unit_id`."""
     own = access.seat_in(turn.me, cluster_id)
-    is_in_office = access.may(turn.me, cluster_id, Right.RUN)
+    is_in_office = access.holds_right(turn.me, cluster_id, Right.RUN)
     if own.was_head and not (is_in_office or own.finishes):
         return _refer_to_present_head(turn, own)
     year = find_closing_year(turn.session, cluster_id, turn.today)
     if own.finishes and not is_in_office:
         year = own.finishes
-    seat = access.require(turn.me.as_chair(), cluster_id, Right.RUN, year)
+    seat = access.require_right(turn.me.grant_chair_rights(), cluster_id, Right.RUN, year)
     t = turn.t
     decisions = load_decisions(turn.session, cluster_id, year, turn.now)
     if not is_in_office:
         decisions = _narrow_to_year(turn, decisions, year)
-    units = member_units(turn.session, cluster_id, turn.today)
+    units = list_member_units(turn.session, cluster_id, turn.today)
     names = {unit.unit_id: unit.short_name for unit in units}
     repairs = [
         *_list_votes(turn, decisions),
@@ -116,7 +116,7 @@ def list_repairs(
         make_home_row(t),
     )
     route = pack("repairs.list", cluster_id, unit_id, page, 1) if points_first else listed.route
-    return compose(layout, rows, route=route, topic=cluster_topic(cluster_id))
+    return compose(layout, rows, route=route, topic=make_cluster_topic(cluster_id))
 
 
 def _offer_other_beginning(turn: Turn, cluster_id: int) -> Button | None:
@@ -129,7 +129,7 @@ def _offer_other_beginning(turn: Turn, cluster_id: int) -> Button | None:
 def _refer_to_present_head(turn: Turn, seat: Seat) -> Screen:
     t = turn.t
     cluster_id = seat.cluster_id
-    units = member_units(turn.session, cluster_id, turn.today)
+    units = list_member_units(turn.session, cluster_id, turn.today)
     body = t(
         "Your term has ended. Please ask the current %(office)s: %(unit)s.",
         office=office_name(Office.HEAD, seat.cluster_kind, t),
@@ -137,7 +137,7 @@ def _refer_to_present_head(turn: Turn, seat: Seat) -> Screen:
     )
     layout = Layout(t("Fix a mistake"), body=body)
     route = pack("repairs.list", cluster_id)
-    return compose(layout, (make_home_row(t),), route=route, topic=cluster_topic(cluster_id))
+    return compose(layout, (make_home_row(t),), route=route, topic=make_cluster_topic(cluster_id))
 
 
 def _narrow_to_year(turn: Turn, decisions: Decisions, year: int) -> Decisions:
@@ -206,9 +206,9 @@ def _list_meetings(decisions: Decisions, t: Translator) -> Iterator[Repair]:
 def _list_awards(turn: Turn, cluster_id: int) -> Iterator[Repair]:
     t = turn.t
     for row, at in list_recent_awards(turn.session, cluster_id, turn.now):
-        if not access.may(turn.me, cluster_id, Right.MANAGE, row.year):
+        if not access.holds_right(turn.me, cluster_id, Right.MANAGE, row.year):
             continue
-        award = proposal_state(turn.session, row, turn.today)
+        award = build_proposal_state(turn.session, row, turn.today)
         label = t("Award for %(unit)s", unit=award.unit_name)
         entry = _make_entry(
             label, describe_state(award, t), t("Edit"), pack("honours.proposal", row.id)

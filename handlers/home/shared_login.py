@@ -36,7 +36,7 @@ def join_as_newcomer(turn: Turn, invitation_id: int, may_lock_out: bool) -> Scre
 
     note_actor(turn.session, None)  # the letters to her are not about an act of her own
     if handover := hold_back_successor(turn.session, invitation_id, turn.now):
-        sentence = VoteBeforeLeaving(handover.voter).said(turn.t)
+        sentence = VoteBeforeLeaving(handover.voter).describe(turn.t)
         return confirm_joining(turn, invitation).with_notice("⚠️ " + sentence)
     stranded = list_stranded_seats(turn.session, owner, turn.now, ending=invitation.displaces)
     if stranded and not may_lock_out:

@@ -14,7 +14,7 @@ from models.people.access import Right
 @on.letter("channel-silent", daytime=True)
 def write_limit_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Warn the head of a limit. Mere silence is left to the administrator's page."""
-    access.require(turn.me, params["cluster"], Right.SEE_BOARD)
+    access.require_right(turn.me, params["cluster"], Right.SEE_BOARD)
     if limit := params.get("limit"):
         return render_limit_warning(limit, turn.t)
     return None

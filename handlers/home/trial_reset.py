@@ -14,7 +14,7 @@ from handlers.route import pack
 from handlers.screen import Screen, button, compose, join_paragraphs
 from handlers.turn import Turn
 from models.people import access
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 from models.voting.actions.units.trial_reset import restart_cluster
 from models.voting.queries.units.trial_reset import load_trial
 from models.voting.refusals import TrialIsVoting
@@ -26,11 +26,11 @@ def preview_restart(turn: Turn, cluster_id: int) -> Screen:
     t = turn.t
     trial = load_trial(turn.session, turn.me, cluster_id, turn.now)
     if trial.open_session_id:
-        layout = Layout(t("Start again after a trial"), body=TrialIsVoting().said(t))
+        layout = Layout(t("Start again after a trial"), body=TrialIsVoting().describe(t))
         to_vote = button(t("View"), "agenda.show", trial.open_session_id, style="primary")
         rows = ((to_vote,), make_back_row(t, "repairs.list", cluster_id))
         route = pack("trial.ask", cluster_id)
-        return compose(layout, rows, route=route, topic=cluster_topic(cluster_id))
+        return compose(layout, rows, route=route, topic=make_cluster_topic(cluster_id))
 
     who_confirms = (
         t("The deputy head confirms, or else every unit that has joined.")
@@ -62,7 +62,7 @@ def preview_restart(turn: Turn, cluster_id: int) -> Screen:
         pack("repairs.list", cluster_id),
         t,
         route=pack("trial.ask", cluster_id),
-        topic=cluster_topic(cluster_id),
+        topic=make_cluster_topic(cluster_id),
     )
 
 

@@ -86,7 +86,7 @@ def ask_for_invitation_in_zalo(t: Translator) -> str:
 def explain_code_refused_in_zalo(refusal: Refusal, t: Translator) -> str:
     """Say why a code opens nothing. Its sender may have used the invitation in a browser."""
     advice = isinstance(refusal, InvitationOver) and _advise_adding_zalo(t)
-    return join_lines(refusal.said(t), advice).unescape()
+    return join_lines(refusal.describe(t), advice).unescape()
 
 
 def _advise_adding_zalo(t: Translator) -> Markup:

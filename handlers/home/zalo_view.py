@@ -15,7 +15,7 @@ from handlers.route import pack, url_of
 from handlers.screen import Button, Screen, join_lines, join_paragraphs, to_plain_text
 from handlers.voting.wording.motion_words import format_title
 from models.people.access import Right, Seat, has_right
-from models.shared.dates import to_local_time
+from models.shared.dates import convert_to_local
 from models.voting.queries.ballot import BallotState
 
 TRIAL_WORDS = "kiểm tra kết nối"
@@ -63,7 +63,7 @@ def offer_all_met(label: str, t: Translator, number: int) -> Markup:
 
 def repeat_receipt(receipt: Markup, at: datetime, t: Translator) -> Markup:
     """Answer a verb that has been sent before with what it got then."""
-    time = f"{to_local_time(at):%H:%M}"
+    time = f"{convert_to_local(at):%H:%M}"
     return join_lines(
         receipt, t("That message already arrived at %(time)s, so nothing more was done.", time=time)
     )

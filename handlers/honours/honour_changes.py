@@ -22,7 +22,7 @@ from models.honours.actions.honour_changes import PlannedChange, draft_honour_ch
 from models.honours.queries.honour_changes import HonourChange, list_honour_changes
 from models.honours.queries.honours import require_honour_planner
 from models.honours.rules.honour_plan import INSTEAD_OF
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.record.rules import hash_value
 from models.scoring.tables import PeriodCode
 from models.voting.actions.review_votes import ensure_review_session
@@ -38,16 +38,21 @@ from models.voting.queries.due_decisions import (
 )
 from models.voting.queries.opening import load_voting_rules
 from models.voting.rules.closing_time import choose_closing_time
-from models.voting.rules.motion import MotionKind, VotingForm, get_default_voting_form, usual_terms
+from models.voting.rules.motion import (
+    MotionKind,
+    VotingForm,
+    build_usual_terms,
+    get_default_voting_form,
+)
 from models.voting.rules.usual_motions import MotionDraft
 from models.voting.rules.voting_method import Manner
 from models.voting.tables import Motion
-from models.year.queries.half_years import Half, find_dossier_sent_day
+from models.year.queries.half_years import HalfYear, find_dossier_sent_day
 
 
 def _load_review(turn: Turn, cluster_id: int, year: int) -> ReviewState:
     require_honour_planner(turn.me, cluster_id, year)
-    review = load_review(turn.session, Half(cluster_id, year, PeriodCode.YEAR_END), turn.now)
+    review = load_review(turn.session, HalfYear(cluster_id, year, PeriodCode.YEAR_END), turn.now)
     refuse_outdated(turn.session, review.period)
     return review
 
@@ -71,7 +76,7 @@ def _plan_change(
     write_title, source = make_cluster_wording(review.cluster, review.year)
     ballot = load_voting_rules(session, review.cluster.id, review.year)
     holder_id = change.holder.unit_id if change.holder else 0
-    names = unit_names(session, [unit_id, holder_id], turn.today)
+    names = map_unit_names(session, [unit_id, holder_id], turn.today)
     subject = {"unit": unit_id, "honour": change.honour.code, INSTEAD_OF: holder_id}
     if review.period:
         subject["period"] = review.period.id
@@ -79,7 +84,7 @@ def _plan_change(
     draft = MotionDraft(
         kind=MotionKind.HONOUR,
         form=_choose_form(turn, change, get_default_voting_form(MotionKind.HONOUR, ballot)),
-        terms=usual_terms(MotionKind.HONOUR, ballot, source),
+        terms=build_usual_terms(MotionKind.HONOUR, ballot, source),
         subject=subject,
         unit_name=names[unit_id][0],
         honour=change.honour,

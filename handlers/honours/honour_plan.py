@@ -25,14 +25,14 @@ from models.honours.actions.honours import propose_units, set_quota
 from models.honours.queries.honour_plan import HonourPlan, find_due_review, load_plan
 from models.honours.queries.honours import (
     list_proposals,
+    load_year_honours,
+    map_years_votes,
     require_honour_planner,
-    votes_of_year,
-    year_honours,
 )
 from models.people.access import (
     Right,
+    holds_right,
     load_own_cluster,
-    may,
 )
 from models.scoring.tables import PeriodCode
 from models.shared.refusals import UnknownButton, WholeNumberNeeded
@@ -49,7 +49,7 @@ def _find_plan(turn: Turn, cluster_id: int, year: int, meeting_id: int = 0) -> H
     """Read the plan. Once the conference has decided anything and is over, nothing is suggested."""
     key = (turn.session, cluster_id, year)
     is_due = meeting_id or find_due_review(*key, turn.now)
-    is_decided = not is_due and (list_proposals(*key) or votes_of_year(*key))
+    is_decided = not is_due and (list_proposals(*key) or map_years_votes(*key))
     return load_plan(
         *key,
         suggests=not (is_decided or find_dossier_sent_day(*key)),
@@ -77,11 +77,11 @@ def _find_honour(plan: HonourPlan, code: str) -> Honour:
 @on.show("honours.show")
 def show_honours(turn: Turn, cluster_id: int, year: int, page: int = 0) -> Screen:
     """Show the year's honours; the head can change them."""
-    honours = year_honours(turn.session, turn.me, cluster_id, year, turn.today)
+    honours = load_year_honours(turn.session, turn.me, cluster_id, year, turn.today)
     plan = _find_plan(turn, cluster_id, year) if honours.may_run else None
     if plan is None:
         return render_proposals(honours, page, turn.t)
-    is_head = may(turn.me, cluster_id, Right.MANAGE, year)
+    is_head = holds_right(turn.me, cluster_id, Right.MANAGE, year)
     return render_planned_honours(honours, plan, turn.t, is_head=is_head)
 
 

@@ -155,7 +155,7 @@ def _describe_unusual_numbers(plan: HonourPlan, t: Translator) -> list[Markup]:
     sentences = []
     for honour in plan.ground.table.honours:
         planned = [ranks[x.unit_id] for x in plan.select(Stand.PLANNED) if x.honour == honour]
-        places = plan.ground.quota(honour)
+        places = plan.ground.compute_quota(honour)
         if honour in over_quota or not 0 < places < len(planned):
             continue
 
@@ -344,7 +344,7 @@ def render_quotas(plan: HonourPlan, t: Translator) -> Screen:
     entries = tuple(
         Entry(
             format_honour_name(honour, t),
-            str(ground.quota(honour)),
+            str(ground.compute_quota(honour)),
             note=ground.quotas.get(honour.code, (0, ""))[1],
             to=pack("honours.quota", *key, honour.code),
         )
@@ -364,7 +364,7 @@ def ask_quota(plan: HonourPlan, honour: Honour, t: Translator) -> Screen:
     key = (plan.cluster_id, plan.year)
     layout = Layout(
         format_honour_name(honour, t),
-        body=t("Places so far: %(count)s", count=plan.ground.quota(honour)),
+        body=t("Places so far: %(count)s", count=plan.ground.compute_quota(honour)),
         question=t("Please type how many units may be proposed."),
     )
     return compose(

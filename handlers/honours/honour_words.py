@@ -8,7 +8,7 @@ from handlers.screen import (
 )
 from models.criteria.rules.settings import Honour
 from models.honours.queries.honours import HonourCard, ProposedHonour, UnproposedUnit, Vote
-from models.honours.rules.honours import Why, strip_honour_prefix
+from models.honours.rules.honours import HonourObstacle, strip_honour_prefix
 from models.honours.tables import HonourState
 
 REASON_LENGTH = 200
@@ -78,19 +78,19 @@ def describe_state(proposal: ProposedHonour, t: Translator) -> Markup:
 
 def explain_omission(unit: UnproposedUnit, t: Translator) -> Markup:
     """Say why a unit is not proposed."""
-    if unit.why is Why.GROUND:
+    if unit.why is HonourObstacle.GROUND:
         return t("ineligible: %(ground)s", ground=t.pick(unit.ground_vi, unit.ground_en))
-    if unit.why is Why.NOT_PASSED and unit.vote is not None:
+    if unit.why is HonourObstacle.NOT_PASSED and unit.vote is not None:
         return _explain_lost_vote(unit.vote, t)
     return {
         None: Markup(),
-        Why.UNRANKED: t("not ranked"),
-        Why.GRADE: t("the grade is too low"),
-        Why.NO_BALLOT: t("no vote has been counted"),
-        Why.NOT_PASSED: t("the vote did not pass"),
-        Why.LOWER: t("the honour goes to others in the ranking"),
-        Why.TIED: t("equal rank, not enough places: the meeting has to decide"),
-        Why.QUOTA: t("all places are taken"),
+        HonourObstacle.UNRANKED: t("not ranked"),
+        HonourObstacle.GRADE: t("the grade is too low"),
+        HonourObstacle.NO_BALLOT: t("no vote has been counted"),
+        HonourObstacle.NOT_PASSED: t("the vote did not pass"),
+        HonourObstacle.LOWER: t("the honour goes to others in the ranking"),
+        HonourObstacle.TIED: t("equal rank, not enough places: the meeting has to decide"),
+        HonourObstacle.QUOTA: t("all places are taken"),
     }[unit.why]
 
 

@@ -37,7 +37,7 @@ from handlers.year.layout_parts import list_warnings
 from models.honours.queries.honour_plan import HonourPlan, PlanRow, Stand
 from models.honours.queries.honours import ProposedHonour, UnproposedUnit, Vote, YearHonours
 from models.honours.rules.honour_plan import UNNAMED
-from models.honours.rules.honours import BARRING, Why
+from models.honours.rules.honours import BARRING, HonourObstacle
 from models.honours.tables import HonourState
 
 _PER_PAGE = 10
@@ -194,7 +194,7 @@ def _warn_of_old_ranks(honours: YearHonours, t: Translator) -> Markup:
 
 def _describe_change(was: ProposedHonour, now: UnproposedUnit, t: Translator) -> Markup:
     change = t("rank %(rank)s when it was proposed", rank=was.rank or "–")
-    if now.why in BARRING | {Why.NOT_PASSED} or was.rank == now.rank:
+    if now.why in BARRING | {HonourObstacle.NOT_PASSED} or was.rank == now.rank:
         change = explain_omission(now, t)
     return Markup("{}{}: {}").format(
         now.unit_name, _format_rank_and_vote(now.rank, now.vote, t), change

@@ -16,21 +16,21 @@ from models.honours.actions import honours as act
 from models.honours.queries.doubtful_honours import find_present_rank
 from models.honours.queries.honours import (
     ProposedHonour,
-    proposal_for,
-    proposal_state,
-    unit_history,
-    unit_name,
+    build_proposal_state,
+    list_unit_history,
+    load_proposal,
+    load_unit_name,
 )
 from models.honours.queries.undoable_awards import may_undo_award
 from models.honours.tables import HonourProposal
 from models.people import access
-from models.people.access import Actor, Right, may
+from models.people.access import Actor, Right, holds_right
 from models.people.queries.consent import needs_second_office
 from models.scoring.queries.period import find_period
 from models.scoring.rules.evidence import parse_decision
 from models.scoring.tables import PeriodCode
 from models.shared.refusals import WhyNeeded
-from models.shared.text import checked_reason
+from models.shared.text import require_reason
 from models.voting.actions.corrections.cancelling import withdraw_honour
 from models.voting.tables import Motion
 
@@ -38,22 +38,22 @@ from models.voting.tables import Motion
 
 
 def _load_proposal(turn: Turn, proposal_id: int, right: Right | None = None) -> ProposedHonour:
-    row = proposal_for(turn.session, turn.me, proposal_id, right)
+    row = load_proposal(turn.session, turn.me, proposal_id, right)
     return _read_proposal(turn, row)
 
 
 def _read_proposal(turn: Turn, row: HonourProposal) -> ProposedHonour:
     """Return a proposal with the rank that its unit has today."""
-    proposal = proposal_state(turn.session, row, turn.today)
+    proposal = build_proposal_state(turn.session, row, turn.today)
     return replace(proposal, rank=find_present_rank(turn.session, row))
 
 
 @on.show("honours.proposal")
 def show_proposal(turn: Turn, proposal_id: int) -> Screen:
     """Show a proposal and its outcome."""
-    row = proposal_for(turn.session, turn.me, proposal_id)
+    row = load_proposal(turn.session, turn.me, proposal_id)
     proposal = _read_proposal(turn, row)
-    may_run = may(turn.me, proposal.cluster_id, Right.RUN, proposal.year)
+    may_run = holds_right(turn.me, proposal.cluster_id, Right.RUN, proposal.year)
     motion = turn.session.get(Motion, proposal.vote.motion_id) if proposal.vote else None
     return view.render_proposal(
         proposal,
@@ -108,7 +108,7 @@ def record_award(turn: Turn, proposal_id: int) -> Screen:
 @on.show("honours.undoing")
 def preview_award_undoing(turn: Turn, proposal_id: int) -> Screen:
     """Show what taking back a recorded award would do."""
-    row = proposal_for(turn.session, turn.me, proposal_id, Right.MANAGE)
+    row = load_proposal(turn.session, turn.me, proposal_id, Right.MANAGE)
     if not may_undo_award(turn.session, turn.me, row):
         return show_proposal(turn, proposal_id)
     return view.preview_award_undoing(_read_proposal(turn, row), turn.t)
@@ -138,7 +138,7 @@ def ask_withdrawal_reason(turn: Turn, proposal_id: int) -> Screen:
 
 
 def _preview_withdrawal(turn: Turn, proposal_id: int, reason: str) -> Screen:
-    row = proposal_for(turn.session, turn.me, proposal_id, Right.RUN)
+    row = load_proposal(turn.session, turn.me, proposal_id, Right.RUN)
     if row.state not in act.LIVE:
         return show_proposal(turn, proposal_id)
     needs_consent = bool(row.motion_id) and needs_second_office(
@@ -159,8 +159,8 @@ def record_rejection(turn: Turn, proposal_id: int) -> Screen:
 @on.text("honours.withdrawn", kind=ForOthers(draft="why"))
 def take_withdrawal_reason(turn: Turn, proposal_id: int) -> Screen:
     """Show what withdrawing the proposal with the typed reason would do."""
-    proposal_for(turn.session, turn.me, proposal_id, Right.RUN)
-    return _preview_withdrawal(turn, proposal_id, checked_reason(turn.text, missing=WhyNeeded))
+    load_proposal(turn.session, turn.me, proposal_id, Right.RUN)
+    return _preview_withdrawal(turn, proposal_id, require_reason(turn.text, missing=WhyNeeded))
 
 
 @on.act("honours.withdraw")
@@ -179,8 +179,8 @@ def withdraw_proposal(turn: Turn, proposal_id: int) -> Screen:
 @on.show("honours.unit")
 def show_unit_history(turn: Turn, unit_id: int, page: PageNumber = 0) -> Screen:
     """List the honours that a unit was proposed for over the years."""
-    name = unit_name(turn.session, turn.me, unit_id, turn.today)
-    rows = unit_history(turn.session, turn.me, unit_id, turn.today)
+    name = load_unit_name(turn.session, turn.me, unit_id, turn.today)
+    rows = list_unit_history(turn.session, turn.me, unit_id, turn.today)
     return view.render_history(name, unit_id, rows, page, turn.t)
 
 
@@ -188,7 +188,7 @@ def show_unit_history(turn: Turn, unit_id: int, page: PageNumber = 0) -> Screen:
 def write_honour_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a unit the state of its proposal, unless that has changed since."""
     me = _add_former_seat(turn, params["proposal"])
-    row = proposal_for(turn.session, me, params["proposal"])
+    row = load_proposal(turn.session, me, params["proposal"])
     if row.state != params["state"]:
         return None
     state = _read_proposal(turn, row)
@@ -203,13 +203,15 @@ def _add_former_seat(turn: Turn, proposal_id: int) -> Actor:
     """Return the reader with the seat that her unit has kept in the review of a proposal's year."""
     row = turn.session.get(HonourProposal, proposal_id)
     period = row and find_period(turn.session, row.cluster_id, row.year, PeriodCode.YEAR_END)
-    return turn.me.for_period(period.id) if period else turn.me
+    return turn.me.add_period_seats(period.id) if period else turn.me
 
 
 @on.letter("honours-added", daytime=True)
 def write_added_honours_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a unit of the others' proposals that no vote has passed; its own has its own letter."""
-    rows = [proposal_for(turn.session, turn.me, proposal_id) for proposal_id in params["proposals"]]
+    rows = [
+        load_proposal(turn.session, turn.me, proposal_id) for proposal_id in params["proposals"]
+    ]
     own = access.list_own_unit_ids(turn.me, rows[0].cluster_id)
     proposals = [
         _read_proposal(turn, row)

@@ -10,7 +10,7 @@ from handlers.screen import Button, button
 from handlers.year.review_deadlines_view import make_dating_button
 from models.meetings.queries.meeting_year import choose_meeting_year
 from models.meetings.tables import MeetingKind
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.year.queries.named_reviews import (
     find_coming_review,
     find_dated_conference,
@@ -72,7 +72,7 @@ def _link_named_day(facts: Facts, command: Command, step: YearStep) -> Button | 
 
     at = command.moment if command.at else planned.at + timedelta(days=command.days)
     conferences = list_open_conferences(
-        facts.session, facts.cluster, local_date(at), facts.turn.now
+        facts.session, facts.cluster, get_local_date(at), facts.turn.now
     )
     if fitting := [other.year for other in conferences if other.step is step]:
         coming = find_coming_review(facts.session, facts.cluster, step, facts.turn.now)

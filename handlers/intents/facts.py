@@ -8,33 +8,37 @@ from handlers.intents.definitions import IntentTarget, load_intents
 from handlers.intents.parsing.periods import choose_period, split_period_key
 from handlers.screen import Button, button
 from handlers.turn import Turn
-from models.criteria.queries import Loaded
+from models.criteria.queries import LoadedCriteria
 from models.criteria.rules.table import Item
 from models.meetings.queries.meeting import (
     ListedMeeting,
-    invited_ids,
     list_cluster_meetings,
-    meeting_for,
+    list_invited_ids,
+    load_meeting,
 )
 from models.meetings.tables import MeetingKind
 from models.people.access import Right, get_led_year, has_right
 from models.people.queries.features import load_features
-from models.people.queries.members import MemberUnit, list_leavers, member_units
+from models.people.queries.members import MemberUnit, list_leavers, list_member_units
 from models.people.rules.features import Feature
 from models.scoring import access
 from models.scoring.queries.progress_board import (
     Board,
     UnitRow,
+    find_latest_period,
     find_sheet_id,
-    latest_period,
     list_cluster_periods,
     load_board,
-    table_for,
+    load_period_criteria,
 )
-from models.scoring.queries.sheets.sheet import SheetStatus, my_sheet, sheet_status
+from models.scoring.queries.sheets.sheet import (
+    SheetStatus,
+    load_own_sheet_details,
+    load_sheet_status,
+)
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import REVIEWS, Period, PeriodCode, SheetState
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.years import YearKind
 from models.voting.queries.agenda import find_running_meeting, list_cluster_sessions
 from models.voting.queries.group_votes import find_last_ended_motion
@@ -45,7 +49,7 @@ from models.year.queries.current_review import (
     find_closing_year,
     find_current_review,
 )
-from models.year.queries.half_years import Half
+from models.year.queries.half_years import HalfYear
 
 RIGHTS = {right.name.lower(): right for right in Right} | {"in_office": Right.RUN}
 """They hold for the year at hand, which an outgoing head may lead; `in_office` is about today."""
@@ -144,12 +148,12 @@ class Facts:
     @property
     def this_year(self) -> int:
         """The year to which today belongs."""
-        return (self.seat.year_kind if self.seat else YearKind.CALENDAR).year_of(self.turn.today)
+        return (self.seat.year_kind if self.seat else YearKind.CALENDAR).get_year(self.turn.today)
 
     @cached_property
-    def _review(self) -> Half:
+    def _review(self) -> HalfYear:
         if self.seat is None:
-            return Half(self.cluster, self.this_year, PeriodCode.YEAR_END)
+            return HalfYear(self.cluster, self.this_year, PeriodCode.YEAR_END)
         return find_current_review(self.session, self.cluster, self.turn.today)
 
     @property
@@ -185,14 +189,14 @@ class Facts:
     @cached_property
     def members(self) -> tuple[MemberUnit, ...]:
         """The cluster's units."""
-        return member_units(self.session, self.cluster, self.turn.today)
+        return list_member_units(self.session, self.cluster, self.turn.today)
 
     @cached_property
     def latest(self) -> Period | None:
         """The period that the request names, or else the one that was opened last."""
         if self.named_period:
             return choose_period(self.named_period, self._periods)
-        return self._periods[0] if self.places else latest_period(self.session, self.cluster)
+        return self._periods[0] if self.places else find_latest_period(self.session, self.cluster)
 
     @cached_property
     def _periods(self) -> list[Period]:
@@ -224,9 +228,9 @@ class Facts:
         return not any(row.asks_time for row in self.rows if row.unit_id == self.unit)
 
     @cached_property
-    def criteria(self) -> Loaded | None:
+    def criteria(self) -> LoadedCriteria | None:
         """The period's criteria table."""
-        return table_for(self.session, self.latest) if self.latest else None
+        return load_period_criteria(self.session, self.latest) if self.latest else None
 
     @property
     def _items(self) -> list[Item]:
@@ -293,8 +297,8 @@ class Facts:
         turn = self.turn
         if not self.sheet:
             return None
-        return sheet_status(
-            access.own_sheet(self.session, turn.me, self.sheet, turn.today), turn.now
+        return load_sheet_status(
+            access.load_own_sheet(self.session, turn.me, self.sheet, turn.today), turn.now
         )
 
     @property
@@ -302,7 +306,7 @@ class Facts:
         """The number of the item that this person has just changed; 0 if there is none."""
         if not self.sheet:
             return 0
-        sheet = my_sheet(self.session, self.turn.me, self.sheet, self.turn.now)
+        sheet = load_own_sheet_details(self.session, self.turn.me, self.sheet, self.turn.now)
         return sheet.items[sheet.undo.code].number if sheet.undo else 0
 
     @property
@@ -325,7 +329,7 @@ class Facts:
         """Whether the own unit has been sent its appraisal, and the score table is not open yet."""
         if not (self.sheet and self.look_up("appraisal")):
             return False
-        opened = access.own_sheet(self.session, self.turn.me, self.sheet, self.turn.today)
+        opened = access.load_own_sheet(self.session, self.turn.me, self.sheet, self.turn.today)
         return opened.sheet.appraised_at is not None
 
     @cached_property
@@ -392,7 +396,7 @@ class Facts:
         ahead = (
             meeting
             for meeting in self._meetings
-            if local_date(meeting.starts_at) >= self.turn.today
+            if get_local_date(meeting.starts_at) >= self.turn.today
             and kind in ("", MeetingKind.THEMATIC, meeting.kind)
         )
         return min(ahead, key=lambda meeting: meeting.starts_at, default=None)
@@ -416,8 +420,8 @@ class Facts:
     @property
     def chaired(self) -> int | None:
         """The id of today's meeting, or else of the last if it is not closed, or of the next."""
-        is_today = self.coming and local_date(self.coming.starts_at) == self.turn.today
-        last = meeting_for(self.session, self.turn.me, self.held) if self.held else None
+        is_today = self.coming and get_local_date(self.coming.starts_at) == self.turn.today
+        last = load_meeting(self.session, self.turn.me, self.held) if self.held else None
         is_left_open = last and has_roll(last) and last.closed_at is None
         return self.held if is_left_open and not is_today else self.meeting
 
@@ -435,8 +439,8 @@ class Facts:
     @property
     def invited(self) -> bool:
         """Whether the own unit is invited to the coming meeting."""
-        meeting = self.meeting and meeting_for(self.session, self.turn.me, self.meeting)
-        return self.unit in invited_ids(self.session, meeting) if meeting else False
+        meeting = self.meeting and load_meeting(self.session, self.turn.me, self.meeting)
+        return self.unit in list_invited_ids(self.session, meeting) if meeting else False
 
     @property
     def held(self) -> int | None:
@@ -448,7 +452,7 @@ class Facts:
     @property
     def closed(self) -> bool:
         """Whether the `held` meeting is closed."""
-        return bool(self.held and meeting_for(self.session, self.turn.me, self.held).closed_at)
+        return bool(self.held and load_meeting(self.session, self.turn.me, self.held).closed_at)
 
     @cached_property
     def votes(self) -> list[VoteProgress]:

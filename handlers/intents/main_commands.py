@@ -16,7 +16,7 @@ from handlers.scoring.sheets.loading import load_sheet
 from handlers.scoring.sheets.submitting.submission_view import name_sheet
 from handlers.screen import Screen, button, join_lines
 from handlers.turn import Turn
-from models.reminders.queries import own_duties
+from models.reminders.queries import load_own_duties
 from models.shared.duties import DutyKind
 
 
@@ -65,7 +65,7 @@ def _choose_sheet(facts: Facts) -> int | None:
         return facts.sheet
     me = facts.turn.me
     units = {facts.unit, *(seat.unit_id for seat in me.former)}
-    for duty in own_duties(facts.session, me, facts.turn.now):
+    for duty in load_own_duties(facts.session, me, facts.turn.now):
         if duty.kind is DutyKind.SHEET and duty.unit_id in units:
             return int(duty.ref)
     return facts.sheet

@@ -14,7 +14,7 @@ from handlers.intents.facts import Facts
 from handlers.intents.parsing.periods import PERIOD, read_period_key, split_period_key
 from handlers.screen import Button, button
 from models.autopilot.queries.criteria import find_standing_table
-from models.scoring.queries.progress_board import opened_codes
+from models.scoring.queries.progress_board import load_opened_codes
 from models.scoring.tables import PeriodCode
 from models.shared.refusals import Refusal
 from models.year.queries.current_review import find_closing_year
@@ -53,7 +53,7 @@ def link_opened_period(facts: Facts, sentence: Sentence) -> Button | None:
     label = facts.turn.t("Open a self-scoring period")
     if named := _read_named_period(facts, sentence):
         year, code = named
-        is_opened = code in opened_codes(facts.session, facts.cluster, year)
+        is_opened = code in load_opened_codes(facts.session, facts.cluster, year)
         return button(label, "ask.opened", f"{year}-{code}") if is_opened else None
     means_latest = sentence.find("review") and not sentence.find("a|another|new|next")
     return button(label, "ask.opened") if means_latest and facts.running else None

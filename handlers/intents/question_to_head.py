@@ -25,8 +25,8 @@ from handlers.screen import (
 )
 from handlers.turn import Turn
 from handlers.unsaved_input import UnsavedInput, describe_text
-from models.people.access import Right, may, seat_in
-from models.people.actions.questions_to_head import ask_head, reply_to
+from models.people.access import Right, holds_right, seat_in
+from models.people.actions.questions_to_head import ask_head, reply_to_inquiry
 from models.people.queries.lost_people import list_deputies_for_lost_head
 from models.people.queries.questions_to_head import (
     InquiryState,
@@ -37,8 +37,8 @@ from models.people.queries.questions_to_head import (
 from models.people.refusals import NotForYou
 from models.people.tables import Office
 from models.shared.refusals import StaleCard
-from models.shared.text import many_lines
-from models.shared.topic_names import cluster_topic
+from models.shared.text import clean_lines
+from models.shared.topic_names import make_cluster_topic
 
 
 def _name_head(turn: Turn, cluster_id: int) -> Markup:
@@ -99,7 +99,7 @@ def _read_typed_text(turn: Turn) -> str:
 @on.text("ask.typed", kind=OwnDraft(_read_typed_text, takes_questions=True))
 def preview_question(turn: Turn, cluster_id: int) -> Screen:
     """Show the typed question, and ask before sending it."""
-    return _render_question(turn, cluster_id, many_lines(turn.text))
+    return _render_question(turn, cluster_id, clean_lines(turn.text))
 
 
 @on.act("ask.send")
@@ -148,7 +148,7 @@ def _render_inquiry(turn: Turn, inquiry_id: int, reply: str = "") -> Screen:
         layout,
         ((send,), back) if reply else (back,),
         route=pack("ask.inquiry", inquiry_id),
-        topic=cluster_topic(inquiry.cluster_id),
+        topic=make_cluster_topic(inquiry.cluster_id),
         asks=asks,
         kept=Conversation(typed=TypedText(asks, reply)).to_kept() if reply else {},
     )
@@ -169,7 +169,7 @@ def preview_reply(turn: Turn, inquiry_id: int) -> Screen:
     """Show the head's typed reply, and ask before sending it."""
     if not may_reply(turn.session, turn.me, inquiry_id):
         raise NotForYou
-    return _render_inquiry(turn, inquiry_id, many_lines(turn.text))
+    return _render_inquiry(turn, inquiry_id, clean_lines(turn.text))
 
 
 @on.act("ask.reply")
@@ -178,7 +178,7 @@ def send_reply(turn: Turn, inquiry_id: int, digest: str) -> Screen:
     text = _find_unsent(turn, pack("ask.drafted", inquiry_id))
     if not text or hash_typed_text(text) != digest:
         raise StaleCard
-    reply_to(turn.session, turn.me, inquiry_id, text, turn.now)
+    reply_to_inquiry(turn.session, turn.me, inquiry_id, text, turn.now)
     return _render_inquiry(turn, inquiry_id).with_notice(turn.t("✅ The reply has been sent."))
 
 
@@ -192,7 +192,7 @@ def _label_inquiry(inquiry: InquiryState, *, with_unit: bool) -> str:
 def show_inquiries(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
     """List my questions; for the head, everybody's."""
     t = turn.t
-    is_head = may(turn.me, cluster_id, Right.RUN)
+    is_head = holds_right(turn.me, cluster_id, Right.RUN)
     buttons = [
         button(
             _label_inquiry(inquiry, with_unit=is_head),

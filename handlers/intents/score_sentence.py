@@ -50,7 +50,7 @@ class ScoreSentence:
             return None
 
         scores = row.items[item.code]
-        judged = JudgedItem(state.table_for(row), item, scores.final)
+        judged = JudgedItem(state.get_table(row), item, scores.final)
         target = self.opened.targets.get(item.code)
         ruling = read_ruling(self.clause, judged, target, scores.layers.get(Layer.SELF))
         return ItemChange(list(row.items).index(item.code) + 1, judged, ruling)
@@ -72,6 +72,6 @@ def read_score_sentence(
     if sheet_id is None:
         return None
 
-    opened = access.any_sheet(turn.session, turn.me, sheet_id, turn.today)
+    opened = access.load_any_sheet(turn.session, turn.me, sheet_id, turn.today)
     clause, *others = read_score_clauses(rest, load_sheet_table(turn.session, opened))
     return ScoreSentence(facts, opened, units, clause, others)

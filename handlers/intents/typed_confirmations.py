@@ -30,8 +30,8 @@ from models.scoring.rules.appraiser_replies import (
     ENGLISH_GO_AHEAD,
     ends_by_keeping,
     is_confirmation,
-    only_agrees,
-    only_keeps,
+    is_only_agreement,
+    is_only_keeping,
     parse_appraisal_command,
 )
 from models.shared.text import fold_text
@@ -147,13 +147,15 @@ def _find_agreement(turn: Turn, place: TypingPlace) -> Button | None:
     if parse_appraisal_command(turn.text):  # it is about the whole sheet
         return None
     is_bare = match_control_phrase(extract_meaningful_words(turn.text)) is not None
-    is_kept = only_keeps(turn.text) and Sentence.read(turn.text).find("^(?:mục này )?giữ nguyên")
+    is_kept = is_only_keeping(turn.text) and Sentence.read(turn.text).find(
+        "^(?:mục này )?giữ nguyên"
+    )
     topic, _, verdict = fold_text(turn.text).partition(" thi ")
-    if verdict and only_agrees(verdict) and not is_confirmation(verdict):
+    if verdict and is_only_agreement(verdict) and not is_confirmation(verdict):
         shown = Facts(turn).get_item(place.exchange.item)
         if shown and len(topic.split()) > 1 and topic in fold_text(shown.name_vi):
             return action
-    return action if (only_agrees(turn.text) or is_kept) and not is_bare else None
+    return action if (is_only_agreement(turn.text) or is_kept) and not is_bare else None
 
 
 def serve_action_label(turn: Turn, place: TypingPlace) -> TypedPress | Screen | None:

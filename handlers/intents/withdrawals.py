@@ -4,7 +4,7 @@ from handlers.grammar.sentence import Sentence
 from handlers.intents.follow_ups import FILLERS
 from handlers.intents.parsing.grammar import ControlWord, match_control_phrase
 from handlers.intents.request import LONGEST, extract_meaningful_words
-from models.scoring.rules.appraiser_replies import ends_by_keeping, only_keeps, restores_points
+from models.scoring.rules.appraiser_replies import ends_by_keeping, is_only_keeping, restores_points
 from models.scoring.rules.clauses import split_off_rejection
 
 TAKES_BACK = "^không|^sai|nhầm"
@@ -27,4 +27,9 @@ def is_taking_back(text: str) -> bool:
     """Say whether a text rejects a proposal, or asks to leave things as they were."""
     text = text[:LONGEST]
     is_rejection = split_off_rejection(text) or Sentence.read(text).find(TAKES_BACK)
-    return bool(is_rejection) or only_keeps(text) or ends_by_keeping(text) or restores_points(text)
+    return (
+        bool(is_rejection)
+        or is_only_keeping(text)
+        or ends_by_keeping(text)
+        or restores_points(text)
+    )

@@ -33,12 +33,12 @@ from models.meetings.actions import meeting as act
 from models.meetings.actions.copy_last_meeting import prepare_like
 from models.meetings.queries.meeting import (
     MeetingState,
+    build_meeting_state,
     find_meeting_file,
+    find_planned_day,
     has_begun,
+    load_meeting,
     lock_meeting_for_changes,
-    meeting_for,
-    meeting_state,
-    planned_day,
     suggest_repetition,
 )
 from models.meetings.queries.meeting_year import choose_meeting_year
@@ -54,12 +54,12 @@ from models.meetings.rules import (
 from models.meetings.tables import MeetingKind
 from models.people import access
 from models.people.access import Right
-from models.people.queries.members import member_units
+from models.people.queries.members import list_member_units
 from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.tables import EvidenceKind
 from models.shared.refusals import UnknownButton
-from models.year.queries.calendar import year_calendar
-from models.year.rules.steps import at_hour
+from models.year.queries.calendar import load_year_calendar
+from models.year.rules.steps import make_moment_at_hour
 
 
 @on.show("meeting.new")
@@ -67,16 +67,18 @@ def ask_meeting_kind_and_start(
     turn: Turn, cluster_id: int, kind: MeetingKind | None = None
 ) -> Screen:
     """Ask for the kind of meeting, and then for its start."""
-    access.require(turn.me, cluster_id, Right.RUN, access.get_year_to_finish(turn.me, cluster_id))
+    access.require_right(
+        turn.me, cluster_id, Right.RUN, access.get_year_to_finish(turn.me, cluster_id)
+    )
     if kind is None:
         return meeting_view.ask_meeting_kind(cluster_id, turn.t)
     year = choose_meeting_year(turn.session, cluster_id, kind, turn.now)
     act.require_chair(turn.me, cluster_id, kind, year)
-    day = planned_day(turn.session, cluster_id, kind, year)
+    day = find_planned_day(turn.session, cluster_id, kind, year)
     offers = suggest_start_times(day, turn.now)
-    planned = offers[0] if offers and day and offers[0] <= at_hour(day) else None
+    planned = offers[0] if offers and day and offers[0] <= make_moment_at_hour(day) else None
     last = suggest_repetition(turn.session, cluster_id, kind, year, turn.now)
-    calendar = year_calendar(turn.session, cluster_id, year, turn.now)
+    calendar = load_year_calendar(turn.session, cluster_id, year, turn.now)
     if dated := calendar.find_dated_start(kind, turn.now):
         planned = dated
         offers = [dated]
@@ -115,8 +117,8 @@ def save_typed_start(turn: Turn, cluster_id: int, kind: MeetingKind) -> Screen:
 
 
 def _show_draft(turn: Turn, meeting_id: int) -> Screen:
-    meeting = meeting_for(turn.session, turn.me, meeting_id, Right.RUN)
-    state = meeting_state(turn.session, meeting)
+    meeting = load_meeting(turn.session, turn.me, meeting_id, Right.RUN)
+    state = build_meeting_state(turn.session, meeting)
     return meeting_view.render_draft(state, list_invitees(turn, meeting), turn.t)
 
 
@@ -305,8 +307,8 @@ def remove_paper(turn: Turn, paper_id: int) -> Screen:
     if paper is None:
         raise UnknownButton
     act.remove_paper(turn.session, turn.me, paper_id, turn.now)
-    meeting = meeting_for(turn.session, turn.me, paper[0])
-    return view.render_papers(meeting_state(turn.session, meeting), turn.t)
+    meeting = load_meeting(turn.session, turn.me, paper[0])
+    return view.render_papers(build_meeting_state(turn.session, meeting), turn.t)
 
 
 @on.show("meeting.letter", needs="file")
@@ -331,7 +333,7 @@ def send_papers(turn: Turn, meeting_id: int) -> Screen:
 def show_invitee_picker(turn: Turn, meeting_id: int, page: PageNumber = 0) -> Screen:
     """List the cluster's units, marking those that are invited."""
     meeting, state = load_editable_meeting(turn, meeting_id)
-    members = member_units(turn.session, meeting.cluster_id, turn.today)
+    members = list_member_units(turn.session, meeting.cluster_id, turn.today)
     chosen = frozenset(invitee.unit_id for invitee in list_invitees(turn, meeting))
     return view.render_unit_picker(state, members, chosen, page, turn.t)
 
@@ -352,7 +354,7 @@ def set_unit_invited(
 def set_all_invited(turn: Turn, meeting_id: int, invited: bool) -> Screen:
     """Invite all units, or none."""
     meeting, _ = load_editable_meeting(turn, meeting_id)
-    members = member_units(turn.session, meeting.cluster_id, turn.today)
+    members = list_member_units(turn.session, meeting.cluster_id, turn.today)
     chosen = [unit.unit_id for unit in members] if invited else []
     act.set_invited_units(turn.session, turn.me, meeting_id, chosen, turn.now)
     return show_invitee_picker(turn, meeting_id)

@@ -25,7 +25,7 @@ from handlers.year.layout_parts import count_units, make_rows
 from models.meetings.queries.meeting import MeetingState
 from models.meetings.rules import PAPERS_AT_MOST, TIMES, Changes, MeetingField, Value
 from models.people.queries.members import MemberUnit
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 
 UNITS_PER_PAGE = 10
 _ORDER = list(MeetingField)
@@ -280,7 +280,7 @@ def render_papers(state: MeetingState, t: Translator) -> Screen:
         rows,
         route=pack("meeting.papers", meeting_id),
         takes=pack("meeting.paper", meeting_id),
-        topic=cluster_topic(state.cluster_id),
+        topic=make_cluster_topic(state.cluster_id),
     )
 
 

@@ -23,17 +23,17 @@ from models.meetings.actions import invitation_reply as act
 from models.meetings.queries.meeting import (
     InvitedUnit,
     MeetingState,
+    build_meeting_state,
+    find_own_invitation,
     list_colleagues,
     list_invited_units,
-    meeting_for,
-    meeting_state,
-    own_invitation,
+    load_meeting,
 )
-from models.meetings.queries.rollcall import present_units
+from models.meetings.queries.rollcall import list_present_units
 from models.meetings.refusals import NotInvited
 from models.meetings.rules import MeetingField
 from models.meetings.tables import Meeting, Reply, is_after_last_day
-from models.people.access import Right, may
+from models.people.access import Right, holds_right
 from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.tables import EvidenceKind
 from models.shared.name_parsing import strip_name_courtesies
@@ -51,10 +51,10 @@ def _load_invitation(
     turn: Turn, meeting_id: int, unit_id: int | None
 ) -> tuple[Meeting, MeetingState, InvitedUnit | None]:
     """Load the meeting, and the invitation of the person's unit if it has one."""
-    meeting = meeting_for(turn.session, turn.me, meeting_id)
+    meeting = load_meeting(turn.session, turn.me, meeting_id)
     invited = list_invited_units(turn.session, meeting, turn.today)
-    state = meeting_state(turn.session, meeting)
-    own = own_invitation(turn.me, meeting.cluster_id, invited, unit_id)
+    state = build_meeting_state(turn.session, meeting)
+    own = find_own_invitation(turn.me, meeting.cluster_id, invited, unit_id)
     return meeting, state, add_proxy(turn.session, meeting, own, turn.now) if own else None
 
 
@@ -64,8 +64,10 @@ def show_invitation(
 ) -> Screen:
     """Show the invitation with the unit's answer, and the buttons that change it."""
     meeting, state, own = _load_invitation(turn, meeting_id, unit_id)
-    has_office = may(turn.me, meeting.cluster_id, Right.SEE_BOARD, meeting.year)
-    present = own is not None and own.unit_id in present_units(turn.session, meeting_id, turn.now)
+    has_office = holds_right(turn.me, meeting.cluster_id, Right.SEE_BOARD, meeting.year)
+    present = own is not None and own.unit_id in list_present_units(
+        turn.session, meeting_id, turn.now
+    )
     is_leader = own is not None and is_unit_leader(turn.me, meeting.cluster_id, own.unit_id)
     screen = view.render_meeting(
         state, own, turn.now, turn.t, office=has_office, there=present, is_leader=is_leader
@@ -193,7 +195,7 @@ def ask_substitute(
     typed = _read_draft(turn, meeting_id) if is_begun else AnswerDraft()
     draft = AnswerDraft(typed.name, typed.title)
     state, own = _load_answerable(turn, meeting_id, unit_id)
-    meeting = meeting_for(turn.session, turn.me, meeting_id)
+    meeting = load_meeting(turn.session, turn.me, meeting_id)
     people = list_colleagues(turn.session, turn.me, meeting, own.unit_id, turn.today)
     if turn.by_page:
         return view.render_substitute_form(state, own, draft, turn.today, turn.t, people)
@@ -223,7 +225,7 @@ def pick_colleague_as_substitute(
 ) -> Screen:
     """Take one of the unit's people as the substitute, and ask for confirmation."""
     state, own = _load_answerable(turn, meeting_id, unit_id)
-    meeting = meeting_for(turn.session, turn.me, meeting_id)
+    meeting = load_meeting(turn.session, turn.me, meeting_id)
     for person in list_colleagues(turn.session, turn.me, meeting, own.unit_id, turn.today):
         if person.person_id == person_id:
             return view.confirm_invitation_answer(
@@ -354,8 +356,8 @@ def _find_upcoming_invitation(
     turn: Turn, params: Mapping[str, Any], *, cancelled: bool = False
 ) -> tuple[MeetingState, InvitedUnit] | None:
     """Find a letter's invitation if the meeting is still news and is, or is not, `cancelled`."""
-    meeting = meeting_for(turn.session, turn.me, int(params["meeting"]))
-    state = meeting_state(turn.session, meeting)
+    meeting = load_meeting(turn.session, turn.me, int(params["meeting"]))
+    state = build_meeting_state(turn.session, meeting)
     if state.is_cancelled is not cancelled or not state.is_news(turn.now):
         return None
     return _find_invitation(turn, meeting, params)
@@ -365,10 +367,12 @@ def _find_invitation(
     turn: Turn, meeting: Meeting, params: Mapping[str, Any]
 ) -> tuple[MeetingState, InvitedUnit] | None:
     invited = list_invited_units(turn.session, meeting, turn.today)
-    own = own_invitation(turn.me, meeting.cluster_id, invited, int(params["unit"]))
+    own = find_own_invitation(turn.me, meeting.cluster_id, invited, int(params["unit"]))
     if own is None:
         return None
-    return meeting_state(turn.session, meeting), add_proxy(turn.session, meeting, own, turn.now)
+    return build_meeting_state(turn.session, meeting), add_proxy(
+        turn.session, meeting, own, turn.now
+    )
 
 
 @on.letter("invitation", daytime=True)
@@ -430,7 +434,9 @@ def write_cancellation_letter(turn: Turn, params: Mapping[str, Any]) -> Screen |
 @on.letter("meeting-observed-soon")
 def write_observer_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Invite an observer to the meeting as it is now, or say that it is cancelled."""
-    state = meeting_state(turn.session, meeting_for(turn.session, turn.me, int(params["meeting"])))
+    state = build_meeting_state(
+        turn.session, load_meeting(turn.session, turn.me, int(params["meeting"]))
+    )
     return letters.render_observer_letter(state, turn.t) if state.is_news(turn.now) else None
 
 
@@ -454,7 +460,7 @@ def write_delegate_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | Non
 @on.letter("delegate-votes", calls=True)
 def write_proxy_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a leader that the substitute whom a colleague has named casts the unit's votes."""
-    meeting = meeting_for(turn.session, turn.me, int(params["meeting"]))
+    meeting = load_meeting(turn.session, turn.me, int(params["meeting"]))
     if meeting.closed_at or meeting.cancelled_at or is_after_last_day(meeting, turn.now):
         return None
     invitation = _find_invitation(turn, meeting, params)
@@ -482,7 +488,7 @@ def update_invitation_letter(
 ) -> Screen:
     """Rewrite a letter that asked for an answer, once none is needed any more."""
     del tells  # the invitation shows its own state
-    meeting = meeting_for(turn.session, turn.me, int(params["meeting"]))
+    meeting = load_meeting(turn.session, turn.me, int(params["meeting"]))
     invitation = _find_invitation(turn, meeting, params)
     if invitation is None:
         raise NotInvited
@@ -494,7 +500,7 @@ def make_public_calendar_file(turn: Turn, meeting_id: int) -> File | None:
     meeting = turn.session.get_one(Meeting, meeting_id)
     if meeting.starts_at <= turn.now:
         return None
-    state = meeting_state(turn.session, meeting)
+    state = build_meeting_state(turn.session, meeting)
     title = f"{letters.format_meeting_kind(meeting.kind, turn.t).unescape()} · {state.cluster_name}"
     return _make_calendar_file(turn, meeting, replace(state, title=title, programme="", map_url=""))
 

@@ -36,7 +36,7 @@ from handlers.year.layout_parts import collect, list_warnings, make_rows
 from models.meetings.queries.meeting import InvitedUnit, MeetingState
 from models.meetings.tables import Reply
 from models.people.queries.members import Speaker
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 
 
 def render_meeting(
@@ -79,7 +79,7 @@ def render_meeting(
         ),
     )
     route = pack("invited.show", *args)
-    topic = cluster_topic(state.cluster_id)
+    topic = make_cluster_topic(state.cluster_id)
     return compose(layout, rows, route=route, takes=takes, topic=topic)
 
 
@@ -104,7 +104,7 @@ def _make_roll_button(state: MeetingState, now: datetime, t: Translator) -> Butt
     if state.closed_at:
         return offer_minutes(state.meeting_id, t)
     roll = button(t("Roll call"), "rollcall.show", state.meeting_id)
-    return replace(roll, style="primary") if state.started(now) else replace(roll, role="link")
+    return replace(roll, style="primary") if state.has_started(now) else replace(roll, role="link")
 
 
 def _lay_out_summary(

@@ -21,15 +21,15 @@ from models.meetings.actions.invitation_reply import InvitationAnswer, answer_in
 from models.meetings.queries.meeting import (
     InvitedUnit,
     MeetingState,
+    build_meeting_state,
     find_next_repeatable_meeting,
+    find_own_invitation,
     list_cluster_meetings,
     list_invited_units,
+    load_meeting,
     lock_cancellable_meeting,
     lock_movable_meeting,
     may_in_meeting,
-    meeting_for,
-    meeting_state,
-    own_invitation,
 )
 from models.meetings.queries.meeting_year import choose_meeting_year
 from models.meetings.queries.rollcall import count_attending_units
@@ -37,12 +37,12 @@ from models.meetings.refusals import MeetingCancelled
 from models.meetings.rules import MeetingField, clean_reason
 from models.meetings.tables import Meeting, MeetingKind, Reply
 from models.people import access
-from models.people.access import Right, may
-from models.people.queries.members import list_reachable_people, member_units
+from models.people.access import Right, holds_right
+from models.people.queries.members import list_member_units, list_reachable_people
 from models.shared.refusals import UnknownButton
 from models.voting.queries.agenda import is_linked
 from models.voting.queries.conferences.substitutes import add_proxy
-from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar import load_year_calendar
 from models.year.queries.review_deadlines import REVIEW_OF, load_current_schedule
 from models.year.queries.working_years import find_working_year
 from models.year.rules.review_deadlines import propose_deadlines
@@ -52,7 +52,9 @@ from models.year.rules.review_deadlines import propose_deadlines
 def list_meetings(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
     """List the cluster's meetings."""
     name = access.seat_in(turn.me, cluster_id).cluster_name
-    is_head = may(turn.me, cluster_id, Right.RUN, access.get_year_to_finish(turn.me, cluster_id))
+    is_head = holds_right(
+        turn.me, cluster_id, Right.RUN, access.get_year_to_finish(turn.me, cluster_id)
+    )
     meetings = list_cluster_meetings(turn.session, cluster_id, turn.now, runs=is_head)
     like = None
     if is_head:
@@ -69,7 +71,7 @@ def list_meetings(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
 
 def _find_next_dated_meeting(turn: Turn, cluster_id: int) -> tuple[datetime, MeetingKind] | None:
     year = find_working_year(turn.session, cluster_id, turn.today)
-    calendar = year_calendar(turn.session, cluster_id, year, turn.now)
+    calendar = load_year_calendar(turn.session, cluster_id, year, turn.now)
     starts = ((calendar.find_dated_start(kind, turn.now), kind) for kind in MeetingKind)
     return min(((at, kind) for at, kind in starts if at), default=None)
 
@@ -80,15 +82,15 @@ def _find_next_dated_meeting(turn: Turn, cluster_id: int) -> tuple[datetime, Mee
 @on.show("meeting.show")
 def show_meeting(turn: Turn, meeting_id: int) -> Screen:
     """Show a draft, or a called meeting: office holders see its progress, others the invitation."""
-    meeting = meeting_for(turn.session, turn.me, meeting_id)
-    state = meeting_state(turn.session, meeting)
+    meeting = load_meeting(turn.session, turn.me, meeting_id)
+    state = build_meeting_state(turn.session, meeting)
     invited = list_invitees(turn, meeting)
     if state.is_draft and state.is_cancelled:
         raise MeetingCancelled
     if state.is_draft:
         return view.render_draft(state, invited, turn.t)
-    own = own_invitation(turn.me, meeting.cluster_id, invited)
-    if not may(turn.me, meeting.cluster_id, Right.SEE_BOARD, meeting.year):
+    own = find_own_invitation(turn.me, meeting.cluster_id, invited)
+    if not holds_right(turn.me, meeting.cluster_id, Right.SEE_BOARD, meeting.year):
         screen = invitation_reply_view.render_meeting(state, own, turn.now, turn.t, office=False)
         screen = replace(screen, route=pack("meeting.show", meeting_id))
     else:
@@ -110,7 +112,7 @@ def list_invitees(turn: Turn, meeting: Meeting) -> tuple[InvitedUnit, ...]:
 
 def _find_powers(turn: Turn, meeting: Meeting) -> view.Powers:
     return view.Powers(
-        runs=may(turn.me, meeting.cluster_id, Right.MANAGE, meeting.year),
+        runs=holds_right(turn.me, meeting.cluster_id, Right.MANAGE, meeting.year),
         reminds=may_in_meeting(turn.me, meeting, Right.REMIND),
     )
 
@@ -118,7 +120,7 @@ def _find_powers(turn: Turn, meeting: Meeting) -> view.Powers:
 def load_editable_meeting(turn: Turn, meeting_id: int) -> tuple[Meeting, MeetingState]:
     """Load a meeting that the person runs and that can still be changed."""
     meeting = lock_movable_meeting(turn.session, turn.me, meeting_id, turn.now)
-    return meeting, meeting_state(turn.session, meeting)
+    return meeting, build_meeting_state(turn.session, meeting)
 
 
 # -- calling and cancelling -------------------------------------------------------------------
@@ -130,7 +132,7 @@ def preview_invitation(turn: Turn, meeting_id: int) -> Screen:
     meeting, state = load_editable_meeting(turn, meeting_id)
     invited = list_invitees(turn, meeting)
     unit_ids = frozenset(invitee.unit_id for invitee in invited)
-    members = member_units(turn.session, meeting.cluster_id, turn.today)
+    members = list_member_units(turn.session, meeting.cluster_id, turn.today)
     left_out = [unit.short_name for unit in members if unit.unit_id not in unit_ids]
     people = list_reachable_people(turn.session, meeting.cluster_id, unit_ids, turn.today)
     as_called = replace(state, answer_by=act.compute_answer_deadline(meeting, turn.now))
@@ -157,8 +159,8 @@ def list_overrun_warnings(
 def call_and_attend(turn: Turn, meeting_id: int) -> None:
     """Call the meeting, once; the caller's own unit attends without being asked."""
     if act.call_meeting(turn.session, turn.me, meeting_id, turn.now):
-        meeting = meeting_for(turn.session, turn.me, meeting_id)
-        if own_invitation(turn.me, meeting.cluster_id, list_invitees(turn, meeting)):
+        meeting = load_meeting(turn.session, turn.me, meeting_id)
+        if find_own_invitation(turn.me, meeting.cluster_id, list_invitees(turn, meeting)):
             answer_invitation(
                 turn.session,
                 turn.me,
@@ -181,7 +183,7 @@ def convene_meeting(turn: Turn, meeting_id: int) -> Screen:
 def ask_cancellation_reason(turn: Turn, meeting_id: int) -> Screen:
     """Ask why the meeting is cancelled."""
     meeting = lock_cancellable_meeting(turn.session, turn.me, meeting_id, turn.now)
-    return view.ask_cancellation_reason(meeting_state(turn.session, meeting), turn.t)
+    return view.ask_cancellation_reason(build_meeting_state(turn.session, meeting), turn.t)
 
 
 @on.text("meeting.why", kind=ForOthers())
@@ -220,7 +222,7 @@ def confirm_discard(turn: Turn, meeting_id: int) -> Screen:
 def discard_draft(turn: Turn, meeting_id: int) -> Screen:
     """Discard a draft and return to the list."""
     act.discard_draft(turn.session, turn.me, meeting_id, turn.now)
-    cluster_id = meeting_for(turn.session, turn.me, meeting_id).cluster_id
+    cluster_id = load_meeting(turn.session, turn.me, meeting_id).cluster_id
     name = access.seat_in(turn.me, cluster_id).cluster_name
     meetings = list_cluster_meetings(turn.session, cluster_id, turn.now, runs=True)
     screen = view.render_list(cluster_id, name, meetings, 0, turn.now, turn.t, runs=True)
@@ -233,8 +235,8 @@ def discard_draft(turn: Turn, meeting_id: int) -> Screen:
 @on.show("meeting.answers")
 def list_invitation_answers(turn: Turn, meeting_id: int, page: PageNumber = 0) -> Screen:
     """List the units' answers to the invitation."""
-    meeting = meeting_for(turn.session, turn.me, meeting_id, Right.SEE_BOARD)
-    state = meeting_state(turn.session, meeting)
+    meeting = load_meeting(turn.session, turn.me, meeting_id, Right.SEE_BOARD)
+    state = build_meeting_state(turn.session, meeting)
     invited = list_invitees(turn, meeting)
     powers = _find_powers(turn, meeting)
     return reply_list_view.render_invitation_answers(
@@ -243,10 +245,10 @@ def list_invitation_answers(turn: Turn, meeting_id: int, page: PageNumber = 0) -
 
 
 def _load_answer(turn: Turn, meeting_id: int, unit_id: int) -> tuple[MeetingState, InvitedUnit]:
-    meeting = meeting_for(turn.session, turn.me, meeting_id, Right.SEE_BOARD)
+    meeting = load_meeting(turn.session, turn.me, meeting_id, Right.SEE_BOARD)
     for invitee in list_invitees(turn, meeting):
         if invitee.unit_id == unit_id:
-            return meeting_state(turn.session, meeting), add_proxy(
+            return build_meeting_state(turn.session, meeting), add_proxy(
                 turn.session, meeting, invitee, turn.now
             )
     raise UnknownButton
@@ -256,7 +258,9 @@ def _load_answer(turn: Turn, meeting_id: int, unit_id: int) -> tuple[MeetingStat
 def show_unit_answer(turn: Turn, meeting_id: int, unit_id: int) -> Screen:
     """Show one unit's answer in full."""
     state, invitee = _load_answer(turn, meeting_id, unit_id)
-    may_invite = state.stands(turn.now) and may(turn.me, state.cluster_id, Right.MANAGE, state.year)
+    may_invite = state.stands(turn.now) and holds_right(
+        turn.me, state.cluster_id, Right.MANAGE, state.year
+    )
     return reply_list_view.render_unit_answer(state, invitee, turn.t, may_invite=may_invite)
 
 

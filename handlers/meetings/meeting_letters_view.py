@@ -19,7 +19,7 @@ from models.meetings.rules import MeetingField
 from models.meetings.tables import MeetingKind, Reply
 from models.people.tables import Office
 from models.reminders.duties.meetings import make_invitation_duty
-from models.shared.dates import is_working, local_date, name_holiday
+from models.shared.dates import get_local_date, is_working, name_holiday
 
 # -- meeting words --------------------------------------------------------------------------------
 
@@ -62,7 +62,7 @@ def format_time_span(starts_at: datetime, ends_at: datetime | None, t: Translato
     begins = Markup("{} ({})").format(t.moment(starts_at), t.name_weekday(starts_at))
     if ends_at is None:
         return begins
-    same_day = local_date(starts_at) == local_date(ends_at)
+    same_day = get_local_date(starts_at) == get_local_date(ends_at)
     until = t.time(ends_at) if same_day else t.moment(ends_at)
     return t("%(begins)s, until %(until)s", begins=begins, until=until)
 
@@ -87,7 +87,7 @@ def fold_programme(state: MeetingState, t: Translator) -> Details | None:
 
 def warn_of_day_off(starts_at: datetime, t: Translator) -> Markup:
     """Return a warning if the meeting falls on a holiday or weekend; otherwise empty text."""
-    day = local_date(starts_at)
+    day = get_local_date(starts_at)
     if is_working(day):
         return Markup("")
     name = name_holiday(day, t.locale)

@@ -31,8 +31,8 @@ from models.meetings.queries.meeting import InvitedUnit, ListedMeeting, MeetingS
 from models.meetings.queries.past_meeting import Occasion
 from models.meetings.rules import MeetingField
 from models.meetings.tables import MeetingKind
-from models.shared.dates import local_date
-from models.shared.topic_names import cluster_topic
+from models.shared.dates import get_local_date
+from models.shared.topic_names import make_cluster_topic
 
 # -- links to votes and agreements ----------------------------------------------------------------
 
@@ -122,7 +122,7 @@ def render_list(
         t("Prepare a meeting"), "meeting.new", cluster_id, style="" if coming else "primary"
     )
     rows = make_rows(coming, runs and new, *current.turning, home_button(t))
-    return compose(layout, rows, route=current.route, topic=cluster_topic(cluster_id))
+    return compose(layout, rows, route=current.route, topic=make_cluster_topic(cluster_id))
 
 
 def _find_status(meeting: ListedMeeting, now: datetime, t: Translator, *, counts: bool) -> Status:
@@ -247,7 +247,7 @@ def render_draft(state: MeetingState, invited: Sequence[InvitedUnit], t: Transla
         layout,
         rows,
         route=pack("meeting.show", meeting_id),
-        topic=cluster_topic(state.cluster_id),
+        topic=make_cluster_topic(state.cluster_id),
         asks=asks,
     )
 
@@ -295,7 +295,7 @@ def render_called_meeting(
     meeting_id = state.meeting_id
     is_ahead = state.stands(now)
     may_change = powers.runs and is_ahead
-    has_begun = bool(came) and state.started(now)
+    has_begun = bool(came) and state.has_started(now)
     waiting = [invitee.short_name for invitee in invited if not invitee.stands]
     count = came if has_begun else len(invited) - len(waiting)
     counted = t("units have come") if has_begun else t("units have answered")
@@ -364,7 +364,7 @@ def warn_of_lost_roll(t: Translator) -> str:
 
 def _offer_outcomes_if_past(state: MeetingState, now: datetime, t: Translator) -> Sequence[Button]:
     """Offer to write up, or to move, a meeting that has passed without word."""
-    if state.is_held or local_date(now) <= local_date(state.starts_at):
+    if state.is_held or get_local_date(now) <= get_local_date(state.starts_at):
         return ()
     return offer_outcomes(Occasion(state.cluster_id, state.kind, state.year, state.meeting_id), t)
 

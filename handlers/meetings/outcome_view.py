@@ -10,14 +10,14 @@ from models.meetings.queries.past_meeting import Occasion
 from models.meetings.rules import MeetingField
 from models.year.queries.calendar_state import StepState
 from models.year.queries.conferences import CONFERENCE_OF
-from models.year.queries.half_years import Half
+from models.year.queries.half_years import HalfYear
 
 
 def write_outcome_question(
     conference: StepState, year: int, now: datetime, t: Translator
 ) -> tuple[Markup, Markup]:
     """Return the title and the body of the question about a conference that is past."""
-    name = conference.step.said(t)
+    name = conference.step.describe(t)
     title = t("%(conference)s %(year)s: has it been held?", conference=name, year=year)
     body = t(
         "The calendar had it on %(day)s. Its reminders have stopped, unless you choose a new date.",
@@ -45,12 +45,12 @@ def offer_outcomes(occasion: Occasion, t: Translator) -> tuple[Button, Button]:
 
 def write_date_question(conference: StepState, year: int, t: Translator) -> tuple[Markup, Markup]:
     """Return the title and the body of the question about a conference that has lost its day."""
-    name = conference.step.said(t)
+    name = conference.step.describe(t)
     title = t("%(conference)s %(year)s has no new date yet", conference=name, year=year)
     return title, t("If it is still to be held, please choose its day. The units will be told.")
 
 
-def offer_new_date(review: Half, t: Translator) -> Button:
+def offer_new_date(review: HalfYear, t: Translator) -> Button:
     """Return the button that gives a review's conference a day again."""
     cluster_id, year, code = review
     label = t("📅 Set the meeting date")

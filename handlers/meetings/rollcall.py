@@ -15,8 +15,8 @@ from handlers.meetings import unit_attendance_view
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.meetings.actions import rollcall as act
-from models.meetings.actions.rollcall import Noted
-from models.meetings.queries.meeting import meeting_for
+from models.meetings.actions.rollcall import NotedStay
+from models.meetings.queries.meeting import load_meeting
 from models.meetings.queries.rollcall import Roll, RollUnit, load_roll_call
 from models.meetings.refusals import NotInvited, NotKeepingRoll, RollNotOpened, RollTooEarly
 from models.meetings.rules import compute_roll_call_end, compute_roll_call_start
@@ -47,7 +47,7 @@ def show_attendance(turn: Turn, meeting_id: int, page: PageNumber = 0) -> Screen
 def _load_roll_as_head(turn: Turn, meeting_id: int) -> Roll:
     """Load the roll of a meeting that the person runs; refuse if it is too early to call it."""
     state = _load_roll(turn, meeting_id)
-    meeting_for(turn.session, turn.me, meeting_id, Right.RUN)
+    load_meeting(turn.session, turn.me, meeting_id, Right.RUN)
     if turn.now < compute_roll_call_start(state.starts_at):
         raise RollTooEarly(compute_roll_call_start(state.starts_at))
     return state
@@ -112,7 +112,7 @@ def report_presence(turn: Turn, meeting_id: int, unit_id: int, earlier_stays: in
     return show_attendance(turn, meeting_id).with_notice(notice)
 
 
-def _describe_arrival(turn: Turn, state: Roll, unit: RollUnit, stay: Noted) -> Markup:
+def _describe_arrival(turn: Turn, state: Roll, unit: RollUnit, stay: NotedStay) -> Markup:
     came = view.format_hour(stay.came_at, state, turn.t)
     if stay.new:
         return turn.t("✅ %(unit)s checked in at %(when)s.", unit=unit.name, when=came)

@@ -25,8 +25,8 @@ from handlers.year.layout_parts import make_rows
 from models.meetings.queries.rollcall import Roll, RollUnit, Stay
 from models.meetings.rules import compute_roll_call_start
 from models.meetings.tables import Reply
-from models.shared.dates import local_date
-from models.shared.topic_names import cluster_topic
+from models.shared.dates import get_local_date
+from models.shared.topic_names import make_cluster_topic
 
 # -- roll words -----------------------------------------------------------------------------------
 
@@ -79,13 +79,13 @@ def format_roll_call_status(state: Roll, now: datetime, t: Translator) -> Markup
 
 def format_hour(moment: datetime, state: Roll, t: Translator) -> str:
     """Format a time of day, with the date if it is not the meeting's first day."""
-    is_same_day = local_date(moment) == get_meeting_day(state)
+    is_same_day = get_local_date(moment) == get_meeting_day(state)
     return t.time(moment) if is_same_day else t.moment(moment)
 
 
 def get_meeting_day(state: Roll) -> date:
     """Return the local date on which the meeting begins."""
-    return local_date(state.starts_at)
+    return get_local_date(state.starts_at)
 
 
 def format_stay_span(stay: Stay, state: Roll, t: Translator) -> Markup:
@@ -207,7 +207,7 @@ def make_present_button(state: Roll, unit: RollUnit, t: Translator, name: str = 
 
 def _make_keeper_rows(state: Roll, now: datetime, t: Translator) -> Rows:
     """Make the buttons with which the head and the secretary keep the roll."""
-    if state.may_run and state.reopens_on == local_date(now):
+    if state.may_run and state.reopens_on == get_local_date(now):
         return ((button(t("Reopen the meeting"), "chair.reopening", state.meeting_id),),)
     if not state.called_at or state.cancelled_at or state.closed_at:
         return ()
@@ -271,7 +271,7 @@ def render_notes(state: Roll, page: int, t: Translator) -> Screen:
         layout,
         make_rows(*current.turning, drop if state.said else None, back),
         route=current.route,
-        topic=cluster_topic(state.cluster_id),
+        topic=make_cluster_topic(state.cluster_id),
         asks=pack("rollcall.said", state.meeting_id),
     )
 

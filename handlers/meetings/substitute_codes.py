@@ -10,8 +10,8 @@ from handlers.people.invitation_view import format_invitation
 from handlers.route import get_route_name
 from handlers.screen import Screen
 from handlers.turn import Turn
-from models.meetings.queries.meeting import meeting_for
-from models.people.queries.members import list_representatives, unit_names
+from models.meetings.queries.meeting import load_meeting
+from models.people.queries.members import list_representatives, map_unit_names
 from models.people.rules.invitation_expiry import VALID_FOR
 from models.voting.actions.agenda import is_unit_leader
 from models.voting.actions.voters.substitutes import invite_delegate
@@ -23,7 +23,7 @@ def send_delegate_code(turn: Turn, meeting_id: int, unit_id: int) -> Screen:
     session = turn.session
     t = turn.t
     invitation = invite_delegate(session, turn.me, meeting_id, unit_id, turn.now, turn.rng)
-    cluster_id = meeting_for(session, turn.me, meeting_id).cluster_id
+    cluster_id = load_meeting(session, turn.me, meeting_id).cluster_id
     if is_unit_leader(turn.me, cluster_id, unit_id):
         screen = show_invitation(turn, meeting_id, unit_id=unit_id)
     else:
@@ -33,7 +33,7 @@ def send_delegate_code(turn: Turn, meeting_id: int, unit_id: int) -> Screen:
     mandate_id, code = invitation
     people = list_representatives(session, cluster_id, turn.today, unit_id=unit_id)
     delegate = next(person for person in people if person.mandate_id == mandate_id)
-    unit_name, _ = unit_names(session, [unit_id], turn.today)[unit_id]
+    unit_name, _ = map_unit_names(session, [unit_id], turn.today)[unit_id]
     links = find_ways_in(turn).links(code)
     message = format_invitation(delegate, unit_name, code, links, turn.now + VALID_FOR, t)
     rows = tuple(row for row in screen.rows if get_route_name(row[0].to) != "invited.code")

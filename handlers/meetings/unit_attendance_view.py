@@ -23,7 +23,7 @@ from models.meetings.queries.rollcall import Roll, RollUnit, Stay
 from models.meetings.rules import split_guest_names
 from models.meetings.tables import Reply
 from models.people.queries.members import Speaker
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 
 MAX_NAMES = 4
 """How many of a unit's people are offered as its attendee; other names are typed."""
@@ -63,7 +63,7 @@ def render_unit_attendance(
         layout,
         rows,
         route=pack("rollcall.unit", *args),
-        topic=cluster_topic(state.cluster_id),
+        topic=make_cluster_topic(state.cluster_id),
         asks=pack("rollcall.name", *args, current_stay.presence_id) if current_stay else "",
     )
 

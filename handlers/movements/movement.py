@@ -24,18 +24,18 @@ from models.movements.queries import (
     find_proposed_plan,
     list_cluster_movements,
     list_unit_progress,
-    movement_card,
-    movement_for,
+    load_movement,
+    load_movement_card,
 )
 from models.movements.refusals import MovementOver, NotRegistered
-from models.movements.rules import as_plan, parse_percent
+from models.movements.rules import deserialize_plan, parse_percent
 from models.people import access
-from models.people.access import Right, list_own_unit_ids, may
-from models.people.queries.members import list_other_people, unit_names
+from models.people.access import Right, holds_right, list_own_unit_ids
+from models.people.queries.members import list_other_people, map_unit_names
 from models.pledges.queries.goal import count_unreported_targets
 from models.scoring.queries.progress_board import load_theme
 from models.shared.refusals import UnknownButton
-from models.shared.text import checked_reason, many_lines
+from models.shared.text import clean_lines, require_reason
 from models.year.refusals import NotAMember
 
 
@@ -44,7 +44,7 @@ def list_movements(turn: Turn, cluster_id: int, page: int = 0) -> Screen:
     """List the cluster's movements."""
     name = access.seat_in(turn.me, cluster_id).cluster_name
     rows = list_cluster_movements(turn.session, cluster_id)
-    may_run = may(turn.me, cluster_id, Right.RUN)
+    may_run = holds_right(turn.me, cluster_id, Right.RUN)
     speaks = bool(list_own_unit_ids(turn.me, cluster_id))
     return view.render_list(
         cluster_id, name, rows, page, turn.today, turn.t, may_run=may_run, speaks=speaks
@@ -54,7 +54,7 @@ def list_movements(turn: Turn, cluster_id: int, page: int = 0) -> Screen:
 @on.show("movement.show")
 def show_movement(turn: Turn, movement_id: int) -> Screen:
     """Show a movement and the progress of the person's units."""
-    card = movement_card(turn.session, turn.me, movement_id, turn.today)
+    card = load_movement_card(turn.session, turn.me, movement_id, turn.today)
     movement = card.movement
     unreported = 0
     if movement.takes_reports(turn.today):
@@ -66,8 +66,8 @@ def show_movement(turn: Turn, movement_id: int) -> Screen:
 
 def _load_board(turn: Turn, movement_id: int) -> tuple[MovementState, tuple[UnitProgress, ...]]:
     """Load a movement with every unit's progress, for an office holder."""
-    movement = movement_for(turn.session, turn.me, movement_id)
-    access.require(turn.me, movement.cluster_id, Right.SEE_BOARD)
+    movement = load_movement(turn.session, turn.me, movement_id)
+    access.require_right(turn.me, movement.cluster_id, Right.SEE_BOARD)
     return movement, list_unit_progress(turn.session, movement, turn.today)
 
 
@@ -95,7 +95,7 @@ def _find_unit(units: Sequence[UnitProgress], unit_id: int) -> UnitProgress:
 
 def _load_own(turn: Turn, movement_id: int, unit_id: int) -> tuple[MovementState, UnitProgress]:
     """Load a movement with the progress of a unit that the person represents."""
-    movement = movement_for(turn.session, turn.me, movement_id)
+    movement = load_movement(turn.session, turn.me, movement_id)
     if unit_id not in list_own_unit_ids(turn.me, movement.cluster_id):
         raise NotAMember
     return movement, _find_unit(list_unit_progress(turn.session, movement, turn.today), unit_id)
@@ -118,7 +118,7 @@ def ask_pledge(turn: Turn, movement_id: int, unit_id: int) -> Screen:
 def preview_pledge(turn: Turn, movement_id: int, unit_id: int) -> Screen:
     """Show the typed pledge for confirmation."""
     movement, unit = _load_to_join(turn, movement_id, unit_id)
-    return questions_view.confirm_join(movement, unit, many_lines(turn.text), turn.t)
+    return questions_view.confirm_join(movement, unit, clean_lines(turn.text), turn.t)
 
 
 @on.show("movement.joining", holds=describe_kept_text("pledge"))
@@ -191,8 +191,8 @@ def _save_progress(
 
 
 def _load_to_end(turn: Turn, movement_id: int) -> MovementState:
-    movement = movement_for(turn.session, turn.me, movement_id)
-    access.require(turn.me, movement.cluster_id, Right.RUN)
+    movement = load_movement(turn.session, turn.me, movement_id)
+    access.require_right(turn.me, movement.cluster_id, Right.RUN)
     if not movement.runs(turn.today):
         raise MovementOver
     return movement
@@ -207,7 +207,7 @@ def ask_end_reason(turn: Turn, movement_id: int) -> Screen:
 @on.text("movement.why", kind=ForOthers())
 def preview_end_reason(turn: Turn, movement_id: int) -> Screen:
     """Show the typed reason for confirmation."""
-    return _confirm_end(turn, movement_id, checked_reason(turn.text))
+    return _confirm_end(turn, movement_id, require_reason(turn.text))
 
 
 @on.show("movement.ending", holds=describe_kept_text("why"))
@@ -247,7 +247,7 @@ def _render_launch_letter(turn: Turn, movement: MovementState) -> Screen:
 @on.letter("movement", daytime=True)
 def write_launch_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Announce a new movement, unless it is already over."""
-    movement = movement_for(turn.session, turn.me, params["movement"])
+    movement = load_movement(turn.session, turn.me, params["movement"])
     return _render_launch_letter(turn, movement) if movement.runs(turn.today) else None
 
 
@@ -256,21 +256,21 @@ def update_launch_letter(
     turn: Turn, params: Mapping[str, Any], _tells: Sequence[tuple[str, str]]
 ) -> Screen:
     """Rewrite the sent announcement once one of the reader's units has registered."""
-    return _render_launch_letter(turn, movement_for(turn.session, turn.me, params["movement"]))
+    return _render_launch_letter(turn, load_movement(turn.session, turn.me, params["movement"]))
 
 
 @on.letter("movement-ended", daytime=True)
 def write_end_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Announce that a movement has been ended."""
     return view.render_end_letter(
-        movement_for(turn.session, turn.me, params["movement"]), turn.today, turn.t
+        load_movement(turn.session, turn.me, params["movement"]), turn.today, turn.t
     )
 
 
 def _load_draft(turn: Turn, cluster_id: int) -> MovementDraft:
     """Return the person's unsent draft, or a new one. Members may draft a proposal."""
     if not list_own_unit_ids(turn.me, cluster_id):
-        access.require(turn.me, cluster_id, Right.RUN)
+        access.require_right(turn.me, cluster_id, Right.RUN)
     theme = load_theme(turn.session, cluster_id, turn.this_year(cluster_id))
     unsent = movement_draft_view.read_draft(turn.kept, cluster_id)
     return unsent or MovementDraft(cluster_id, turn.draft_id, theme)
@@ -287,7 +287,7 @@ def _show_next_step(turn: Turn, draft: MovementDraft) -> Screen:
     if field := MOVEMENT.missing(draft):
         return _ask_for(turn, draft, field)
     name = access.seat_in(turn.me, draft.cluster_id).cluster_name
-    if not may(turn.me, draft.cluster_id, Right.RUN):
+    if not holds_right(turn.me, draft.cluster_id, Right.RUN):
         return movement_draft_view.render_proposal_preview(draft, name, turn.today, turn.t)
     recipients = len(list_other_people(turn.session, turn.me, draft.cluster_id, turn.today))
     return movement_draft_view.render_preview(draft, name, recipients, turn.today, turn.t)
@@ -354,7 +354,7 @@ def _update_default_theme(turn: Turn, draft: MovementDraft) -> MovementDraft:
 @on.act("movement.launch")
 def launch_movement(turn: Turn, cluster_id: int, draft_id: str) -> Screen:
     """Launch the draft. A second press shows the launched movement."""
-    access.require(turn.me, cluster_id, Right.RUN)
+    access.require_right(turn.me, cluster_id, Right.RUN)
     movement_id = find_movement_by_key(turn.session, turn.me, draft_id)
     if movement_id is None:
         draft = _load_complete_draft(turn, cluster_id, draft_id)
@@ -382,7 +382,7 @@ def _load_complete_draft(turn: Turn, cluster_id: int, draft_id: str) -> Movement
 @on.show("movement.proposed")
 def open_proposed_movement(turn: Turn, cluster_id: int, author_id: int, draft_id: str) -> Screen:
     """Open a member's proposal as the head's own draft, or show the movement that it became."""
-    access.require(turn.me, cluster_id, Right.RUN)
+    access.require_right(turn.me, cluster_id, Right.RUN)
     own_draft_id = f"{author_id}-{draft_id}"
     if movement_id := find_movement_by_key(turn.session, turn.me, own_draft_id):
         return show_movement(turn, movement_id)
@@ -401,11 +401,11 @@ def write_proposal_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | Non
     """Tell the head that a unit proposes a movement."""
     cluster_id = params["cluster"]
     author_id = params["by"]
-    plan = as_plan(params["plan"])
-    if not may(turn.me, cluster_id, Right.RUN):
+    plan = deserialize_plan(params["plan"])
+    if not holds_right(turn.me, cluster_id, Right.RUN):
         return None
     name = access.seat_in(turn.me, cluster_id).cluster_name
-    unit, _ = unit_names(turn.session, [params["unit"]], turn.today)[params["unit"]]
+    unit, _ = map_unit_names(turn.session, [params["unit"]], turn.today)[params["unit"]]
     return movement_draft_view.render_proposal_letter(
         cluster_id, author_id, plan, unit, name, turn.t
     )

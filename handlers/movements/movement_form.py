@@ -8,10 +8,10 @@ from handlers.deadlines import rewrite_deadline
 from handlers.forms import Field, Form, Offer, make_line_reader
 from handlers.i18n import N_
 from models.movements import actions as act
-from models.movements.rules import MovementPlan, parse_day, parse_days, quarter_ends
-from models.shared.dates import local_date, working_day_from
+from models.movements.rules import MovementPlan, list_quarter_ends, parse_day, parse_days
+from models.shared.dates import find_working_day_from, get_local_date
 from models.shared.refusals import UnknownButton
-from models.shared.text import many_lines
+from models.shared.text import clean_lines
 
 REGISTER_DAYS = 14
 OFFERED_DAYS = (7, 14, 30)
@@ -51,7 +51,7 @@ class MovementDraft:
 
 
 def _offer_first_days(_draft: MovementDraft, today: date) -> Sequence[date]:
-    return today, working_day_from(today + timedelta(days=7 - today.weekday()))
+    return today, find_working_day_from(today + timedelta(days=7 - today.weekday()))
 
 
 def _offer_last_days(draft: MovementDraft, today: date) -> Sequence[date]:
@@ -61,13 +61,13 @@ def _offer_last_days(draft: MovementDraft, today: date) -> Sequence[date]:
 
 
 def _offer_register_days(draft: MovementDraft, today: date) -> Sequence[date]:
-    days = [working_day_from(today + timedelta(days=ahead)) for ahead in OFFERED_DAYS]
+    days = [find_working_day_from(today + timedelta(days=ahead)) for ahead in OFFERED_DAYS]
     return [day for day in days if day <= draft.plan().ends_on]
 
 
 def _offer_report_days(draft: MovementDraft, _today: date) -> Sequence[Offer]:
     plan = draft.plan()
-    days = [str(day) for day in quarter_ends(plan.starts_on, plan.ends_on)]
+    days = [str(day) for day in list_quarter_ends(plan.starts_on, plan.ends_on)]
     once = Offer(N_("Once, on the last day"), days[-1])
     return (
         [Offer(N_("At the end of each quarter"), ", ".join(days)), once]
@@ -92,8 +92,8 @@ def _propose_days_between(draft: MovementDraft, today: date) -> MovementDraft:
     """Propose the dates for registering and reporting again for a new first or last day."""
     if draft.starts is None or draft.ends is None or draft.ends < draft.starts:
         return replace(draft, ends=None, register=None, reports=())
-    register_by = min(working_day_from(today + timedelta(days=REGISTER_DAYS)), draft.ends)
-    reports = quarter_ends(draft.starts, draft.ends)
+    register_by = min(find_working_day_from(today + timedelta(days=REGISTER_DAYS)), draft.ends)
+    reports = list_quarter_ends(draft.starts, draft.ends)
     return _check_days(replace(draft, register=register_by, reports=reports), today)
 
 
@@ -113,7 +113,7 @@ MOVEMENT = Form[MovementDraft](
     Field(
         "goal",
         N_("What is its goal? Please type the contents and targets."),
-        lambda text, _draft, _now: many_lines(text),
+        lambda text, _draft, _now: clean_lines(text),
         N_("Goal of the movement"),
         long=True,
     ),
@@ -127,7 +127,7 @@ MOVEMENT = Form[MovementDraft](
     Field(
         "starts",
         N_("On which day does it start? Press a day, or type it: 15/11."),
-        lambda text, _draft, now: _parse_day(text, now, local_date(now)),
+        lambda text, _draft, now: _parse_day(text, now, get_local_date(now)),
         N_("It starts on"),
         offers=_offer_first_days,
         follows=_propose_days_between,
@@ -135,7 +135,7 @@ MOVEMENT = Form[MovementDraft](
     Field(
         "ends",
         N_("On which day does it end? Press a day, or type it: 15/11."),
-        lambda text, draft, now: _parse_day(text, now, draft.starts or local_date(now)),
+        lambda text, draft, now: _parse_day(text, now, draft.starts or get_local_date(now)),
         N_("It ends on"),
         offers=_offer_last_days,
         follows=_propose_days_between,
@@ -143,7 +143,7 @@ MOVEMENT = Form[MovementDraft](
     Field(
         "register",
         N_("Until which day are units to register? Press a day, or type it: 15/11."),
-        lambda text, _draft, now: _parse_day(text, now, local_date(now)),
+        lambda text, _draft, now: _parse_day(text, now, get_local_date(now)),
         N_("Deadline for registering"),
         offers=_offer_register_days,
         follows=_check_days,

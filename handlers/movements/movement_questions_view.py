@@ -62,7 +62,7 @@ def ask_progress_percent(
     args = (movement.movement_id, unit.unit_id)
     report_day = unit.answers(movement.report_on, today)
     last = unit.last
-    coming = None if report_day else unit.next_report(movement.report_on, today)
+    coming = None if report_day else unit.find_next_report_day(movement.report_on, today)
     layout = Layout(
         movement.name,
         context=unit.name,

@@ -28,7 +28,7 @@ from handlers.year.layout_parts import collect, count_units, group, make_rows
 from models.movements.queries import MovementCard, MovementState, Report, UnitProgress
 from models.movements.rules import MovementPlan
 from models.shared.duties import Duty, DutyKind
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 
 PER_PAGE = 6
 UNITS_PER_PAGE = 8
@@ -83,7 +83,7 @@ def render_list(
         and button(t("Propose a movement to the head"), "movement.new", cluster_id, role="link"),
         home_button(t),
     )
-    return compose(layout, buttons, route=pager.route, topic=cluster_topic(cluster_id))
+    return compose(layout, buttons, route=pager.route, topic=make_cluster_topic(cluster_id))
 
 
 def _find_status(movement: MovementState, today: date, t: Translator) -> Status:
@@ -180,7 +180,11 @@ def _list_own_progress(
             else t("The unit took no part.")
         )
         return (Entry(absence),)
-    due_on = unit.next_report(movement.report_on, today) if movement.takes_reports(today) else None
+    due_on = (
+        unit.find_next_report_day(movement.report_on, today)
+        if movement.takes_reports(today)
+        else None
+    )
     last_report = (
         _make_report_entry(unit.last, t, EXCERPT_LENGTH)
         if unit.last
@@ -281,7 +285,7 @@ def _name_late_units(
     late = [
         unit.short_name
         for unit in units
-        if (day := unit.next_report(movement.report_on, today)) is not None and day < today
+        if (day := unit.find_next_report_day(movement.report_on, today)) is not None and day < today
     ]
     return join_lines(
         absent and t("Not registered: %(units)s", units=t.joined(absent)),

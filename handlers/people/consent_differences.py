@@ -16,11 +16,11 @@ from handlers.screen import join_lines, to_plain_text
 from models.criteria.queries import find_current, find_previous_adopted_table
 from models.criteria.tables import CriteriaSet, SetState
 from models.honours.tables import HonourProposal, HonourState
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.people.tables import Cluster, ConsentRequest, Office
-from models.scoring.queries.progress_board import table_for
+from models.scoring.queries.progress_board import load_period_criteria
 from models.scoring.tables import Period
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.text import lower_article
 from models.voting.queries.criteria_changes import compare_versions
 from models.voting.queries.decided_facts import Difference
@@ -28,7 +28,7 @@ from models.voting.queries.overruled_votes import find_overruled_vote
 from models.voting.queries.results import load_motion_results
 from models.voting.rules.motion import read_terms
 from models.voting.rules.strictness import count_fewest_in_favour
-from models.voting.rules.tally import quorum_needed
+from models.voting.rules.tally import compute_quorum
 
 _CODES_ROOM = 600
 _NAME_ROOM = 60
@@ -43,7 +43,7 @@ class _Context:
     t: Translator
 
     def name_unit(self, unit_id: int) -> str:
-        return unit_names(self.session, [unit_id], local_date(self.request.at))[unit_id][0]
+        return map_unit_names(self.session, [unit_id], get_local_date(self.request.at))[unit_id][0]
 
     def name_period(self, period_id: int) -> Markup:
         period = self.session.get_one(Period, period_id)
@@ -197,9 +197,9 @@ def compare_rules(details: Difference, t: Translator) -> Markup:
         "Of %(all)s units, %(quorum)s would have to take part and %(votes)s to agree. The rule "
         "asks for %(usual_quorum)s and %(usual_votes)s.",
         all=entitled,
-        quorum=quorum_needed(terms.quorum, entitled),
+        quorum=compute_quorum(terms.quorum, entitled),
         votes=count_fewest_in_favour(terms, entitled),
-        usual_quorum=quorum_needed(rule.quorum, entitled),
+        usual_quorum=compute_quorum(rule.quorum, entitled),
         usual_votes=count_fewest_in_favour(rule, entitled),
     )
 
@@ -237,7 +237,8 @@ def _describe_ranking(context: _Context, change: Difference) -> Iterator[Markup]
     period = context.session.get_one(Period, change["period"])
     yield from _describe_table(context, change)
     grounds = {
-        x.code: t.pick(x.vi, x.en) for x in table_for(context.session, period).table.ineligibility
+        x.code: t.pick(x.vi, x.en)
+        for x in load_period_criteria(context.session, period).table.ineligibility
     }
     for unit_id, code, is_recorded in change.get("grounds", ()):
         ground = to_plain_text(f"{code}. {grounds.get(code, '')}", _CODES_ROOM)

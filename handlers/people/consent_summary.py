@@ -21,12 +21,12 @@ from models.people.queries.consent import (
     list_backing_units,
 )
 from models.people.queries.lost_people import list_lost_people
-from models.people.queries.members import list_representatives, unit_names
+from models.people.queries.members import list_representatives, map_unit_names
 from models.people.queries.seats import name_person
 from models.people.rules.consent import ConsentKind, ConsentState
 from models.people.rules.unit_change import UnitRequest
 from models.people.tables import Cluster, ConsentRequest, Mandate
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.queries.voters import is_on_open_roll
 from models.voting.tables import ReviewSession
 
@@ -40,7 +40,7 @@ def name_actor(name: str, t: Translator) -> Markup:
 
 def describe_change(session: Session, request: ConsentRequest, t: Translator) -> Markup:
     """Say what consent would do, who asks, and which other units its beneficiary represents."""
-    day = local_date(request.at)
+    day = get_local_date(request.at)
     other_units = {
         speaker.unit_id
         for speaker in list_representatives(session, request.cluster_id, day)
@@ -185,7 +185,7 @@ def _describe_seat_effect(
 
 
 def _name_unit(session: Session, unit_id: int, day: date) -> str:
-    return unit_names(session, [unit_id], day)[unit_id][0]
+    return map_unit_names(session, [unit_id], day)[unit_id][0]
 
 
 def name_approvers(session: Session, request: ConsentRequest, today: date, t: Translator) -> Markup:
@@ -228,7 +228,7 @@ def _point_to_operator(
 def _describe_other_units_say(
     session: Session, request: ConsentRequest, today: date, t: Translator
 ) -> Markup:
-    last_day = local_date(compute_answer_deadline(request))
+    last_day = get_local_date(compute_answer_deadline(request))
     if request.kind.is_about_vote and today <= last_day:
         return t("After %(day)s, any other unit can confirm it.", day=t.date(last_day))
     if list_backing_units(request):

@@ -9,12 +9,12 @@ from handlers.formatting import cite_item
 from handlers.i18n import Translator
 from handlers.people.consent_differences import compare_rules, describe_differences
 from handlers.screen import Rows, button, join_lines, shorten_names
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.people.rules.consent import ConsentKind
 from models.people.tables import ConsentRequest
 from models.scoring.queries.progress_board import find_item_label
 from models.scoring.tables import Reopening
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.tables import Motion, ReviewSession
 
 _TITLES_ROOM = 1000
@@ -41,7 +41,7 @@ def describe_vote_request(session: Session, request: ConsentRequest, t: Translat
         effect = t("The head asks to reopen the agreed score table")
         why = correction.why
         if unit_id := details["points_of"]:
-            unit = unit_names(session, [unit_id], local_date(request.at))[unit_id][0]
+            unit = map_unit_names(session, [unit_id], get_local_date(request.at))[unit_id][0]
             title = t("The head asks to correct the points of %(unit)s", unit=unit)
             item = find_item_label(session, correction.period_id, correction.code)
             effect = Markup("{}: {} → {}").format(title, cite_item(item, t), correction.typed)

@@ -16,7 +16,7 @@ from handlers.screen import Button, Screen, button, compose
 from handlers.turn import Turn
 from models.people import access
 from models.people.access import Right
-from models.people.queries.members import list_representatives, unit_names
+from models.people.queries.members import list_representatives, map_unit_names
 
 
 def say_code_spent(t: Translator) -> Markup:
@@ -32,9 +32,9 @@ def write_exposed_codes_letter(turn: Turn, params: Mapping[str, Any]) -> Screen 
     """Tell the head whose codes were spent, and lead her to the new invitations."""
     t = turn.t
     cluster_id = params["cluster"]
-    access.require(turn.me, cluster_id, Right.INVITE)
+    access.require_right(turn.me, cluster_id, Right.INVITE)
     people = list_representatives(turn.session, cluster_id, turn.today, outside=True)
-    units = unit_names(turn.session, [one.unit_id for one in people if one.unit_id], turn.today)
+    units = map_unit_names(turn.session, [one.unit_id for one in people if one.unit_id], turn.today)
     kinds = {"invitations": t("invitation code"), "personal": t("code for a device or for Zalo")}
     entries = [
         Entry(

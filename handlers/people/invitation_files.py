@@ -15,7 +15,7 @@ from handlers.people.invitation_view import (
 from handlers.screen import join_paragraphs
 from handlers.turn import Turn
 from models.people.actions.bulk_invitations import InvitedPerson
-from models.people.rules.invitation_expiry import last_day
+from models.people.rules.invitation_expiry import get_last_valid_day
 from models.people.tables import AddressKind
 
 SEPARATOR = "-" * 40
@@ -74,7 +74,7 @@ def build_invitations_workbook(made: Sequence[InvitedPerson], ways: WaysIn) -> b
             "name": format_invitee_name(invitee.speaker.name, t),
             "role": str(role_name(invitee.speaker.role, t)),
             "code": invitee.code,
-            "until": last_day(invitee.until),
+            "until": get_last_valid_day(invitee.until),
             "link": "\n".join(ways.links(invitee.code, invitee.locale)),
             "message": format_plain_invitation(invitee, ways),
         }

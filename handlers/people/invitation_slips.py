@@ -14,7 +14,7 @@ from handlers.i18n import Translator, choose_translator
 from handlers.people.invitation_files import WaysIn
 from handlers.people.invitation_view import format_invitee_name, is_unnamed
 from models.people.actions.bulk_invitations import InvitedPerson
-from models.people.rules.invitation_expiry import last_day
+from models.people.rules.invitation_expiry import get_last_valid_day
 
 MASK = 3
 """A fixed QR mask: cameras read any, and choosing the best took four fifths of the time."""
@@ -44,7 +44,7 @@ def _make_slip(invitee: InvitedPerson, ways: WaysIn) -> Data:
         "how": _explain_slip(ways, t),
         "until": t(
             "Valid for one use, until the end of %(day)s. For this person only.",
-            day=t.date(last_day(invitee.until)),
+            day=t.date(get_last_valid_day(invitee.until)),
         ),
         "qr": make_qr_code(links[0]) if links else None,
     }

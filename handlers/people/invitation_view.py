@@ -9,7 +9,7 @@ from handlers.formatting import address_as_comrade, role_name
 from handlers.i18n import Translator, choose_translator
 from handlers.screen import join_lines, join_paragraphs
 from models.people.queries.members import Speaker
-from models.people.rules.invitation_expiry import last_day
+from models.people.rules.invitation_expiry import get_last_valid_day
 from models.shared.text import is_placeholder_name
 
 _TELEGRAM = "https://t.me/"
@@ -84,7 +84,7 @@ def format_invitation(
             t(
                 "Valid for one use, until the end of %(day)s. Please forward this message to that "
                 "person only.",
-                day=t.date(last_day(until)),
+                day=t.date(get_last_valid_day(until)),
             )
         ),
     )

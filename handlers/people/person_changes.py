@@ -18,10 +18,10 @@ from handlers.people.representatives import (
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.meetings.actions.attendee_names import correct_attendee_name
-from models.people.access import Right, may
+from models.people.access import Right, holds_right
 from models.people.actions import person_moves as act
 from models.people.actions.person_names import read_name
-from models.people.queries.members import find_mandate_cluster_and_unit, member_units
+from models.people.queries.members import find_mandate_cluster_and_unit, list_member_units
 from models.people.tables import Mandate
 from models.shared.refusals import UnknownButton
 from models.voting.queries.leaving_voters import find_waiting_handover
@@ -35,7 +35,7 @@ def ask_if_same_person(turn: Turn, mandate_id: int) -> Screen:
     cluster_id, speaker, _ = load_managed_seat(turn, mandate_id, Right.RESPELL)
     name = read_name(turn.text) if turn.text else _read_stored_name(turn)
     note = describe_sent_dossier(turn, cluster_id)
-    may_replace = may(turn.me, cluster_id, Right.INVITE)
+    may_replace = holds_right(turn.me, cluster_id, Right.INVITE)
     return view.ask_if_same_person(speaker, name, turn.t, note, may_replace=may_replace)
 
 
@@ -97,7 +97,7 @@ def replace_person(turn: Turn, mandate_id: int) -> Screen:
 def ask_new_unit(turn: Turn, mandate_id: int, page: PageNumber = 0) -> Screen:
     """Ask to which unit the person moves."""
     cluster_id, speaker, _ = load_managed_seat(turn, mandate_id)
-    members = member_units(turn.session, cluster_id, turn.today)
+    members = list_member_units(turn.session, cluster_id, turn.today)
     return view.ask_new_unit(speaker, cluster_id, members, page, turn.t)
 
 

@@ -17,7 +17,7 @@ from handlers.screen import (
     join_paragraphs,
 )
 from models.people.queries.members import MemberUnit, Speaker
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 from models.voting.queries.leaving_voters import WaitingHandover
 
 
@@ -143,7 +143,7 @@ def ask_new_unit(
         ),
     )
     rows = (*current.turning, make_person_row(representative, t))
-    return compose(layout, rows, route=current.route, topic=cluster_topic(cluster_id))
+    return compose(layout, rows, route=current.route, topic=make_cluster_topic(cluster_id))
 
 
 def confirm_move(representative: Speaker, before: str, unit: MemberUnit, t: Translator) -> Screen:

@@ -17,7 +17,7 @@ from handlers.people.invitation_view import format_invitation
 from handlers.people.seats import show_seats
 from handlers.screen import Screen
 from handlers.turn import Turn
-from models.dossier.queries.dossier import dossiers_sent
+from models.dossier.queries.dossier import list_sent_dossiers
 from models.people import access
 from models.people.access import Right
 from models.people.actions import mandates as act
@@ -35,9 +35,9 @@ from models.people.queries.members import (
     find_namesake,
     list_former_speakers,
     list_leavers,
+    list_member_units,
     list_representatives,
-    member_units,
-    unit_names,
+    map_unit_names,
 )
 from models.people.queries.pending_letters import gather_params
 from models.people.queries.seat_rights import (
@@ -58,15 +58,15 @@ from models.year.queries.current_review import find_closing_year
 @on.show("people.show")
 def list_units(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
     """List the cluster's units, and how many of their people have joined."""
-    access.require(turn.me, cluster_id, Right.RESPELL)
-    if not access.may(turn.me, cluster_id, Right.INVITE):
-        units = member_units(turn.session, cluster_id, turn.today)
+    access.require_right(turn.me, cluster_id, Right.RESPELL)
+    if not access.holds_right(turn.me, cluster_id, Right.INVITE):
+        units = list_member_units(turn.session, cluster_id, turn.today)
         return view.render_unit_names(cluster_id, units, page, turn.t)
     return _render_units(turn, cluster_id, page)
 
 
 def _render_units(turn: Turn, cluster_id: int, page: int = 0) -> Screen:
-    units = member_units(turn.session, cluster_id, turn.today)
+    units = list_member_units(turn.session, cluster_id, turn.today)
     people = list_representatives(turn.session, cluster_id, turn.today)
     alone = list_unrepresented_units(turn.session, cluster_id, turn.now, turn.today)
     approve = turn.session.get_one(Cluster, cluster_id).leaders_approve
@@ -89,7 +89,7 @@ def _render_units(turn: Turn, cluster_id: int, page: int = 0) -> Screen:
 
 def find_member_unit(turn: Turn, cluster_id: int, unit_id: int) -> MemberUnit:
     """Return a unit that belongs to the cluster today. Raises NotYourCluster."""
-    for unit in member_units(turn.session, cluster_id, turn.today):
+    for unit in list_member_units(turn.session, cluster_id, turn.today):
         if unit.unit_id == unit_id:
             return unit
     raise NotYourCluster
@@ -99,15 +99,15 @@ def find_member_unit(turn: Turn, cluster_id: int, unit_id: int) -> MemberUnit:
 def show_unit(turn: Turn, cluster_id: int, unit_id: int) -> Screen:
     """List a unit's representatives, and what can be changed about it."""
     is_own = access.speaks_for(turn.me, cluster_id, unit_id)
-    if is_own and not access.may(turn.me, cluster_id, Right.RESPELL):
+    if is_own and not access.holds_right(turn.me, cluster_id, Right.RESPELL):
         return show_seats(turn, cluster_id, unit_id)
-    access.require(turn.me, cluster_id, Right.RESPELL)
+    access.require_right(turn.me, cluster_id, Right.RESPELL)
     if former := find_former_unit(turn.session, cluster_id, unit_id, turn.today):
         return _render_former_unit(turn, cluster_id, *former)
     member = find_member_unit(turn, cluster_id, unit_id)
     kind = turn.session.get_one(Cluster, cluster_id).kind
     people = list_representatives(turn.session, cluster_id, turn.today, unit_id=unit_id)
-    if not access.may(turn.me, cluster_id, Right.INVITE):
+    if not access.holds_right(turn.me, cluster_id, Right.INVITE):
         return view.render_names_of_unit(cluster_id, member, people, turn.t)
     declined = {
         speaker.mandate_id
@@ -119,7 +119,7 @@ def show_unit(turn: Turn, cluster_id: int, unit_id: int) -> Screen:
 
 def _render_former_unit(turn: Turn, cluster_id: int, unit: MemberUnit, left_on: date) -> Screen:
     people = []
-    if access.may(turn.me, cluster_id, Right.INVITE):
+    if access.holds_right(turn.me, cluster_id, Right.INVITE):
         people = list_former_speakers(turn.session, cluster_id, turn.today)
     own = [speaker for speaker in people if speaker.unit_id == unit.unit_id]
     return view.render_former_unit(cluster_id, unit, left_on, turn.t, own)
@@ -129,7 +129,7 @@ def load_managed_seat(
     turn: Turn, mandate_id: int, right: Right = Right.INVITE
 ) -> tuple[int, Speaker, str]:
     """Return the cluster's id, holder and unit's name of a seat, given an office's right."""
-    access.row_for(turn.session, turn.me, Mandate, mandate_id, right)
+    access.load_row(turn.session, turn.me, Mandate, mandate_id, right)
     return _load_seat(turn, mandate_id)
 
 
@@ -140,13 +140,13 @@ def load_seat_to_hand_on(turn: Turn, mandate_id: int) -> tuple[int, Speaker, str
 
 
 def _load_seat_to_change(turn: Turn, mandate_id: int) -> tuple[int, Speaker, str]:
-    require_right_to_manage(turn.me, access.row_for(turn.session, turn.me, Mandate, mandate_id))
+    require_right_to_manage(turn.me, access.load_row(turn.session, turn.me, Mandate, mandate_id))
     return _load_seat(turn, mandate_id)
 
 
 def _load_seat_to_end(turn: Turn, mandate_id: int) -> tuple[int, Speaker, bool]:
     """Return a seat's cluster and holder, and whether its unit has left and is only scored."""
-    mandate = access.row_for(turn.session, turn.me, Mandate, mandate_id)
+    mandate = access.load_row(turn.session, turn.me, Mandate, mandate_id)
     require_right_to_manage(turn.me, mandate)
     for speaker in list_former_speakers(turn.session, mandate.cluster_id, turn.today):
         if speaker.mandate_id == mandate_id:
@@ -169,8 +169,8 @@ def _load_seat(turn: Turn, mandate_id: int) -> tuple[int, Speaker, str]:
 @on.show("people.person")
 def show_person(turn: Turn, mandate_id: int) -> Screen:
     """Show the holder of a seat, with their unused invitation if there is one."""
-    mandate = access.row_for(turn.session, turn.me, Mandate, mandate_id)
-    is_head = access.may(turn.me, mandate.cluster_id, Right.INVITE)
+    mandate = access.load_row(turn.session, turn.me, Mandate, mandate_id)
+    is_head = access.holds_right(turn.me, mandate.cluster_id, Right.INVITE)
     if not is_head and not manages_within_unit(turn.me, mandate):
         return show_unit(turn, mandate.cluster_id, mandate.unit_id or 0)
     cluster_id, speaker, _ = _load_seat(turn, mandate_id)
@@ -191,7 +191,7 @@ def _render_person(turn: Turn, cluster_id: int, speaker: Speaker) -> Screen:
         turn.t,
         until=until,
         needs_consent=needs_consent,
-        is_head=access.may(turn.me, cluster_id, Right.INVITE),
+        is_head=access.holds_right(turn.me, cluster_id, Right.INVITE),
     )
 
 
@@ -222,7 +222,7 @@ def revoke_codes(turn: Turn, mandate_id: int) -> Screen:
 @on.show("people.inviting")
 def confirm_invite_all(turn: Turn, cluster_id: int) -> Screen:
     """Ask before inviting all units that have no representative."""
-    access.require(turn.me, cluster_id, Right.INVITE)
+    access.require_right(turn.me, cluster_id, Right.INVITE)
     missing = list_unrepresented_units(turn.session, cluster_id, turn.now, turn.today)
     return view.confirm_invite_all(cluster_id, missing, turn.t)
 
@@ -230,7 +230,7 @@ def confirm_invite_all(turn: Turn, cluster_id: int) -> Screen:
 @on.act("people.all")
 def invite_missing_units(turn: Turn, cluster_id: int, expected_count: int) -> Screen:
     """Make the codes that the confirmation counted, and show each once, ready to forward."""
-    access.require(turn.me, cluster_id, Right.INVITE)
+    access.require_right(turn.me, cluster_id, Right.INVITE)
     missing = list_unrepresented_units(turn.session, cluster_id, turn.now, turn.today)
     if sum(not entry.invited for entry in missing) != expected_count:
         return confirm_invite_all(turn, cluster_id)
@@ -322,7 +322,7 @@ def ask_corrected_name(turn: Turn, mandate_id: int) -> Screen:
 def describe_sent_dossier(turn: Turn, cluster_id: int) -> Markup:
     """Say that a corrected name leaves the dossier to be corrected; empty if none was sent."""
     year = find_closing_year(turn.session, cluster_id, turn.today)
-    if not dossiers_sent(turn.session, cluster_id, [year]):
+    if not list_sent_dossiers(turn.session, cluster_id, [year]):
         return Markup()
     return turn.t("The dossier that was sent needs a correction if it has this name.")
 
@@ -342,7 +342,7 @@ def write_joined_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
         return None
 
     letter = view.render_joined_letter(*joined[0], cluster_id, turn.t, joined)
-    if not access.may(turn.me, cluster_id, Right.INVITE):
+    if not access.holds_right(turn.me, cluster_id, Right.INVITE):
         letter = replace(letter, rows=())  # its button opens the head's list
     return replace(letter, silent=True)
 
@@ -354,7 +354,7 @@ def write_unreachable_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | 
     if speaker.reachable:
         return None
     letter = view.render_unreachable_letter(speaker.name, place, cluster_id, turn.t)
-    if access.may(turn.me, cluster_id, Right.INVITE):
+    if access.holds_right(turn.me, cluster_id, Right.INVITE):
         return letter
     return replace(letter, rows=())  # its button opens the head's list
 
@@ -364,7 +364,7 @@ def write_missing_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None
     """After a change of the bot's account, tell the head who has not opened the new one."""
     cluster_id = params["cluster"]
     people = list_representatives(turn.session, cluster_id, turn.today, outside=True)
-    names = unit_names(
+    names = map_unit_names(
         turn.session, [person.unit_id for person in people if person.unit_id], turn.today
     )
     unreached = [

@@ -26,7 +26,7 @@ from handlers.screen import (
 )
 from models.people.queries.logins import Unrepresented
 from models.people.queries.members import MemberUnit, Speaker
-from models.people.rules.invitation_expiry import last_day
+from models.people.rules.invitation_expiry import get_last_valid_day
 from models.people.rules.unit_change import ChangeKind
 from models.people.tables import NAME_AT_MOST, ClusterKind, Office, Role
 
@@ -342,7 +342,7 @@ def render_person(
             until
             and t(
                 "There is an unused code, valid until the end of %(day)s.",
-                day=t.date(last_day(until)),
+                day=t.date(get_last_valid_day(until)),
             ),
             needs_consent
             and t(

@@ -24,7 +24,7 @@ from handlers.documents.list_workbook.reading import (
 )
 from handlers.documents.list_workbook.writing import WorkbookContent, Writer
 from handlers.people.plain_roster import PLAIN_ROSTER, read_plain_roster
-from models.shared.document_validation import as_list, as_mapping, get_at_path
+from models.shared.document_validation import coerce_list, coerce_mapping, get_at_path
 
 # -- roster layout --------------------------------------------------------------------------------
 
@@ -193,16 +193,16 @@ _MAY_BE_MISSING = frozenset({"targets", "outside"})
 
 def build_roster_workbook(data: Mapping[str, Any]) -> bytes:
     """Build the workbook (.xlsx) of a roster that has passed `check_roster`."""
-    units = [as_mapping(unit) for unit in as_list(data.get("units"))]
+    units = [coerce_mapping(unit) for unit in coerce_list(data.get("units"))]
     former = (
         {"owner": unit.get("code"), **former_name}
         for unit in units
-        for former_name in as_list(unit.get("former_names"))
+        for former_name in coerce_list(unit.get("former_names"))
     )
     lists = (
         (UNITS, tuple(units)),
         (FORMER_NAMES, tuple(former)),
-        *((sheet, tuple(map(as_mapping, as_list(data.get(key))))) for sheet, key in _LISTS),
+        *((sheet, tuple(map(coerce_mapping, coerce_list(data.get(key))))) for sheet, key in _LISTS),
     )
     cluster = {"cluster": data.get("cluster")}
     values = {field.key: get_at_path(cluster, field.path) for field in CLUSTER.fields}

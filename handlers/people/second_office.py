@@ -17,7 +17,7 @@ from models.people.actions.consent import call_for_second_office
 from models.people.refusals import ConsentNeeded, RequestOutdated
 from models.people.rules.consent import ConsentKind
 from models.people.tables import ConsentRequest
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import Refusal
 from models.voting.actions.corrections.comparison import keep_decisions, list_office_clusters
 from models.voting.actions.corrections.decision_guard import log_second_office
@@ -103,7 +103,7 @@ def _repeat(session: Session, request: ConsentRequest, now: datetime) -> None:
     """Serve the asker's request again. It must change exactly what the second office was shown."""
     asked = request.details["repeat"]
     differences = request.details["differences"]
-    asker = load_actor(session, request.asked_by, local_date(now))
+    asker = load_actor(session, request.asked_by, get_local_date(now))
     turn = Turn(
         session,
         now,

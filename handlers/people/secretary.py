@@ -14,7 +14,7 @@ from models.people import access
 from models.people.access import Right
 from models.people.actions.mandates import add_speaker
 from models.people.actions.person_names import read_name
-from models.people.queries.members import Speaker, list_representatives, member_units
+from models.people.queries.members import Speaker, list_member_units, list_representatives
 from models.people.refusals import NotForYou
 from models.people.tables import Office, Role
 from models.shared.text import fold_text
@@ -22,7 +22,7 @@ from models.shared.text import fold_text
 
 def _load_officers(turn: Turn, cluster_id: int) -> tuple[int, list[Speaker]]:
     """Return the head's unit and its officers."""
-    unit_id = access.require(turn.me, cluster_id, Right.INVITE).unit_id
+    unit_id = access.require_right(turn.me, cluster_id, Right.INVITE).unit_id
     if unit_id is None:
         raise NotForYou
     people = list_representatives(turn.session, cluster_id, turn.today, unit_id=unit_id)
@@ -61,7 +61,7 @@ def ask_secretary(turn: Turn, cluster_id: int) -> Screen:
 
 
 def _say_who_signs(turn: Turn, cluster_id: int, unit_id: int, *, has_officer: bool) -> Markup:
-    for unit in member_units(turn.session, cluster_id, turn.today):
+    for unit in list_member_units(turn.session, cluster_id, turn.today):
         if Office.SECRETARY in unit.offices and unit.unit_id != unit_id:
             return turn.t("%(unit)s is the secretary unit and signs the minutes.", unit=unit.name)
     if has_officer:

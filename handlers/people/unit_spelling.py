@@ -55,7 +55,9 @@ def ask_if_misspelt(turn: Turn, cluster_id: int, unit_id: int, typed: str) -> Sc
         button(t("Correct the spelling"), "units.respell", *args),
         pack("people.unit", *args),
         t,
-        other_rows=((renaming,),) if access.may(turn.me, cluster_id, access.Right.RUN) else (),
+        other_rows=((renaming,),)
+        if access.holds_right(turn.me, cluster_id, access.Right.RUN)
+        else (),
         route=pack("units.spelling", *args),
         kept={TYPED: typed},
     )

@@ -32,27 +32,27 @@ from models.consultation.rules.consultation import ConsultedKind
 from models.dossier.actions.paper_details import set_missing_place
 from models.dossier.rules.paper_details import PaperDetail, read_detail
 from models.people import access
-from models.people.access import Right, list_own_unit_ids, may
-from models.people.queries.members import member_units
+from models.people.access import Right, holds_right, list_own_unit_ids
+from models.people.queries.members import list_member_units
 from models.pledges.actions import agreement as act
 from models.pledges.queries.agreement import (
     AgreementState,
     UnitWord,
-    agreement_for,
     find_agreement_by_key,
     find_current_agreement_id,
-    first_draft,
     get_signing_year,
+    load_agreement,
+    load_first_draft,
     may_lead_signing,
     require_signing_leader,
 )
 from models.pledges.queries.ceremony import list_joint_signers
 from models.pledges.refusals import TooManyContents
 from models.pledges.rules.agreement import CONTENTS_AT_MOST, AgreementItem, read_contents
-from models.shared.dates import end_of_day, working_day_from
+from models.shared.dates import end_of_day, find_working_day_from
 from models.shared.refusals import DateInPast, UnknownButton
-from models.shared.text import checked_reason, many_lines
-from models.year.queries.calendar import year_calendar
+from models.shared.text import clean_lines, require_reason
+from models.year.queries.calendar import load_year_calendar
 from models.year.queries.current_review import find_year_to_plan
 from models.year.rules.steps import YearStep
 
@@ -61,7 +61,7 @@ OFFERED_DAYS = (5, 10, 20)
 
 
 def _load_agreement(turn: Turn, agreement_id: int) -> AgreementState:
-    return agreement_for(turn.session, turn.me, agreement_id, turn.today)
+    return load_agreement(turn.session, turn.me, agreement_id, turn.today)
 
 
 @on.show("agreement.year")
@@ -88,7 +88,7 @@ def show_agreement(turn: Turn, agreement_id: int, page: PageNumber = 0) -> Scree
         turn.t,
         signs=_may_sign(turn, agreement),
         room=_measure_room(turn),
-        runs=may(turn.me, agreement.cluster_id, Right.RUN),
+        runs=holds_right(turn.me, agreement.cluster_id, Right.RUN),
     )
 
 
@@ -183,7 +183,7 @@ def preview_reservation_or_refusal(
 ) -> Screen:
     """Show the typed reservation or reason for confirmation."""
     agreement = _load_agreement(turn, agreement_id)
-    remark = many_lines(turn.text) if signed else checked_reason(turn.text)
+    remark = clean_lines(turn.text) if signed else require_reason(turn.text)
     return view.confirm_reservation_or_refusal(
         agreement, agreement.unit(unit_id), remark, turn.t, signed=signed
     )
@@ -284,7 +284,7 @@ def _load_draft(turn: Turn, cluster_id: int, year: int) -> AgreementDraft:
     require_signing_leader(turn.me, cluster_id, year)
     draft = draft_view.read_draft(turn.kept, cluster_id, year)
     if draft is None:
-        contents = first_draft(turn.session, cluster_id, year)
+        contents = load_first_draft(turn.session, cluster_id, year)
         draft = AgreementDraft(cluster_id, year, turn.draft_id, contents)
     if draft.sign_by is None or draft.sign_by <= turn.now:  # a draft may lie unsent for days
         return replace(draft, sign_by=suggest_deadline(turn, cluster_id, year))
@@ -293,8 +293,10 @@ def _load_draft(turn: Turn, cluster_id: int, year: int) -> AgreementDraft:
 
 def suggest_deadline(turn: Turn, cluster_id: int, year: int) -> datetime:
     """Return the calendar's day for signing, or a later one if that has passed or is too near."""
-    soon = end_of_day(working_day_from(turn.today + timedelta(days=USUAL_DAYS)))
-    planned = year_calendar(turn.session, cluster_id, year, turn.now).state(YearStep.SIGNING).at
+    soon = end_of_day(find_working_day_from(turn.today + timedelta(days=USUAL_DAYS)))
+    planned = (
+        load_year_calendar(turn.session, cluster_id, year, turn.now).state(YearStep.SIGNING).at
+    )
     return max(planned, soon)
 
 
@@ -339,12 +341,12 @@ def add_typed_contents(turn: Turn, cluster_id: int, year: int) -> Screen:
 def restore_suggestion(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Put the suggested contents back before a list that was only meant to add to them."""
     draft = _load_draft(turn, cluster_id, year)
-    contents = _join_contents(first_draft(turn.session, cluster_id, year), draft.contents)
+    contents = _join_contents(load_first_draft(turn.session, cluster_id, year), draft.contents)
     return _render_draft(turn, _set_contents(draft, contents))
 
 
 def _is_untouched_suggestion(turn: Turn, draft: AgreementDraft) -> bool:
-    suggested = first_draft(turn.session, draft.cluster_id, draft.year)
+    suggested = load_first_draft(turn.session, draft.cluster_id, draft.year)
     return bool(suggested) and draft.contents == suggested
 
 
@@ -422,7 +424,8 @@ def _set_contents(draft: AgreementDraft, contents: tuple[AgreementItem, ...]) ->
 def ask_deadline(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Ask for the deadline for signing."""
     offers = [
-        end_of_day(working_day_from(turn.today + timedelta(days=days))) for days in OFFERED_DAYS
+        end_of_day(find_working_day_from(turn.today + timedelta(days=days)))
+        for days in OFFERED_DAYS
     ]
     return draft_view.ask_signing_deadline(_load_draft(turn, cluster_id, year), offers, turn.t)
 
@@ -478,7 +481,7 @@ def _confirm_draft(turn: Turn, draft: AgreementDraft) -> Screen:
     )
     if consultation:
         return draft_view.render_still_consulted(draft, *consultation, turn.t)
-    count = len(member_units(turn.session, cluster_id, turn.today))
+    count = len(list_member_units(turn.session, cluster_id, turn.today))
     return draft_view.confirm_sending(draft, count, turn.now, turn.t, signed=signed)
 
 

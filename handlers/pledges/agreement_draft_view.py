@@ -28,7 +28,7 @@ from handlers.screen import (
 )
 from handlers.year.layout_parts import list_warnings, make_rows
 from models.pledges.refusals import CommentsBeforeSigning
-from models.pledges.rules.agreement import AgreementItem, as_contents, serialize_contents
+from models.pledges.rules.agreement import AgreementItem, deserialize_contents, serialize_contents
 
 LABEL_LENGTH = 20
 
@@ -62,7 +62,7 @@ def read_draft(kept: Any, cluster_id: int, year: int) -> AgreementDraft | None:
         return None
     draft_id, sign_by_text = values["at"][2:]
     sign_by = datetime.fromisoformat(sign_by_text) if sign_by_text else None
-    contents = as_contents(values["contents"])
+    contents = deserialize_contents(values["contents"])
     return AgreementDraft(
         cluster_id=cluster_id,
         year=year,
@@ -295,7 +295,9 @@ def render_still_consulted(
     draft: AgreementDraft, consultation_id: int, until: datetime, t: Translator
 ) -> Screen:
     """Explain that the agreement cannot be signed while the units comment on its draft."""
-    layout = replace(lay_out_heading(draft.year, "", t), body=CommentsBeforeSigning(until).said(t))
+    layout = replace(
+        lay_out_heading(draft.year, "", t), body=CommentsBeforeSigning(until).describe(t)
+    )
     label = t("To the draft and its comments")
     return _compose_sending(
         draft, layout, button(label, "consult.show", consultation_id, style="primary"), t

@@ -16,11 +16,11 @@ from handlers.pledges.agreement_paper import build_agreement_paper
 from handlers.screen import File
 from handlers.turn import Turn
 from models.dossier.rules.paper_details import suggest_place
-from models.pledges.queries.agreement import AgreementState, agreement_for, agreement_state
+from models.pledges.queries.agreement import AgreementState, build_agreement_state, load_agreement
 from models.pledges.queries.ceremony import Ceremony, load_ceremony
 from models.pledges.queries.signatures import find_replaced, list_signatures_and_refusals
 from models.record.rules import hash_value
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.issued_papers import Edition, list_editions
 from models.year.queries.legal_basis import load_basis
 
@@ -43,7 +43,7 @@ def store_signed_agreement_edition(turn: Turn, agreement_id: int) -> tuple[Editi
     answers = list_signatures_and_refusals(turn.session, agreement_id)
     editions = list_editions(turn.session, subject)
     at = turn.now if editions else max((answer.at for answer in answers), default=turn.now)
-    agreement = agreement_for(turn.session, turn.me, agreement_id, local_date(at))
+    agreement = load_agreement(turn.session, turn.me, agreement_id, get_local_date(at))
     answered = all(unit.signed is not None for unit in agreement.units)
     over_at = at if answered else max(at, agreement.sign_by)
     if not editions and (not agreement.signed or over_at > turn.now):
@@ -67,7 +67,7 @@ def store_signed_agreement_edition(turn: Turn, agreement_id: int) -> tuple[Editi
         last = next((old for old in reversed(editions) if old.fingerprint not in incomplete), None)
     else:
         edition = Edition(
-            subject, len(editions) + 1, local_date(at), turn.now - over_at > IN_TIME, mark
+            subject, len(editions) + 1, get_local_date(at), turn.now - over_at > IN_TIME, mark
         )
     turn = in_cluster_language(turn, agreement.cluster_id)
     store_edition(
@@ -113,7 +113,7 @@ def render_agreement_file(
     notes = [describe_correction(corrects, t)] if corrects else []
     codes = []
     if old := find_replaced(turn.session, agreement):
-        replaced = agreement_state(turn.session, old, turn.today)
+        replaced = build_agreement_state(turn.session, old, turn.today)
         day = load_ceremony(turn.session, replaced, turn.today).day
         notes.append(
             to_paper_text(t("This text replaces the agreement of %(day)s.", day=t.date(day)))

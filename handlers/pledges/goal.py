@@ -12,12 +12,12 @@ from handlers.scoring.sheets.attachments.evidence import convert_upload
 from handlers.screen import File, Screen
 from handlers.turn import Turn
 from models.people import access
-from models.people.access import Right, list_own_unit_ids, may
+from models.people.access import Right, holds_right, list_own_unit_ids
 from models.people.refusals import NotForYou
 from models.pledges.actions import goal as act
 from models.pledges.queries.goal import GoalsState, UnitGoals, load_goals
 from models.pledges.rules.goal import read_verdict
-from models.scoring.queries.progress_board import find_sheet_id, latest_period
+from models.scoring.queries.progress_board import find_latest_period, find_sheet_id
 from models.scoring.rules.stages import Stage
 from models.shared.refusals import UnknownButton
 
@@ -44,7 +44,7 @@ def open_goals(turn: Turn, cluster_id: int, year: int | None = None) -> Screen:
 def _render_unit_goals(
     turn: Turn, state: GoalsState, unit: UnitGoals, page: int, *, own: bool
 ) -> Screen:
-    sees_all = may(turn.me, state.cluster_id, Right.SEE_BOARD)
+    sees_all = holds_right(turn.me, state.cluster_id, Right.SEE_BOARD)
     sheet = _find_open_sheet(turn, state, unit.unit_id) if own else 0
     return view.render_unit_goals(
         state, unit, page, turn.t, own=own, sees_all=sees_all, sheet=sheet
@@ -53,7 +53,7 @@ def _render_unit_goals(
 
 def _find_open_sheet(turn: Turn, state: GoalsState, unit_id: int) -> int:
     """Return the id of the unit's sheet while the year's self-scoring is open, else 0."""
-    period = latest_period(turn.session, state.cluster_id)
+    period = find_latest_period(turn.session, state.cluster_id)
     if period is None or period.year != state.year or period.stage is not Stage.SCORING:
         return 0
     return find_sheet_id(turn.session, period.id, unit_id) or 0
@@ -75,7 +75,7 @@ def _get_readable_unit(turn: Turn, state: GoalsState, unit_id: int) -> tuple[Uni
     All but its own people and office holders get NotForYou.
     """
     own = unit_id in list_own_unit_ids(turn.me, state.cluster_id)
-    if not own and not may(turn.me, state.cluster_id, Right.SEE_BOARD):
+    if not own and not holds_right(turn.me, state.cluster_id, Right.SEE_BOARD):
         raise NotForYou
     return state.unit(unit_id), own
 
@@ -86,7 +86,7 @@ def show_goal(turn: Turn, cluster_id: int, year: int, unit_id: int, key: str) ->
     state = _load_goals(turn, cluster_id, year)
     unit, own = _get_readable_unit(turn, state, unit_id)
     sheet = _find_open_sheet(turn, state, unit_id) if own else 0
-    return view.render_goal(state, unit, unit.goal(key), turn.t, own=own, sheet=sheet)
+    return view.render_goal(state, unit, unit.get_goal(key), turn.t, own=own, sheet=sheet)
 
 
 def _is_figure_or_verdict(turn: Turn) -> bool:
@@ -128,7 +128,7 @@ def attach_proof(turn: Turn, cluster_id: int, year: int, unit_id: int, key: str)
 def send_proof(turn: Turn, cluster_id: int, year: int, unit_id: int, key: str) -> Screen:
     """Send the file that proves the target's progress, if there is one."""
     unit, _ = _get_readable_unit(turn, _load_goals(turn, cluster_id, year), unit_id)
-    report = unit.goal(key).told
+    report = unit.get_goal(key).told
     screen = show_goal(turn, cluster_id, year, unit_id, key)
     if report is None or not report.sha256:
         return screen
@@ -136,8 +136,8 @@ def send_proof(turn: Turn, cluster_id: int, year: int, unit_id: int, key: str) -
 
 
 def _render_board(turn: Turn, state: GoalsState, page: int = 0) -> Screen:
-    access.require(turn.me, state.cluster_id, Right.SEE_BOARD)
-    is_head = may(turn.me, state.cluster_id, Right.RUN)
+    access.require_right(turn.me, state.cluster_id, Right.SEE_BOARD)
+    is_head = holds_right(turn.me, state.cluster_id, Right.RUN)
     screen = view.render_goal_progress_board(state, page, turn.t, runs=is_head)
     return (
         replace(screen, table=view.build_goal_progress_table(state, turn.t))
@@ -159,7 +159,7 @@ def show_goal_by_unit(
     turn: Turn, cluster_id: int, year: int | None = None, page: PageNumber = 0
 ) -> Screen:
     """Show every unit's progress on one target of the agreement."""
-    access.require(turn.me, cluster_id, Right.SEE_BOARD)
+    access.require_right(turn.me, cluster_id, Right.SEE_BOARD)
     return view.render_goal_by_unit(_load_goals(turn, cluster_id, year), page, turn.t)
 
 

@@ -17,7 +17,7 @@ from models.pledges.queries.goal_items import (
 
 
 def _load_goals(turn: Turn, cluster_id: int, year: int) -> GoalsState:
-    access.require(turn.me, cluster_id, Right.RUN)
+    access.require_right(turn.me, cluster_id, Right.RUN)
     return load_goals(turn.session, turn.me, cluster_id, year, turn.now)
 
 

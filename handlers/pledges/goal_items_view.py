@@ -14,7 +14,7 @@ from handlers.screen import Screen, button, compose, to_plain_text
 from handlers.year.layout_parts import make_rows
 from models.criteria.rules.table import Item
 from models.pledges.queries.goal import Goal, GoalsState
-from models.pledges.queries.goal_items import Bound
+from models.pledges.queries.goal_items import BoundItem
 from models.pledges.rules.goal_items import COMMENDED, CONTENTS, PRACTICES
 
 ITEMS_PER_PAGE = 6
@@ -39,7 +39,7 @@ def name_goal(key: str, goals: Mapping[str, Goal], t: Translator) -> str:
 
 def render_item_goal_links(
     state: GoalsState,
-    bound: Sequence[Bound],
+    bound: Sequence[BoundItem],
     goals: Mapping[str, Goal],
     page: int,
     t: Translator,
@@ -80,7 +80,9 @@ def render_item_goal_links(
     return compose(layout, make_rows(*pager.turning, *suggestions, back), route=pager.route)
 
 
-def _make_item_entry(binding: Bound, goals: Mapping[str, Goal], to: str, t: Translator) -> Entry:
+def _make_item_entry(
+    binding: BoundItem, goals: Mapping[str, Goal], to: str, t: Translator
+) -> Entry:
     item = binding.item
     note = t("Not linked")
     if binding.key:
@@ -104,7 +106,7 @@ def describe_saved_link(item: Item, key: str, goals: Mapping[str, Goal], t: Tran
 
 
 def ask_goal_for_criteria_item(
-    state: GoalsState, linkable_item: Bound, goals: Mapping[str, Goal], page: int, t: Translator
+    state: GoalsState, linkable_item: BoundItem, goals: Mapping[str, Goal], page: int, t: Translator
 ) -> Screen:
     """Ask which target an item is linked to; those with a similar name come first."""
     args = (state.cluster_id, state.year, linkable_item.item.code)

@@ -25,7 +25,7 @@ from handlers.screen import (
 from handlers.year.layout_parts import collect, count_units, make_rows
 from models.pledges.queries.goal import WHOLE, Goal, GoalProgress, GoalsState, UnitGoals
 from models.pledges.rules.agreement import AgreementItem
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 
 GOALS_PER_PAGE = 6
 UNITS_PER_PAGE = 8
@@ -37,7 +37,7 @@ HEADING_LENGTH = 60
 
 def make_topic(goals: GoalsState) -> str:
     """Return the topic of the screens about a year's targets."""
-    return cluster_topic(goals.cluster_id)
+    return make_cluster_topic(goals.cluster_id)
 
 
 def format_planned_amount(content: AgreementItem, t: Translator) -> Markup:
@@ -301,7 +301,7 @@ def build_goal_progress_table(goals: GoalsState, t: Translator) -> WideTable:
                     unit.name,
                     f"{len(unit.goals) - len(unit.untold)}/{len(unit.goals)}",
                     *(
-                        to_plain_text(format_progress(unit.goal(goal.key), t))
+                        to_plain_text(format_progress(unit.get_goal(goal.key), t))
                         for goal in goals.common
                     ),
                 ),
@@ -323,7 +323,7 @@ def render_goal_by_unit(goals: GoalsState, page: int, t: Translator) -> Screen:
             title=f"{pager.first}. {goal.content.text}",
             body=format_planned_amount(goal.content, t),
             entries=tuple(
-                _make_progress_entry(unit.short_name, unit.goal(goal.key), t)
+                _make_progress_entry(unit.short_name, unit.get_goal(goal.key), t)
                 for unit in goals.units
             ),
         )

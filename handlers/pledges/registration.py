@@ -22,11 +22,11 @@ from handlers.turn import Turn
 from models.criteria.queries import find_current, get_cached_table
 from models.honours.rules.honours import strip_honour_prefix
 from models.people import access
-from models.people.access import Right, list_own_unit_ids, may
+from models.people.access import Right, holds_right, list_own_unit_ids
 from models.people.refusals import NotForYou
 from models.people.tables import Cluster
 from models.pledges.actions import registration as act
-from models.pledges.queries.agreement import agreement_for, find_current_agreement_id
+from models.pledges.queries.agreement import find_current_agreement_id, load_agreement
 from models.pledges.queries.registration import (
     Registered,
     RegistrationState,
@@ -37,12 +37,12 @@ from models.pledges.queries.registration import (
     locate_registration,
 )
 from models.pledges.rules.agreement import AgreementItem
-from models.pledges.rules.registration import WHY_AT_MOST, read_targets, read_titles, with_titles
+from models.pledges.rules.registration import WHY_AT_MOST, append_titles, read_targets, read_titles
 from models.reminders.actions.schedules import remind_now
 from models.reminders.queries import load_snapshots
 from models.reminders.rules.plan import hash_duty_subject
 from models.shared.refusals import UnknownButton
-from models.shared.text import checked_reason
+from models.shared.text import require_reason
 from models.year.refusals import NotAMember
 from models.year.rules.steps import YearStep
 
@@ -83,7 +83,7 @@ def _render_unit(turn: Turn, state: RegistrationState, unit_id: int, page: int =
         speaks=unit_id in my_units,
         confirms=act.may_confirm(turn.me, state.cluster_id, unit_id),
         copies=act.may_type(turn.me, state.cluster_id, unit),
-        sees_all=may(turn.me, state.cluster_id, Right.SEE_BOARD),
+        sees_all=holds_right(turn.me, state.cluster_id, Right.SEE_BOARD),
         units=tuple(sorted(my_units)),
     )
     return view.render_registration(state, unit, page, reader, turn.now, turn.t)
@@ -92,7 +92,7 @@ def _render_unit(turn: Turn, state: RegistrationState, unit_id: int, page: int =
 def _get_readable_unit(turn: Turn, state: RegistrationState, unit_id: int) -> UnitRegistration:
     """Return a unit's registration. All but its own people and office holders get NotForYou."""
     is_own = unit_id in list_own_unit_ids(turn.me, state.cluster_id)
-    if not is_own and not may(turn.me, state.cluster_id, Right.SEE_BOARD):
+    if not is_own and not holds_right(turn.me, state.cluster_id, Right.SEE_BOARD):
         raise NotForYou
     return state.unit(unit_id)
 
@@ -224,7 +224,7 @@ def set_title_chosen(
     if name is None:
         raise UnknownButton
     if chosen:
-        titles = with_titles(draft.titles, name)
+        titles = append_titles(draft.titles, name)
     else:
         titles = tuple(title for title in draft.titles if title != name)
     return _render_titles(turn, replace(draft, titles=titles), unit, page)
@@ -235,7 +235,7 @@ def add_typed_titles(turn: Turn, cluster_id: int, year: int, unit_id: int) -> Sc
     """Add the typed titles to the draft, and show the page that lists the last of them."""
     draft, unit = _load_draft(turn, cluster_id, year, unit_id)
     typed = read_titles(turn.text, _list_offered_titles(turn, draft))
-    draft = replace(draft, titles=with_titles(draft.titles, "\n".join(typed)))
+    draft = replace(draft, titles=append_titles(draft.titles, "\n".join(typed)))
     position = _list_offered_titles(turn, draft).index(draft.titles[-1])
     return _render_titles(turn, draft, unit, position // draft_view.TITLES_PER_PAGE)
 
@@ -253,7 +253,7 @@ def _render_targets(
 ) -> Screen:
     common = 0
     if agreement_id := find_current_agreement_id(turn.session, draft.cluster_id, draft.year):
-        agreement = agreement_for(turn.session, turn.me, agreement_id, turn.today)
+        agreement = load_agreement(turn.session, turn.me, agreement_id, turn.today)
         common = sum(bool(content.plan) for content in agreement.contents)
     return draft_view.ask_targets(draft, unit.name, common, page, turn.t)
 
@@ -338,7 +338,7 @@ def ask_change_reason(turn: Turn, cluster_id: int, year: int, unit_id: int) -> S
 def save_change_reason(turn: Turn, cluster_id: int, year: int, unit_id: int) -> Screen:
     """Put the typed reason into the draft, and show it all for confirmation."""
     draft, unit = _load_draft(turn, cluster_id, year, unit_id)
-    return _show_next_step(turn, replace(draft, why=checked_reason(turn.text, WHY_AT_MOST)), unit)
+    return _show_next_step(turn, replace(draft, why=require_reason(turn.text, WHY_AT_MOST)), unit)
 
 
 @on.act("registration.put")
@@ -371,7 +371,7 @@ def submit_registration(
 
 
 def _load_board(turn: Turn, cluster_id: int, year: int | None) -> RegistrationState:
-    access.require(turn.me, cluster_id, Right.SEE_BOARD)
+    access.require_right(turn.me, cluster_id, Right.SEE_BOARD)
     return _load_registrations(turn, cluster_id, year)
 
 
@@ -382,7 +382,7 @@ def list_unit_registrations(
     """List which units have registered, and which are missing."""
     state = _load_board(turn, cluster_id, year)
     reminds = _can_remind(turn, state)
-    is_head = may(turn.me, cluster_id, Right.RUN)
+    is_head = holds_right(turn.me, cluster_id, Right.RUN)
     screen = view.render_unit_registrations(
         state, page, turn.now, turn.t, reminds=reminds, runs=is_head
     )
@@ -399,7 +399,7 @@ def _name_duty(state: RegistrationState) -> str:
 
 
 def _can_remind(turn: Turn, state: RegistrationState) -> bool:
-    if not state.missing or not may(turn.me, state.cluster_id, Right.RUN):
+    if not state.missing or not holds_right(turn.me, state.cluster_id, Right.RUN):
         return False
     book = load_snapshots(turn.session, [state.cluster_id], turn.now)[state.cluster_id]
     return any(duty.thing == _name_duty(state) for duty in book.duties)
@@ -421,7 +421,7 @@ def ask_paper_unit(
 ) -> Screen:
     """Ask the head which of the missing units has registered on paper."""
     state = _load_board(turn, cluster_id, year)
-    access.require(turn.me, cluster_id, Right.RUN)
+    access.require_right(turn.me, cluster_id, Right.RUN)
     return view.ask_paper_unit(state, page, turn.t)
 
 
@@ -429,7 +429,7 @@ def ask_paper_unit(
 def ask_signed_page(turn: Turn, cluster_id: int, year: int, unit_id: int) -> Screen:
     """Ask the head for the signed page on which a unit has registered."""
     state = _load_board(turn, cluster_id, year)
-    access.require(turn.me, cluster_id, Right.RUN)
+    access.require_right(turn.me, cluster_id, Right.RUN)
     return view.ask_signed_page(state, state.unit(unit_id), turn.t)
 
 

@@ -22,7 +22,7 @@ from handlers.route import pack
 from handlers.screen import Button, Screen, button, compose, join_lines
 from handlers.year.layout_parts import collect, make_rows
 from models.pledges.queries.registration import Registered, UnitRegistration
-from models.pledges.rules.agreement import AgreementItem, as_contents, serialize_contents
+from models.pledges.rules.agreement import AgreementItem, deserialize_contents, serialize_contents
 
 EXCERPT_LENGTH = 300
 """Characters shown of a colleague's text; the unit's registration shows all of it."""
@@ -73,7 +73,7 @@ def read_draft(kept: Mapping[str, Any], at: tuple[int, int, int]) -> Registratio
         unit_id=unit_id,
         draft_id=draft_id,
         titles=tuple(values["titles"]),
-        targets=as_contents(values["targets"]),
+        targets=deserialize_contents(values["targets"]),
         why=values["why"],
         expected_version=expected_version,
     )

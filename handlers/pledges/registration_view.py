@@ -26,7 +26,7 @@ from handlers.screen import (
 from handlers.year.layout_parts import collect, count_units, group, join_parts, make_rows
 from models.pledges.queries.registration import Registered, RegistrationState, UnitRegistration
 from models.pledges.rules.agreement import AgreementItem
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 
 TARGETS_PER_PAGE = 6
 """Targets on one page of a registration."""
@@ -50,7 +50,7 @@ class RegistrationReader:
 
 def make_topic(registration: RegistrationState) -> str:
     """Return the topic of the screens about a year's registrations."""
-    return cluster_topic(registration.cluster_id)
+    return make_cluster_topic(registration.cluster_id)
 
 
 def lay_out_heading(year: int, name: str, t: Translator) -> Layout:
@@ -176,7 +176,7 @@ def describe_changes(unit: UnitRegistration, t: Translator) -> Iterator[Markup]:
 
 def _list_changes(unit: UnitRegistration, t: Translator) -> Iterator[Entry]:
     for text in reversed(unit.texts):
-        change = unit.changed_from(text)
+        change = unit.compare_with_previous(text)
         if change is None or text.confirmed_at is None:
             continue
         gone = (*change.titles_gone, *map(_format_target, change.targets_gone))

@@ -18,14 +18,14 @@ from handlers.practices.practice_paper import build_practice_paper
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.people import access
-from models.people.access import Right, draft_key, list_own_unit_ids, may, unit_for
-from models.people.queries.members import unit_names
+from models.people.access import Right, draft_key, find_own_unit, holds_right, list_own_unit_ids
+from models.people.queries.members import map_unit_names
 from models.practices import actions as act
 from models.practices.queries import (
     PracticeState,
     find_practice_by_key,
     list_cluster_practices,
-    practice_for,
+    load_practice,
 )
 from models.practices.refusals import PracticeWithdrawn, UnitsShare
 from models.shared.refusals import UnknownButton
@@ -37,8 +37,8 @@ def list_practices(turn: Turn, cluster_id: int, page: int = 0) -> Screen:
     """List the cluster's good practices."""
     name = access.seat_in(turn.me, cluster_id).cluster_name
     rows = list_cluster_practices(turn.session, cluster_id, turn.today)
-    shares = unit_for(turn.me, cluster_id) is not None
-    is_head = may(turn.me, cluster_id, Right.RUN)
+    shares = find_own_unit(turn.me, cluster_id) is not None
+    is_head = holds_right(turn.me, cluster_id, Right.RUN)
     year = act.find_practice_year(turn.session, cluster_id, turn.today) if is_head else None
     return view.render_list(cluster_id, name, rows, page, turn.t, shares=shares, scored_in=year)
 
@@ -62,7 +62,7 @@ def export_commended_practices(turn: Turn, cluster_id: int, file_format: str) ->
 
 
 def _load_practice(turn: Turn, practice_id: int) -> PracticeState:
-    return practice_for(turn.session, turn.me, practice_id, turn.today)
+    return load_practice(turn.session, turn.me, practice_id, turn.today)
 
 
 @on.show("practice.show")
@@ -70,7 +70,7 @@ def show_practice(turn: Turn, practice_id: int, page: int = 0) -> Screen:
     """Show a practice and the results of the units that follow it."""
     practice = _load_practice(turn, practice_id)
     my_units = list_own_unit_ids(turn.me, practice.cluster_id)
-    is_head = may(turn.me, practice.cluster_id, Right.RUN)
+    is_head = holds_right(turn.me, practice.cluster_id, Right.RUN)
     return view.render_practice(practice, my_units, page, turn.t, runs=is_head)
 
 
@@ -136,7 +136,7 @@ def withdraw_practice(turn: Turn, practice_id: int) -> Screen:
 def _load_draft(turn: Turn, cluster_id: int) -> PracticeDraft:
     """Return the person's unsent draft, or a new one."""
     access.seat_in(turn.me, cluster_id)
-    if unit_for(turn.me, cluster_id) is None:
+    if find_own_unit(turn.me, cluster_id) is None:
         raise UnitsShare
     return view.read_draft(turn.kept, cluster_id) or PracticeDraft(cluster_id, turn.draft_id)
 
@@ -145,8 +145,8 @@ def _show_next_step(turn: Turn, draft: PracticeDraft) -> Screen:
     """Ask for the first missing field, or preview the complete draft."""
     if field := PRACTICE.missing(draft):
         return _ask_for(turn, draft, field)
-    unit_id = unit_for(turn.me, draft.cluster_id) or 0
-    name, _ = unit_names(turn.session, [unit_id], turn.today)[unit_id]
+    unit_id = find_own_unit(turn.me, draft.cluster_id) or 0
+    name, _ = map_unit_names(turn.session, [unit_id], turn.today)[unit_id]
     return view.render_preview(draft, name, turn.t)
 
 

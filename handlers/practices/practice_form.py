@@ -4,8 +4,8 @@ from dataclasses import dataclass
 
 from handlers.forms import Field, Form, make_line_reader
 from handlers.i18n import N_
-from models.practices.actions import NAME_AT_MOST, RESULTS_AT_MOST, SAID_AT_MOST, ToTell
-from models.shared.text import many_lines
+from models.practices.actions import NAME_AT_MOST, RESULTS_AT_MOST, SAID_AT_MOST, NewPractice
+from models.shared.text import clean_lines
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,9 +22,9 @@ class PracticeDraft:
     file_kind: str = ""
     file_size: int = 0
 
-    def to_tell(self) -> ToTell:
+    def to_tell(self) -> NewPractice:
         """Convert the draft into the input of the action that publishes it."""
-        return ToTell(
+        return NewPractice(
             stamp=self.draft_id,
             name=self.name,
             said=self.said,
@@ -46,14 +46,14 @@ PRACTICE = Form[PracticeDraft](
     Field(
         "said",
         N_("How is it done? Please tell it so that another unit can do the same."),
-        lambda text, _draft, _now: many_lines(text, SAID_AT_MOST),
+        lambda text, _draft, _now: clean_lines(text, SAID_AT_MOST),
         N_("How it is done"),
         long=True,
     ),
     Field(
         "results",
         N_("What came of it? Please give figures, for example: 120 files a day instead of 80."),
-        lambda text, _draft, _now: many_lines(text, RESULTS_AT_MOST),
+        lambda text, _draft, _now: clean_lines(text, RESULTS_AT_MOST),
         N_("What came of it"),
         long=True,
     ),

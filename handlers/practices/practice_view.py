@@ -143,7 +143,7 @@ def _list_unit_actions(
     practice_id = practice.practice_id
     if practice.unit_id in my_units:
         return [button(t("Withdraw this practice"), "practice.leave", practice_id, role="link")]
-    if any(practice.follower(unit_id) for unit_id in my_units):
+    if any(practice.find_follower(unit_id) for unit_id in my_units):
         return [
             button(t("Say how it went"), "practice.say", practice_id, style="primary"),
             button(t("Follow no more"), "practice.unfollow", practice_id, role="link"),

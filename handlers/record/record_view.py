@@ -21,14 +21,14 @@ from handlers.screen import (
 )
 from models.record.queries import ChainHead
 from models.record.rules import SHORT
-from models.voting.queries.record import PER_PAGE, RecordEntryView, RecordState
+from models.voting.queries.record import PER_PAGE, RecordEntryDetails, RecordState
 
 VERIFIER = "kiem-tra-nhat-ky.py"
 TITLE = 80
 """The longest title of a vote that a line shows, in characters."""
 
 
-def describe_milestone(entry: RecordEntryView, t: Translator) -> Markup:
+def describe_milestone(entry: RecordEntryDetails, t: Translator) -> Markup:
     """Describe in a few words what a milestone records."""
     title = to_plain_text(entry.title, TITLE)
     number = entry.number
@@ -85,7 +85,7 @@ def describe_checkpoint(head: ChainHead | None, today: date, t: Translator) -> M
     if head is None:
         return Markup()
     mark = head.mark
-    if head.year != t.year_kind.year_of(today):
+    if head.year != t.year_kind.get_year(today):
         mark = t("%(mark)s (record of %(year)s)", mark=mark, year=head.year)
     return t("Code to check later that nothing was altered: %(mark)s", mark=mark)
 
@@ -121,7 +121,7 @@ def render_record(state: RecordState, t: Translator) -> Screen:
     )
 
 
-def _make_entry(milestone: RecordEntryView, t: Translator) -> Entry:
+def _make_entry(milestone: RecordEntryDetails, t: Translator) -> Entry:
     label = Markup("{}. {}").format(milestone.seq, describe_milestone(milestone, t))
     return Entry(label, note=t.moment(milestone.at))
 

@@ -14,7 +14,7 @@ from handlers.navigation import home_button
 from handlers.screen import Screen, button, compose, join_lines
 from handlers.turn import Turn
 from handlers.voting.casting.ballot import write_opening_letter
-from models.reminders.queries import own_duties
+from models.reminders.queries import load_own_duties
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period
 from models.shared.dates import end_of_day
@@ -32,7 +32,7 @@ def write_absence_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None
     if "period" in params:
         missed = datetime.fromisoformat(params["due"])
         return _offer_later_deadline(turn, params["period"], missed, absence)
-    if params.get("awaits_reply") or own_duties(turn.session, turn.me, turn.now):
+    if params.get("awaits_reply") or load_own_duties(turn.session, turn.me, turn.now):
         return compose(Layout(absence, body=warn_of_lost_input(turn.t)), ((home_button(turn.t),),))
     return None
 

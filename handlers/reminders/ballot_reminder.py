@@ -12,9 +12,9 @@ from handlers.screen import Screen, compose, join_lines, join_paragraphs
 from handlers.turn import Turn
 from handlers.voting.ballot_screens.ballot_call import render_call
 from handlers.voting.ballot_screens.choice import BallotPaper
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.duties import Duty, DutyKind
-from models.voting.queries.ballot import BallotState, RollLine, ballot_state
+from models.voting.queries.ballot import BallotState, RollLine, load_ballot
 
 
 def render_reminder_with_ballot(turn: Turn, state: view.Reminder) -> Screen:
@@ -30,7 +30,7 @@ def _find_named_ballot(turn: Turn, duty: Duty) -> BallotState | None:
     """Find the one ballot that a duty still asks for, if it is named and the reader casts it."""
     if duty.kind is not DutyKind.BALLOT or duty.about["left"] != 1:
         return None
-    ballot = ballot_state(turn.session, turn.me, duty.about["motion"], turn.now)
+    ballot = load_ballot(turn.session, turn.me, duty.about["motion"], turn.now)
     is_uncast = any(not line.voted for line in ballot.mine)
     return ballot if is_uncast and not ballot.secret else None
 
@@ -79,7 +79,7 @@ def _leave_out_objections(ballot: BallotState) -> BallotState:
 def ask_to_vote_by(turn: Turn, closes_at: datetime) -> Markup:
     """Word the first line of a vote's reminder."""
     t = turn.t
-    if local_date(closes_at) == turn.today:
+    if get_local_date(closes_at) == turn.today:
         return t("🔔 Please vote by %(time)s today", time=t.time(closes_at))
     return t("🔔 Please vote by %(when)s", when=t.moment(closes_at))
 

@@ -23,9 +23,9 @@ from handlers.year.calendar_words import format_short_date, name_calendar_step
 from models.consultation.rules.consultation import ConsultedKind
 from models.people.access import Seat
 from models.people.rules.consent import ConsentKind
-from models.reminders.duties.head_duties import Begin
+from models.reminders.duties.head_duties import StageToBegin
 from models.scoring.tables import PeriodCode
-from models.shared.dates import days_between
+from models.shared.dates import count_days_between
 from models.shared.duties import Duty, DutyKind
 from models.year.queries.calendar_state import PERIOD_OF
 from models.year.queries.conferences import CONFERENCE_OF
@@ -198,21 +198,23 @@ def _name_year_step(duty: Duty, _names: Names, t: Translator) -> Markup:
         return _name_comments(duty, t)
     if begin is None:
         return name_calendar_step(duty.about["code"], t)
-    if begin == Begin.PERIOD:
+    if begin == StageToBegin.PERIOD:
         code = _find_period_to_open(duty)
         return t(
             "Open self-scoring for %(period)s", period=period_name(code, duty.about["year"], t)
         )
-    if begin == Begin.MEETING:
+    if begin == StageToBegin.MEETING:
         return t("Call the meeting: %(step)s", step=name_calendar_step(duty.about["code"], t))
     return {
-        Begin.CLOSE: t("Close self-scoring for %(period)s", period=_name_period(duty, t)),
-        Begin.OPEN: t(
+        StageToBegin.CLOSE: t("Close self-scoring for %(period)s", period=_name_period(duty, t)),
+        StageToBegin.OPEN: t(
             "Show the units the score table for %(period)s", period=_name_period(duty, t)
         ),
-        Begin.AGREE: t("Agree on the score table for %(period)s", period=_name_period(duty, t)),
-        Begin.APPRAISE: t("Begin the appraisal: %(period)s", period=_name_period(duty, t)),
-    }[Begin(begin)]
+        StageToBegin.AGREE: t(
+            "Agree on the score table for %(period)s", period=_name_period(duty, t)
+        ),
+        StageToBegin.APPRAISE: t("Begin the appraisal: %(period)s", period=_name_period(duty, t)),
+    }[StageToBegin(begin)]
 
 
 def _find_period_to_open(duty: Duty) -> PeriodCode:
@@ -303,7 +305,11 @@ def describe_cutoff(duty: Duty, now: datetime, t: Translator) -> Markup | str:
         return t("If you have no invitation, ask the head for the venue.")
     if duty.kind is DutyKind.INVITATION and duty.until:
         return t("The meeting begins at %(when)s.", when=t.moment(duty.until))
-    if duty.kind is not DutyKind.SHEET or duty.until is None or days_between(now, duty.due_at) > 0:
+    if (
+        duty.kind is not DutyKind.SHEET
+        or duty.until is None
+        or count_days_between(now, duty.due_at) > 0
+    ):
         return ""
     return _describe_sheet_cutoff(duty, duty.until, t)
 
@@ -333,13 +339,13 @@ def _describe_sheet_cutoff(duty: Duty, until: datetime, t: Translator) -> Markup
 
 def format_duty_deadline(duty: Duty, now: datetime, t: Translator) -> Markup:
     """Format a duty's deadline and the time left; for a meeting, its start."""
-    if duty.is_late_advice(now) and duty.to_begin == Begin.CLOSE:
+    if duty.is_late_advice(now) and duty.to_begin == StageToBegin.CLOSE:
         return Markup()
     if duty.is_inquiry and duty.since:
         return t("Asked on %(day)s", day=t.day(duty.since, now))
     if duty.is_expected or duty.kind is DutyKind.MEETING:
         return _format_meeting_time(duty, now, t)
-    if duty.is_suggested and duty.to_begin == Begin.MEETING:
+    if duty.is_suggested and duty.to_begin == StageToBegin.MEETING:
         return t("Send the invitation by %(day)s if you can", day=t.day(duty.due_at, now))
     if now > duty.due_at and not (duty.is_overdue(now) or duty.is_suggested):
         return t("Due: %(when)s", when=t.moment(duty.due_at))
@@ -437,11 +443,11 @@ def _find_step_route(duty: Duty) -> tuple[str, ...]:
 
 def _find_beginning_route(duty: Duty, begin: str) -> tuple[str, ...]:
     cluster = str(duty.cluster_id)
-    if begin == Begin.PERIOD:
+    if begin == StageToBegin.PERIOD:
         return ("period.due", cluster, str(duty.about["year"]), _find_period_to_open(duty).value)
-    if begin == Begin.MEETING:
+    if begin == StageToBegin.MEETING:
         return ("meeting.new", cluster, CONFERENCE_OF[YearStep(duty.about["code"])].value)
-    if begin in (Begin.CLOSE, Begin.APPRAISE):
+    if begin in (StageToBegin.CLOSE, StageToBegin.APPRAISE):
         return ("agreeing.close", duty.ref)
     if duty.about.get("must_close"):
         return ("agreeing.close", duty.ref, "1")  # and then on to the table

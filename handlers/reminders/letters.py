@@ -16,8 +16,8 @@ from handlers.scoring.layouts import join_with_dots
 from handlers.screen import Button, Screen, join_lines
 from handlers.subject_cluster import follow_subject
 from handlers.turn import Turn
-from models.reminders.queries import own_duties
-from models.shared.dates import days_between
+from models.reminders.queries import load_own_duties
+from models.shared.dates import count_days_between
 from models.shared.duties import DutyKind
 from models.shared.refusals import Refusal
 
@@ -93,7 +93,7 @@ def _add_cluster(turn: Turn, layout: Layout, cluster_id: int | None) -> Layout:
 def _add_deadline(turn: Turn, layout: Layout, thing: str) -> Layout:
     """Add the reader's deadline for a duty, and the papers that are due on the same day."""
     t = turn.t
-    duties = own_duties(turn.session, turn.me, turn.now)
+    duties = load_own_duties(turn.session, turn.me, turn.now)
     called = (duty for duty in duties if thing in (duty.thing, f"{duty.cluster_id}/{duty.thing}"))
     if (duty := next(called, None)) is None:
         return layout
@@ -103,7 +103,8 @@ def _add_deadline(turn: Turn, layout: Layout, thing: str) -> Layout:
         name_shared_duty(other, t)
         for other in duties
         if other.kind is DutyKind.DOCUMENT and other.thing != duty.thing
-        if other.cluster_id == duty.cluster_id and days_between(duty.due_at, other.due_at) == 0
+        if other.cluster_id == duty.cluster_id
+        and count_days_between(duty.due_at, other.due_at) == 0
     )
     same_day = papers and t("Due on the same day: %(tasks)s.", tasks=papers)
     return replace(layout, body=join_lines(layout.body, same_day))

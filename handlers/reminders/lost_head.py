@@ -12,7 +12,7 @@ from handlers.screen import Screen, compose, join_lines
 from handlers.turn import Turn
 from models.people import access
 from models.people.queries.lost_people import is_head_lost
-from models.people.queries.members import list_representatives, member_units
+from models.people.queries.members import list_member_units, list_representatives
 from models.people.tables import Office
 from models.reminders.queries import load_snapshot
 
@@ -27,7 +27,7 @@ def write_lost_head_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | No
     if not is_head_lost(turn.session, seat.cluster_id, turn.today):
         return None
 
-    units = member_units(turn.session, seat.cluster_id, turn.today)
+    units = list_member_units(turn.session, seat.cluster_id, turn.today)
     unit = next(unit for unit in units if Office.HEAD in unit.offices)
     people = list_representatives(turn.session, seat.cluster_id, turn.today, unit_id=unit.unit_id)
     head = office_name(Office.HEAD, seat.cluster_kind, t)

@@ -26,7 +26,7 @@ from handlers.route import url_of
 from handlers.screen import Screen, join_lines, to_plain_text
 from handlers.turn import Turn
 from models.meetings.tables import Meeting
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.voting.queries.record import find_letter_checkpoint
 
 MAX_ALERT_LENGTH = 300
@@ -187,7 +187,9 @@ def _cut_letter(
 
 def _list_own_units(turn: Turn) -> list[str]:
     seats = turn.person.everywhere if turn.person else ()
-    units = unit_names(turn.session, [seat.unit_id for seat in seats if seat.unit_id], turn.today)
+    units = map_unit_names(
+        turn.session, [seat.unit_id for seat in seats if seat.unit_id], turn.today
+    )
     return [name for names in units.values() for name in names]
 
 

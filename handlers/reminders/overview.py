@@ -17,7 +17,7 @@ from handlers.screen import Button, Screen, button, join_lines
 from handlers.turn import Turn
 from models.people import access
 from models.people.access import Right
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.people.queries.zalo_group import GROUP_INVITATION, load_group
 from models.reminders.overview import ReminderOverview, load_reminder_overview
 from models.reminders.plan import plan_state
@@ -63,7 +63,7 @@ def get_selected_cluster(turn: Turn) -> int:
 def _map_named_units(turn: Turn, overview: ReminderOverview) -> dict[int, str]:
     requested = (*overview.ordered, *overview.ordered_by_others)
     unit_ids = {unit for x in requested if x.addressees for unit in x.addressees.units}
-    names = unit_names(turn.session, sorted(unit_ids), turn.today)
+    names = map_unit_names(turn.session, sorted(unit_ids), turn.today)
     return {unit_id: short_name for unit_id, (_, short_name) in names.items()}
 
 
@@ -98,7 +98,7 @@ def list_single_reminders(turn: Turn, cluster_id: int, page: PageNumber = 0) -> 
     """List the reminders that the reader can cancel, and for an office the planned ones too."""
     pending = list_pending_reminders(turn.session, turn.me.person_id, turn.now)
     requested = [_offer_cancelling(turn, reminder, pending) for reminder in pending]
-    if access.may(turn.me, cluster_id, Right.REMIND):
+    if access.holds_right(turn.me, cluster_id, Right.REMIND):
         state = plan_state(turn.session, turn.me, cluster_id, turn.now, foresees=True)
         return plan_view.render_reminder_plan(state, page, turn.now, turn.t, requested)
     if not requested:

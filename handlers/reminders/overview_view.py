@@ -43,7 +43,7 @@ from models.reminders.requested import UNDATED, Addressees, PendingReminder
 from models.reminders.rules.schedule import USUAL
 from models.reminders.rules.timing import Rhythm
 from models.scoring.tables import PeriodCode
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.duties import DutyKind
 
 LONGEST_CARD = 1700
@@ -88,7 +88,7 @@ class _Wording:
 
     def format_date(self, at: datetime) -> str:
         """Format a date, with its year unless that is the present one."""
-        is_this_year = local_date(at).year == local_date(self.now).year
+        is_this_year = get_local_date(at).year == get_local_date(self.now).year
         return self.t.short_date(at) if is_this_year else self.t.date(at)
 
     def join_days(self, moments: Sequence[datetime], usual_time: str) -> str:
@@ -96,10 +96,10 @@ class _Wording:
         t = self.t
         days = []
         for at, following in zip(moments, (*moments[1:], None), strict=False):
-            day = local_date(at)
+            day = get_local_date(at)
             if t.time(at) != usual_time:
                 days.append(f"{self.format_date(at)} ({t.time(at)})")
-            elif following and local_date(following).replace(day=1) == day.replace(day=1):
+            elif following and get_local_date(following).replace(day=1) == day.replace(day=1):
                 days.append(t.pick(f"{day.day:02}", str(day.day)))
             else:
                 days.append(self.format_date(at))

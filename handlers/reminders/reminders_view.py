@@ -35,11 +35,11 @@ from handlers.screen import (
 )
 from handlers.year.calendar_words import describe_step_task
 from handlers.year.layout_parts import join_parts
-from models.reminders.duties.head_duties import Begin
+from models.reminders.duties.head_duties import StageToBegin
 from models.reminders.rules.group_reminders import is_public
 from models.reminders.rules.plan import ReminderItem, find_most_urgent_tone, sort_by_urgency
 from models.reminders.rules.schedule import SNOOZE_HOURS, Tone, find_next_morning
-from models.shared.dates import ZONE, days_between
+from models.shared.dates import ZONE, count_days_between
 from models.shared.duties import Duty, DutyKind
 from models.year.rules.steps import YearStep
 
@@ -224,7 +224,7 @@ def _warn_of_left_out(duty: Duty, names: Names, t: Translator) -> Markup:
 def _explain_early_day(state: Reminder, now: datetime, t: Translator) -> Markup:
     """Say why a reminder comes before the day that the head has chosen for it."""
     slot = state.items[0].slot
-    if slot.day_off is None or state.sender or days_between(slot.at, now):
+    if slot.day_off is None or state.sender or count_days_between(slot.at, now):
         return Markup()
     return t("This comes early, because %(day)s is a day off.", day=t.day(slot.day_off, now))
 
@@ -250,13 +250,13 @@ def _explain_duty(duty: Duty, t: Translator) -> str:
 
 
 def _explain_beginning(duty: Duty, t: Translator) -> str:
-    if duty.to_begin == Begin.CLOSE and duty.is_done_by_vote:
+    if duty.to_begin == StageToBegin.CLOSE and duty.is_done_by_vote:
         return t("The appraisal comes next. To vote on the scores without one, send /vote.")
-    if duty.to_begin == Begin.OPEN and duty.is_done_by_vote:
+    if duty.to_begin == StageToBegin.OPEN and duty.is_done_by_vote:
         return t("The units see the table once you open it, or put it to the vote.")
-    if duty.to_begin == Begin.APPRAISE:
+    if duty.to_begin == StageToBegin.APPRAISE:
         return t("The sheets have not been appraised. A cluster may do without an appraisal.")
-    if duty.to_begin == Begin.MEETING and duty.until:
+    if duty.to_begin == StageToBegin.MEETING and duty.until:
         return t(
             "The meeting is planned for %(day)s. Invitations that you have sent another way need "
             "not be sent again.",

@@ -28,9 +28,9 @@ from models.people.queries.delivery_settings import (
     is_anybody_only_notified,
     is_reached,
 )
-from models.people.queries.members import list_representatives, member_units, unit_names
+from models.people.queries.members import list_member_units, list_representatives, map_unit_names
 from models.reminders.actions import requested as act
-from models.reminders.queries import list_all_duties, load_snapshots, own_duties
+from models.reminders.queries import list_all_duties, load_own_duties, load_snapshots
 from models.reminders.requested import (
     UNDATED,
     Addressees,
@@ -38,7 +38,7 @@ from models.reminders.requested import (
     PendingReminder,
 )
 from models.reminders.rules.timing import Rhythm, Timing, restore_timing
-from models.shared.dates import days_between
+from models.shared.dates import count_days_between
 from models.shared.duties import DutyKind
 from models.shared.text import fold_text
 from models.year.queries.named_reviews import load_review_date
@@ -117,7 +117,7 @@ def make_list_button(turn: Turn) -> Button:
 
 def join_unit_names(turn: Turn, unit_ids: Iterable[int]) -> str:
     """List the short names of units."""
-    names = unit_names(turn.session, sorted(unit_ids), turn.today)
+    names = map_unit_names(turn.session, sorted(unit_ids), turn.today)
     return ", ".join(short_name for _, short_name in names.values())
 
 
@@ -194,7 +194,7 @@ def warn_of_delivery(turn: Turn, addressees: Addressees, at: datetime) -> Markup
     t = turn.t
     cluster_id = addressees.cluster
     book = load_snapshots(turn.session, [cluster_id], turn.now)[cluster_id]
-    members = member_units(turn.session, cluster_id, turn.today)
+    members = list_member_units(turn.session, cluster_id, turn.today)
     units = set(addressees.units or (unit.unit_id for unit in members))
     if addressees.things:
         owing = {duty.unit_id for duty in book.duties if duty.thing in addressees.things}
@@ -259,10 +259,10 @@ def write_own_reminder(turn: Turn, params: Mapping[str, Any]) -> Screen:
     lines = [quote(params["text"])]
     rows = [make_home_row(t)]
     written = datetime.fromisoformat(params.get("written", turn.now.isoformat()))
-    if days_between(written, turn.now):  # her “mai” counts from that day
+    if count_days_between(written, turn.now):  # her “mai” counts from that day
         lines.append(t("You set this on %(day)s.", day=t.day(written, turn.now)))
     if _ABOUT_SHEET.search(fold_text(params["text"])):
-        duties = own_duties(turn.session, turn.me, turn.now)
+        duties = load_own_duties(turn.session, turn.me, turn.now)
         if sheet := next((duty for duty in duties if duty.kind is DutyKind.SHEET), None):
             lines += [name_shared_duty(sheet, t), format_duty_deadline(sheet, turn.now, t)]
             rows.insert(0, (make_duty_button(sheet, NO_NAMES, t, first=True),))

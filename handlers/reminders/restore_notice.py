@@ -80,7 +80,7 @@ def _name_chats(turn: Turn) -> list[str]:
 def _offer_people(turn: Turn) -> Button | None:
     """Return the button to the people for whom the reader answers; None if she leads nobody."""
     for seat in turn.me.seats:
-        if access.may(turn.me, seat.cluster_id, Right.INVITE):
+        if access.holds_right(turn.me, seat.cluster_id, Right.INVITE):
             return button(turn.t("Units and people"), "people.show", seat.cluster_id)
     for seat in turn.me.seats:
         if seat.role == Role.LEADER:

@@ -28,9 +28,9 @@ from models.reminders.rules.plan import Planned
 from models.reminders.rules.schedule import (
     USUAL,
     ReminderSchedule,
+    change_hour,
+    choose_days,
     read_days,
-    with_chosen_days,
-    with_hour,
 )
 from models.shared.duties import DutyKind
 from models.shared.refusals import UnknownButton
@@ -63,16 +63,16 @@ class ScheduleChange:
     def apply(self, schedule: ReminderSchedule) -> ReminderSchedule:
         """Return a schedule with this change. Raises UnknownButton for an hour out of range."""
         if self.days:
-            schedule = with_chosen_days(schedule, self.days, USUAL[self.kind])
+            schedule = choose_days(schedule, self.days, USUAL[self.kind])
         if self.hour:
-            schedule = with_hour(schedule, self.hour)
+            schedule = change_hour(schedule, self.hour)
         return schedule
 
 
 @on.show(PROPOSAL_ROUTE)
 def propose_change(turn: Turn, cluster_id: int, kind: DutyKind, days: str, hour: int) -> Screen:
     """Read a change back, with the dates that it would give. Nothing is saved yet."""
-    access.require(turn.me, cluster_id, Right.RUN)
+    access.require_right(turn.me, cluster_id, Right.RUN)
     t = turn.t
     change = ScheduleChange.unpack(kind, days, hour)
     schedule = change.apply(load_reminder_schedule(turn.session, cluster_id, kind))

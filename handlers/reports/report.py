@@ -14,7 +14,7 @@ from handlers.reports.report_form import REPORT
 from handlers.reports.report_paper import render_unit_report
 from handlers.screen import File, Screen, join_lines
 from handlers.turn import Turn
-from models.people.access import Right, may
+from models.people.access import Right, holds_right
 from models.people.refusals import NotForYou
 from models.pledges.queries.goal import count_unreported_targets, load_goals
 from models.reminders.actions.schedules import remind_now
@@ -25,16 +25,16 @@ from models.reports.actions import report as act
 from models.reports.queries.report import Reports, ReportState, load_reports
 from models.scoring.tables import REVIEWS, PeriodCode
 from models.shared.refusals import Refusal, UnknownButton
-from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar import load_year_calendar
 from models.year.queries.calendar_state import STEP_OF, StepState
-from models.year.queries.half_years import Half
+from models.year.queries.half_years import HalfYear
 
 
-def _check_half(turn: Turn, cluster_id: int, year: int, code: PeriodCode) -> Half:
+def _check_half(turn: Turn, cluster_id: int, year: int, code: PeriodCode) -> HalfYear:
     """Return a review of the person's cluster; refuse one beyond last year and next year."""
     if abs(year - turn.this_year(cluster_id)) > 1 or code not in REVIEWS:
         raise UnknownButton
-    return Half(cluster_id, year, code)
+    return HalfYear(cluster_id, year, code)
 
 
 def _load_reports(turn: Turn, cluster_id: int, year: int, code: PeriodCode) -> Reports:
@@ -43,8 +43,8 @@ def _load_reports(turn: Turn, cluster_id: int, year: int, code: PeriodCode) -> R
     )
 
 
-def _load_step(turn: Turn, half: Half) -> StepState:
-    calendar = year_calendar(turn.session, half.cluster_id, half.year, turn.now)
+def _load_step(turn: Turn, half: HalfYear) -> StepState:
+    calendar = load_year_calendar(turn.session, half.cluster_id, half.year, turn.now)
     return calendar.state(STEP_OF[half.code])
 
 
@@ -69,7 +69,7 @@ def list_reports(
     overview = _load_reports(turn, cluster_id, year, code)
     if not overview.may_see:
         raise NotForYou
-    is_head = may(turn.me, cluster_id, Right.RUN, year)
+    is_head = holds_right(turn.me, cluster_id, Right.RUN, year)
     late = _count_remindable(turn, overview.half) if is_head else 0
     step = _load_step(turn, overview.half)
     return view.render_report_list(
@@ -84,7 +84,7 @@ def list_reports(
     )
 
 
-def _count_remindable(turn: Turn, half: Half) -> int:
+def _count_remindable(turn: Turn, half: HalfYear) -> int:
     """Count the units that can be reminded of their report."""
     subject = make_duty_subject(half.year, half.code)
     book = load_snapshots(turn.session, [half.cluster_id], turn.now)[half.cluster_id]
@@ -285,7 +285,7 @@ def export_report(turn: Turn, cluster_id: int, year: int, code: PeriodCode, unit
     """Send the written report as a Word file, to be signed."""
     overview = _load_reports(turn, cluster_id, year, code)
     report = overview.unit(unit_id)
-    period = name_period_in_file(Half(cluster_id, year, code), turn.t.year_kind)
+    period = name_period_in_file(HalfYear(cluster_id, year, code), turn.t.year_kind)
     name = build_file_name("bao-cao", report.unit_name, period, "docx")
     paper_t = in_cluster_language(turn, cluster_id).t
     file = File(name, partial(render_unit_report, report, paper_t))

@@ -5,11 +5,11 @@ from datetime import datetime
 from handlers.forms import Field, Form
 from handlers.i18n import N_
 from models.reports.rules import PART_AT_MOST, Words
-from models.shared.text import many_lines
+from models.shared.text import clean_lines
 
 
 def _read_part(text: str, _words: Words, _now: datetime) -> str:
-    return many_lines(text, PART_AT_MOST)
+    return clean_lines(text, PART_AT_MOST)
 
 
 REPORT = Form[Words](

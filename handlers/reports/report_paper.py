@@ -10,12 +10,12 @@ from handlers.reports.report_view import list_known_facts
 from handlers.screen import to_plain_text
 from handlers.year.report_names import CODE, format_report_subject
 from models.reports.queries.report import ReportState
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 
 
 def render_unit_report(report: ReportState, t: Translator) -> bytes:
     """Render the unit's recorded facts and its written parts; dots stand for an empty part."""
-    day = local_date(report.at) if report.at else None
+    day = get_local_date(report.at) if report.at else None
     head = Letterhead(report.unit_name, sign=CODE, dated=day)
     subject_line = format_report_subject(report.half, t)
     paper = Official(subject_line, report.unit_name)

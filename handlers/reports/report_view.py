@@ -21,8 +21,8 @@ from models.pledges.queries.goal import Goal
 from models.reports.queries.report import Reports, ReportState, UnitFacts
 from models.reports.rules import PART_AT_MOST
 from models.scoring.tables import SheetState
-from models.shared.topic_names import cluster_topic
-from models.year.queries.half_years import Half
+from models.shared.topic_names import make_cluster_topic
+from models.year.queries.half_years import HalfYear
 
 PART_PAGE_LENGTH = 3000
 """Characters of a part on one screen."""
@@ -30,9 +30,9 @@ MOVEMENTS_SHOWN = 4
 UNITS_SHOWN = 12
 
 
-def make_topic(half: Half) -> str:
+def make_topic(half: HalfYear) -> str:
     """Return the topic of the screens about these reports."""
-    return cluster_topic(half.cluster_id)
+    return make_cluster_topic(half.cluster_id)
 
 
 def list_known_facts(known: UnitFacts, t: Translator) -> list[Markup]:

@@ -10,7 +10,7 @@ from handlers.formatting import address_as_comrade, name_with_number, period_of
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, warn
 from handlers.screen import Screen, to_plain_text
-from models.criteria.queries import Loaded
+from models.criteria.queries import LoadedCriteria
 from models.criteria.rules.table import Item
 from models.scoring.queries.period import PeriodState
 from models.scoring.queries.sheets.sheet import SheetStatus
@@ -29,7 +29,7 @@ def name_item(item: Item, t: Translator, limit: int = 80) -> str:
     return to_plain_text(name_with_number(item, t.pick(item.name_vi, item.name_en)), limit)
 
 
-def name_row(table: Loaded, item: Item, t: Translator) -> str:
+def name_row(table: LoadedCriteria, item: Item, t: Translator) -> str:
     """Return an item's number and name as they stand in the list of its part."""
     name = t.pick(item.name_vi, item.name_en)
     return to_plain_text(f"{table.write_row_number(item.code)}. {name}", 80)

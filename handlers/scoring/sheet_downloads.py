@@ -12,7 +12,7 @@ from handlers.scoring.sheets.sheet import load_readable_sheet, show_sheet
 from handlers.screen import File, Screen
 from handlers.turn import Turn
 from models.people.access import speaks_for
-from models.scoring.queries.sheets.sheet import SheetView
+from models.scoring.queries.sheets.sheet import SheetDetails
 
 
 @on.show("sheet.paper", needs="file")
@@ -22,7 +22,7 @@ def export_pdf(turn: Turn, sheet_id: int) -> Screen:
     return _show_origin(turn, sheet).with_files(make_sheet_pdf(turn, sheet))
 
 
-def make_sheet_pdf(turn: Turn, sheet: SheetView) -> File:
+def make_sheet_pdf(turn: Turn, sheet: SheetDetails) -> File:
     """Return a sheet as a PDF that is rendered later."""
     turn = in_cluster_language(turn, sheet.status.period.cluster_id)
     return File(_name_file(turn, sheet, "pdf"), partial(build_sheet_pdf, sheet, turn.t, turn.now))
@@ -38,14 +38,16 @@ def export_picture(turn: Turn, sheet_id: int) -> Screen:
     )
 
 
-def _show_origin(turn: Turn, sheet: SheetView) -> Screen:
+def _show_origin(turn: Turn, sheet: SheetDetails) -> Screen:
     """Show the screen that offered the file: the unit's own sheet, or its sheet on the board."""
     period = sheet.status.period
-    if speaks_for(turn.me.for_period(period.period_id), period.cluster_id, sheet.status.unit_id):
+    if speaks_for(
+        turn.me.add_period_seats(period.period_id), period.cluster_id, sheet.status.unit_id
+    ):
         return show_sheet(turn, sheet.status.sheet_id)
     return progress_board.show_sheet(turn, sheet.status.sheet_id, 0)
 
 
-def _name_file(turn: Turn, sheet: SheetView, suffix: str) -> str:
+def _name_file(turn: Turn, sheet: SheetDetails, suffix: str) -> str:
     period = name_period_in_file(sheet.status.period, turn.t.year_kind)
     return build_file_name("bang-tu-cham-diem", sheet.status.unit_name, period, suffix)

@@ -15,7 +15,7 @@ from handlers.sheet_messages.files import ITEM_HANDLERS, WORKBOOK_HANDLER
 from handlers.sheet_messages.message import Destination, Handling, SentFile, ShownScreen
 from handlers.turn import Turn
 from models.shared.refusals import FileKindUnknown
-from models.shared.topic_names import sheet_topic
+from models.shared.topic_names import make_sheet_topic
 
 EVIDENCE_HANDLERS = tuple(name for name in on.FILES if on.is_accepted_by(name, "evidence"))
 """If one of these is sent the unit's own filled-in workbook, it is imported instead."""
@@ -63,7 +63,7 @@ def deliver_upload(
         turn,
         sheet_id,
         take,
-        is_on_screen=bool(shown.takes) or shown.topic == sheet_topic(sheet_id),
+        is_on_screen=bool(shown.takes) or shown.topic == make_sheet_topic(sheet_id),
         is_one_of_many=file.is_of_album,
     )
 

@@ -19,7 +19,7 @@ from handlers.sheet_messages.message import (
 )
 from handlers.sheet_messages.texts import find_text_destination
 from handlers.turn import Turn
-from models.scoring.queries.sheets.sheet import SheetView
+from models.scoring.queries.sheets.sheet import SheetDetails
 from models.scoring.rules.typed_figures import rewrite_colon_pairs, split_figure_list
 
 
@@ -77,7 +77,7 @@ def _find_listed_item(shown: ShownScreen) -> int | None:
     return 0 if shown.route.startswith(("sheet.show:", "sheet.check:")) else None
 
 
-def _fills_one_list(sheet: SheetView, listed: int, text: str) -> bool:
+def _fills_one_list(sheet: SheetDetails, listed: int, text: str) -> bool:
     """Say whether a column has no empty cell, and fits the list on screen but not the table."""
     page = find_listed_page(sheet, listed)
     if page is None or not all(map(str.strip, text.strip().splitlines())):

@@ -27,11 +27,11 @@ from handlers.turn import Turn
 from models.criteria.rules.partial_answers import read_lone_amount
 from models.criteria.rules.sentence_answers.answers import is_bare_answer
 from models.scoring.queries.sheets.evidence import list_evidence_pieces
-from models.scoring.queries.sheets.sheet import SheetView
+from models.scoring.queries.sheets.sheet import SheetDetails
 from models.scoring.rules.captions import list_caption_items, read_coded_caption
 from models.scoring.rules.item_mentions import describes_subject
 from models.shared.refusals import Refusal
-from models.shared.topic_names import sheet_topic
+from models.shared.topic_names import make_sheet_topic
 
 FOLLOWS_ANSWER_FOR = timedelta(hours=2)
 """For so long after an answer or its last photo, a photo is taken to prove that item."""
@@ -117,7 +117,7 @@ def _heed_words(turn: Turn, shown: ShownScreen, file: SentFile) -> Destination |
     )
 
 
-def _has_own_subject(turn: Turn, sheet: SheetView, code: str, caption: str) -> bool:
+def _has_own_subject(turn: Turn, sheet: SheetDetails, code: str, caption: str) -> bool:
     """Say whether a caption does more than repeat the last one, or give an item's result."""
     state = sheet.items[code]
     if is_bare_answer(state.item, caption):
@@ -136,7 +136,7 @@ def _read_placed_id(shown: ShownScreen) -> int:
     return int(unpack(shown.takes)[1][3]) if is_following else 0
 
 
-def _direct_to_item(turn: Turn, sheet: SheetView, code: str, caption: str) -> Destination:
+def _direct_to_item(turn: Turn, sheet: SheetDetails, code: str, caption: str) -> Destination:
     """Direct a file to an item's evidence or explanation. Raises Refusal if both are closed."""
     sheet_id = sheet.status.sheet_id
     number = sheet.loaded.number_of[code]
@@ -148,7 +148,7 @@ def _direct_to_item(turn: Turn, sheet: SheetView, code: str, caption: str) -> De
 
 
 def _direct_beside_explanation(
-    turn: Turn, shown: ShownScreen, sheet: SheetView, caption: str
+    turn: Turn, shown: ShownScreen, sheet: SheetDetails, caption: str
 ) -> Destination | None:
     """Direct a file to a named item that can be explained.
 
@@ -235,13 +235,13 @@ def _direct_to_own_sheet(turn: Turn, shown: ShownScreen, file: SentFile) -> Dest
             return _direct_to_item(turn, sheet, code, file.caption)
 
     sheet_id = file_targets.find_sheet_for_file(turn, shown.topic)
-    is_sheet_shown = sheet_id is not None and shown.topic == sheet_topic(sheet_id)
+    is_sheet_shown = sheet_id is not None and shown.topic == make_sheet_topic(sheet_id)
     if file.is_document and may_send_criteria(turn) and not is_sheet_shown:
         return Destination(Handling.READ_BACK, WORKBOOK_HANDLER, file.caption)
     return _ask_what_it_is(turn, shown, file, sheet_id)
 
 
-def _takes_files(turn: Turn, sheet: SheetView, code: str) -> bool:
+def _takes_files(turn: Turn, sheet: SheetDetails, code: str) -> bool:
     return sheet.takes_evidence(code) or code in file_targets.find_questioned_items(turn, sheet)
 
 
@@ -254,6 +254,6 @@ def _ask_what_it_is(
     return Destination(Handling.OFFER, UNASSIGNED_FILE_HANDLER, file.caption, sheet_id)
 
 
-def _load_shown_item(turn: Turn, sheet_id: int, number: int) -> tuple[SheetView, str]:
+def _load_shown_item(turn: Turn, sheet_id: int, number: int) -> tuple[SheetDetails, str]:
     sheet = load_sheet(turn, sheet_id)
     return sheet, get_item_code(sheet, number)

@@ -15,7 +15,7 @@ from handlers.screen import Screen
 from handlers.sheet_messages.message import Destination, Handling, ShownScreen, is_sheet_field
 from handlers.turn import Turn
 from models.shared.refusals import Refusal
-from models.shared.topic_names import read_topic_id, sheet_topic
+from models.shared.topic_names import make_sheet_topic, read_topic_id
 
 _PASTE_HANDLER = "workbook.paste"
 _UNFINISHED_FIGURE = re.compile(r"[0-9][.,]")
@@ -69,7 +69,7 @@ def _awaits_figures(paste: KeptPaste, text: str) -> bool:
 def _find_sheet_of_table(turn: Turn, shown: ShownScreen, text: str) -> int | None:
     """Return the unit's open sheet, or its closed one on screen, if a text is a copy of it."""
     sheet_id = file_targets.find_open_sheet(turn, shown.topic)
-    sheet_id = sheet_id or read_topic_id(shown.topic, sheet_topic)
+    sheet_id = sheet_id or read_topic_id(shown.topic, make_sheet_topic)
     if sheet_id is None:
         return None
     try:

@@ -21,7 +21,7 @@ from handlers.sheet_messages.files import EVIDENCE_HANDLER
 from handlers.sheet_messages.message import Destination, SentFile, ShownScreen
 from handlers.turn import Turn
 from models.shared.text import fold_text
-from models.shared.topic_names import read_topic_id, sheet_topic
+from models.shared.topic_names import make_sheet_topic, read_topic_id
 from models.shared.vocabulary import ENDING
 
 _DETOURS = ("evidence.where", "evidence.describe", "filing.where", "filing.parts")
@@ -85,7 +85,7 @@ def _confirm_rest_of_album(turn: Turn, reply: Screen, album: str) -> Screen:
 
     Zalo needs none of this: it sends all of an album's receipts as one message.
     """
-    sheet_id = read_topic_id(reply.topic, sheet_topic)
+    sheet_id = read_topic_id(reply.topic, make_sheet_topic)
     if sheet_id is None:
         return reply
     codes = list_album_codes(turn, sheet_id, album)

@@ -23,7 +23,7 @@ from handlers.sheet_messages.message import (
 )
 from handlers.turn import Turn
 from models.scoring.rules.evidence import names_document, reads_as_link
-from models.shared.topic_names import sheet_topic
+from models.shared.topic_names import make_sheet_topic
 
 _TAKE_LINES = (SHEET_FIELD, "evidence.typed", "filing.typed")
 """Questions at which `3=95` can only be meant for the sheet."""
@@ -96,7 +96,7 @@ def _direct_lines_to_sheet(turn: Turn, shown: ShownScreen, text: str) -> Destina
         lines = {key.casefold(): f"{key}={value}" for key, value in answers}
         return Destination(Handling.READ_BACK, SHEET_FIELD, "\n".join(lines.values()), sheet_id)
 
-    is_at_sheet = is_own_sheet_route(shown.route) and shown.topic == sheet_topic(sheet_id)
+    is_at_sheet = is_own_sheet_route(shown.route) and shown.topic == make_sheet_topic(sheet_id)
     is_sure = is_at_sheet or (turn.by_zalo and _concerns_no_other_unit(turn, shown))
     handling = Handling.ANSWER if is_sure else Handling.READ_BACK
     return Destination(handling, SHEET_FIELD, text, sheet_id)

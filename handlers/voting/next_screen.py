@@ -25,24 +25,24 @@ from models.people.tables import Role
 from models.voting.actions.interruptions import choose_new_end
 from models.voting.actions.open_votes import is_reminded_lately
 from models.voting.queries.agenda import is_running
-from models.voting.queries.ballot import ballot_state, votes_to_cast
+from models.voting.queries.ballot import list_votes_to_cast, load_ballot
 from models.voting.queries.due_decisions import classify_decision
 from models.voting.queries.interruptions import list_interrupted_together
 from models.voting.queries.last_call import add_last_call, takes_last_call
-from models.voting.queries.motion import may_in_session, motion_for, session_for
+from models.voting.queries.motion import load_motion, load_session, may_in_session
 from models.voting.queries.open_votes import (
     VoteProgress,
     list_finished_votes,
     load_session_progress,
     load_vote_board,
 )
-from models.voting.queries.results import result_for, session_results
+from models.voting.queries.results import load_result, load_results_of_session
 from models.voting.tables import Motion, MotionState, ReviewSession
 
 
 def find_chair_screen(turn: Turn, session_id: int, receipt: Markup = NO_WORDS) -> Screen | None:
     """Return the chair's screen if the reader is chairing this session's meeting now."""
-    review = session_for(turn.session, turn.me, session_id)
+    review = load_session(turn.session, turn.me, session_id)
     if review.meeting_id is None or not may_in_session(turn.me, review, Right.RUN):
         return None
     meeting = turn.session.get_one(Meeting, review.meeting_id)
@@ -51,7 +51,7 @@ def find_chair_screen(turn: Turn, session_id: int, receipt: Markup = NO_WORDS) -
 
 def follow_vote(turn: Turn, motion_id: int) -> Screen:
     """Show the chair's screen during a meeting, and otherwise the vote."""
-    session_id = motion_for(turn.session, turn.me, motion_id).session_id
+    session_id = load_motion(turn.session, turn.me, motion_id).session_id
     return find_chair_screen(turn, session_id) or show_vote(turn, motion_id)
 
 
@@ -83,7 +83,7 @@ def show_vote(turn: Turn, motion_id: int) -> Screen:
     state = load_vote_board(turn.session, turn.me, motion_id, turn.now)
     vote = state.progress
     if not vote.is_open:
-        result = result_for(turn.session, turn.me, motion_id)
+        result = load_result(turn.session, turn.me, motion_id)
         ended = progress_view.render_ended_vote(state, turn.t, result)
         ended = add_count_receipt(turn, add_consequences(turn, ended, motion_id), result)
         return _offer_next_count(turn, ended, vote.session_id) if state.may_run else ended
@@ -101,10 +101,10 @@ def show_vote(turn: Turn, motion_id: int) -> Screen:
         state, turn.now, turn.t, is_reminded=is_reminded, by_zalo=turn.by_zalo
     )
     if state.may_run:
-        ballot = ballot_state(turn.session, turn.me, motion_id, turn.now)
+        ballot = load_ballot(turn.session, turn.me, motion_id, turn.now)
         # At a meeting the chair's screen asks for her vote, and this one only repeats it.
         is_shown = not state.at_meeting or any(line.has_own_vote for line in ballot.mine)
-        if is_shown and votes_to_cast([ballot], turn.now):
+        if is_shown and list_votes_to_cast([ballot], turn.now):
             screen = add_own_ballot(turn, screen, ballot)
     return (
         replace(screen, table=progress_view.tabulate_turnout(state, turn.t))
@@ -125,7 +125,7 @@ def _offer_next_count(turn: Turn, result: Screen, session_id: int) -> Screen:
 
 def ask_about_interrupted_votes(turn: Turn, motion_id: int) -> Screen | None:
     """Ask the head about the held or restored votes of this one's opening; None if it has none."""
-    motion = motion_for(turn.session, turn.me, motion_id, Right.RUN)
+    motion = load_motion(turn.session, turn.me, motion_id, Right.RUN)
     motions = list_interrupted_together(turn.session, motion)
     if not motions:
         return None
@@ -171,7 +171,7 @@ def _show_last_results(turn: Turn, session_id: int, votes: Sequence[VoteProgress
     last = max(votes, key=lambda vote: (vote.closed_at, vote.opening))
     if classify_decision(turn.session.get_one(Motion, last.motion_id)) is None:
         return None
-    results = session_results(turn.session, turn.me, session_id)
+    results = load_results_of_session(turn.session, turn.me, session_id)
     openings = {vote.opening for vote in votes if vote.closed_at == last.closed_at}
     together = [result for result in results.results if result.opening in openings]
     screen = render_results_letter(results, together, turn.t)

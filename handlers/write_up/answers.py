@@ -16,17 +16,17 @@ from models.honours.rules.honour_plan import LEVELS
 from models.meetings.rules import NAME_LIMIT, PLACE_LIMIT
 from models.people.queries.members import list_representatives
 from models.people.tables import Role
-from models.pledges.queries.agreement import first_draft
+from models.pledges.queries.agreement import load_first_draft
 from models.pledges.rules.agreement import read_contents
-from models.shared.dates import local_date, parse_past_day, read_hour
+from models.shared.dates import get_local_date, parse_past_day, read_hour
 from models.shared.name_parsing import strip_name_courtesies
 from models.shared.refusals import DateInFuture, UnknownButton
-from models.shared.text import checked_reason, one_line
-from models.voting.actions.write_up.recorder import rehearse
+from models.shared.text import clean_line, require_reason
+from models.voting.actions.write_up.recorder import rehearse_changes
 from models.voting.actions.write_up.recording import present_table
 from models.voting.refusals import ChoiceNotRead, ContentsNeeded, HonoursNotRead, PointsNotRead
 from models.voting.rules.write_up import ELECTIONS, HallMatter, PointChange, Way, WriteUp, name_vote
-from models.year.rules.steps import USUAL_HOUR, at_hour
+from models.year.rules.steps import USUAL_HOUR, make_moment_at_hour
 
 ALL = "-"
 """The subject of a question that is not about one matter or vote."""
@@ -58,9 +58,9 @@ class Question(NamedTuple):
 
 
 def _read_start(text: str, _draft: WriteUp, now: datetime) -> datetime:
-    day = parse_past_day(text, local_date(now))
+    day = parse_past_day(text, get_local_date(now))
     hour = read_hour(text)
-    start = at_hour(day, (hour and hour.to_time()) or USUAL_HOUR)
+    start = make_moment_at_hour(day, (hour and hour.to_time()) or USUAL_HOUR)
     if start > now:
         raise DateInFuture(day)
     return start
@@ -79,7 +79,7 @@ DETAILS = Form[WriteUp](
     Field(
         Topic.CHAIR,
         N_("Who chaired, and signs the papers? For example: Nguyễn Văn An, Giám đốc"),
-        lambda text, _draft, _now: one_line(strip_name_courtesies(text), NAME_LIMIT),
+        lambda text, _draft, _now: clean_line(strip_name_courtesies(text), NAME_LIMIT),
         N_("Chaired by"),
     ),
     Field(
@@ -169,7 +169,7 @@ def find_leader(meeting: PastMeeting) -> str:
 
 def suggest_contents(meeting: PastMeeting) -> str:
     """Return the text that a new agreement starts from, as it would be typed."""
-    items = first_draft(meeting.turn.session, meeting.cluster.id, meeting.agreement_year)
+    items = load_first_draft(meeting.turn.session, meeting.cluster.id, meeting.agreement_year)
     rows = ((x.text, x.measure, x.plan) if x.measure or x.plan else (x.text,) for x in items)
     return "\n".join(" | ".join(row) for row in rows)
 
@@ -313,7 +313,7 @@ def change_points(meeting: PastMeeting, text: str) -> PastMeeting:
         raise HonoursNotRead
 
     changes = {(change.sheet_id, change.code): change for change in meeting.draft.changes}
-    with rehearse(turn.session):
+    with rehearse_changes(turn.session):
         present_table(meeting.recorder, period, meeting.draft)
         for line in filter(str.strip, text.splitlines()):
             sentence = read_score_sentence(Facts(turn), line, period.id)
@@ -323,7 +323,7 @@ def change_points(meeting: PastMeeting, text: str) -> PastMeeting:
             sentence.refuse_further_changes()
             key = (sentence.opened.sheet.id, change.judged.item.code)
             changes[key] = PointChange(
-                *key, change.ruling.value, checked_reason(change.ruling.reason)
+                *key, change.ruling.value, require_reason(change.ruling.reason)
             )
     return meeting.amend(changes=tuple(changes.values()))
 

@@ -31,7 +31,7 @@ from models.scoring.access import forget_sheets
 from models.shared.refusals import Refusal
 from models.shared.savepoint import open_savepoint
 from models.voting.actions.write_up.closing import awaits_entry
-from models.voting.actions.write_up.recorder import rehearse
+from models.voting.actions.write_up.recorder import rehearse_changes
 from models.voting.actions.write_up.recording import record_write_up
 from models.voting.queries.decision_obstacles import Obstacle, find_obstacle
 from models.voting.queries.due_decisions import ReviewState
@@ -78,7 +78,7 @@ def _go_on(past: PastMeeting) -> Screen:
     if signing and not past.final_draft.needs_figures:
         return ask_question(past, signing)
     try:
-        with rehearse(past.turn.session):
+        with rehearse_changes(past.turn.session):
             meeting = record_write_up(past.recorder, past.occasion, past.final_draft)
             lines = describe_recording(past, meeting)
     except FiguresNeeded as needed:

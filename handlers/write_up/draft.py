@@ -15,23 +15,23 @@ from handlers.scoring.score_table.stage_changes import load_scores
 from handlers.turn import Turn
 from handlers.voting.wording.motion_words import make_cluster_wording
 from models.honours.queries.honour_plan import HonourPlan
-from models.meetings.queries.meeting import invited_ids
+from models.meetings.queries.meeting import list_invited_ids
 from models.meetings.queries.past_meeting import Occasion, find_meeting_to_write_up
 from models.meetings.tables import REVIEWED, Meeting, MeetingKind, has_current_roll, is_written_up
-from models.people.access import Right, may
-from models.people.queries.members import MemberUnit, member_units
+from models.people.access import Right, holds_right
+from models.people.queries.members import MemberUnit, list_member_units
 from models.people.tables import Cluster
 from models.pledges.queries.agreement import (
     AgreementState,
-    agreement_for,
     find_current_agreement_id,
+    load_agreement,
     may_lead_signing,
 )
 from models.scoring.queries.period import find_period
 from models.scoring.queries.score_table.scores import ScoreTable
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.actions.score_table_votes import lock_table
-from models.voting.actions.write_up.recorder import Recorder, rehearse
+from models.voting.actions.write_up.recorder import Recorder, rehearse_changes
 from models.voting.actions.write_up.recording import plan_honours, present_table
 from models.voting.queries.conferences.conference import Conference, load_conference
 from models.voting.queries.due_decisions import (
@@ -43,7 +43,7 @@ from models.voting.queries.due_decisions import (
 from models.voting.queries.signers import find_signer
 from models.voting.queries.write_up import DECISIONS
 from models.voting.rules.write_up import ELECTIONS, HallMatter, PointChange, Way, WriteUp
-from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar import load_year_calendar
 from models.year.queries.conferences import CONFERENCE_OF
 from models.year.rules.steps import DateSource
 
@@ -113,8 +113,8 @@ class PastMeeting:
     @cached_property
     def members(self) -> tuple[MemberUnit, ...]:
         """The cluster's units on the meeting's day."""
-        day = local_date(self.draft.held_at or self.turn.now)
-        return member_units(self.turn.session, self.cluster.id, day)
+        day = get_local_date(self.draft.held_at or self.turn.now)
+        return list_member_units(self.turn.session, self.cluster.id, day)
 
     @cached_property
     def numbered(self) -> Mapping[int, MemberUnit]:
@@ -126,7 +126,7 @@ class PastMeeting:
         """The invited units, by their numbers."""
         if self.stored is None:
             return self.numbered
-        unit_ids = invited_ids(self.turn.session, self.stored)
+        unit_ids = list_invited_ids(self.turn.session, self.stored)
         return {number: unit for number, unit in self.numbered.items() if unit.unit_id in unit_ids}
 
     @property
@@ -149,7 +149,7 @@ class PastMeeting:
     @cached_property
     def signer(self) -> str:
         """Who chairs and signs in the meeting's year; empty if the head has not said."""
-        day = local_date(self.draft.held_at or self.turn.now)
+        day = get_local_date(self.draft.held_at or self.turn.now)
         signer = find_signer(self.turn.session, self.cluster.id, self.occasion.year, day)
         return signer.name if signer else ""
 
@@ -183,7 +183,7 @@ class PastMeeting:
             return ()
         scored = (HallMatter.TABLE, HallMatter.HONOURS)
         due = [matter for matter in scored if is_decision_due(session, review, DECISIONS[matter])]
-        is_in_office = may(self.turn.me, self.cluster.id, Right.RUN)
+        is_in_office = holds_right(self.turn.me, self.cluster.id, Right.RUN)
         if is_in_office and is_decision_due(session, review, Decision.ELECTION):
             vacant = list_vacant_offices(session, review)
             due += [matter for matter, kind in ELECTIONS.items() if kind in vacant]
@@ -209,7 +209,9 @@ class PastMeeting:
         turn = self.turn
         agreement_id = find_current_agreement_id(turn.session, self.cluster.id, self.agreement_year)
         return (
-            agreement_for(turn.session, turn.me, agreement_id, turn.today) if agreement_id else None
+            load_agreement(turn.session, turn.me, agreement_id, turn.today)
+            if agreement_id
+            else None
         )
 
     @property
@@ -261,7 +263,7 @@ class PastMeeting:
             return None
 
         period = review.period
-        with rehearse(turn.session):
+        with rehearse_changes(turn.session):
             unapproved = present_table(self.recorder, period, self.draft)
             if not period.stage.is_fixed:
                 lock_table(turn.session, turn.me, period.id, turn.now)
@@ -296,7 +298,7 @@ def _find_planned_start(turn: Turn, occasion: Occasion) -> datetime | None:
     step = next((step for step, kind in CONFERENCE_OF.items() if kind is occasion.kind), None)
     if step is None:
         return None
-    calendar = year_calendar(turn.session, occasion.cluster_id, occasion.year, turn.now)
+    calendar = load_year_calendar(turn.session, occasion.cluster_id, occasion.year, turn.now)
     conference = calendar.get_conference(step)
     is_chosen = conference.source is DateSource.CALENDAR and not conference.is_suggested
     return conference.starts_at if is_chosen and not conference.is_void else None

@@ -198,7 +198,7 @@ def list_changes(meeting: PastMeeting) -> list[Markup]:
         line = t(
             "Changed: %(unit)s, item %(item)s, to %(points)s (%(why)s).",
             unit=row.short_name,
-            item=ranking.table.table_for(row).get_label(change.code),
+            item=ranking.table.get_table(row).get_label(change.code),
             points=change.typed,
             why=change.why,
         )

@@ -103,7 +103,7 @@ def render_refused(past: PastMeeting, refusal: Refusal) -> Screen:
         way = list_ways(t).get(draft.get_way(matter)) or t("Not decided yet")
         names = [past.name_unit(unit_id) for unit_id in draft.nominees.get(matter, ())]
         lines[matter] = Markup(", ").join([*names, way])
-    layout = replace(_lay_out(past, lines), body=Markup("⚠️ ") + refusal.said(t))
+    layout = replace(_lay_out(past, lines), body=Markup("⚠️ ") + refusal.describe(t))
     return compose_step(past, layout, [], pack("writeup.show", *past.occasion))
 
 

@@ -22,7 +22,7 @@ from models.shared.text import fold_text
 from models.voting.refusals import HandsNotRead, HonoursNotRead, SlipsNotRead, UnitsNotRead
 from models.voting.rules.motion import ABSTAIN, NO, YES
 from models.voting.rules.paper_count_and_lots import BLANK, INVALID
-from models.voting.rules.usual_motions import unit_option
+from models.voting.rules.usual_motions import make_unit_option
 from models.voting.rules.write_up import HallMatter
 
 Members = Sequence[MemberUnit]
@@ -179,7 +179,7 @@ def read_hands(
             unit_ids = set(_read_states(voters, NAMES_ONLY, members, present))
         if not unit_ids.isdisjoint(marks):
             raise HandsNotRead
-        marks |= dict.fromkeys(sorted(unit_ids), unit_option(named[0], "").key)
+        marks |= dict.fromkeys(sorted(unit_ids), make_unit_option(named[0], "").key)
     if not marks:
         raise HandsNotRead
     return marks
@@ -202,7 +202,7 @@ def read_slips(
     if is_choice:
         sentence = mark_units(sentence, members)
     tokens = sentence.drop(f"{_COURTESIES}|phiếu|được|và|có|slips?|votes?|and").tokens
-    keys = {unit_id: unit_option(unit_id, "").key for unit_id in candidates}
+    keys = {unit_id: make_unit_option(unit_id, "").key for unit_id in candidates}
     marks = [
         x.value if x.word == _MARK else keys.get(x.value) for x in tokens if x.word in (_MARK, UNIT)
     ]

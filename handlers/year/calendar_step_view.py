@@ -75,7 +75,7 @@ def render_step(
     may_move = reader.may_run and calendar.can_move(state)
     days_off = warn_of_days_off([(state.step, state.at)], t) if is_ahead else ()
     is_only_planned = state.done or state.is_suggested or state.is_called_off
-    is_late = state in calendar.overdue(now)
+    is_late = state in calendar.list_overdue(now)
     layout = Layout(
         name_calendar_step(state.step, t),
         context=t("%(cluster)s · %(year)s", cluster=calendar.cluster_name, year=calendar.year),

@@ -31,8 +31,8 @@ from handlers.year.calendar_words import (
 from handlers.year.layout_parts import join_parts, list_warnings, make_rows
 from handlers.year.review_deadlines_view import make_replan_button, warn_of_overrun
 from models.people.tables import Office
-from models.shared.dates import local_date, name_holiday
-from models.shared.topic_names import cluster_topic
+from models.shared.dates import get_local_date, name_holiday
+from models.shared.topic_names import make_cluster_topic
 from models.year.queries.calendar import find_listed_date
 from models.year.queries.calendar_state import LinkKind, StepState, YearCalendar
 from models.year.queries.review_deadlines import REVIEW_OF
@@ -57,7 +57,7 @@ class CalendarReader:
 
 def make_topic(calendar: YearCalendar) -> str:
     """Return the topic of the calendar's screens, which is that of the whole cluster."""
-    return cluster_topic(calendar.cluster_id)
+    return make_cluster_topic(calendar.cluster_id)
 
 
 def get_calendar_key(calendar: YearCalendar) -> tuple[int, int]:
@@ -147,7 +147,7 @@ def _list_deadline_lines(
                 by_head = stage in (Milestone.APPRAISAL, Milestone.TABLE)
                 owner = office_name(Office.HEAD, calendar.kind, t) if by_head else ""
                 day = format_short_date(at, t, get_reference_day(calendar))
-                yield _Line(at, Entry(stage.said(t)), day, owner)
+                yield _Line(at, Entry(stage.describe(t)), day, owner)
 
 
 def list_disorder(calendar: YearCalendar, now: datetime, t: Translator) -> tuple[Entry, ...]:
@@ -223,7 +223,7 @@ def _describe_date(calendar: YearCalendar, state: StepState, t: Translator) -> s
     if state.is_suggested:
         day = t("expected %(day)s", day=day)
     if not state.done or (state.link and state.link.kind is LinkKind.MEETING):
-        return " · ".join(filter(None, (day, name_holiday(local_date(state.at), t.locale))))
+        return " · ".join(filter(None, (day, name_holiday(get_local_date(state.at), t.locale))))
     was_due = state.link or (
         calendar.planned_at and calendar.planned_at < state.at and not state.is_suggested
     )
@@ -238,7 +238,7 @@ def get_reference_day(calendar: YearCalendar) -> datetime:
 def _offer_deadlines(calendar: YearCalendar, now: datetime, t: Translator) -> Button:
     """Offer to count the deadlines back from the next conference, or first to give its day."""
     for code in REVIEW_OF:
-        if calendar.scores(code) and (starts_at := calendar.find_review_start(code, now)):
+        if calendar.is_scored(code) and (starts_at := calendar.find_review_start(code, now)):
             return make_replan_button(calendar.cluster_id, code, starts_at, t, calendar.year)
     return button(t("📅 Set the meeting date"), "schedule.day", calendar.cluster_id)
 

@@ -9,19 +9,19 @@ from handlers.formatting import describe_overdue, office_name
 from handlers.i18n import Translator
 from models.people.tables import ClusterKind, Office
 from models.shared.dates import (
-    days_between,
+    count_days_between,
     end_of_day,
+    get_local_date,
     is_working,
-    local_date,
     name_holiday,
 )
 from models.year.queries.calendar_state import StepState, YearCalendar
-from models.year.rules.steps import USUAL, StepMove, Who, YearStep, moved_plan
+from models.year.rules.steps import USUAL, StepMove, Who, YearStep, apply_moves
 
 
 def name_calendar_step(step: YearStep | str, t: Translator) -> Markup:
     """Return the official name of a step, given as a member or by its code."""
-    return YearStep(step).said(t)
+    return YearStep(step).describe(t)
 
 
 def describe_step_task(step: YearStep | str, t: Translator) -> Markup:
@@ -65,18 +65,18 @@ def name_step_owner(step: YearStep | str, kind: ClusterKind, t: Translator) -> M
 def format_step_date(at: datetime, t: Translator) -> str:
     """Format a date with weekday and year; with the hour, unless it is the end of the day."""
     day = f"{t.name_weekday(at)} {t.date(at)}"
-    return day if at == end_of_day(local_date(at)) else f"{t.time(at)} {day}"
+    return day if at == end_of_day(get_local_date(at)) else f"{t.time(at)} {day}"
 
 
 def format_short_date(at: datetime, t: Translator, now: datetime) -> str:
     """Format a date as `format_step_date` does, but without the year if `now` lies in it."""
     day = t.day(at, now)
-    return day if at == end_of_day(local_date(at)) else f"{t.time(at)} {day}"
+    return day if at == end_of_day(get_local_date(at)) else f"{t.time(at)} {day}"
 
 
 def format_days_left(at: datetime, now: datetime, t: Translator) -> Markup:
     """Say how many days are left until a date, or by how many it is overdue."""
-    days = days_between(now, at)
+    days = count_days_between(now, at)
     if now > at:
         return Markup("⚠️ {}").format(describe_overdue(at, now, t))
     return t.n("%(count)s day left", "%(count)s days left", days) if days else t("Today")
@@ -104,10 +104,10 @@ def warn_of_days_off(steps: Iterable[tuple[YearStep, datetime]], t: Translator) 
             "⚠️ %(step)s: %(when)s is not a working day (%(why)s).",
             step=name_calendar_step(step, t),
             when=format_step_date(at, t),
-            why=explain_day_off(local_date(at), t),
+            why=explain_day_off(get_local_date(at), t),
         )
         for step, at in steps
-        if not is_working(local_date(at))
+        if not is_working(get_local_date(at))
     ]
 
 
@@ -116,10 +116,12 @@ def warn_of_disorder(
 ) -> Markup:
     """Name two steps that are out of order, or would be after `changes`; empty if none are."""
     pair = calendar.find_misplaced(now, changes)
-    plan = moved_plan(calendar.plan, changes)
+    plan = apply_moves(calendar.plan, changes)
     if pair is None:
         return Markup()
-    first, second = (Markup("“{}” ({})").format(step.said(t), t.date(plan[step])) for step in pair)
+    first, second = (
+        Markup("“{}” ({})").format(step.describe(t), t.date(plan[step])) for step in pair
+    )
     return t("⚠️ %(first)s should come before %(second)s.", first=first, second=second)
 
 

@@ -21,7 +21,7 @@ from models.year.rules.steps import YearStep
 @on.show("calendar.cancel")
 def confirm_calling_off(turn: Turn, cluster_id: int, year: int, step: YearStep) -> Screen:
     """Ask before a conference loses its date."""
-    access.require(turn.me, cluster_id, Right.MANAGE, year)
+    access.require_right(turn.me, cluster_id, Right.MANAGE, year)
     calendar = load_visible_calendar(turn, cluster_id, year)
     if calendar.get_conference(step).is_called_off:
         return show_calendar_step(turn, cluster_id, year, step)

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from handlers.i18n import Translator
 from handlers.year.calendar_words import describe_step_task, name_calendar_step
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import end_of_day, get_local_date
 from models.year.queries.calendar_state import YearCalendar
 
 if TYPE_CHECKING:
@@ -96,7 +96,7 @@ def _list_times(event: CalendarEvent) -> list[tuple[str, date]]:
     starts_at = event.starts_at.astimezone(UTC)
     if event.ends_at is not None and event.ends_at > starts_at:
         return [("dtstart", starts_at), ("dtend", event.ends_at.astimezone(UTC))]
-    day = local_date(starts_at)
+    day = get_local_date(starts_at)
     return [("dtstart", day if starts_at == end_of_day(day) else starts_at)]
 
 

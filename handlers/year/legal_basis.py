@@ -22,7 +22,7 @@ from models.year.queries.legal_basis import load_basis
 @on.show("basis.show")
 def show_legal_basis(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Show the legal texts that the year's papers cite, and ask for another list."""
-    access.require(turn.me, cluster_id, Right.MANAGE, year)
+    access.require_right(turn.me, cluster_id, Right.MANAGE, year)
     basis = load_basis(turn.session, cluster_id, year, turn.today)
     return view.render_legal_basis(cluster_id, year, basis, turn.t)
 

@@ -3,13 +3,13 @@
 from handlers.documents.paper_content import to_paper_text
 from handlers.i18n import Translator
 from models.scoring.tables import PeriodCode
-from models.year.queries.half_years import Half
+from models.year.queries.half_years import HalfYear
 
 CODE = "BC"
 """The type of the paper in its number: *báo cáo*."""
 
 
-def format_report_subject(half: Half, t: Translator) -> str:
+def format_report_subject(half: HalfYear, t: Translator) -> str:
     """Return the subject line of a mid-year or year-end report."""
     if half.code is PeriodCode.MID_YEAR:
         return to_paper_text(t("Review of emulation in the first half of %(year)s", year=half.year))

@@ -20,8 +20,8 @@ from handlers.year.review_deadlines import (
 from handlers.year.typed_dates import gives_only_dates, names_deadline, split_dates
 from models.meetings.rules import read_start
 from models.scoring.tables import PeriodCode
-from models.shared.dates import local_date, parse_moment, to_local_time
-from models.year.queries.calendar import year_calendar
+from models.shared.dates import convert_to_local, get_local_date, parse_moment
+from models.year.queries.calendar import load_year_calendar
 from models.year.queries.current_review import find_current_review
 from models.year.queries.named_reviews import find_coming_review, load_review_date
 from models.year.queries.open_conferences import YearConference, list_open_conferences
@@ -77,7 +77,7 @@ def _read_meeting(
 ) -> tuple[int, datetime]:
     """Return a conference's year and its start. Without an hour, it keeps its own."""
     text = rewrite_start(words, turn.now)
-    day = local_date(parse_moment(text, turn.now))
+    day = get_local_date(parse_moment(text, turn.now))
     if code:
         step = REVIEW_OF[parse_review_code(code)].conference
         conference = YearConference(year or _find_review_year(turn, cluster_id, step, day), step)
@@ -85,8 +85,8 @@ def _read_meeting(
         conference = list_open_conferences(turn.session, cluster_id, day, turn.now)[0]
 
     planned = load_review_date(turn.session, cluster_id, *conference, turn.now)
-    earliest = find_earliest_start(turn, text, local_date(planned.at)) if code else turn.now
-    start = read_start(text, earliest, to_local_time(planned.at).time())
+    earliest = find_earliest_start(turn, text, get_local_date(planned.at)) if code else turn.now
+    start = read_start(text, earliest, convert_to_local(planned.at).time())
     return conference.year, start.replace(second=0)  # a button holds whole minutes
 
 
@@ -107,7 +107,7 @@ def show_deadline_alone(
     if code:
         review = parse_review_code(code)
         step = REVIEW_OF[review].conference
-        year = year or _find_review_year(turn, cluster_id, step, local_date(due_at))
+        year = year or _find_review_year(turn, cluster_id, step, get_local_date(due_at))
     else:
         year, review = _find_review_after(turn, cluster_id, due_at)
     sheets = REVIEW_OF[review].steps[Milestone.SCORING]
@@ -117,10 +117,10 @@ def show_deadline_alone(
 def _find_review_after(turn: Turn, cluster_id: int, due_at: datetime) -> tuple[int, PeriodCode]:
     """Return the year and code of the review that a deadline is for: the current one if it fits."""
     _, year, code = find_current_review(turn.session, cluster_id, turn.today)
-    starts_at = year_calendar(turn.session, cluster_id, year, turn.now).find_review_start(
+    starts_at = load_year_calendar(turn.session, cluster_id, year, turn.now).find_review_start(
         code, turn.now
     )
     if starts_at and due_at < starts_at:
         return year, code
-    fitting = list_reviews(turn, cluster_id, local_date(due_at))[0]
+    fitting = list_reviews(turn, cluster_id, get_local_date(due_at))[0]
     return fitting.year, fitting.code or code

@@ -15,17 +15,17 @@ from models.meetings.actions.review_deadlines import propose_schedule
 from models.people import access
 from models.people.access import Right
 from models.scoring.tables import PeriodCode
-from models.shared.dates import local_date, parse_day, parse_moment
+from models.shared.dates import get_local_date, parse_day, parse_moment
 from models.shared.refusals import Refusal, UnknownButton
 from models.year.queries.beginning import can_correct_beginning
-from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar import load_year_calendar
 from models.year.queries.calendar_rows import load_records
 from models.year.queries.current_review import find_current_review
 from models.year.queries.open_conferences import YearConference, list_open_conferences
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.queries.scored_periods import map_derived_periods
 from models.year.refusals import ConferenceTooSoon
-from models.year.rules.steps import YearStep, at_hour
+from models.year.rules.steps import YearStep, make_moment_at_hour
 
 _NEAR_PLAN = timedelta(days=92)
 """A day without its year is taken for next year's if that is this near to the planned day."""
@@ -47,7 +47,7 @@ def ask_conference_day(turn: Turn, cluster_id: int, code: str = "", year: int = 
 
     review = parse_review_code(code)
     conference = YearConference(year, REVIEW_OF[review].conference)
-    name = view.name_with_year(conference, turn.t) if year else conference.step.said(turn.t)
+    name = view.name_with_year(conference, turn.t) if year else conference.step.describe(turn.t)
     screen = view.ask_conference_day(cluster_id, turn.t, name)
     route = pack("schedule.day", cluster_id, review.value, year)
     return replace(screen, route=route, asks=route)
@@ -55,7 +55,9 @@ def ask_conference_day(turn: Turn, cluster_id: int, code: str = "", year: int = 
 
 def require_head(turn: Turn, cluster_id: int) -> None:
     """Refuse anybody who cannot plan a review."""
-    access.require(turn.me, cluster_id, Right.RUN, access.get_year_to_finish(turn.me, cluster_id))
+    access.require_right(
+        turn.me, cluster_id, Right.RUN, access.get_year_to_finish(turn.me, cluster_id)
+    )
 
 
 def find_earliest_start(turn: Turn, text: str, planned: date) -> datetime:
@@ -69,9 +71,9 @@ def find_earliest_start(turn: Turn, text: str, planned: date) -> datetime:
 
     with suppress(Refusal):
         day = parse_day(text, turn.today, days_back=(turn.today - first_day).days)
-        is_a_year_later = day != local_date(parse_moment(text, turn.now))
+        is_a_year_later = day != get_local_date(parse_moment(text, turn.now))
         if is_a_year_later and day <= planned + _NEAR_PLAN:
-            return at_hour(first_day, time())
+            return make_moment_at_hour(first_day, time())
     return turn.now
 
 
@@ -81,9 +83,9 @@ def ask_which_conference(
 ) -> Screen:
     """Ask which conference is held at a moment, unless it can only be one review's."""
     require_head(turn, cluster_id)
-    conferences = list_open_conferences(turn.session, cluster_id, local_date(at), turn.now)
+    conferences = list_open_conferences(turn.session, cluster_id, get_local_date(at), turn.now)
     if due_at:  # only a review has sheets
-        conferences = list_reviews(turn, cluster_id, local_date(at))
+        conferences = list_reviews(turn, cluster_id, get_local_date(at))
     first = conferences[0]
     if len(conferences) == 1 and first.code:
         return show_proposed_deadlines(turn, cluster_id, first.code, at, first.year, due_at=due_at)
@@ -125,11 +127,11 @@ def show_proposed_deadlines(
             due_at=due_at,
         )
     except ConferenceTooSoon as refusal:
-        if local_date(conference_at) != turn.today:
+        if get_local_date(conference_at) != turn.today:
             raise
         starts_at = conference_at if conference_at > turn.now else None
         return view.render_conference_today(
-            cluster_id, review, starts_at, refusal.said(turn.t), turn.t
+            cluster_id, review, starts_at, refusal.describe(turn.t), turn.t
         )
     is_derived = _is_derived(turn, cluster_id, proposal.year, review)
     return view.render_proposed_deadlines(
@@ -153,7 +155,7 @@ def write_schedule_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | Non
     seat = access.seat_in(turn.me, params["cluster"])
     year = params["year"]
     code = PeriodCode(params["code"])
-    calendar = year_calendar(turn.session, seat.cluster_id, year, turn.now, seat.unit_id)
+    calendar = load_year_calendar(turn.session, seat.cluster_id, year, turn.now, seat.unit_id)
     schedule = calendar.reviews[code]
     if schedule.adopted_at != datetime.fromisoformat(params["at"]):
         return None

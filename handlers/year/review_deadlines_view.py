@@ -15,7 +15,7 @@ from handlers.screen import Button, Rows, Screen, button, compose, join_lines
 from handlers.year.calendar_words import format_step_date, warn_of_days_off
 from handlers.year.layout_parts import collect, list_warnings, make_rows
 from models.scoring.tables import PeriodCode
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.year.queries.open_conferences import YearConference
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.review_deadlines import Milestone, Schedule, ScheduleProposal
@@ -45,7 +45,9 @@ def _ask_for_day(layout: Layout, rows: Rows, cluster_id: int, **fields: str) -> 
 
 def name_with_year(conference: YearConference, t: Translator) -> Markup:
     """Name a conference with its year."""
-    return t("%(conference)s %(year)s", conference=conference.step.said(t), year=conference.year)
+    return t(
+        "%(conference)s %(year)s", conference=conference.step.describe(t), year=conference.year
+    )
 
 
 def make_dating_button(
@@ -141,7 +143,7 @@ def render_proposed_deadlines(
             *args,
             recounted,
         ),
-        t.year_kind.year_of(local_date(at)) == year
+        t.year_kind.get_year(get_local_date(at)) == year
         and button(change, "schedule.propose", *other_args, role="link"),
         home_button(t),
     )
@@ -160,7 +162,11 @@ def _warn_of_proposal(
         dates.insert(0, (review.steps[Milestone.SCORING], due_at))
     return collect(
         *(
-            t("%(step)s: this replaces %(when)s.", step=move.step.said(t), when=t.moment(move.old))
+            t(
+                "%(step)s: this replaces %(when)s.",
+                step=move.step.describe(t),
+                when=t.moment(move.old),
+            )
             for move in proposal.moved
         ),
         proposal.cuts_late_days
@@ -181,7 +187,7 @@ def warn_of_replacement(replaced: YearStep | None, t: Translator) -> Markup:
     """Say which conference loses its date; empty if none does."""
     if replaced is None:
         return Markup()
-    return t("This replaces the date chosen for “%(conference)s”.", conference=replaced.said(t))
+    return t("This replaces the date chosen for “%(conference)s”.", conference=replaced.describe(t))
 
 
 def render_conference_today(
@@ -238,7 +244,9 @@ def _lay_out_deadlines(
     entries = []
     for milestone in listed:
         at = schedule.deadlines.get(milestone)
-        name = REVIEW_OF[code].steps.get(milestone, milestone).said(t)  # as the calendar calls it
+        name = (
+            REVIEW_OF[code].steps.get(milestone, milestone).describe(t)
+        )  # as the calendar calls it
         if milestone is Milestone.LATE and due_at and (at is None or at <= due_at):
             entries.append(Entry(t("No late sheets")))
         elif at:
@@ -247,7 +255,9 @@ def _lay_out_deadlines(
         YearStep.PREPARATORY: schedule.preparatory_at,
         REVIEW_OF[code].conference: schedule.conference_at,
     }
-    entries += (Entry(step.said(t), format_step_date(at, t)) for step, at in meetings.items() if at)
+    entries += (
+        Entry(step.describe(t), format_step_date(at, t)) for step, at in meetings.items() if at
+    )
     title = t("Deadlines: %(period)s", period=period_name(code, year, t))
     return Layout(title, entries=tuple(entries))
 
@@ -259,7 +269,7 @@ def describe_conference_start(at: datetime, t: Translator, code: PeriodCode) -> 
 
 def describe_step_start(step: YearStep, at: datetime, t: Translator) -> Markup:
     """Name a meeting of the calendar, and say when it begins."""
-    return Markup("🤝 {}: <b>{}</b>").format(step.said(t), format_step_date(at, t))
+    return Markup("🤝 {}: <b>{}</b>").format(step.describe(t), format_step_date(at, t))
 
 
 def make_edit_button(cluster_id: int, year: int, code: PeriodCode, t: Translator) -> Button:
@@ -271,7 +281,7 @@ def make_edit_button(cluster_id: int, year: int, code: PeriodCode, t: Translator
 
 def warn_of_overrun(schedule: Schedule, conference_at: datetime, t: Translator) -> Markup:
     """Name the stages that would end after a meeting at that moment; empty if none does."""
-    late = [milestone.said(t) for milestone in schedule.list_overruns(conference_at)]
+    late = [milestone.describe(t) for milestone in schedule.list_overruns(conference_at)]
     if not late:
         return Markup()
     return t("⚠️ These end after the meeting begins: %(stages)s.", stages=t.joined(late))

@@ -29,22 +29,22 @@ from models.people.outbox import (
     invalidate_screens,
     outdate_letters,
 )
-from models.people.queries.members import list_reachable_people, member_units
+from models.people.queries.members import list_member_units, list_reachable_people
 from models.scoring.actions.sheets.evidence import NewEvidence
-from models.scoring.rules.evidence import shown_name
+from models.scoring.rules.evidence import clean_file_name
 from models.shared.audit import write_audit_entry
-from models.shared.dates import local_date
-from models.shared.duties import duties_topic
+from models.shared.dates import get_local_date
+from models.shared.duties import make_duties_topic
 from models.shared.refusals import RemindedToday
 from models.shared.tables import insert_new
-from models.shared.text import checked_reason, many_lines
-from models.shared.topic_names import announcement_topic, cluster_topic
+from models.shared.text import clean_lines, require_reason
+from models.shared.topic_names import make_announcement_topic, make_cluster_topic
 
 SAID_AT_MOST = 3000
 
 
 @dataclass(frozen=True, slots=True)
-class ToSend:
+class NewAnnouncement:
     """An announcement to send. `stamp` tells a person's drafts apart; `units` None means all."""
 
     stamp: str
@@ -55,11 +55,11 @@ class ToSend:
 
 def clean_announcement_text(text: str) -> str:
     """Validate and return an announcement's text. Raises NothingTyped, TextTooLong."""
-    return many_lines(text, SAID_AT_MOST)
+    return clean_lines(text, SAID_AT_MOST)
 
 
 def send_announcement(
-    session: Session, me: Actor, cluster_id: int, draft: ToSend, now: datetime
+    session: Session, me: Actor, cluster_id: int, draft: NewAnnouncement, now: datetime
 ) -> int:
     """Send an announcement to all units or to some, and return its id.
 
@@ -68,7 +68,7 @@ def send_announcement(
     as having read it. Repeating the same draft changes nothing and returns the same id. Refuses:
     NotForYou, NotYourCluster, EmptyAnnouncement, TextTooLong, NoUnitsChosen.
     """
-    access.require(me, cluster_id, Right.RUN)
+    access.require_right(me, cluster_id, Right.RUN)
     key = draft_key(me, draft.stamp)
     text = clean_announcement_text(draft.said) if draft.said else ""
     file = draft.file
@@ -82,28 +82,30 @@ def send_announcement(
         draft=key,
         said=text,
         sha256=file.sha256 if file else "",
-        file_name=shown_name(file.name) if file else "",
+        file_name=clean_file_name(file.name) if file else "",
         file_kind=file.kind.value if file else "",
         by=me.person_id,
         at=now,
     )
     sent = session.exec(select(Announcement).where(Announcement.draft == key)).one()
     if new:
-        _spread(session, me, sent, draft, now)
+        _deliver_announcement(session, me, sent, draft, now)
     return sent.id
 
 
-def _spread(session: Session, me: Actor, sent: Announcement, draft: ToSend, now: datetime) -> None:
+def _deliver_announcement(
+    session: Session, me: Actor, sent: Announcement, draft: NewAnnouncement, now: datetime
+) -> None:
     cluster_id = sent.cluster_id
     sent_id = sent.id
-    members = {unit.unit_id for unit in member_units(session, cluster_id, local_date(now))}
+    members = {unit.unit_id for unit in list_member_units(session, cluster_id, get_local_date(now))}
     units = frozenset(members if draft.units is None else members & draft.units)
     if not units:
         raise NoUnitsChosen
     for unit_id in sorted(units):
         session.add(AnnouncementUnit(announcement_id=sent_id, unit_id=unit_id))
-    _read(session, me, sent_id, units & list_own_unit_ids(me, cluster_id), now)
-    people = list_reachable_people(session, cluster_id, units, local_date(now), me.person_id)
+    _store_confirmation(session, me, sent_id, units & list_own_unit_ids(me, cluster_id), now)
+    people = list_reachable_people(session, cluster_id, units, get_local_date(now), me.person_id)
     enqueue_daytime_letters(
         session,
         now,
@@ -111,10 +113,12 @@ def _spread(session: Session, me: Actor, sent: Announcement, draft: ToSend, now:
         str(sent_id),
         people,
         announcement=sent_id,
-        topic=announcement_topic(sent_id),
+        topic=make_announcement_topic(sent_id),
     )
-    _note(session, me, cluster_id, sent_id, "announced", now, new={"units": sorted(units)})
-    _mark(session, me, cluster_id, sent_id)
+    _log_change_of_announcement(
+        session, me, cluster_id, sent_id, "announced", now, new={"units": sorted(units)}
+    )
+    _refresh_screens(session, me, cluster_id, sent_id)
 
 
 def confirm_announcement(session: Session, me: Actor, announcement_id: int, now: datetime) -> bool:
@@ -132,12 +136,12 @@ def confirm_announcement(session: Session, me: Actor, announcement_id: int, now:
     )
     if not units:
         raise NotAddressed
-    if not _read(session, me, announcement_id, units, now):
+    if not _store_confirmation(session, me, announcement_id, units, now):
         return False
-    _note(
+    _log_change_of_announcement(
         session, me, announcement.cluster_id, announcement_id, "confirmed", now, unit_id=min(units)
     )
-    _mark(session, me, announcement.cluster_id, announcement_id)
+    _refresh_screens(session, me, announcement.cluster_id, announcement_id)
     return True
 
 
@@ -153,7 +157,7 @@ def correct_announcement(
     asks all its units to confirm it again. The same text changes nothing. Refuses: NotForYou,
     NotYourCluster, AnnouncementWithdrawn, NothingTyped, TextTooLong.
     """
-    row = _sent(session, me, announcement_id)
+    row = _lock_announcement(session, me, announcement_id)
     words = clean_announcement_text(text)
     if row.said == words:
         return False
@@ -161,11 +165,13 @@ def correct_announcement(
     row.said = words
     row.corrected_at = now
     new = {"said": words, "anew": anew}
-    _note(session, me, row.cluster_id, announcement_id, "corrected", now, old=old, new=new)
+    _log_change_of_announcement(
+        session, me, row.cluster_id, announcement_id, "corrected", now, old=old, new=new
+    )
     if anew:
         _ask_anew(session, me, row, now)
     _edit_messages(session, announcement_id)
-    _mark(session, me, row.cluster_id, announcement_id)
+    _refresh_screens(session, me, row.cluster_id, announcement_id)
     return True
 
 
@@ -174,8 +180,10 @@ def _ask_anew(session: Session, me: Actor, row: Announcement, now: datetime) -> 
     number = row.id
     units = list_addressed_units(session, row.id)
     session.execute(delete(AnnouncementRead).where(col(AnnouncementRead.announcement_id) == number))
-    _read(session, me, number, units & list_own_unit_ids(me, row.cluster_id), now)
-    people = list_reachable_people(session, row.cluster_id, units, local_date(now), me.person_id)
+    _store_confirmation(session, me, number, units & list_own_unit_ids(me, row.cluster_id), now)
+    people = list_reachable_people(
+        session, row.cluster_id, units, get_local_date(now), me.person_id
+    )
     people = [
         person_id
         for person_id in people
@@ -194,21 +202,23 @@ def withdraw_announcement(
     asked to confirm it any more. Refuses: NotForYou, NotYourCluster, ReasonNeeded, TextTooLong.
     """
     announcement = load_announcement(session, me, announcement_id)
-    access.require(me, announcement.cluster_id, Right.RUN)
+    access.require_right(me, announcement.cluster_id, Right.RUN)
     if announcement.withdrawn_at is not None:
         return False
-    row = _sent(session, me, announcement_id)
+    row = _lock_announcement(session, me, announcement_id)
     row.withdrawn_at = now
-    row.withdrawn_why = checked_reason(why)
-    _note(session, me, row.cluster_id, announcement_id, "withdrawn", now, why=row.withdrawn_why)
+    row.withdrawn_why = require_reason(why)
+    _log_change_of_announcement(
+        session, me, row.cluster_id, announcement_id, "withdrawn", now, why=row.withdrawn_why
+    )
     _edit_messages(session, announcement_id)
-    _mark(session, me, row.cluster_id, announcement_id)
+    _refresh_screens(session, me, row.cluster_id, announcement_id)
     return True
 
 
-def _sent(session: Session, me: Actor, announcement_id: int) -> Announcement:
+def _lock_announcement(session: Session, me: Actor, announcement_id: int) -> Announcement:
     """Load and lock an announcement for the head to change. Raises AnnouncementWithdrawn."""
-    row = access.row_for(session, me, Announcement, announcement_id, Right.RUN, lock=True)
+    row = access.load_row(session, me, Announcement, announcement_id, Right.RUN, lock=True)
     if row.withdrawn_at is not None:
         raise AnnouncementWithdrawn
     return row
@@ -229,12 +239,12 @@ def remind_units(session: Session, me: Actor, announcement_id: int, now: datetim
     AnnouncementWithdrawn, AllConfirmed, NotArrivedYet, RemindedToday.
     """
     announcement = load_announcement(session, me, announcement_id)
-    access.require(me, announcement.cluster_id, Right.REMIND)
+    access.require_right(me, announcement.cluster_id, Right.REMIND)
     if announcement.withdrawn_at is not None:
         raise AnnouncementWithdrawn
-    today = local_date(now)
+    today = get_local_date(now)
     done = load_confirmations(session, announcement_id).keys()
-    members = {unit.unit_id for unit in member_units(session, announcement.cluster_id, today)}
+    members = {unit.unit_id for unit in list_member_units(session, announcement.cluster_id, today)}
     owing = list_addressed_units(session, announcement_id) & members - done
     if not owing:
         raise AllConfirmed
@@ -249,7 +259,7 @@ def remind_units(session: Session, me: Actor, announcement_id: int, now: datetim
     )
     if not asked:
         raise RemindedToday
-    _note(
+    _log_change_of_announcement(
         session,
         me,
         announcement.cluster_id,
@@ -258,11 +268,11 @@ def remind_units(session: Session, me: Actor, announcement_id: int, now: datetim
         now,
         new={"people": asked},
     )
-    invalidate_screens(session, announcement_topic(announcement_id), but=me.chat)
+    invalidate_screens(session, make_announcement_topic(announcement_id), but=me.chat)
     return asked
 
 
-def _read(
+def _store_confirmation(
     session: Session, me: Actor, announcement_id: int, units: frozenset[int], now: datetime
 ) -> bool:
     """Store the actor's confirmation for these units, and return whether any is new."""
@@ -281,7 +291,7 @@ def _read(
     return any(new)
 
 
-def _note(
+def _log_change_of_announcement(
     session: Session,
     me: Actor,
     cluster_id: int,
@@ -295,14 +305,14 @@ def _note(
     write_audit_entry(session, now, verb, thing, **facts)
 
 
-def _mark(session: Session, me: Actor, cluster_id: int, announcement_id: int) -> None:
+def _refresh_screens(session: Session, me: Actor, cluster_id: int, announcement_id: int) -> None:
     """Invalidate the screens that show the announcement, and have the reminders rechecked.
 
     The alarm is left to a later transaction, since this one may already hold letters.
     """
     topics = (
-        announcement_topic(announcement_id),
-        cluster_topic(cluster_id),
-        duties_topic(cluster_id),
+        make_announcement_topic(announcement_id),
+        make_cluster_topic(cluster_id),
+        make_duties_topic(cluster_id),
     )
     invalidate_screens(session, *topics, but=me.chat)

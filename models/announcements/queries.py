@@ -17,10 +17,10 @@ from models.people.queries.delivery_settings import find_quiet_hours_ends
 from models.people.queries.members import (
     MemberUnit,
     Speaker,
+    list_member_units,
     list_reachable_people,
     list_representatives,
-    member_units,
-    unit_names,
+    map_unit_names,
 )
 from models.people.refusals import NotYourCluster
 from models.people.tables import Cluster, ClusterKind, Person
@@ -169,7 +169,7 @@ def list_cluster_announcements(
 ) -> tuple[ListedAnnouncement, ...]:
     """List the cluster's announcements, newest first: `everything`, or those to units in `mine`."""
     sent, read = (
-        _by_announcement(fetch_prepared(session, statement, cluster=cluster_id))
+        _group_by_announcement(fetch_prepared(session, statement, cluster=cluster_id))
         for statement in (_LISTED_UNITS, _LISTED_READS)
     )
     rows = map(tuple, fetch_prepared(session, _LIST, cluster=cluster_id))
@@ -190,7 +190,7 @@ def list_cluster_announcements(
     return tuple(announcements)
 
 
-def _by_announcement(rows: Iterable[Sequence[int]]) -> Mapping[int, set[int]]:
+def _group_by_announcement(rows: Iterable[Sequence[int]]) -> Mapping[int, set[int]]:
     unit_ids: dict[int, set[int]] = defaultdict(set)
     for announcement_id, unit_id in rows:
         unit_ids[announcement_id].add(unit_id)
@@ -217,14 +217,16 @@ _OPEN = _select_unconfirmed(
 ).where(col(Announcement.cluster_id).in_(CLUSTERS))
 
 
-def unread_key(cluster_id: int, announcement_id: int, unit_id: int) -> str:
+def make_unread_key(cluster_id: int, announcement_id: int, unit_id: int) -> str:
     """Return the key in `Screen.tells` for an announcement that a unit has to confirm."""
     return f"{cluster_id}/announce:{announcement_id}/{announcement_id}/{unit_id}"
 
 
 def find_missing_confirmations(session: Session, cluster_ids: Sequence[int]) -> set[str]:
     """Return the keys of all missing confirmations in these clusters, using one statement."""
-    return {unread_key(*tuple(row)) for row in fetch_prepared(session, _OPEN, clusters=cluster_ids)}
+    return {
+        make_unread_key(*tuple(row)) for row in fetch_prepared(session, _OPEN, clusters=cluster_ids)
+    }
 
 
 _WAITING_FOR = _select_unconfirmed(func.count(), func.max(AnnouncementUnit.announcement_id)).where(
@@ -312,7 +314,7 @@ def find_audience(
     today: date,
 ) -> AnnouncementAudience:
     """Work out who would get an announcement to the `chosen` units (None for all), and when."""
-    members = member_units(session, cluster_id, today)
+    members = list_member_units(session, cluster_id, today)
     units = tuple(member for member in members if chosen is None or member.unit_id in chosen)
     ids = frozenset(unit.unit_id for unit in units)
     moments = find_quiet_hours_ends(
@@ -352,17 +354,17 @@ def load_delivery(
         for speaker in list_representatives(session, announcement.cluster_id, today)
         if speaker.unit_id in units
     ]
-    keys = [letter_key(announcement.announcement_id, speaker.person_id) for speaker in people]
+    keys = [make_letter_key(announcement.announcement_id, speaker.person_id) for speaker in people]
     letters = {row.person_id: row for row in fetch_prepared(session, _LETTERS, keys=keys)}
     read = load_confirmations(session, announcement.announcement_id)
-    names = unit_names(session, sorted(units), today)
-    members = [unit.unit_id for unit in member_units(session, announcement.cluster_id, today)]
+    names = map_unit_names(session, sorted(units), today)
+    members = [unit.unit_id for unit in list_member_units(session, announcement.cluster_id, today)]
     left = sorted(units.difference(members))  # they come last
     return tuple(
         UnitDelivery(
             unit_id,
             names[unit_id][1],
-            _recipients(
+            _list_recipients(
                 [speaker for speaker in people if speaker.unit_id == unit_id],
                 read.get(unit_id, ()),
                 letters,
@@ -373,7 +375,7 @@ def load_delivery(
     )
 
 
-def letter_key(announcement_id: int, person_id: int) -> str:
+def make_letter_key(announcement_id: int, person_id: int) -> str:
     """Return the key of the letter that delivers an announcement to a person."""
     return f"announcement:{announcement_id}:{person_id}"
 
@@ -382,12 +384,12 @@ def map_queued_delivery_times(
     session: Session, announcement_id: int, people: Sequence[int]
 ) -> dict[int, datetime]:
     """Map those of `people` whose announcement is still queued to the time it will be sent."""
-    keys = [letter_key(announcement_id, person) for person in people]
+    keys = [make_letter_key(announcement_id, person) for person in people]
     rows = fetch_prepared(session, _LETTERS, keys=keys)
     return {row.person_id: row.not_before for row in rows if row.state == LetterState.WAITING}
 
 
-def _recipients(
+def _list_recipients(
     people: Sequence[Speaker], read: Sequence[Confirmed], letters: Mapping[int, Row[Any]]
 ) -> tuple[AnnouncementRecipient, ...]:
     """List who has confirmed, even if they have left the unit, and then its other people."""
@@ -398,14 +400,14 @@ def _recipients(
             for confirmation in read
         ),
         *(
-            _recipient(speaker, letters.get(speaker.person_id))
+            _build_recipient(speaker, letters.get(speaker.person_id))
             for speaker in people
             if speaker.person_id not in done
         ),
     )
 
 
-def _recipient(person: Speaker, letter: Row[Any] | None) -> AnnouncementRecipient:
+def _build_recipient(person: Speaker, letter: Row[Any] | None) -> AnnouncementRecipient:
     if letter is None:
         late = Reached.JOINED_SINCE if person.reachable else Reached.FAILED
         return AnnouncementRecipient(

@@ -3,14 +3,14 @@
 from datetime import datetime, timedelta
 
 from models.shared.dates import (
+    add_working_days,
+    convert_to_local,
+    find_working_day_by,
+    find_working_day_from,
+    get_local_date,
     is_working,
-    local_date,
-    to_local_time,
-    working_day_by,
-    working_day_from,
-    working_days_after,
 )
-from models.year.rules.steps import at_hour
+from models.year.rules.steps import make_moment_at_hour
 
 UNITS_SCORE = timedelta(days=14)
 """The time that units need for self-scoring; a period opens this long before its deadline."""
@@ -28,28 +28,30 @@ NOON = 12
 
 def is_active_time(now: datetime) -> bool:
     """Say whether the calendar may act: by day, and not on a day off."""
-    return is_working(local_date(now)) and to_local_time(now).hour in ACTIVE_HOURS
+    return is_working(get_local_date(now)) and convert_to_local(now).hour in ACTIVE_HOURS
 
 
 def find_next_run(now: datetime) -> datetime:
     """Return the next working morning, on which the calendar does its daily work."""
-    morning = at_hour(working_day_from(local_date(now)))
-    return morning if morning > now else at_hour(working_days_after(local_date(now), 1))
+    morning = make_moment_at_hour(find_working_day_from(get_local_date(now)))
+    return (
+        morning if morning > now else make_moment_at_hour(add_working_days(get_local_date(now), 1))
+    )
 
 
 def find_morning_before(at: datetime, span: timedelta) -> datetime:
     """Return the morning of the last working day that lies at least `span` before a moment."""
-    return at_hour(working_day_by(local_date(at - span)))
+    return make_moment_at_hour(find_working_day_by(get_local_date(at - span)))
 
 
 def find_earliest_opening(told_at: datetime) -> datetime:
     """Return the first morning that leaves the head a working day to object."""
-    days = 1 if to_local_time(told_at).hour < NOON else 2
-    return at_hour(working_days_after(local_date(told_at), days))
+    days = 1 if convert_to_local(told_at).hour < NOON else 2
+    return make_moment_at_hour(add_working_days(get_local_date(told_at), days))
 
 
 def propose_postponement(opens_at: datetime, due_at: datetime) -> datetime | None:
     """Return an opening up to a week later; None if the deadline allows no later one."""
-    in_a_week = at_hour(working_day_from(local_date(opens_at + NOTICE)))
+    in_a_week = make_moment_at_hour(find_working_day_from(get_local_date(opens_at + NOTICE)))
     later = min(in_a_week, find_morning_before(due_at, SHORTEST_EXPECTED_PERIOD))
     return later if opens_at < later <= due_at - SHORTEST_EXPECTED_PERIOD else None

@@ -15,7 +15,7 @@ from models.consultation.rules.consultation import (
     Article,
     CommentVerdict,
     ConsultedKind,
-    as_articles,
+    deserialize_articles,
     read_articles,
 )
 from models.consultation.rules.consulted_table import (
@@ -31,15 +31,15 @@ from models.consultation.tables import (
     ConsultedDraft,
     DraftWord,
 )
-from models.criteria.queries import newest_version, read_table_document
+from models.criteria.queries import find_newest_version, read_table_document
 from models.criteria.tables import CriteriaSet, SetState
 from models.people import access
 from models.people.access import Actor
-from models.people.queries.members import MemberUnit, member_units, unit_names
+from models.people.queries.members import MemberUnit, list_member_units, map_unit_names
 from models.people.tables import Cluster, Person
 from models.pledges.tables import Agreement
 from models.shared.refusals import UnknownButton
-from models.shared.tables import same_fields, select_columns
+from models.shared.tables import copy_fields, select_columns
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,7 +56,7 @@ class DraftState:
     at: datetime | None
     comment_by: datetime | None
 
-    def article(self, key: int) -> Article | None:
+    def find_article(self, key: int) -> Article | None:
         """Return the article with that key, if the draft has it."""
         return next((article for article in self.articles if article.key == key), None)
 
@@ -64,7 +64,7 @@ class DraftState:
         """Say whether an article, or the whole (0), is the same in another draft."""
         if key == WHOLE:
             return (self.articles, self.sha256) == (other.articles, other.sha256)
-        mine, theirs = self.article(key), other.article(key)
+        mine, theirs = self.find_article(key), other.find_article(key)
         return mine is not None and theirs is not None and mine.text == theirs.text
 
 
@@ -130,7 +130,7 @@ class ConsultationState:
     table: ConsultedTable | None = None
     """For the criteria: the year's newest table."""
     voted_in: frozenset[int] = frozenset()
-    """The comments that the units have adopted by a vote; see `with_votes`."""
+    """The comments that the units have adopted by a vote; see `add_votes`."""
 
     @property
     def draft(self) -> DraftState:
@@ -159,21 +159,21 @@ class ConsultationState:
         """The comments that the head has not answered."""
         return tuple(comment for comment in self.comments if comment.verdict is None)
 
-    def comment(self, comment_id: int) -> CommentState:
+    def get_comment(self, comment_id: int) -> CommentState:
         """Return the comment with that id; raise UnknownButton if it is not here."""
         for comment in self.comments:
             if comment.comment_id == comment_id:
                 return comment
         raise UnknownButton
 
-    def about(self, key: int) -> tuple[CommentState, ...]:
+    def list_comments_on(self, key: int) -> tuple[CommentState, ...]:
         """Return the comments on an article, or on the whole draft for key 0."""
         return tuple(comment for comment in self.comments if comment.article == key)
 
-    def article(self, key: int) -> tuple[Article | None, DraftState]:
+    def locate_article(self, key: int) -> tuple[Article | None, DraftState]:
         """Return an article's latest published version (None for key 0) and its draft."""
         for draft in self.drafts:
-            if article := draft.article(key):
+            if article := draft.find_article(key):
                 return article, draft
         if key != WHOLE:
             raise UnknownButton
@@ -196,7 +196,7 @@ class ConsultationState:
 
     def find_article(self, comment: CommentState) -> Article:
         """Return the article as the comment's author read it; UnknownButton for the whole."""
-        article = self._find_draft(comment).article(comment.article)
+        article = self._find_draft(comment).find_article(comment.article)
         if article is None:
             raise UnknownButton
         return article
@@ -259,9 +259,9 @@ class ConsultationState:
         hashes = [row.row_hash for row in self.followed_table.rows]
         return hashes == [article.row_hash for article in draft.articles]
 
-    def earlier(self, key: int) -> Article | None:
+    def find_earlier_article(self, key: int) -> Article | None:
         """Return the article as it was in the draft before the newest, if it was there."""
-        return self.drafts[1].article(key) if len(self.drafts) > 1 else None
+        return self.drafts[1].find_article(key) if len(self.drafts) > 1 else None
 
     @property
     def in_order(self) -> tuple[CommentState, ...]:
@@ -281,33 +281,35 @@ class ConsultationState:
         )
 
 
-def consultation_for(
+def load_consultation_state(
     session: Session, me: Actor, consultation_id: int, today: date
 ) -> ConsultationState:
     """Load a consultation; raise NotYourCluster unless the actor has a seat in its cluster."""
-    row = access.row_for(session, me, Consultation, consultation_id)
-    return consultation_state(session, row, today)
+    row = access.load_row(session, me, Consultation, consultation_id)
+    return build_consultation_state(session, row, today)
 
 
-def consultation_state(session: Session, row: Consultation, today: date) -> ConsultationState:
+def build_consultation_state(session: Session, row: Consultation, today: date) -> ConsultationState:
     """Build a consultation's state with the member units of `today`."""
     consultation_id = row.id
-    drafts = [_draft(draft_row) for draft_row in list_draft_rows(session, consultation_id)]
+    drafts = [
+        _build_draft_state(draft_row) for draft_row in list_draft_rows(session, consultation_id)
+    ]
     writing = next((draft for draft in drafts if draft.at is None), None)
     shown = tuple(draft for draft in drafts if draft.at is not None)
     asked = _find_asked_draft(shown)
     numbers = [draft.draft_id for draft in shown]
     all_words = session.exec(select(DraftWord).where(col(DraftWord.draft_id).in_(numbers))).all()
     words = [word for word in all_words if asked and word.draft_id == asked.draft_id]
-    members = member_units(session, row.cluster_id, today)
+    members = list_member_units(session, row.cluster_id, today)
     cluster = session.get_one(Cluster, row.cluster_id)
     state = ConsultationState(
-        **same_fields(ConsultationState, row),
+        **copy_fields(ConsultationState, row),
         consultation_id=consultation_id,
         cluster_name=cluster.name,
         drafts=shown,
         writing=writing,
-        comments=_comments(session, consultation_id, cluster, drafts, today),
+        comments=_list_comments(session, consultation_id, cluster, drafts, today),
         units=tuple(
             member for member in members if asked is None or member.unit_id != asked.unit_id
         ),
@@ -316,8 +318,8 @@ def consultation_state(session: Session, row: Consultation, today: date) -> Cons
         heard=frozenset(word.unit_id for word in all_words),
     )
     is_criteria = row.kind is ConsultedKind.CRITERIA
-    version = newest_version(session, row.cluster_id, row.year) if is_criteria else None
-    return with_table(state, version) if version else state
+    version = find_newest_version(session, row.cluster_id, row.year) if is_criteria else None
+    return link_to_table(state, version) if version else state
 
 
 def _find_asked_draft(drafts: Sequence[DraftState]) -> DraftState | None:
@@ -325,7 +327,7 @@ def _find_asked_draft(drafts: Sequence[DraftState]) -> DraftState | None:
     return next((draft for draft in drafts if draft.comment_by is not None), None)
 
 
-def with_table(state: ConsultationState, version: CriteriaSet) -> ConsultationState:
+def link_to_table(state: ConsultationState, version: CriteriaSet) -> ConsultationState:
     """Return the consultation with its articles linked to the rows of this version."""
     rows = list_rows(read_table_document(version))
     is_draft = version.state == SetState.DRAFT
@@ -338,7 +340,7 @@ def find_consultation(
 ) -> ConsultationState | None:
     """Return the year's consultation on a document, if the head has begun one."""
     row = find_year_consultation(session, cluster_id, year, kind)
-    return consultation_state(session, row, today) if row else None
+    return build_consultation_state(session, row, today) if row else None
 
 
 def list_draft_rows(session: Session, consultation_id: int) -> Sequence[ConsultedDraft]:
@@ -347,13 +349,13 @@ def list_draft_rows(session: Session, consultation_id: int) -> Sequence[Consulte
     return session.exec(query.order_by(col(ConsultedDraft.number).desc())).all()
 
 
-def _draft(row: ConsultedDraft) -> DraftState:
+def _build_draft_state(row: ConsultedDraft) -> DraftState:
     return DraftState(
-        **same_fields(DraftState, row), draft_id=row.id, articles=as_articles(row.articles)
+        **copy_fields(DraftState, row), draft_id=row.id, articles=deserialize_articles(row.articles)
     )
 
 
-def _comments(
+def _list_comments(
     session: Session,
     consultation_id: int,
     cluster: Cluster,
@@ -374,7 +376,7 @@ def _comments(
     units = {second.unit_id for second in seconds} | {
         comment.unit_id for comment, _ in rows if comment.unit_id
     }
-    names = unit_names(session, sorted(units), today)
+    names = map_unit_names(session, sorted(units), today)
     by_comment: Mapping[int, list[tuple[int, str]]] = defaultdict(list)
     for second in seconds:
         by_comment[second.comment_id].append((second.unit_id, names[second.unit_id][1]))
@@ -382,7 +384,7 @@ def _comments(
     board = f" ({cluster.standing_body})" if cluster.standing_body else ""
     return tuple(
         CommentState(
-            **same_fields(CommentState, row),
+            **copy_fields(CommentState, row),
             comment_id=row.id,
             draft=numbers[row.draft_id],
             name=names[row.unit_id][0] if row.unit_id else f"{person}{board}",
@@ -471,11 +473,11 @@ def load_previous_year_articles(
     )
     articles = session.scalars(query.limit(1)).first()
     if articles or kind is not ConsultedKind.AGREEMENT:
-        return as_articles(articles) if articles else ()
-    return _signed_text(session, cluster_id, year)
+        return deserialize_articles(articles) if articles else ()
+    return _load_signed_articles(session, cluster_id, year)
 
 
-def _signed_text(session: Session, cluster_id: int, year: int) -> tuple[Article, ...]:
+def _load_signed_articles(session: Session, cluster_id: int, year: int) -> tuple[Article, ...]:
     """Return the agreement last put up for signing, up to that year, as articles."""
     query = select_columns(Agreement.contents).where(
         col(Agreement.cluster_id) == cluster_id,
@@ -495,7 +497,7 @@ def load_published_articles(
     query = _select_published(cluster_id, kind, ConsultedDraft.articles).where(
         col(Consultation.year) == year, col(ConsultedDraft.replaced_at).is_(None)
     )
-    return as_articles(session.scalars(query).first() or ())
+    return deserialize_articles(session.scalars(query).first() or ())
 
 
 def find_open_consultation(
@@ -522,7 +524,7 @@ def load_consultation_of_comment(
 ) -> ConsultationState:
     """Load the consultation of a comment. Raises NotYourCluster, CommentWithdrawn."""
     comment = session.get(Comment, comment_id)
-    state = consultation_for(session, me, comment.consultation_id if comment else 0, today)
+    state = load_consultation_state(session, me, comment.consultation_id if comment else 0, today)
     if comment is not None and comment.withdrawn_at is not None:
         raise CommentWithdrawn
     return state

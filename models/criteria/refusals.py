@@ -26,13 +26,13 @@ class NoTableFound(Refusal):
         "criteria and one for the points."
     )
 
-    def said(self, t: Language) -> Markup:
+    def describe(self, t: Language) -> Markup:
         """Return the cause, and the example below it."""
         example = t(
             "For example, these three lines work, also as a .csv file:\n"
             "No,Criterion,Points\n1,Plan fulfilled,60\n2,Reports on time,40"
         )
-        return Markup("\n").join((super().said(t), example))
+        return Markup("\n").join((super().describe(t), example))
 
 
 class NoTablePasted(NoTableFound):

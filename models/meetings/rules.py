@@ -13,15 +13,15 @@ from models.scoring.refusals import NotALink
 from models.scoring.rules.evidence import is_public_link, parse_link
 from models.shared.dates import (
     end_of_day,
-    local_date,
+    find_working_day_by,
+    find_working_day_from,
+    get_local_date,
     parse_moment,
-    working_day_by,
-    working_day_from,
 )
 from models.shared.name_parsing import strip_name_courtesies
 from models.shared.refusals import DateInPast, UnknownButton, WhyNeeded
-from models.shared.text import checked_reason, fold_text, many_lines, one_line
-from models.year.rules.steps import USUAL_HOUR, at_hour
+from models.shared.text import clean_line, clean_lines, fold_text, require_reason
+from models.year.rules.steps import USUAL_HOUR, make_moment_at_hour
 
 TITLE_LIMIT = 200
 PLACE_LIMIT = 300
@@ -79,13 +79,13 @@ def read_part(part: MeetingField, text: str, now: datetime, starts_at: datetime)
         return read_end(text, starts_at)
     if part is MeetingField.ANSWER_BY:
         return parse_moment(text, now)
-    return checked_text(part, text)
+    return clean_meeting_text(part, text)
 
 
 def read_start(text: str, now: datetime, hour: time = USUAL_HOUR) -> datetime:
     """Parse a meeting's start; see `choose_start` for a day without an hour. Raises DateInPast."""
     start = parse_moment(text, now)
-    day = local_date(start)
+    day = get_local_date(start)
     if start == end_of_day(day):
         start = choose_start(day, now, hour)
     if start <= now:
@@ -95,8 +95,8 @@ def read_start(text: str, now: datetime, hour: time = USUAL_HOUR) -> datetime:
 
 def choose_start(day: date, now: datetime, hour: time = USUAL_HOUR) -> datetime:
     """Return the usual hour of a day; today, once that has passed, the next full hour."""
-    start = at_hour(day, hour)
-    if start > now or day != local_date(now):
+    start = make_moment_at_hour(day, hour)
+    if start > now or day != get_local_date(now):
         return start
     next_hour = now.replace(minute=0, second=0, microsecond=0) + timedelta(hours=1)
     return min(next_hour, end_of_day(day).replace(second=0))
@@ -113,18 +113,18 @@ def read_end(text: str, starts_at: datetime) -> datetime:
     return end
 
 
-def checked_text(part: MeetingField, text: str) -> str:
+def clean_meeting_text(part: MeetingField, text: str) -> str:
     """Validate a text field of a meeting, and return it as it is stored."""
     if part is MeetingField.PROGRAMME:
-        return many_lines(text, PROGRAMME_LIMIT)
+        return clean_lines(text, PROGRAMME_LIMIT)
     if part is MeetingField.MAP:
         return map_link(text)
     if part is MeetingField.QUORUM:
-        return checked_share(text)
-    return one_line(text, TITLE_LIMIT if part is MeetingField.TITLE else PLACE_LIMIT)
+        return check_share(text)
+    return clean_line(text, TITLE_LIMIT if part is MeetingField.TITLE else PLACE_LIMIT)
 
 
-def checked_share(text: str) -> str:
+def check_share(text: str) -> str:
     """Return a fraction such as “2/3” unchanged; raise UnknownButton if malformed or above 1."""
     match = re.fullmatch(r"([1-9][0-9]{0,2})/([1-9][0-9]{0,2})", text)
     if not match or int(match[1]) > int(match[2]):
@@ -138,7 +138,7 @@ def map_link(text: str) -> str:
     A message whose button has any other link would not be delivered.
     """
     try:
-        url = parse_link(one_line(text, MAP_LIMIT))
+        url = parse_link(clean_line(text, MAP_LIMIT))
     except NotALink:
         raise NotAMapLink from None
     if not url.lower().startswith("https://") or not is_public_link(url):
@@ -150,7 +150,7 @@ def clean_substitute_name(text: str) -> str:
     """Return a substitute's cleaned name; raise DelegateNeeded if the text is no name."""
     if not text.strip():
         raise DelegateNeeded
-    name = one_line(strip_name_courtesies(text), NAME_LIMIT)
+    name = clean_line(strip_name_courtesies(text), NAME_LIMIT)
     if sum(letter.isalpha() for letter in name) < LETTERS_OF_A_NAME:
         raise DelegateNeeded
     return name
@@ -158,7 +158,7 @@ def clean_substitute_name(text: str) -> str:
 
 def clean_reason(text: str) -> str:
     """Validate and return the reason for an absence or a cancellation."""
-    return checked_reason(text, missing=WhyNeeded)
+    return require_reason(text, missing=WhyNeeded)
 
 
 # -- moments ----------------------------------------------------------------------------------
@@ -168,19 +168,21 @@ def suggest_start_times(
     planned: date | None, now: datetime, hour: time = USUAL_HOUR
 ) -> list[datetime]:
     """Suggest future start times: on the calendar's day, then one to three weeks from now."""
-    days = [working_day_by(planned)] if planned else []
-    days += [working_day_from(local_date(now) + timedelta(days=more)) for more in DAYS_OFFERED]
-    moments = (at_hour(day, hour) for day in dict.fromkeys(days))
+    days = [find_working_day_by(planned)] if planned else []
+    days += [
+        find_working_day_from(get_local_date(now) + timedelta(days=more)) for more in DAYS_OFFERED
+    ]
+    moments = (make_moment_at_hour(day, hour) for day in dict.fromkeys(days))
     return [moment for moment in moments if moment > now]
 
 
-def usual_answer_by(starts_at: datetime, now: datetime) -> datetime:
+def compute_usual_answer_deadline(starts_at: datetime, now: datetime) -> datetime:
     """Return the default deadline for answers: the end of the working day two days before.
 
     If that has passed, it is the end of today, or else the start of the meeting.
     """
-    before = working_day_by(local_date(starts_at) - timedelta(days=DAYS_TO_ANSWER))
-    last = (end_of_day(before), end_of_day(local_date(now)))
+    before = find_working_day_by(get_local_date(starts_at) - timedelta(days=DAYS_TO_ANSWER))
+    last = (end_of_day(before), end_of_day(get_local_date(now)))
     return next((moment for moment in last if now < moment < starts_at), starts_at)
 
 
@@ -194,7 +196,9 @@ def add_implied_changes(
     new = changes.get(MeetingField.STARTS)
     if not isinstance(new, datetime) or new == starts_at:
         return changes
-    along: dict[MeetingField, Value] = {MeetingField.ANSWER_BY: usual_answer_by(new, now)}
+    along: dict[MeetingField, Value] = {
+        MeetingField.ANSWER_BY: compute_usual_answer_deadline(new, now)
+    }
     if isinstance(ends_at, datetime):
         along[MeetingField.ENDS] = ends_at + (new - starts_at)
     return along | dict(changes)
@@ -218,7 +222,9 @@ def check_times(starts_at: datetime, ends_at: Value, answer_by: Value, now: date
 def is_soon(moments: Iterable[Value], now: datetime) -> bool:
     """Return whether one of these starts is so near that news must ignore quiet hours."""
     starts = (moment for moment in moments if isinstance(moment, datetime))
-    return any(local_date(start) >= local_date(now) and start - now < SOON for start in starts)
+    return any(
+        get_local_date(start) >= get_local_date(now) and start - now < SOON for start in starts
+    )
 
 
 def split_guest_names(names: str) -> tuple[str, ...]:
@@ -297,7 +303,7 @@ def find_quorate_spans(stays: Iterable[Span], enough: int) -> tuple[Span, ...]:
     """Return the intervals in which at least `enough` of the stays overlap."""
     quorate_spans: list[Span] = []
     since = None
-    for at, count in _counts(stays):
+    for at, count in _iterate_head_counts(stays):
         if count >= enough and since is None:
             since = at
         elif count < enough and since is not None:
@@ -308,10 +314,10 @@ def find_quorate_spans(stays: Iterable[Span], enough: int) -> tuple[Span, ...]:
 
 def count_peak_attendance(stays: Iterable[Span]) -> int:
     """Return the highest number of units that were present at the same time."""
-    return max((count for _, count in _counts(stays)), default=0)
+    return max((count for _, count in _iterate_head_counts(stays)), default=0)
 
 
-def _counts(stays: Iterable[Span]) -> Iterator[tuple[datetime, int]]:
+def _iterate_head_counts(stays: Iterable[Span]) -> Iterator[tuple[datetime, int]]:
     """Yield each moment of an arrival or departure, with the number present from then on."""
     all_stays = tuple(stays)
     count = 0
@@ -326,7 +332,7 @@ GRACE = timedelta(minutes=5)
 """Calling the roll takes time, so a unit that is noted sooner than this is not late."""
 
 
-def minutes_late(came_at: datetime, starts_at: datetime) -> int:
+def count_minutes_late(came_at: datetime, starts_at: datetime) -> int:
     """Return the whole minutes by which an arrival followed the start; 0 if it was on time."""
     delay = came_at - starts_at
     return delay // timedelta(minutes=1) if delay >= GRACE else 0
@@ -365,10 +371,10 @@ REOPENED = "meeting-reopened"
 
 def may_have_lapsed(starts_at: datetime, closed_at: datetime) -> bool:
     """Say whether a closing on a meeting's first day can have come after it was long over."""
-    is_first_day = local_date(closed_at) == local_date(starts_at)
+    is_first_day = get_local_date(closed_at) == get_local_date(starts_at)
     return is_first_day and closed_at >= compute_roll_call_start(starts_at) + LONGEST_MEETING
 
 
 def compute_roll_call_end(starts_at: datetime, ends_at: datetime | None) -> datetime:
     """Return the latest moment for units to check in: the end of the meeting's last day."""
-    return end_of_day(local_date(max(starts_at, ends_at or starts_at)))
+    return end_of_day(get_local_date(max(starts_at, ends_at or starts_at)))

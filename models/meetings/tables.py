@@ -9,7 +9,7 @@ from sqlmodel import Field
 
 from models.meetings.rules import compute_roll_call_end, is_roll_current
 from models.scoring.tables import PeriodCode
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.tables import Table, make_enum_column
 
 
@@ -113,12 +113,12 @@ def find_day_to_reopen(meeting: Meeting) -> date | None:
     """Return the day of a meeting's closing, unless it was written up and so cannot go on."""
     if meeting.closed_at is None or is_written_up(meeting):
         return None
-    return local_date(meeting.closed_at)
+    return get_local_date(meeting.closed_at)
 
 
 def can_reopen(meeting: Meeting, now: datetime) -> bool:
     """Say whether a closed meeting can go on now."""
-    return find_day_to_reopen(meeting) == local_date(now)
+    return find_day_to_reopen(meeting) == get_local_date(now)
 
 
 def is_after_last_day(meeting: Meeting, moment: datetime) -> bool:
@@ -128,8 +128,8 @@ def is_after_last_day(meeting: Meeting, moment: datetime) -> bool:
 
 def find_day_outside_meeting(meeting: Meeting, moment: datetime) -> date | None:
     """Return the day of a moment, unless it is one of the meeting's days."""
-    day = local_date(moment)
-    is_outside = day < local_date(meeting.starts_at) or is_after_last_day(meeting, moment)
+    day = get_local_date(moment)
+    is_outside = day < get_local_date(meeting.starts_at) or is_after_last_day(meeting, moment)
     return day if is_outside else None
 
 

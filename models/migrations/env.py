@@ -15,12 +15,12 @@ _MIGRATING = 7_002
 """The number of PostgreSQL's lock: of processes that start together, one migrates."""
 
 
-def _run(connection: Connection) -> None:
+def _run_migrations(connection: Connection) -> None:
     context.configure(
         connection=connection,
         target_metadata=METADATA,
         render_as_batch=True,
-        render_item=_render,
+        render_item=_render_type,
         transactional_ddl=True,
     )
     with context.begin_transaction():
@@ -40,16 +40,16 @@ def _clear_what_was_never_finished(connection: Connection) -> None:
     versions = "alembic_version" in inspect(connection).get_table_names()
     if versions and connection.execute(text("SELECT 1 FROM alembic_version")).first():
         return
-    if not any(_rows_of(connection, name) for name in tables):
+    if not any(_has_rows(connection, name) for name in tables):
         for name in tables:
             connection.execute(text(f'DROP TABLE "{name}"'))
 
 
-def _rows_of(connection: Connection, table: str) -> bool:
+def _has_rows(connection: Connection, table: str) -> bool:
     return connection.execute(text(f'SELECT 1 FROM "{table}" LIMIT 1')).first() is not None  # noqa: S608
 
 
-def _render(kind: str, item: Any, _context: Any) -> Any:
+def _render_type(kind: str, item: Any, _context: Any) -> Any:
     """A migration stands by itself: it does not import today's column types."""
     return "sa.BigInteger()" if kind == "type" and isinstance(item, Points) else False
 
@@ -73,7 +73,7 @@ def main() -> None:
             engine, "begin", lambda connection: connection.exec_driver_sql("BEGIN IMMEDIATE")
         )
     with engine.connect() as connection:
-        _run(connection)
+        _run_migrations(connection)
     engine.dispose()
 
 

@@ -5,7 +5,7 @@ from typing import Any
 
 from sqlmodel import Session, select
 
-from models.movements.queries import MovementState, movement_for
+from models.movements.queries import MovementState, load_movement
 from models.movements.refusals import (
     EndsBeforeStart,
     MovementOver,
@@ -23,16 +23,16 @@ from models.movements.rules import (
 )
 from models.movements.tables import Movement, MovementReport, MovementUnit
 from models.people import access
-from models.people.access import Actor, Right, draft_key, list_own_unit_ids, unit_for
+from models.people.access import Actor, Right, draft_key, find_own_unit, list_own_unit_ids
 from models.people.actions.features import set_features
 from models.people.outbox import enqueue_daytime_letters
-from models.people.queries.members import office_people
+from models.people.queries.members import list_office_people
 from models.people.rules.features import Feature
 from models.shared.audit import write_audit_entry
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import end_of_day, get_local_date
 from models.shared.refusals import DateInPast
 from models.shared.tables import insert_new
-from models.shared.text import checked_reason, many_lines, one_line
+from models.shared.text import clean_line, clean_lines, require_reason
 from models.year.actions.change_log import log_duty_change, tell_others
 from models.year.refusals import NotAMember
 
@@ -66,17 +66,17 @@ def launch_movement(
     same draft changes nothing and returns the same id. Refuses: NotForYou, NotYourCluster,
     NothingTyped, TextTooLong, HiddenCharacters, and what `check_days` raises.
     """
-    access.require(me, cluster_id, Right.RUN)
-    check_days(plan, local_date(now))
+    access.require_right(me, cluster_id, Right.RUN)
+    check_days(plan, get_local_date(now))
     key = draft_key(me, plan.stamp)
     new = insert_new(
         session,
         Movement,
         cluster_id=cluster_id,
         draft=key,
-        year=access.get_year_kind(me, cluster_id).year_of(plan.starts_on),
-        name=one_line(plan.name, NAME_AT_MOST),
-        goal=many_lines(plan.goal),
+        year=access.get_year_kind(me, cluster_id).get_year(plan.starts_on),
+        name=clean_line(plan.name, NAME_AT_MOST),
+        goal=clean_lines(plan.goal),
         theme=plan.theme[:THEME_AT_MOST],
         starts_on=plan.starts_on,
         ends_on=plan.ends_on,
@@ -108,12 +108,12 @@ def propose_movement(
     raises.
     """
     access.seat_in(me, cluster_id)
-    unit_id = unit_for(me, cluster_id)
-    today = local_date(now)
+    unit_id = find_own_unit(me, cluster_id)
+    today = get_local_date(now)
     if unit_id is None:
         raise NotAMember
     check_days(plan, today)
-    people = office_people(session, cluster_id, today)
+    people = list_office_people(session, cluster_id, today)
     key = draft_key(me, plan.stamp)
     if enqueue_daytime_letters(
         session,
@@ -147,14 +147,14 @@ def register_unit(
     registration deadline. Does: stores the pledge; a new one replaces it but keeps the date of
     registration. Refuses: NotYourCluster, NotAMember, MovementOver, NothingTyped, TextTooLong.
     """
-    movement = _mine(session, me, movement_id, unit_id)
-    if not movement.runs(local_date(now)):
+    movement = _load_own_movement(session, me, movement_id, unit_id)
+    if not movement.runs(get_local_date(now)):
         raise MovementOver
-    clean_pledge = many_lines(pledge)
+    clean_pledge = clean_lines(pledge)
     old = None
     facts: dict[str, Any] = {"pledge": clean_pledge, "by": me.person_id, "at": now}
     if not insert_new(session, MovementUnit, movement_id=movement_id, unit_id=unit_id, **facts):
-        row = _registered(session, movement_id, unit_id)
+        row = _lock_registration(session, movement_id, unit_id)
         if row is None or row.pledge == clean_pledge:
             return
         old = row.pledge
@@ -181,18 +181,18 @@ def report_progress(
     Repeating it changes nothing. Refuses: NotYourCluster, NotAMember, MovementOver, NotRegistered,
     NotAPercent, TextTooLong.
     """
-    movement = _mine(session, me, movement_id, unit_id)
-    today = local_date(now)
+    movement = _load_own_movement(session, me, movement_id, unit_id)
+    today = get_local_date(now)
     if not movement.takes_reports(today):
         raise MovementOver
-    row = _registered(session, movement_id, unit_id)
+    row = _lock_registration(session, movement_id, unit_id)
     if row is None:
         raise NotRegistered
     if not 0 <= percent <= WHOLE:
         raise NotAPercent(str(percent))
-    words = many_lines(text) if text.strip() else ""
-    due_on = find_current_report_day(movement.report_on, local_date(row.at), today) or today
-    last = _last_report(session, movement_id, unit_id)
+    words = clean_lines(text) if text.strip() else ""
+    due_on = find_current_report_day(movement.report_on, get_local_date(row.at), today) or today
+    last = _find_last_report(session, movement_id, unit_id)
     if last is not None and (last.due_on, last.percent, last.said) == (due_on, percent, words):
         return
     session.add(
@@ -220,13 +220,13 @@ def report_progress(
     )
 
 
-def _registered(session: Session, movement_id: int, unit_id: int) -> MovementUnit | None:
+def _lock_registration(session: Session, movement_id: int, unit_id: int) -> MovementUnit | None:
     """Load and lock the unit's registration, so that two of its people act one after the other."""
     key = (movement_id, unit_id)
     return session.get(MovementUnit, key, with_for_update=True, populate_existing=True)
 
 
-def _last_report(session: Session, movement_id: int, unit_id: int) -> MovementReport | None:
+def _find_last_report(session: Session, movement_id: int, unit_id: int) -> MovementReport | None:
     query = select(MovementReport).where(
         MovementReport.movement_id == movement_id, MovementReport.unit_id == unit_id
     )
@@ -240,14 +240,14 @@ def end_movement(session: Session, me: Actor, movement_id: int, why: str, now: d
     their reports, and tells everybody else why. Repeating it changes nothing. Refuses: NotForYou,
     NotYourCluster, MovementOver, ReasonNeeded, TextTooLong.
     """
-    movement = movement_for(session, me, movement_id)
-    access.require(me, movement.cluster_id, Right.RUN)
+    movement = load_movement(session, me, movement_id)
+    access.require_right(me, movement.cluster_id, Right.RUN)
     row = session.get_one(Movement, movement_id, with_for_update=True, populate_existing=True)
     if row.ended_at is not None:
         return
-    if not movement.runs(local_date(now)):
+    if not movement.runs(get_local_date(now)):
         raise MovementOver
-    reason = checked_reason(why)
+    reason = require_reason(why)
     row.ended_at = now
     row.ended_why = reason
     cluster_id = movement.cluster_id
@@ -256,10 +256,12 @@ def end_movement(session: Session, me: Actor, movement_id: int, why: str, now: d
     log_duty_change(session, me, cluster_id, thing, "ended", now, why=reason)
 
 
-def _mine(session: Session, me: Actor, movement_id: int, unit_id: int) -> MovementState:
+def _load_own_movement(
+    session: Session, me: Actor, movement_id: int, unit_id: int
+) -> MovementState:
     """Load the movement if the actor speaks for that unit; its ending waits for a shared lock."""
     session.get(Movement, movement_id, with_for_update={"read": True})
-    movement = movement_for(session, me, movement_id)
+    movement = load_movement(session, me, movement_id)
     if unit_id not in list_own_unit_ids(me, movement.cluster_id):
         raise NotAMember
     return movement

@@ -14,17 +14,17 @@ from sqlmodel import Session, col
 from models.movements.rules import (
     STILL_TAKEN,
     MovementPlan,
-    as_plan,
+    deserialize_plan,
     find_current_report_day,
-    next_report,
+    find_next_report_day,
 )
 from models.movements.tables import Movement, MovementReport, MovementUnit
 from models.people import access
-from models.people.access import Actor, Right, draft_key, list_own_unit_ids, may
-from models.people.queries.members import MemberUnit, member_units
+from models.people.access import Actor, Right, draft_key, holds_right, list_own_unit_ids
+from models.people.queries.members import MemberUnit, list_member_units
 from models.people.refusals import NotYourCluster
 from models.people.tables import Cluster, Person
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Letter
 from models.shared.tables import TODAY, fetch_prepared, select_columns
 
@@ -51,7 +51,7 @@ class MovementState:
     @property
     def withdrawn(self) -> bool:
         """Whether the movement was ended before it began."""
-        return self.ended_at is not None and local_date(self.ended_at) < self.starts_on
+        return self.ended_at is not None and get_local_date(self.ended_at) < self.starts_on
 
     def runs(self, today: date) -> bool:
         """Return whether the movement has not ended, so that units may register."""
@@ -94,18 +94,18 @@ class UnitProgress:
         """Return the report day that a report made today is for; None if none is near yet."""
         if self.registered_at is None:
             return None
-        return find_current_report_day(report_on, local_date(self.registered_at), today)
+        return find_current_report_day(report_on, get_local_date(self.registered_at), today)
 
-    def next_report(self, report_on: Sequence[date], today: date) -> date | None:
+    def find_next_report_day(self, report_on: Sequence[date], today: date) -> date | None:
         """Return the unit's next report day; None if it is not registered or none is left."""
         if self.registered_at is None:
             return None
         reported = frozenset(report.due_on for report in self.reports)
-        return next_report(report_on, local_date(self.registered_at), today, reported)
+        return find_next_report_day(report_on, get_local_date(self.registered_at), today, reported)
 
 
 @dataclass(frozen=True, slots=True)
-class OnHome:
+class MovementOnHome:
     """A movement under way as a unit's home card shows it; `percent`: none before a report."""
 
     movement_id: int
@@ -138,22 +138,22 @@ _ALL = _COLUMNS.where(col(Movement.cluster_id) == bindparam("cluster")).order_by
 )
 
 
-def movement_for(session: Session, me: Actor, movement_id: int) -> MovementState:
+def load_movement(session: Session, me: Actor, movement_id: int) -> MovementState:
     """Load a movement; raise NotYourCluster unless the actor has a seat in its cluster."""
     rows = fetch_prepared(session, _ONE, movement=movement_id)
     if not rows:
         raise NotYourCluster
-    movement = _state(rows[0])
+    movement = _build_state(rows[0])
     access.seat_in(me, movement.cluster_id)
     return movement
 
 
 def list_cluster_movements(session: Session, cluster_id: int) -> tuple[MovementState, ...]:
     """List the cluster's movements, the one that ends last first."""
-    return tuple(_state(row) for row in fetch_prepared(session, _ALL, cluster=cluster_id))
+    return tuple(_build_state(row) for row in fetch_prepared(session, _ALL, cluster=cluster_id))
 
 
-def _state(row: Row[Any]) -> MovementState:
+def _build_state(row: Row[Any]) -> MovementState:
     return MovementState(**row._asdict() | {"report_on": parse_report_days(row.report_on)})
 
 
@@ -168,7 +168,7 @@ def find_proposed_plan(
     """Return the plan that person `by` proposed to the actor in a letter; None without one."""
     key = f"movement-proposed:{by}:{idempotency_key}:{me.person_id}"
     params = session.scalars(select_columns(Letter.params).where(col(Letter.key) == key)).first()
-    return as_plan(params["plan"]) if params else None
+    return deserialize_plan(params["plan"]) if params else None
 
 
 def find_movement_by_key(session: Session, me: Actor, idempotency_key: str) -> int | None:
@@ -210,12 +210,12 @@ def list_unit_progress(
         report = Report(row.due_on, row.percent, row.said, row.by, row.at)
         reports[row.unit_id].append(report)
     return tuple(
-        _progress(unit, registered.get(unit.unit_id), reports)
-        for unit in member_units(session, movement.cluster_id, today)
+        _build_progress(unit, registered.get(unit.unit_id), reports)
+        for unit in list_member_units(session, movement.cluster_id, today)
     )
 
 
-def _progress(
+def _build_progress(
     unit: MemberUnit, row: Row[Any] | None, reports: Mapping[int, Sequence[Report]]
 ) -> UnitProgress:
     names = (unit.unit_id, unit.name, unit.short_name)
@@ -258,18 +258,20 @@ _HOME = (
 
 def list_ongoing_movements(
     session: Session, cluster_id: int, unit_id: int, today: date
-) -> tuple[OnHome, ...]:
+) -> tuple[MovementOnHome, ...]:
     """List the movements that have not ended, by their last day, with the unit's progress."""
     rows = fetch_prepared(session, _HOME, cluster=cluster_id, unit=unit_id, today=today)
-    return tuple(_on_home([*reports], today) for _, reports in groupby(rows, attrgetter("id")))
+    return tuple(
+        _build_home_entry([*reports], today) for _, reports in groupby(rows, attrgetter("id"))
+    )
 
 
-def _on_home(reports: Sequence[Row[Any]], today: date) -> OnHome:
+def _build_home_entry(reports: Sequence[Row[Any]], today: date) -> MovementOnHome:
     row = reports[-1]
     reported = frozenset(report.due_on for report in reports if report.due_on)
     days = parse_report_days(row.report_on)
-    wanted = next_report(days, local_date(row.at), today, reported) if row.at else None
-    return OnHome(
+    wanted = find_next_report_day(days, get_local_date(row.at), today, reported) if row.at else None
+    return MovementOnHome(
         movement_id=row.id,
         name=row.name,
         registered=row.at is not None,
@@ -295,9 +297,9 @@ class MovementCard:
     may_run: bool
 
 
-def movement_card(session: Session, me: Actor, movement_id: int, today: date) -> MovementCard:
+def load_movement_card(session: Session, me: Actor, movement_id: int, today: date) -> MovementCard:
     """Load a movement as the actor sees it; raise NotYourCluster without a seat in its cluster."""
-    movement = movement_for(session, me, movement_id)
+    movement = load_movement(session, me, movement_id)
     units = list_unit_progress(session, movement, today)
     own = list_own_unit_ids(me, movement.cluster_id)
     return MovementCard(
@@ -305,6 +307,6 @@ def movement_card(session: Session, me: Actor, movement_id: int, today: date) ->
         tuple(unit for unit in units if unit.unit_id in own),
         sum(unit.registered_at is not None for unit in units),
         len(units),
-        may_see=may(me, movement.cluster_id, Right.SEE_BOARD),
-        may_run=may(me, movement.cluster_id, Right.RUN),
+        may_see=holds_right(me, movement.cluster_id, Right.SEE_BOARD),
+        may_run=holds_right(me, movement.cluster_id, Right.RUN),
     )

@@ -45,5 +45,5 @@ class NotAPercent(Refusal):
     text: str
     words = "“%(text)s” is not read as a percentage. Please type a whole number from 0 to 100."
 
-    def _values(self, _t: Language) -> dict[str, object]:
+    def _get_values(self, _t: Language) -> dict[str, object]:
         return {"text": self.text[:30]}

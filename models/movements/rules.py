@@ -13,7 +13,7 @@ from models.movements.refusals import (
     NotAPercent,
     TooManyReportDays,
 )
-from models.shared.dates import end_of_day, local_date, parse_moment
+from models.shared.dates import end_of_day, get_local_date, parse_moment
 from models.shared.month_names import write_months_as_numbers
 from models.shared.refusals import DateInPast
 
@@ -49,7 +49,7 @@ def serialize_plan(plan: MovementPlan) -> dict[str, Any]:
     }
 
 
-def as_plan(kept: Mapping[str, Any]) -> MovementPlan:
+def deserialize_plan(kept: Mapping[str, Any]) -> MovementPlan:
     """Rebuild the plan that `serialize_plan` serialized."""
     first, last, by, *reports = map(date.fromisoformat, kept["days"])
     stamp, name, goal, theme = kept["words"]
@@ -65,7 +65,7 @@ def as_plan(kept: Mapping[str, Any]) -> MovementPlan:
     )
 
 
-def quarter_ends(starts_on: date, ends_on: date) -> tuple[date, ...]:
+def list_quarter_ends(starts_on: date, ends_on: date) -> tuple[date, ...]:
     """Suggest report days: each quarter's end between the two days, and the last day."""
     days = {
         day
@@ -81,11 +81,11 @@ def parse_day(text: str, now: datetime, not_before: date) -> date:
 
     Raises what `parse_moment` raises, and EndsBeforeStart.
     """
-    day = local_date(parse_moment(text, now))
+    day = get_local_date(parse_moment(text, now))
     if day >= not_before:
         return day
     try:
-        return local_date(parse_moment(text, end_of_day(not_before)))
+        return get_local_date(parse_moment(text, end_of_day(not_before)))
     except DateInPast:
         raise EndsBeforeStart(not_before) from None
 
@@ -99,17 +99,17 @@ def parse_days(text: str, now: datetime, starts_on: date, ends_on: date) -> tupl
     parts = [part for part in re.split(r"[,;\n]| và | and ", numeric) if part.strip()]
     if not 1 <= len(parts) <= REPORTS_AT_MOST:
         raise TooManyReportDays(REPORTS_AT_MOST)
-    days = sorted({_day_from(part, now, starts_on) for part in parts})
+    days = sorted({_parse_later_day(part, now, starts_on) for part in parts})
     for day in days:
         require_within(day, starts_on, ends_on)
     return tuple(days)
 
 
-def _day_from(text: str, now: datetime, starts_on: date) -> date:
+def _parse_later_day(text: str, now: datetime, starts_on: date) -> date:
     try:
         return parse_day(text, now, starts_on)
     except EndsBeforeStart:  # the caller refuses it as DayOutsideMovement
-        return local_date(parse_moment(text, now))
+        return get_local_date(parse_moment(text, now))
 
 
 def require_within(day: date, first: date, last: date) -> None:
@@ -137,7 +137,7 @@ def find_current_report_day(
     return max(near, default=None)
 
 
-def next_report(
+def find_next_report_day(
     report_on: Sequence[date], registered_on: date, today: date, reported: frozenset[date]
 ) -> date | None:
     """Return a unit's next report day: the current one if still unreported, else a coming one."""

@@ -37,12 +37,12 @@ from models.people.tables import (
     Role,
     UnitName,
     awaits_next_head,
-    ended_lately,
     has_account,
+    has_ended_lately,
+    has_left_with_unit,
+    has_no_successor,
     identify_channel,
-    left_with_unit,
-    not_followed,
-    valid_on,
+    is_valid_on,
 )
 from models.people.visibility import KeptPlace, list_kept_places
 from models.shared.tables import CLUSTERS, TODAY, fetch_prepared, select_columns
@@ -59,7 +59,7 @@ class ChairedMeeting:
     """The code of the period that it reviews; empty if it reviews none, or is closed."""
     is_closed: bool
 
-    def reviews(self, year: int, period_code: str) -> bool:
+    def reviews_period(self, year: int, period_code: str) -> bool:
         """Say whether the meeting is running, and reviews that period."""
         return (self.year, self.period_code) == (year, period_code)
 
@@ -126,12 +126,14 @@ class Actor:
         """All seats, also the outside and former ones. For personal matters, never for rights."""
         return (*self.seats, *self.outside, *self.former)
 
-    def for_period(self, period_id: int) -> "Actor":
+    def add_period_seats(self, period_id: int) -> "Actor":
         """Return the actor with her former seats in that period among `seats`. Never for votes."""
         kept = [seat for seat in self.former if any(x.period_id == period_id for x in seat.places)]
         return replace(self, seats=(*kept, *self.seats)) if kept else self
 
-    def as_chair(self, concerns: Callable[[ChairedMeeting], bool] = lambda _: True) -> "Actor":
+    def grant_chair_rights(
+        self, concerns: Callable[[ChairedMeeting], bool] = lambda _: True
+    ) -> "Actor":
         """Return the actor with a chair's rights, if she chairs a meeting that a matter `concerns`.
 
         Use the result for the check of that matter alone.
@@ -144,13 +146,13 @@ class Actor:
         )
         return replace(self, seats=tuple(seats))
 
-    def as_chair_of(self, meeting_id: int) -> "Actor":
+    def grant_meeting_chair_rights(self, meeting_id: int) -> "Actor":
         """Return the actor with a chair's rights, if she chairs that meeting."""
-        return self.as_chair(lambda meeting: meeting.meeting_id == meeting_id)
+        return self.grant_chair_rights(lambda meeting: meeting.meeting_id == meeting_id)
 
-    def as_chair_of_review(self, year: int, period_code: str) -> "Actor":
+    def grant_review_chair_rights(self, year: int, period_code: str) -> "Actor":
         """Return the actor with a chair's rights, if her running meeting reviews that period."""
-        return self.as_chair(lambda meeting: meeting.reviews(year, period_code))
+        return self.grant_chair_rights(lambda meeting: meeting.reviews_period(year, period_code))
 
 
 class Right(Enum):
@@ -211,7 +213,7 @@ _MEMBER = (
     .where(
         col(Membership.cluster_id) == Mandate.cluster_id,
         col(Membership.unit_id) == Mandate.unit_id,
-        valid_on(Membership, TODAY),
+        is_valid_on(Membership, TODAY),
     )
     .exists()
 )
@@ -322,7 +324,7 @@ _FORMER_SEATS = (
         Mandate.role,
     )
     .join(Cluster, col(Cluster.id) == Mandate.cluster_id)
-    .where(col(Mandate.person_id) == bindparam("person_id"), left_with_unit(Mandate, TODAY))
+    .where(col(Mandate.person_id) == bindparam("person_id"), has_left_with_unit(Mandate, TODAY))
     .order_by(col(Mandate.id))
 )
 _SEATS = (
@@ -346,15 +348,15 @@ _SEATS = (
         Mandate.role,
         OfficeTerm.office,
         *_TERM,
-        ((col(OfficeTerm.to_on) >= TODAY) | not_followed(TODAY)).label("held"),
-        ended_lately(TODAY).label("ended_lately"),
+        ((col(OfficeTerm.to_on) >= TODAY) | has_no_successor(TODAY)).label("held"),
+        has_ended_lately(TODAY).label("ended_lately"),
         *_CHAIRED,
     )
     .select_from(Person)
     .outerjoin(
         Mandate,
         (col(Mandate.person_id) == Person.id)
-        & valid_on(Mandate, TODAY)
+        & is_valid_on(Mandate, TODAY)
         & ~_ARCHIVED
         & or_(col(Mandate.unit_id).is_(None), col(Mandate.role) == Role.APPRAISER, _MEMBER),
     )
@@ -365,7 +367,10 @@ _SEATS = (
         & (col(OfficeTerm.unit_id) == Mandate.unit_id)
         & (col(OfficeTerm.from_on) <= TODAY)
         & or_(
-            _IS_HEAD, col(OfficeTerm.to_on) >= TODAY, ended_lately(TODAY), awaits_next_head(TODAY)
+            _IS_HEAD,
+            col(OfficeTerm.to_on) >= TODAY,
+            has_ended_lately(TODAY),
+            awaits_next_head(TODAY),
         ),
     )
     .outerjoin(
@@ -391,12 +396,12 @@ _FORMER_HEADS = select_columns(
     col(OfficeTerm.cluster_id).in_(CLUSTERS),
     _IS_HEAD,
     col(OfficeTerm.to_on) < TODAY,
-    ~not_followed(TODAY),
+    ~has_no_successor(TODAY),
     select_columns(Mandate.id)
     .where(
         col(Mandate.cluster_id) == OfficeTerm.cluster_id,
         col(Mandate.unit_id) == OfficeTerm.unit_id,
-        valid_on(Mandate, TODAY),
+        is_valid_on(Mandate, TODAY),
         has_account(Mandate.person_id),
         _MEMBER,
     )
@@ -409,13 +414,13 @@ def find_actor(session: Session, user_id: int, today: date) -> Actor | None:
     rows = fetch_prepared(
         session, _BY_ACCOUNT, channel=identify_channel(user_id), user_id=user_id, today=today
     )
-    return _actor(session, rows, today, user_id)
+    return _build_actor(session, rows, today, user_id)
 
 
 def load_person_as_actor(session: Session, person_id: int, today: date) -> Actor | None:
     """Load a person as an actor, for screens that are drawn without an update."""
     rows = fetch_prepared(session, _BY_PERSON, person_id=person_id, today=today)
-    return _actor(session, rows, today)
+    return _build_actor(session, rows, today)
 
 
 def load_actor(session: Session, person_id: int, today: date) -> Actor:
@@ -441,7 +446,9 @@ def find_account(session: Session, user_id: int) -> Account | None:
     ).first()
 
 
-def _actor(session: Session, rows: Sequence[Row[Any]], today: date, chat: int = 0) -> Actor | None:
+def _build_actor(
+    session: Session, rows: Sequence[Row[Any]], today: date, chat: int = 0
+) -> Actor | None:
     """Build an actor from one row for each seat and office, or one row without a mandate."""
     if not rows:
         return None
@@ -449,7 +456,7 @@ def _actor(session: Session, rows: Sequence[Row[Any]], today: date, chat: int = 
     for row in rows:
         if row.mandate_id is not None:
             before = seats.get(row.mandate_id) or _read_seat(row)
-            seats[row.mandate_id] = _with_chair(_with_term(before, row, today), row)
+            seats[row.mandate_id] = _add_chaired_meeting(_add_term(before, row, today), row)
     first = rows[0]
     member_seats = tuple(seat for seat in seats.values() if seat.role != Role.APPRAISER)
     outside = tuple(seat for seat in seats.values() if seat.role == Role.APPRAISER)
@@ -509,7 +516,7 @@ def _list_former_seats(session: Session, person_id: int, today: date) -> tuple[S
     return tuple(seats)
 
 
-def _with_chair(seat: Seat, row: Row[Any]) -> Seat:
+def _add_chaired_meeting(seat: Seat, row: Row[Any]) -> Seat:
     """Add the row's meeting to the seat; of two on one day, the one that is not closed."""
     if row.chaired_id is None or (seat.chairs and row.chaired_is_closed):
         return seat
@@ -526,7 +533,7 @@ def _read_chaired_meeting(row: Row[Any]) -> ChairedMeeting:
     )
 
 
-def _with_term(seat: Seat, row: Row[Any], today: date) -> Seat:
+def _add_term(seat: Seat, row: Row[Any], today: date) -> Seat:
     """Add the row's term to the seat: as an office held, or as years formerly headed."""
     if row.office is None:
         return seat
@@ -566,7 +573,7 @@ def _read_year_to_finish(row: Row[Any], today: date) -> int | None:
 
     is_unfinished = year == row.last_scored and year > (row.last_sent or 0)
     if year < years[-1]:  # her successor took over in the middle of a later year
-        left_on = row.year_kind.last_day(year)
+        left_on = row.year_kind.get_last_day(year)
     return year if is_unfinished or has_time_to_finish(left_on, today) else None
 
 
@@ -648,12 +655,12 @@ def draft_key(me: Actor, idempotency_key: str) -> str:
     return f"{me.person_id}:{idempotency_key}"
 
 
-def may(me: Actor, cluster_id: int, right: Right, year: int | None = None) -> bool:
+def holds_right(me: Actor, cluster_id: int, right: Right, year: int | None = None) -> bool:
     """Return whether one of the actor's seats in that cluster has the right."""
     return any(seat.cluster_id == cluster_id and has_right(seat, right, year) for seat in me.seats)
 
 
-def require(me: Actor, cluster_id: int, right: Right, year: int | None = None) -> Seat:
+def require_right(me: Actor, cluster_id: int, right: Right, year: int | None = None) -> Seat:
     """Return the actor's seat that has the right there. Raises NotYourCluster, NotForYou."""
     seats = [seat for seat in me.seats if seat.cluster_id == cluster_id]
     if not seats:
@@ -664,9 +671,9 @@ def require(me: Actor, cluster_id: int, right: Right, year: int | None = None) -
     raise NotForYou
 
 
-def cluster_for(session: Session, me: Actor, cluster_id: int, right: Right) -> Cluster:
+def load_cluster(session: Session, me: Actor, cluster_id: int, right: Right) -> Cluster:
     """Return the cluster if the actor has the right there. Raises NotYourCluster, NotForYou."""
-    require(me, cluster_id, right)
+    require_right(me, cluster_id, right)
     return session.get_one(Cluster, cluster_id)
 
 
@@ -706,15 +713,15 @@ class OfAReview(Protocol):
 
 def may_in_review(me: Actor, review: OfAReview, right: Right) -> bool:
     """Return whether the actor has a right over a period, by office or as its meeting's chair."""
-    chair = me.as_chair_of_review(review.year, review.code)
-    return may(chair, review.cluster_id, right, review.year)
+    chair = me.grant_review_chair_rights(review.year, review.code)
+    return holds_right(chair, review.cluster_id, right, review.year)
 
 
 Owned = TypeVar("Owned", bound=OfACluster)
 Yearly = TypeVar("Yearly", bound=OfAYear)
 
 
-def row_for(
+def load_row(
     session: Session,
     me: Actor,
     table: type[Owned],
@@ -735,14 +742,14 @@ def row_for(
     if right is None:
         seat_in(me, row.cluster_id)
     else:
-        require(me, row.cluster_id, right, year)
+        require_right(me, row.cluster_id, right, year)
     if lock:
         # Read again what was in the session: another press may have changed it while this waited.
         return session.get_one(table, row_id, with_for_update=True, populate_existing=True)
     return row
 
 
-def yearly_row_for(
+def load_yearly_row(
     session: Session,
     me: Actor,
     table: type[Yearly],
@@ -751,12 +758,12 @@ def yearly_row_for(
     *,
     lock: bool = False,
 ) -> Yearly:
-    """Return a row as `row_for` does, by the actor's rights in the row's own year."""
-    row = row_for(session, me, table, row_id)
-    return row_for(session, me, table, row_id, right, lock=lock, year=row.year)
+    """Return a row as `load_row` does, by the actor's rights in the row's own year."""
+    row = load_row(session, me, table, row_id)
+    return load_row(session, me, table, row_id, right, lock=lock, year=row.year)
 
 
-def unit_for(me: Actor, cluster_id: int) -> int | None:
+def find_own_unit(me: Actor, cluster_id: int) -> int | None:
     """Return the actor's unit in the cluster, preferring the active seat; None for an observer."""
     units = [
         seat.unit_id for seat in (me.seat, *me.seats) if seat and seat.cluster_id == cluster_id

@@ -21,11 +21,11 @@ from models.people.tables import Cluster
 from models.shared.messaging_tables import Alarm, GroupPost, Letter, LetterState, Mark, ZaloGroup
 from models.shared.tables import (
     CLUSTERS,
+    build_insert,
     execute_write,
     fetch_prepared,
     insert_all_new,
     insert_new,
-    new_row,
     select_columns,
 )
 from models.shared.topic_versions import note_changed
@@ -66,7 +66,7 @@ def _is_silent(session: Session) -> bool:
     return bool(session.info.get(_SILENT))
 
 
-def _queue(session: Session, rows: list[dict[str, Any]]) -> int:
+def _insert_letters(session: Session, rows: list[dict[str, Any]]) -> int:
     """Insert the letters whose keys are free, and return how many."""
     return 0 if _is_silent(session) else insert_all_new(session, Letter, rows)
 
@@ -89,7 +89,7 @@ def enqueue_letters(
         _make_letter_row(now, now, kind, key, reader, _mark_own_letter(session, reader, params))
         for reader in people
     ]
-    return _queue(session, rows)
+    return _insert_letters(session, rows)
 
 
 def enqueue_letter_at(
@@ -103,7 +103,7 @@ def enqueue_letter_at(
 ) -> bool:
     """Queue one person's letter to be sent from `not_before` on; False if it is a duplicate."""
     row = _make_letter_row(now, not_before, kind, key, person_id, params)
-    return _queue(session, [row]) > 0
+    return _insert_letters(session, [row]) > 0
 
 
 def _make_letter_row(
@@ -139,7 +139,7 @@ def enqueue_daytime_letter(
     """Queue a letter that only the web app shows until `quiet_until`; False if a duplicate."""
     marked = _mark_own_letter(session, person_id, params)
     row = _make_daytime_row(now, quiet_until, kind, key, person_id, marked)
-    return _queue(session, [row]) > 0
+    return _insert_letters(session, [row]) > 0
 
 
 def _make_daytime_row(
@@ -195,7 +195,7 @@ def _insert_group_letter(
 ) -> bool:
     row = _make_letter_row(now, not_before, kind, key, None, params)
     row |= {"key": make_group_key(kind, key, cluster_id), "cluster_id": cluster_id}
-    return _queue(session, [row]) > 0
+    return _insert_letters(session, [row]) > 0
 
 
 _IN_ZALO = select_columns(ZaloGroup.cluster_id).where(
@@ -285,7 +285,7 @@ def enqueue_daytime_letters(
         _make_daytime_row(now, until, kind, key, reader, _mark_own_letter(session, reader, params))
         for reader, until in sorted(quiet_until.items())
     ]
-    return _queue(session, rows)
+    return _insert_letters(session, rows)
 
 
 def invalidate_screens(session: Session, *topics: str, but: int | None = None) -> None:
@@ -304,7 +304,7 @@ def invalidate_screens(session: Session, *topics: str, but: int | None = None) -
 @lru_cache(maxsize=50)
 def _build_invalidations_insert(count: int) -> Insert:
     chat = bindparam("chat", type_=BigInteger())
-    return new_row(Mark).values(
+    return build_insert(Mark).values(
         [{"topic": bindparam(f"topic_{index}"), "by": chat} for index in range(count)]
     )
 

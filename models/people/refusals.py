@@ -45,7 +45,7 @@ class MemberAlready(Refusal):
         "appraisers” instead."
     )
 
-    def _values(self, _t: Language) -> dict[str, object]:
+    def _get_values(self, _t: Language) -> dict[str, object]:
         return {"name": self.name}
 
 
@@ -63,7 +63,7 @@ class TooManyTries(Refusal):
     until: datetime
     words = "Too many wrong codes. Please try again after %(until)s."
 
-    def _values(self, t: Language) -> dict[str, object]:
+    def _get_values(self, t: Language) -> dict[str, object]:
         return {"until": t.time(self.until)}
 
 
@@ -79,7 +79,7 @@ class SomebodyElse(Refusal):
         "invitation to it, and open that in this account."
     )
 
-    def _values(self, _t: Language) -> dict[str, object]:
+    def _get_values(self, _t: Language) -> dict[str, object]:
         return {"here": self.here, "other": self.other}
 
 
@@ -135,7 +135,7 @@ class ConsentNeeded(Refusal):
     change: SeatChange
     words = "This needs the consent of the unit or of the deputy head."
 
-    def _values(self, _t: Language) -> dict[str, object]:
+    def _get_values(self, _t: Language) -> dict[str, object]:
         return {}
 
 
@@ -165,7 +165,7 @@ class StillSpeaks(Refusal):
         "the cluster's file; then the data can be deleted."
     )
 
-    def _values(self, _t: Language) -> dict[str, object]:
+    def _get_values(self, _t: Language) -> dict[str, object]:
         return {"name": self.name}
 
 
@@ -181,7 +181,7 @@ class UnknownZone(Refusal):
         "Europe/Berlin."
     )
 
-    def _values(self, _t: Language) -> dict[str, object]:
+    def _get_values(self, _t: Language) -> dict[str, object]:
         return {"text": self.text[:40]}
 
 
@@ -193,7 +193,7 @@ class NotAnAddress(Refusal):
         "van.an@tinh.gov.vn."
     )
 
-    def _values(self, _t: Language) -> dict[str, object]:
+    def _get_values(self, _t: Language) -> dict[str, object]:
         return {"text": self.text[:60]}
 
 

@@ -15,8 +15,8 @@ from sqlmodel import Session, col
 from sqlmodel.sql.sqltypes import UTCDateTime
 
 from models.people.rules.year_head import has_time_to_finish
-from models.people.tables import Cluster, Membership, left_lately
-from models.shared.dates import local_date
+from models.people.tables import Cluster, Membership, has_left_lately
+from models.shared.dates import get_local_date
 from models.shared.period_days import find_last_day
 from models.shared.tables import CLUSTERS, TODAY, fetch_prepared, select_columns
 
@@ -63,7 +63,7 @@ _SHEETS_OF_LEAVERS = (
     .where(
         col(Membership.cluster_id).in_(CLUSTERS),
         col(Cluster.archived_at).is_(None),
-        left_lately(TODAY),
+        has_left_lately(TODAY),
         _SHEET.c.excused_at.is_(None),
         _PERIOD.c.stage != literal_column("'cancelled'"),  # see `inline`
     )
@@ -93,6 +93,6 @@ def _keeps_place(row: Row[Any], today: date) -> bool:
     last_day = find_last_day(row.code, row.year, row.year_kind, row.due_at)
     # Only the year's table is sure to be published, at its conference.
     finished_at = row.published_at if row.code == "TK" else row.locked_at
-    if finished_at is not None and local_date(finished_at) <= row.to_on:
+    if finished_at is not None and get_local_date(finished_at) <= row.to_on:
         return False
     return bool(last_day <= row.to_on) and has_time_to_finish(last_day, today)

@@ -6,18 +6,18 @@ from datetime import date, datetime
 from sqlmodel import Session
 
 from models.people import access
-from models.people.access import Actor, Right, draft_key, list_own_unit_ids, unit_for
+from models.people.access import Actor, Right, draft_key, find_own_unit, list_own_unit_ids
 from models.people.outbox import outdate_letters
 from models.people.queries.year_kind import load_year_kind
 from models.practices.queries import find_practice_by_key
 from models.practices.refusals import OwnPractice, PracticeWithdrawn, UnitsShare
 from models.practices.tables import Practice, PracticeFollower
 from models.scoring.queries.period import find_period
-from models.scoring.rules.evidence import shown_name
+from models.scoring.rules.evidence import clean_file_name
 from models.scoring.rules.stages import Stage
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.tables import insert_new
-from models.shared.text import many_lines, one_line
+from models.shared.text import clean_line, clean_lines
 from models.year.actions.change_log import log_change, tell_others
 from models.year.queries.current_review import find_current_review
 
@@ -27,7 +27,7 @@ RESULTS_AT_MOST = 500
 
 
 @dataclass(frozen=True, slots=True)
-class ToTell:
+class NewPractice:
     """A practice to share. `stamp` tells a person's drafts apart; the file is optional."""
 
     stamp: str
@@ -48,11 +48,11 @@ def find_practice_year(session: Session, cluster_id: int, today: date) -> int:
     period = find_period(session, *find_current_review(session, cluster_id, today))
     if period and period.stage is Stage.SCORING:
         return period.year
-    return load_year_kind(session, cluster_id).year_of(today)
+    return load_year_kind(session, cluster_id).get_year(today)
 
 
 def share_practice(
-    session: Session, me: Actor, cluster_id: int, draft: ToTell, now: datetime
+    session: Session, me: Actor, cluster_id: int, draft: NewPractice, now: datetime
 ) -> int:
     """Share a good practice with the cluster, and return its id.
 
@@ -61,7 +61,7 @@ def share_practice(
     TextTooLong, HiddenCharacters.
     """
     access.seat_in(me, cluster_id)
-    unit_id = unit_for(me, cluster_id)
+    unit_id = find_own_unit(me, cluster_id)
     key = draft_key(me, draft.stamp)
     if unit_id is None:
         raise UnitsShare
@@ -69,14 +69,14 @@ def share_practice(
         session,
         Practice,
         cluster_id=cluster_id,
-        year=find_practice_year(session, cluster_id, local_date(now)),
+        year=find_practice_year(session, cluster_id, get_local_date(now)),
         draft=key,
         unit_id=unit_id,
-        name=one_line(draft.name, NAME_AT_MOST),
-        said=many_lines(draft.said, SAID_AT_MOST),
-        results=many_lines(draft.results, RESULTS_AT_MOST),
+        name=clean_line(draft.name, NAME_AT_MOST),
+        said=clean_lines(draft.said, SAID_AT_MOST),
+        results=clean_lines(draft.results, RESULTS_AT_MOST),
         sha256=draft.sha256,
-        file_name=shown_name(draft.file_name) if draft.sha256 else "",
+        file_name=clean_file_name(draft.file_name) if draft.sha256 else "",
         file_kind=draft.file_kind,
         file_size=draft.file_size,
         by=me.person_id,
@@ -91,16 +91,16 @@ def share_practice(
     return practice_id
 
 
-def _noted(
+def _log_practice_change(
     session: Session, me: Actor, row: Practice, verb: str, now: datetime, **facts: object
 ) -> None:
     log_change(session, me, row.cluster_id, f"practice:{row.id}", verb, now, **facts)
 
 
-def _standing(
+def _lock_unwithdrawn_practice(
     session: Session, me: Actor, practice_id: int, right: Right | None = None
 ) -> Practice:
-    row = access.row_for(session, me, Practice, practice_id, right, lock=True)
+    row = access.load_row(session, me, Practice, practice_id, right, lock=True)
     if row.withdrawn_at is not None:
         raise PracticeWithdrawn
     return row
@@ -112,13 +112,13 @@ def withdraw_practice(session: Session, me: Actor, practice_id: int, now: dateti
     Who: anybody of its unit. Does: removes it from all lists and papers, and edits the sent
     messages to say so. Repeating it changes nothing. Refuses: NotYourCluster, UnitsShare.
     """
-    row = access.row_for(session, me, Practice, practice_id, lock=True)
+    row = access.load_row(session, me, Practice, practice_id, lock=True)
     if row.unit_id not in list_own_unit_ids(me, row.cluster_id):
         raise UnitsShare
     if row.withdrawn_at is None:
         row.withdrawn_at = now
         outdate_letters(session, "practice", practice_id)
-        _noted(session, me, row, "practice withdrawn", now, old=row.name)
+        _log_practice_change(session, me, row, "practice withdrawn", now, old=row.name)
     return row.cluster_id
 
 
@@ -130,8 +130,8 @@ def follow_practice(
     Who: anybody of another member unit. When: it is not withdrawn. Repeating it changes nothing.
     Refuses: NotYourCluster, UnitsShare, OwnPractice, PracticeWithdrawn.
     """
-    row = _standing(session, me, practice_id)
-    unit_id = _other(me, row)
+    row = _lock_unwithdrawn_practice(session, me, practice_id)
+    unit_id = _require_other_unit(me, row)
     before = session.get(PracticeFollower, (practice_id, unit_id))
     if (before is not None) is wanted:
         return
@@ -148,11 +148,11 @@ def follow_practice(
     else:
         session.delete(before)
     verb = "practice followed" if wanted else "practice no longer followed"
-    _noted(session, me, row, verb, now, unit_id=unit_id)
+    _log_practice_change(session, me, row, verb, now, unit_id=unit_id)
 
 
-def _other(me: Actor, row: Practice) -> int:
-    unit_id = unit_for(me, row.cluster_id)
+def _require_other_unit(me: Actor, row: Practice) -> int:
+    unit_id = find_own_unit(me, row.cluster_id)
     if unit_id is None:
         raise UnitsShare
     if unit_id == row.unit_id:
@@ -166,15 +166,17 @@ def report_results(session: Session, me: Actor, practice_id: int, text: str, now
     Who: anybody of another member unit. When: it is not withdrawn. Does: replaces the unit's
     earlier report. Refuses: as `follow_practice`, and NothingTyped, TextTooLong.
     """
-    words = many_lines(text, RESULTS_AT_MOST)
+    words = clean_lines(text, RESULTS_AT_MOST)
     follow_practice(session, me, practice_id, now, wanted=True)
-    row = _standing(session, me, practice_id)
-    unit_id = _other(me, row)
+    row = _lock_unwithdrawn_practice(session, me, practice_id)
+    unit_id = _require_other_unit(me, row)
     follower = session.get_one(PracticeFollower, (practice_id, unit_id), populate_existing=True)
     if follower.said != words:
         old = follower.said
         follower.said = words
-        _noted(session, me, row, "practice reported on", now, unit_id=unit_id, old=old, new=words)
+        _log_practice_change(
+            session, me, row, "practice reported on", now, unit_id=unit_id, old=old, new=words
+        )
 
 
 def commend_practice(
@@ -186,7 +188,7 @@ def commend_practice(
     once, and the conference's paper names it. Taking it back edits the sent letters. Repeating it
     changes nothing. Refuses: NotForYou, NotYourCluster, PracticeWithdrawn.
     """
-    row = _standing(session, me, practice_id, Right.RUN)
+    row = _lock_unwithdrawn_practice(session, me, practice_id, Right.RUN)
     if (row.commended_at is not None) is wanted:
         return
     row.commended_at = now if wanted else None
@@ -194,4 +196,4 @@ def commend_practice(
         tell_others(session, me, row.cluster_id, "practice", practice_id, now, practice=practice_id)
     outdate_letters(session, "practice", practice_id)
     verb = "practice commended" if wanted else "practice no longer commended"
-    _noted(session, me, row, verb, now)
+    _log_practice_change(session, me, row, verb, now)

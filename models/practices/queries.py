@@ -9,11 +9,11 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.people.tables import Cluster
 from models.practices.refusals import PracticeWithdrawn
 from models.practices.tables import Practice, PracticeFollower
-from models.shared.tables import same_fields, select_columns
+from models.shared.tables import copy_fields, select_columns
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,17 +47,17 @@ class PracticeState:
     commended_at: datetime | None
     followers: tuple[Follower, ...]
 
-    def follower(self, unit_id: int) -> Follower | None:
+    def find_follower(self, unit_id: int) -> Follower | None:
         """Return that unit's entry if it follows the practice."""
         return next((follower for follower in self.followers if follower.unit_id == unit_id), None)
 
 
-def practice_for(session: Session, me: Actor, practice_id: int, today: date) -> PracticeState:
+def load_practice(session: Session, me: Actor, practice_id: int, today: date) -> PracticeState:
     """Load a practice of one of the actor's clusters. Raises NotYourCluster, PracticeWithdrawn."""
-    row = access.row_for(session, me, Practice, practice_id)
+    row = access.load_row(session, me, Practice, practice_id)
     if row.withdrawn_at is not None:
         raise PracticeWithdrawn
-    return _states(session, [row], today)[0]
+    return _build_states(session, [row], today)[0]
 
 
 def list_cluster_practices(
@@ -69,17 +69,21 @@ def list_cluster_practices(
     )
     if commended_in is not None:
         query = query.where(Practice.year == commended_in, col(Practice.commended_at).is_not(None))
-    return _states(session, session.exec(query.order_by(col(Practice.id).desc())).all(), today)
+    return _build_states(
+        session, session.exec(query.order_by(col(Practice.id).desc())).all(), today
+    )
 
 
-def _states(session: Session, rows: Sequence[Practice], today: date) -> tuple[PracticeState, ...]:
+def _build_states(
+    session: Session, rows: Sequence[Practice], today: date
+) -> tuple[PracticeState, ...]:
     follows = session.exec(
         select(PracticeFollower)
         .where(col(PracticeFollower.practice_id).in_([row.id for row in rows]))
         .order_by(col(PracticeFollower.at), col(PracticeFollower.unit_id))
     ).all()
     units = {row.unit_id for row in rows} | {follower.unit_id for follower in follows}
-    names = unit_names(session, sorted(units), today)
+    names = map_unit_names(session, sorted(units), today)
     followers: dict[int, list[Follower]] = defaultdict(list)
     for follower in follows:
         followers[follower.practice_id].append(
@@ -89,7 +93,7 @@ def _states(session: Session, rows: Sequence[Practice], today: date) -> tuple[Pr
     called = {cluster_id: session.get_one(Cluster, cluster_id).name for cluster_id in clusters}
     return tuple(
         PracticeState(
-            **same_fields(PracticeState, row),
+            **copy_fields(PracticeState, row),
             practice_id=row.id,
             cluster_name=called[row.cluster_id],
             unit_name=names[row.unit_id][0],

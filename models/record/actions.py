@@ -9,10 +9,10 @@ from sqlmodel import Session, col, select
 from models.people.access import Actor, Right, has_right
 from models.people.outbox import invalidate_screens
 from models.people.tables import Cluster, Unit
-from models.record.rules import CHECKED_TIMES, FIRST, hash_entry, to_canonical_json
+from models.record.rules import CHECKED_TIMES, FIRST, hash_entry, serialize_canonically
 from models.record.tables import RecordEntry
 from models.shared.tables import select_columns
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 
 
 def append_entry(
@@ -43,14 +43,14 @@ def append_entry(
     ).first()
     before, seq = (last.hash, last.seq + 1) if last else (FIRST, 1)
     at = max(now, last.at) if last and kind not in CHECKED_TIMES else now
-    body = to_canonical_json(
+    body = serialize_canonically(
         {
             "seq": seq,
             "cluster": code,
             "year": year,
             "kind": kind,
             "at": at.astimezone(UTC).isoformat(timespec="seconds"),
-            "by": _by(session, me, cluster_id, year),
+            "by": _describe_actor(session, me, cluster_id, year),
             "facts": dict(facts),
         }
     )
@@ -64,15 +64,17 @@ def append_entry(
         at=at,
     )
     session.add(entry)
-    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat if me else None)
+    invalidate_screens(session, make_cluster_topic(cluster_id), but=me.chat if me else None)
     return entry
 
 
-def _by(session: Session, me: Actor | None, cluster_id: int, year: int) -> dict[str, Any] | None:
+def _describe_actor(
+    session: Session, me: Actor | None, cluster_id: int, year: int
+) -> dict[str, Any] | None:
     """Describe the actor by offices and unit, never by name; None for the scheduler."""
     if me is None:
         return None
-    seats = [seat for seat in me.as_chair().seats if seat.cluster_id == cluster_id]
+    seats = [seat for seat in me.grant_chair_rights().seats if seat.cluster_id == cluster_id]
     seat = next(
         (seat for seat in seats if has_right(seat, Right.RUN, year)), seats[0] if seats else None
     )

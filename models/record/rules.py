@@ -16,20 +16,27 @@ CHECKED_TIMES = frozenset({"opened", "extended", "voter-admitted", "paper"})
 """The kinds of entry that verifiers would refuse with a later time than their own."""
 
 
-def to_canonical_json(value: Any) -> str:
+def serialize_canonically(value: Any) -> str:
     """Serialise to canonical JSON: sorted keys, no spaces, NFC. A float raises TypeError."""
     return json.dumps(
-        _plain(value), ensure_ascii=False, sort_keys=True, separators=(",", ":"), allow_nan=False
+        _convert_to_plain_value(value),
+        ensure_ascii=False,
+        sort_keys=True,
+        separators=(",", ":"),
+        allow_nan=False,
     )
 
 
-def _plain(value: Any) -> Any:
+def _convert_to_plain_value(value: Any) -> Any:
     if isinstance(value, str):
         return unicodedata.normalize("NFC", value)
     if isinstance(value, dict):
-        return {_plain(str(key)): _plain(child) for key, child in value.items()}
+        return {
+            _convert_to_plain_value(str(key)): _convert_to_plain_value(child)
+            for key, child in value.items()
+        }
     if isinstance(value, list | tuple):
-        return [_plain(child) for child in value]
+        return [_convert_to_plain_value(child) for child in value]
     if value is None or isinstance(value, bool | int):
         return value
     raise TypeError(f"{type(value).__name__} has no canonical form")
@@ -42,4 +49,4 @@ def hash_entry(before: str, body: str) -> str:
 
 def hash_value(value: Any) -> str:
     """Hash the canonical JSON of a value, such as a manifest, a roll or a table."""
-    return hashlib.sha256(to_canonical_json(value).encode()).hexdigest()
+    return hashlib.sha256(serialize_canonically(value).encode()).hexdigest()

@@ -28,9 +28,9 @@ from models.reminders.duties.scoring import name_unopened_sheets
 from models.reminders.queries import load_snapshot
 from models.reminders.rules.plan import ReminderSnapshot
 from models.scoring.queries.period_units import PlannedPeriod, list_period_units
-from models.scoring.queries.sheet_deadlines import accepted_until
+from models.scoring.queries.sheet_deadlines import compute_late_limit
 from models.scoring.tables import REVIEWS
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import end_of_day, get_local_date
 from models.shared.duties import Duty, DutyKind
 
 
@@ -83,7 +83,7 @@ def _list_unopened_sheets(
         year = review.calendar.year
         grace_days = review.fit_grace_days(grace_days)  # each period takes them from the last
         period = PlannedPeriod(cluster_id, year, review.code, opening.due_at)
-        for unit_id in list_period_units(session, period, local_date(opening.opens_at)):
+        for unit_id in list_period_units(session, period, get_local_date(opening.opens_at)):
             yield Duty(
                 kind=DutyKind.SHEET,
                 thing=name_unopened_sheets(year, review.code),
@@ -91,7 +91,7 @@ def _list_unopened_sheets(
                 cluster_id=cluster_id,
                 unit_id=unit_id,
                 due_at=opening.due_at,
-                until=accepted_until(opening.due_at, grace_days, None),
+                until=compute_late_limit(opening.due_at, grace_days, None),
                 about={"code": review.code.value, "year": year, "done": 0, "all": 0},
                 since=opening.opens_at,
             )
@@ -121,7 +121,7 @@ def _list_coming_reports(review: Review) -> list[Duty]:
 
 def _end_with_conference(review: Review, duties: list[Duty]) -> list[Duty]:
     """Return the duties, with the end that a coming conference will put to their reminders."""
-    day_after = end_of_day(local_date(review.conference.at)) + timedelta(minutes=1)
+    day_after = end_of_day(get_local_date(review.conference.at)) + timedelta(minutes=1)
     of_year = [duty for duty in duties if duty.about.get("year") == review.calendar.year]
     if day_after <= review.now or not of_year:
         return duties

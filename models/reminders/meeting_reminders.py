@@ -11,7 +11,7 @@ from models.reminders.duties.conferences import make_conference_duty, read_confe
 from models.reminders.duties.meetings import list_invited_units
 from models.reminders.rules.plan import ReminderSnapshot
 from models.shared.duties import Duty, DutyKind
-from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar import load_year_calendar
 
 
 def list_meeting_duties(
@@ -24,7 +24,7 @@ def list_meeting_duties(
         return [duty for duty in invited if duty.thing == meeting]
 
     year, step = conference
-    calendar = year_calendar(session, cluster_id, year, now)
+    calendar = load_year_calendar(session, cluster_id, year, now)
     state = calendar.get_conference(step)
     if state.link:
         invited = list_invited_units(session, cluster_id, now)
@@ -51,7 +51,7 @@ def find_people_reminded_at(book: ReminderSnapshot, meeting: Duty, at: datetime)
         person.person_id
         for duty in duties
         for zone in book.zones
-        for slot in book.steps(duty, zone)
-        for person, is_own in book.addressed(duty, slot)
+        for slot in book.list_steps(duty, zone)
+        for person, is_own in book.iterate_addressed(duty, slot)
         if is_own and person.zone == zone and slot.at == at
     }

@@ -17,7 +17,7 @@ from models.movements.tables import MovementReport, MovementUnit
 from models.people.rules.consent import ConsentState
 from models.people.tables import ConsentRequest, Inquiry
 from models.pledges.tables import AgreementWord
-from models.reminders.duties.head_duties import Begin
+from models.reminders.duties.head_duties import StageToBegin
 from models.reports.tables import UnitReport
 from models.scoring.queries.period import find_period
 from models.scoring.queries.sent_appraisals import IS_UNSENT
@@ -34,7 +34,7 @@ from models.scoring.tables import (
 )
 from models.voting.rules.motion import VotingForm
 from models.voting.tables import Elector, Envelope, Motion, MotionState, OpenVote, Turnout
-from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar import load_year_calendar
 from models.year.rules.steps import YearStep
 
 
@@ -125,7 +125,7 @@ def _has_appraised_all(duty: _Ended) -> bool:
 
 
 def _has_done_step(duty: _Ended) -> bool:
-    calendar = year_calendar(duty.session, duty.cluster_id, duty.subject, duty.now)
+    calendar = load_year_calendar(duty.session, duty.cluster_id, duty.subject, duty.now)
     state = calendar.state(YearStep(duty.detail))
     if state.by_units:
         return duty.unit_id in state.done_by
@@ -133,16 +133,16 @@ def _has_done_step(duty: _Ended) -> bool:
 
 
 _LEFT_STAGES: Mapping[str, tuple[Stage, ...]] = {
-    Begin.CLOSE: (Stage.SCORING,),
-    Begin.OPEN: (Stage.SCORING, Stage.APPRAISAL),
-    Begin.AGREE: (Stage.SCORING, Stage.APPRAISAL, Stage.REVIEW),
+    StageToBegin.CLOSE: (Stage.SCORING,),
+    StageToBegin.OPEN: (Stage.SCORING, Stage.APPRAISAL),
+    StageToBegin.AGREE: (Stage.SCORING, Stage.APPRAISAL, Stage.REVIEW),
 }
 """The stages that a period has left once the head has begun the next one."""
 
 
 def _has_begun(duty: _Ended) -> bool:
     session = duty.session
-    if duty.detail == Begin.APPRAISE:
+    if duty.detail == StageToBegin.APPRAISE:
         is_appraised = duty.has(Sheet, col(Sheet.appraised_at).is_not(None), period_id=duty.subject)
         return is_appraised or duty.has(
             Period, NOT_CANCELLED, id=duty.subject, stage=Stage.APPRAISAL
@@ -151,7 +151,7 @@ def _has_begun(duty: _Ended) -> bool:
         has_left = col(Period.stage).not_in(_LEFT_STAGES[duty.detail])
         return duty.has(Period, has_left, NOT_CANCELLED, id=duty.subject)
     if duty.detail in {*YearStep}:
-        calendar = year_calendar(session, duty.cluster_id, duty.subject, duty.now)
+        calendar = load_year_calendar(session, duty.cluster_id, duty.subject, duty.now)
         return calendar.get_conference(YearStep(duty.detail)).link is not None
     return find_period(session, duty.cluster_id, duty.subject, PeriodCode(duty.detail)) is not None
 

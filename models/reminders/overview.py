@@ -29,7 +29,7 @@ from models.reminders.rules.plan import Planned, ReminderSnapshot, plan_reminder
 from models.reminders.rules.schedule import USUAL, ReminderSchedule
 from models.reminders.rules.timing import Rhythm
 from models.scoring.tables import PeriodCode
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.duties import Duty, DutyKind
 from models.year.rules.steps import DateSource
 
@@ -130,7 +130,7 @@ def load_reminder_overview(
     seats = [seat for seat in me.everywhere if seat.cluster_id == cluster_id]
     seat = seats[0] if seats else access.seat_in(me, cluster_id)
     is_member = seat in me.seats  # an outside body or a former member has no part in the year
-    is_of_cluster = access.may(me, cluster_id, Right.REMIND)
+    is_of_cluster = access.holds_right(me, cluster_id, Right.REMIND)
     units = {seat.unit_id for seat in seats if seat.unit_id is not None}
 
     forecast = load_forecast(session, cluster_id, now)
@@ -156,7 +156,7 @@ def load_reminder_overview(
     return ReminderOverview(
         seat=seat,
         is_of_cluster=is_of_cluster,
-        may_run=access.may(me, cluster_id, Right.RUN),
+        may_run=access.holds_right(me, cluster_id, Right.RUN),
         reviews=tuple(_describe_review(x, visible, planned, is_of_cluster) for x in reviews),
         tasks=_group_by_task(others),
         ordered=tuple(ordered),
@@ -329,5 +329,5 @@ def _list_by_day(planned: Iterable[Planned]) -> tuple[ComingReminder, ...]:
     by_day: dict[date, ComingReminder] = {}
     for reminder in sorted(planned, key=lambda reminder: (reminder.held, reminder.at)):
         coming = ComingReminder(reminder.at, reminder.held, reminder.slot.day_off)
-        by_day.setdefault(local_date(reminder.at), coming)
+        by_day.setdefault(get_local_date(reminder.at), coming)
     return tuple(by_day[day] for day in sorted(by_day))

@@ -7,8 +7,8 @@ from datetime import datetime
 from sqlmodel import Session
 
 from models.people import access
-from models.people.access import Actor, Right, may
-from models.people.queries.members import unit_names
+from models.people.access import Actor, Right, holds_right
+from models.people.queries.members import map_unit_names
 from models.people.tables import ClusterKind
 from models.reminders.forecast import load_forecast
 from models.reminders.queries import load_reminder_schedules, load_snapshot
@@ -21,7 +21,7 @@ from models.reminders.rules.plan import (
     require_planned_reminder,
 )
 from models.reminders.rules.schedule import USUAL, ReminderSchedule
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.duties import DutyKind
 
 
@@ -61,8 +61,8 @@ class SlotState:
 
 def load_reminder_scope(session: Session, me: Actor, cluster_id: int) -> ReminderScope:
     """Load the cluster, checking that the actor may read its reminders."""
-    cluster = access.cluster_for(session, me, cluster_id, Right.REMIND)
-    may_run = may(me, cluster_id, Right.RUN)
+    cluster = access.load_cluster(session, me, cluster_id, Right.REMIND)
+    may_run = holds_right(me, cluster_id, Right.RUN)
     return ReminderScope(cluster_id, cluster.name, cluster.kind, may_run)
 
 
@@ -112,7 +112,7 @@ def plan_with_schedule(
     return [x for x in planned if x.duties[0].kind is kind and not x.held]
 
 
-def slot_state(
+def load_slot_state(
     session: Session, me: Actor, cluster_id: int, at: datetime, thing_mark: str, now: datetime
 ) -> SlotState:
     """Load one planned reminder; raise ReminderGone if it is not planned."""
@@ -122,7 +122,7 @@ def slot_state(
     reader, items = pick_example_recipient(book, reminder)
     lost = list_unreachable_units(book, reminder.thing)
     units = {*reminder.units, *lost, reader.unit_id, *(item.duty.unit_id for item in items)}
-    names = _short_names(session, units, now)
+    names = _map_short_names(session, units, now)
     open_duties = load_snapshot(session, cluster_id, now).duties
     return SlotState(
         desk=where,
@@ -135,6 +135,6 @@ def slot_state(
     )
 
 
-def _short_names(session: Session, unit_ids: Iterable[int], now: datetime) -> dict[int, str]:
-    names = unit_names(session, sorted(unit_ids), local_date(now))
+def _map_short_names(session: Session, unit_ids: Iterable[int], now: datetime) -> dict[int, str]:
+    names = map_unit_names(session, sorted(unit_ids), get_local_date(now))
     return {unit_id: short for unit_id, (_, short) in names.items()}

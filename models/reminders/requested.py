@@ -7,14 +7,14 @@ from enum import StrEnum
 
 from sqlmodel import Session, col, select
 
-from models.people.access import Actor, Right, load_actor, may
+from models.people.access import Actor, Right, holds_right, load_actor
 from models.people.tables import Mandate
 from models.reminders.duties.consents import list_awaited_consents
 from models.reminders.duties.restored_votes import list_awaited_decisions
-from models.reminders.queries import list_all_duties, own_duties, select_own_duties
+from models.reminders.queries import list_all_duties, load_own_duties, select_own_duties
 from models.reminders.rules.plan import LATE
 from models.reminders.rules.timing import Timing, restore_timing
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.duties import Duty
 from models.shared.messaging_tables import IS_WAITING, Letter, LetterState
 
@@ -153,7 +153,9 @@ def _may_cancel(session: Session, person_id: int, letter: Letter, now: datetime)
     if letter.kind != UNITS_REMINDER or read_timing(letter) is None:
         return is_own
     right = get_needed_right(letter.params["text"]) if is_own else Right.RUN
-    return may(load_actor(session, person_id, local_date(now)), letter.params["cluster"], right)
+    return holds_right(
+        load_actor(session, person_id, get_local_date(now)), letter.params["cluster"], right
+    )
 
 
 def list_owed_things(session: Session, cluster_id: int, matter: Matter, now: datetime) -> list[str]:
@@ -189,7 +191,7 @@ def list_duties_to_snooze(
         *list_awaited_consents(session, cluster_ids, now),
         *list_awaited_decisions(session, cluster_ids, now),
     )
-    duties = (*own_duties(session, me, now), *select_own_duties(unlisted, me, now))
+    duties = (*load_own_duties(session, me, now), *select_own_duties(unlisted, me, now))
     return [
         duty
         for duty in sorted(duties, key=lambda duty: duty.due_at)

@@ -10,18 +10,18 @@ from sqlalchemy.orm import aliased
 from sqlmodel import Session, col
 
 from models.criteria.queries import load_targets
-from models.criteria.rules.answers import from_json
+from models.criteria.rules.answers import deserialize_answer
 from models.criteria.rules.settings import Layer
 from models.criteria.tables import CriteriaSet
 from models.people.access import (
     Actor,
     Right,
     Seat,
-    may,
-    require,
+    holds_right,
+    load_yearly_row,
+    require_right,
     seat_in,
     speaks_for,
-    yearly_row_for,
 )
 from models.people.refusals import ChairNeedsVote, NotForYou, NotYourCluster
 from models.people.tables import Cluster, Person, Role, UnitName
@@ -51,7 +51,7 @@ from models.scoring.tables import (
     SheetState,
 )
 from models.scoring.visibility import build_reader, list_outside_body_items
-from models.shared.tables import TODAY, inline, select_columns
+from models.shared.tables import TODAY, inline_enum, select_columns
 
 
 def _load_period(
@@ -59,13 +59,13 @@ def _load_period(
 ) -> Period:
     """Check a right on a period, which a deputy in the chair has only if her meeting reviews it."""
     if period := session.get(Period, period_id):
-        me = me.as_chair_of_review(period.year, period.code)
-    return _uncancelled(yearly_row_for(session, me, Period, period_id, right, lock=lock))
+        me = me.grant_review_chair_rights(period.year, period.code)
+    return _require_uncancelled(load_yearly_row(session, me, Period, period_id, right, lock=lock))
 
 
-def period_for(session: Session, me: Actor, period_id: int, right: Right | None = None) -> Period:
+def load_period(session: Session, me: Actor, period_id: int, right: Right | None = None) -> Period:
     """Return the period if the actor has `right` in its cluster, or any seat if none is given."""
-    me = me.for_period(period_id)
+    me = me.add_period_seats(period_id)
     return _load_period(session, me, period_id, right)
 
 
@@ -76,18 +76,20 @@ def lock_period_with_right(
     return _load_period(session, me, period_id, right, lock=True)
 
 
-def period_to_finish(session: Session, me: Actor, period_id: int, *, lock: bool = False) -> Period:
+def load_period_to_finish(
+    session: Session, me: Actor, period_id: int, *, lock: bool = False
+) -> Period:
     """Return the period to the head of its year, or to the deputy who chairs its review."""
     return _load_period(session, me, period_id, Right.RUN, lock=lock)
 
 
 def require_head_or_vote(me: Actor, period: Period, *, is_approved: bool = False) -> None:
     """Raise ChairNeedsVote if a deputy in the chair would settle a table without the units."""
-    if not (is_approved or may(me, period.cluster_id, Right.MANAGE, period.year)):
+    if not (is_approved or holds_right(me, period.cluster_id, Right.MANAGE, period.year)):
         raise ChairNeedsVote
 
 
-def _uncancelled(period: Period) -> Period:
+def _require_uncancelled(period: Period) -> Period:
     if period.stage is Stage.CANCELLED:
         raise PeriodCancelled
     return period
@@ -95,7 +97,7 @@ def _uncancelled(period: Period) -> Period:
 
 def lock_unagreed_period(session: Session, me: Actor, period_id: int) -> Period:
     """Lock and return the period for its head. Raises WrongStage once the table is agreed."""
-    period = period_to_finish(session, me, period_id, lock=True)
+    period = load_period_to_finish(session, me, period_id, lock=True)
     if period.stage.is_fixed:
         raise WrongStage(period.stage)
     return period
@@ -170,7 +172,7 @@ _MIDYEAR_ID = (
         col(_EARLIER_PERIOD.code) == PeriodCode.MID_YEAR,
         col(_EARLIER_PERIOD.cluster_id) == Period.cluster_id,
         col(_EARLIER_PERIOD.year) == Period.year,
-        col(_EARLIER_PERIOD.stage) != inline(Stage.CANCELLED),
+        col(_EARLIER_PERIOD.stage) != inline_enum(Stage.CANCELLED),
         col(_EARLIER_SHEET.unit_id) == Sheet.unit_id,
         col(_EARLIER_SHEET.state) == SheetState.SUBMITTED,
         ~exists().where(col(ProxySheet.sheet_id) == _EARLIER_SHEET.id),
@@ -233,11 +235,13 @@ def _read_entry(row: ProxySheet, by: str, confirmer: str | None) -> ProxyEntry:
         confirmed_by=confirmer or "",
         replacing=row.replacing,
     )
-    answers = {code: from_json(answer) for code, answer in row.answers.items()}
+    answers = {code: deserialize_answer(answer) for code, answer in row.answers.items()}
     return ProxyEntry(proxy, answers, row.notes)
 
 
-def _open(session: Session, sheet_id: int, today: date, *, lock: bool = False) -> OpenSheet | None:
+def _load_unchecked_sheet(
+    session: Session, sheet_id: int, today: date, *, lock: bool = False
+) -> OpenSheet | None:
     """Load a sheet without checking rights. It is cached for the transaction; `lock` rereads it."""
     opened: dict[int, OpenSheet] = session.info.setdefault("sheets", {})
     if sheet_id in opened and not lock:
@@ -247,7 +251,7 @@ def _open(session: Session, sheet_id: int, today: date, *, lock: bool = False) -
     if row is None:
         return None
     sheet, period, cluster_name, content_hash, unit_name, item_by_item, midyear_id = row
-    _uncancelled(period)
+    _require_uncancelled(period)
     if sheet.excused_at:
         raise UnitLeft
     if period.targets is None:
@@ -278,47 +282,47 @@ def forget_sheets(session: Session) -> None:
 def is_own_sheet(me: Actor, open_sheet: OpenSheet) -> bool:
     """Return whether the actor speaks for the sheet's unit, even if that has left since."""
     period = open_sheet.period
-    return speaks_for(me.for_period(period.id), period.cluster_id, open_sheet.sheet.unit_id)
+    return speaks_for(me.add_period_seats(period.id), period.cluster_id, open_sheet.sheet.unit_id)
 
 
-def own_sheet(
+def load_own_sheet(
     session: Session, me: Actor, sheet_id: int, today: date, *, lock: bool = False
 ) -> OpenSheet:
     """Return a sheet of a unit that the actor represents. Raises NotYourUnit."""
-    open_sheet = _open(session, sheet_id, today, lock=lock)
+    open_sheet = _load_unchecked_sheet(session, sheet_id, today, lock=lock)
     if open_sheet is None or not is_own_sheet(me, open_sheet):
         raise NotYourUnit
     return open_sheet
 
 
-def readable_sheet(
+def load_readable_sheet(
     session: Session, me: Actor, sheet_id: int, today: date, layer: Layer = Layer.SELF
 ) -> OpenSheet:
     """Return a sheet if the actor may see its `layer`, as `rules/stages.py` decides."""
-    open_sheet = any_sheet(session, me, sheet_id, today)
+    open_sheet = load_any_sheet(session, me, sheet_id, today)
     if not build_reader(session, me, open_sheet.period, today).sees(open_sheet.sheet, layer):
         raise NotForYou
     return open_sheet
 
 
-def any_sheet(session: Session, me: Actor, sheet_id: int, today: date) -> OpenSheet:
+def load_any_sheet(session: Session, me: Actor, sheet_id: int, today: date) -> OpenSheet:
     """Return a sheet of a cluster where the actor has a seat, without checking visibility."""
-    open_sheet = _open(session, sheet_id, today)
+    open_sheet = _load_unchecked_sheet(session, sheet_id, today)
     if open_sheet is None:
         raise NotYourCluster
-    seat_in(me.for_period(open_sheet.period.id), open_sheet.period.cluster_id)
+    seat_in(me.add_period_seats(open_sheet.period.id), open_sheet.period.cluster_id)
     return open_sheet
 
 
 def lock_sheet_for_vote(session: Session, sheet_id: int, today: date) -> OpenSheet | None:
     """Lock a sheet and its period for a vote's result, which needs nobody's right."""
     hold_period(session, sheet_id, alone=True)
-    return _open(session, sheet_id, today, lock=True)
+    return _load_unchecked_sheet(session, sheet_id, today, lock=True)
 
 
 def load_sheet_for_evidence(session: Session, me: Actor, sheet_id: int, today: date) -> OpenSheet:
-    """Return a sheet whose evidence the actor may see; `part_of_sheet` may limit the items."""
-    open_sheet = _from_outside(session, me, sheet_id, today) or any_sheet(
+    """Return a sheet whose evidence the actor may see; see also `find_permitted_items`."""
+    open_sheet = _find_sheet_from_outside(session, me, sheet_id, today) or load_any_sheet(
         session, me, sheet_id, today
     )
     if not build_reader(session, me, open_sheet.period, today).sees_evidence(open_sheet.sheet):
@@ -326,7 +330,7 @@ def load_sheet_for_evidence(session: Session, me: Actor, sheet_id: int, today: d
     return open_sheet
 
 
-def part_of_sheet(
+def find_permitted_items(
     session: Session, me: Actor, open_sheet: OpenSheet, today: date
 ) -> frozenset[str] | None:
     """Return the item codes that the actor is limited to in a sheet, or None without a limit."""
@@ -338,36 +342,36 @@ def require_sheet_to_judge(
     session: Session, me: Actor, sheet_id: int, today: date, *, lock: bool = False
 ) -> OpenSheet:
     """Return a sheet that the actor appraises, wholly or in part for an outside body."""
-    open_sheet = _from_outside(session, me, sheet_id, today, lock=lock)
-    return open_sheet or appraised_sheet(session, me, sheet_id, today, lock=lock)
+    open_sheet = _find_sheet_from_outside(session, me, sheet_id, today, lock=lock)
+    return open_sheet or load_appraised_sheet(session, me, sheet_id, today, lock=lock)
 
 
-def _from_outside(
+def _find_sheet_from_outside(
     session: Session, me: Actor, sheet_id: int, today: date, *, lock: bool = False
 ) -> OpenSheet | None:
     """Return the sheet if the actor appraises a part of it for an outside body, else None."""
     if not me.outside:
         return None
-    open_sheet = _open(session, sheet_id, today, lock=lock)
+    open_sheet = _load_unchecked_sheet(session, sheet_id, today, lock=lock)
     if open_sheet is None:
         return None
     reader = build_reader(session, me, open_sheet.period, today)
     return open_sheet if reader.appraises_part(open_sheet.sheet) else None
 
 
-def appraised_period(session: Session, me: Actor, period_id: int) -> Period:
+def load_appraised_period(session: Session, me: Actor, period_id: int) -> Period:
     """Return the period if the actor has a seat in its cluster or scores for an outside body."""
     period = session.get(Period, period_id) if me.outside else None
     if period is not None and list_outside_body_items(session, me, period):
-        return _uncancelled(period)
-    return period_for(session, me, period_id)
+        return _require_uncancelled(period)
+    return load_period(session, me, period_id)
 
 
-def appraised_sheet(
+def load_appraised_sheet(
     session: Session, me: Actor, sheet_id: int, today: date, *, lock: bool = False
 ) -> OpenSheet:
     """Return a sheet that the actor may appraise: never their own unit's, whatever its office."""
-    open_sheet = _open(session, sheet_id, today, lock=lock)
+    open_sheet = _load_unchecked_sheet(session, sheet_id, today, lock=lock)
     if open_sheet is None:
         raise NotYourCluster
     seat_in(me, open_sheet.period.cluster_id)
@@ -382,23 +386,23 @@ def load_sheet_for_head(
     session: Session, me: Actor, sheet_id: int, today: date, *, lock: bool = False
 ) -> OpenSheet:
     """Return a sheet if the actor is the head of its cluster."""
-    open_sheet = _open(session, sheet_id, today, lock=lock)
+    open_sheet = _load_unchecked_sheet(session, sheet_id, today, lock=lock)
     if open_sheet is None:
         raise NotYourCluster
-    me = me.as_chair_of_review(open_sheet.period.year, open_sheet.period.code)
-    require(me, open_sheet.period.cluster_id, Right.RUN, open_sheet.period.year)
+    me = me.grant_review_chair_rights(open_sheet.period.year, open_sheet.period.code)
+    require_right(me, open_sheet.period.cluster_id, Right.RUN, open_sheet.period.year)
     return open_sheet
 
 
-def proxy_sheet(
+def load_proxy_sheet(
     session: Session, me: Actor, sheet_id: int, today: date, *, lock: bool = False
 ) -> OpenSheet:
     """Return a sheet that the actor, as head or secretary, may now enter on its unit's behalf."""
-    open_sheet = _open(session, sheet_id, today, lock=lock)
+    open_sheet = _load_unchecked_sheet(session, sheet_id, today, lock=lock)
     if open_sheet is None:
         raise NotYourCluster
-    me = me.as_chair_of_review(open_sheet.period.year, open_sheet.period.code)
-    require(me, open_sheet.period.cluster_id, Right.PREPARE, open_sheet.period.year)
+    me = me.grant_review_chair_rights(open_sheet.period.year, open_sheet.period.code)
+    require_right(me, open_sheet.period.cluster_id, Right.PREPARE, open_sheet.period.year)
     if is_own_sheet(me, open_sheet):  # an office could otherwise backdate its own sheet
         raise ProxyForOwnUnit
     if open_sheet.period.stage.is_fixed:
@@ -432,11 +436,11 @@ def require_own_cross_task(
     task = session.get(CrossTask, task_id, with_for_update=lock, populate_existing=lock)
     if task is None:
         raise NotYourTask
-    me = me.for_period(task.period_id)
+    me = me.add_period_seats(task.period_id)
     seats = [seat for seat in me.seats if _speaks_for(seat, task.rater_unit_id)]
     if not seats:
         raise NotYourTask
-    open_sheet = any_sheet(session, me, task.sheet_id, today)
+    open_sheet = load_any_sheet(session, me, task.sheet_id, today)
     if all(seat.cluster_id != open_sheet.period.cluster_id for seat in seats):
         raise NotYourTask
     if any(_speaks_for(seat, open_sheet.sheet.unit_id) for seat in me.seats):

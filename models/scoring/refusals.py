@@ -134,7 +134,7 @@ class ReceivedDayNeeded(Refusal):
     year: int
     words = "Please type a day between 01/01/%(year)s and today, such as 28/12."
 
-    def _values(self, _t: Language) -> dict[str, object]:
+    def _get_values(self, _t: Language) -> dict[str, object]:
         return {"year": str(self.year)}  # a part of a date, also for a school
 
 
@@ -271,7 +271,7 @@ class UnknownItem(Refusal):
     text: str
     words = "There is no item “%(text)s”. Please type its code as it appears in the table."
 
-    def _values(self, _t: Language) -> dict[str, object]:
+    def _get_values(self, _t: Language) -> dict[str, object]:
         return {"text": self.text[:30]}
 
 
@@ -281,7 +281,7 @@ class ItemUnclear(Refusal):
     codes: str
     words = "“%(name)s” matches several items: %(codes)s. Please try again with the code."
 
-    def _values(self, _t: Language) -> dict[str, object]:
+    def _get_values(self, _t: Language) -> dict[str, object]:
         return {"name": self.name[:60], "codes": self.codes}
 
 
@@ -340,7 +340,7 @@ class DecisionIncomplete(Refusal):
         "123/QĐ-UBND ngày 12/03/2026 của UBND tỉnh"
     )
 
-    def _values(self, t: Language) -> dict[str, object]:
+    def _get_values(self, t: Language) -> dict[str, object]:
         parts = {
             "number": t("reference number"),
             "date": t("full date"),
@@ -385,7 +385,7 @@ class OtherSheetsWorkbook(Refusal):
     unit_id: int
     same_unit: bool
 
-    def said(self, t: Language) -> Markup:
+    def describe(self, t: Language) -> Markup:
         """Return the refusal's text, with advice if the workbook is the unit's own."""
         if self.same_unit:
             return t(
@@ -466,8 +466,8 @@ class WrongStage(Refusal):
     stage: Stage
     words = "This cannot be done while the period is at the “%(stage)s” step."
 
-    def _values(self, t: Language) -> dict[str, object]:
-        return {"stage": self.stage.said(t)}
+    def _get_values(self, t: Language) -> dict[str, object]:
+        return {"stage": self.stage.describe(t)}
 
 
 @dataclass(eq=False)
@@ -669,7 +669,7 @@ class CrossMissing(Refusal):
     codes: tuple[str, ...]
     words = "Not scored yet: %(codes)s. Please score them before submitting."
 
-    def _values(self, t: Language) -> dict[str, object]:
+    def _get_values(self, t: Language) -> dict[str, object]:
         return {"codes": t.joined(self.codes[:10])}
 
 

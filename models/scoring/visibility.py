@@ -9,7 +9,7 @@ from sqlalchemy import BindParameter, Row, Select, bindparam
 from sqlmodel import Session, col
 
 from models.criteria.queries import get_cached_table
-from models.criteria.rules.parts import items_under
+from models.criteria.rules.parts import collect_item_codes
 from models.criteria.rules.settings import Layer
 from models.criteria.tables import CriteriaSet
 from models.people.access import Actor, Right, Seat, has_right
@@ -46,11 +46,11 @@ class Reader:
     charged: frozenset[str] = frozenset()
     """The codes of the items that the reader scores for an outside body."""
 
-    def relations(self, sheet: Sheet) -> frozenset[Relation]:
+    def list_relations(self, sheet: Sheet) -> frozenset[Relation]:
         """Return the reader's relations to the sheet; a stranger to the cluster has none."""
         relations: set[Relation] = set()
         for seat in self.seats:
-            relations |= self._relations(seat, sheet)
+            relations |= self._list_seat_relations(seat, sheet)
         if self.charged:
             relations.add(Relation.OUTSIDE)
         if Relation.OWN in relations:
@@ -58,7 +58,7 @@ class Reader:
             relations.discard(Relation.PEER)
         return frozenset(relations)
 
-    def _relations(self, seat: Seat, sheet: Sheet) -> set[Relation]:
+    def _list_seat_relations(self, seat: Seat, sheet: Sheet) -> set[Relation]:
         if seat.role == Role.OBSERVER:
             return {Relation.OBSERVER}
         relations = {Relation.OWN if seat.unit_id == sheet.unit_id else Relation.MEMBER}
@@ -72,23 +72,23 @@ class Reader:
 
     def may_appraise(self, sheet: Sheet) -> bool:
         """Return whether the reader may appraise the sheet, which is never their own unit's."""
-        return Relation.APPRAISER in self.relations(sheet)
+        return Relation.APPRAISER in self.list_relations(sheet)
 
     def appraises_part(self, sheet: Sheet) -> bool:
         """Return whether the reader appraises a part of the sheet for an outside body."""
-        return Relation.OUTSIDE in self.relations(sheet)
+        return Relation.OUTSIDE in self.list_relations(sheet)
 
     def sees_only_part(self, sheet: Sheet) -> bool:
         """Return whether scoring for an outside body is the reader's only access to the sheet."""
-        return self.relations(sheet) == {Relation.OUTSIDE}
+        return self.list_relations(sheet) == {Relation.OUTSIDE}
 
-    def part(self, sheet: Sheet) -> frozenset[str] | None:
+    def find_part(self, sheet: Sheet) -> frozenset[str] | None:
         """Return the codes of the items that the reader appraises from outside; None for all."""
         return self.charged if self.appraises_part(sheet) else None
 
-    def only_rates(self, sheet: Sheet) -> bool:
+    def is_only_rater(self, sheet: Sheet) -> bool:
         """Return whether the reader sees only the items of the sheet that peers score."""
-        relations = self.relations(sheet)
+        relations = self.list_relations(sheet)
         return (
             Relation.PEER in relations
             and relations <= {Relation.PEER, Relation.MEMBER}
@@ -97,13 +97,13 @@ class Reader:
 
     def sees(self, sheet: Sheet, layer: Layer) -> bool:
         """Return whether the reader may see this layer of the sheet."""
-        return stages.may_see_layer(self.relations(sheet), layer, self._moment(sheet))
+        return stages.may_see_layer(self.list_relations(sheet), layer, self._build_moment(sheet))
 
     def sees_evidence(self, sheet: Sheet) -> bool:
         """Return whether the reader may see the sheet's evidence."""
-        return stages.sees_evidence(self.relations(sheet), self._moment(sheet))
+        return stages.sees_evidence(self.list_relations(sheet), self._build_moment(sheet))
 
-    def _moment(self, sheet: Sheet) -> Moment:
+    def _build_moment(self, sheet: Sheet) -> Moment:
         return Moment(
             self.period.stage,
             submitted=sheet.state == SheetState.SUBMITTED,
@@ -118,7 +118,7 @@ def build_reader(session: Session, me: Actor | None, period: Period, today: date
     """Build the actor's Reader for a period. Without an actor (a group chat) it sees nothing."""
     seats = tuple(
         replace(seat, offices=seat.list_offices(period.year))
-        for seat in (me.for_period(period.id).seats if me else ())
+        for seat in (me.add_period_seats(period.id).seats if me else ())
         if seat.cluster_id == period.cluster_id
     )
     units = [seat.unit_id for seat in seats if seat.unit_id is not None]
@@ -136,7 +136,9 @@ def build_reader(session: Session, me: Actor | None, period: Period, today: date
         owes_cross=any(task.submitted_at is None for task in tasks),
         appraises=any(has_right(s, Right.RUN) or _chairs_review(s, period) for s in seats)
         or bool(_fetch_for_units(session, _NAMED, period, members)),
-        head_units=_heads(session, period, today) if any(s.offices for s in seats) else frozenset(),
+        head_units=_list_head_units(session, period, today)
+        if any(s.offices for s in seats)
+        else frozenset(),
         # A member's representative is a competitor, so cannot also score for an outside body.
         charged=charged,
     )
@@ -144,7 +146,7 @@ def build_reader(session: Session, me: Actor | None, period: Period, today: date
 
 def _chairs_review(seat: Seat, period: Period) -> bool:
     """Say whether a seat chairs the meeting that reviews this period, in the head's place."""
-    return seat.chairs is not None and seat.chairs.reviews(period.year, period.code)
+    return seat.chairs is not None and seat.chairs.reviews_period(period.year, period.code)
 
 
 _UNITS: BindParameter[Sequence[int]] = bindparam("units", expanding=True)
@@ -184,7 +186,7 @@ def list_outside_body_items(session: Session, me: Actor, period: Period) -> froz
     if not rows:
         return frozenset()
     table = get_cached_table(session, period.criteria_set_id, rows[0].content_hash).table
-    return items_under(table, {code for row in rows for code in row.codes})
+    return collect_item_codes(table, {code for row in rows for code in row.codes})
 
 
 def _fetch_for_units(
@@ -193,7 +195,7 @@ def _fetch_for_units(
     return fetch_prepared(session, query, period_id=period.id, units=units) if units else ()
 
 
-def _heads(session: Session, period: Period, today: date) -> frozenset[int]:
+def _list_head_units(session: Session, period: Period, today: date) -> frozenset[int]:
     """Return the ids of the units whose sheets the deputy appraises: the head's, and its parts."""
     rows = fetch_prepared(session, _HEADS_AND_PARTS, cluster_id=period.cluster_id, today=today)
     return frozenset(row.id for row in rows)

@@ -15,10 +15,10 @@ from typing import Literal
 from sqlalchemy import delete
 from sqlmodel import Session, col, select
 
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.hearing import list_unheard_channels
 from models.shared.messaging_tables import ChannelErrorCount, ChannelProof, ChannelTrial
-from models.shared.tables import insert_new, same_fields
+from models.shared.tables import copy_fields, insert_new
 
 Direction = Literal["sent_at", "heard_at"]
 PRECISION = timedelta(minutes=1)
@@ -110,7 +110,7 @@ class TrafficProof:
 def load_proof(session: Session, channel: str) -> TrafficProof:
     """Load what is known of a channel."""
     row = session.get(ChannelProof, channel)
-    proof = TrafficProof() if row is None else _to_proof(row)
+    proof = TrafficProof() if row is None else _build_proof(row)
     outages = list_unheard_channels(session, [channel])
     return replace(proof, unheard_since=outages[0].since) if outages else proof
 
@@ -120,12 +120,12 @@ def list_silent_channels(session: Session, channels: Collection[str]) -> dict[st
     if not channels:
         return {}
     rows = select(ChannelProof).where(col(ChannelProof.channel).in_(channels))
-    proofs = {row.channel: _to_proof(row) for row in session.exec(rows)}
+    proofs = {row.channel: _build_proof(row) for row in session.exec(rows)}
     return {channel: proofs[channel] for channel in sorted(proofs) if proofs[channel].is_silent}
 
 
-def _to_proof(row: ChannelProof) -> TrafficProof:
-    return TrafficProof(**same_fields(TrafficProof, row), awaits_code=bool(row.code_hash))
+def _build_proof(row: ChannelProof) -> TrafficProof:
+    return TrafficProof(**copy_fields(TrafficProof, row), awaits_code=bool(row.code_hash))
 
 
 def _get_or_create(session: Session, channel: str) -> ChannelProof:
@@ -157,7 +157,7 @@ def _count_unanswered(row: ChannelProof, now: datetime) -> None:
     if row.unanswered_since is None or row.sent_at is None:
         row.unanswered_since = now
         row.unanswered_days = 1
-    elif local_date(now) > local_date(row.sent_at):
+    elif get_local_date(now) > get_local_date(row.sent_at):
         row.unanswered_days += 1
 
 

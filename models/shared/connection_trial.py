@@ -147,7 +147,7 @@ def start_trial(session: Session, channel: str, code: str, now: datetime) -> Non
 def load_trial(session: Session, channel: str) -> TrialState | None:
     """Load a channel's last trial, if it has had one."""
     row = session.get(ChannelTrial, channel)
-    return None if row is None else _to_state(row)
+    return None if row is None else _build_state(row)
 
 
 def read_trial_code(text: str) -> str:
@@ -161,19 +161,19 @@ def advance_trial(
 ) -> TrialMove | None:
     """Give a message to the trial, which has these `steps`; None if it is not the trial's."""
     row = session.get(ChannelTrial, channel, with_for_update=True)
-    if row is None or not _to_state(row).is_current(now):
+    if row is None or not _build_state(row).is_current(now):
         return None
     step = TrialStep(row.step)
     key = _hash_id(f"{message.writer}/{message.number}")
     if message.number and key in row.seen:
-        return TrialMove(step, _to_state(row))
+        return TrialMove(step, _build_state(row))
     if not _belongs_to_trial(row, message):
         return None
     row.seen = [*row.seen, key][-REMEMBERED_MESSAGES:]
     fits = _apply_message(row, message, steps, now)
     if row.step == TrialStep.ENDED:
         row.writer = ""
-    return TrialMove(step, _to_state(row), is_misfit=not fits)
+    return TrialMove(step, _build_state(row), is_misfit=not fits)
 
 
 def _apply_message(
@@ -306,5 +306,5 @@ def _hash_id(value: str) -> str:
     return hashlib.sha256(value.encode()).hexdigest()[:16]
 
 
-def _to_state(row: ChannelTrial) -> TrialState:
+def _build_state(row: ChannelTrial) -> TrialState:
     return TrialState(row.code, TrialStep(row.step), row.ends_at, row.results)

@@ -26,24 +26,24 @@ LONGEST = 60
 
 def end_of_day(day: date) -> datetime:
     """Return 23:59:59 of a local day in UTC, when a deadline such as "ngày 15/11" ends."""
-    return _moment(day, LAST_SECOND)
+    return _combine_moment(day, LAST_SECOND)
 
 
-def to_local_time(moment: datetime) -> datetime:
+def convert_to_local(moment: datetime) -> datetime:
     """Convert an aware moment to Vietnam's time zone."""
     if moment.tzinfo is None:
         raise ValueError("a moment needs its time zone")
     return moment.astimezone(ZONE)
 
 
-def local_date(moment: datetime) -> date:
+def get_local_date(moment: datetime) -> date:
     """Return the date in Vietnam at an aware moment."""
-    return to_local_time(moment).date()
+    return convert_to_local(moment).date()
 
 
-def days_between(earlier: datetime, later: datetime) -> int:
+def count_days_between(earlier: datetime, later: datetime) -> int:
     """Count the local calendar days from `earlier` to `later`; negative if they are swapped."""
-    return (local_date(later) - local_date(earlier)).days
+    return (get_local_date(later) - get_local_date(earlier)).days
 
 
 def round_up_to_minute(moment: datetime) -> datetime:
@@ -70,8 +70,8 @@ def parse_moment(text: str, now: datetime, end_of_day_default: bool = True) -> d
         NotADate, NoSuchDay, DateInPast, DateTooFar (more than two years ahead).
     """
     hour, wording, shown = _split_moment(text)
-    day = _read_day(wording, local_date(now), shown)
-    return _within_reach(_at(day, hour, now, end_of_day_default), now)
+    day = _read_day(wording, get_local_date(now), shown)
+    return _require_within_reach(_resolve_moment(day, hour, now, end_of_day_default), now)
 
 
 def parse_day(text: str, today: date, days_back: int) -> date:
@@ -81,7 +81,7 @@ def parse_day(text: str, today: date, days_back: int) -> date:
     NoSuchDay, DateTooFar.
     """
     _, wording, shown = _split_moment(text)
-    day = _read_day(wording, today, shown, {_dated: today - timedelta(days=days_back)})
+    day = _read_day(wording, today, shown, {_read_date: today - timedelta(days=days_back)})
     _refuse_too_far(end_of_day(day), today)
     return day
 
@@ -99,9 +99,9 @@ def parse_past_day(text: str, today: date, months_back: int = 12) -> date:
     earliest: dict[_DayReader, date] = {}
     if not _COUNTS_FROM_TODAY.search(wording):
         earliest = {
-            _dated: _add_months(today, -months_back) + timedelta(days=1),
+            _read_date: _add_months(today, -months_back) + timedelta(days=1),
             _read_day_of_month: _add_months(today, -1) + timedelta(days=1),
-            _next_weekday: today - timedelta(days=6),
+            _find_next_weekday: today - timedelta(days=6),
         }
 
     day = _read_day(wording, today, shown, earliest)
@@ -119,7 +119,7 @@ def _add_months(day: date, months: int) -> date:
 def _split_moment(text: str) -> tuple[time | None, str, str]:
     """Return a text's hour, the plain wording of its day, and the text as a refusal quotes it."""
     shown = normalize("NFC", " ".join(text.split()))
-    wording = _reword(shown) if len(shown) <= 2 * LONGEST else shown
+    wording = _reword_moment(shown) if len(shown) <= 2 * LONGEST else shown
     shown = shown[:LONGEST] + "…" * (len(shown) > LONGEST)
     if len(wording) > LONGEST:
         raise NotADate(shown)
@@ -131,26 +131,28 @@ def _split_moment(text: str) -> tuple[time | None, str, str]:
 
 def read_hour(text: str) -> Hour | None:
     """Return the time of day in a text, as `parse_moment` reads it; None if it has no valid one."""
-    hour, _ = split_off_hour(_reword(text))
+    hour, _ = split_off_hour(_reword_moment(text))
     return hour if hour and hour.to_time() else None
 
 
-def _at(day: date, hour: time | None, now: datetime, end_of_day_default: bool) -> datetime:
+def _resolve_moment(
+    day: date, hour: time | None, now: datetime, end_of_day_default: bool
+) -> datetime:
     if hour is None and end_of_day_default:
         return end_of_day(day)
-    if hour is None and day == local_date(now):
+    if hour is None and day == get_local_date(now):
         return now.astimezone(UTC)
-    return _moment(day, hour or time())
+    return _combine_moment(day, hour or time())
 
 
-def _moment(day: date, hour: time) -> datetime:
+def _combine_moment(day: date, hour: time) -> datetime:
     return datetime.combine(day, hour, ZONE).astimezone(UTC)
 
 
-def _within_reach(moment: datetime, now: datetime) -> datetime:
+def _require_within_reach(moment: datetime, now: datetime) -> datetime:
     if moment < now:
         raise DateInPast(moment)
-    _refuse_too_far(moment, local_date(now))
+    _refuse_too_far(moment, get_local_date(now))
     return moment
 
 
@@ -200,7 +202,7 @@ _REWORDINGS = (
 )
 
 
-def _reword(shown: str) -> str:
+def _reword_moment(shown: str) -> str:
     """Fold a typed moment, drop its courtesies, and write “năm giờ rưỡi” as 5:30."""
     wording = write_months_as_numbers(_ENGLISH_HOUR.sub(r"\1:00", shown.lower()))
     wording = fold_text(_ONLY_WITH_DIACRITICS.sub(_write_digits, wording))
@@ -225,14 +227,14 @@ def _take_hour(folded: str, shown: str) -> tuple[time | None, str]:
     """Split `folded` into its time of day, if it has one, and the remaining text."""
     hour, rest = split_off_hour(_ISO_SEPARATOR.sub(" ", folded))
     if hour is None:
-        return None, _without_fillers(rest)
+        return None, _strip_fillers(rest)
     part = ""
     if not hour.part and (elsewhere := _PART_OF_DAY.search(rest)):
         part = elsewhere[1]
         rest = _PART_OF_DAY.sub(" ", rest, count=1)
     if (time_of_day := hour.to_time(part)) is None:
         raise NotADate(shown)
-    return time_of_day, _without_fillers(rest)
+    return time_of_day, _strip_fillers(rest)
 
 
 _FILLERS = re.compile(
@@ -241,7 +243,7 @@ _FILLERS = re.compile(
 )
 
 
-def _without_fillers(text: str) -> str:
+def _strip_fillers(text: str) -> str:
     return " ".join(_FILLERS.sub(" ", text).split())
 
 
@@ -286,18 +288,18 @@ def _read_day(
     raise NotADate(shown)
 
 
-def _dated(match: re.Match[str], today: date) -> date | None:
+def _read_date(match: re.Match[str], today: date) -> date | None:
     """Read a day, a month and an optional year; None if no such date has the given weekday."""
     day = int(match["day"])
     month = int(match["month"])
     year = match["year"]
     if year:
-        result = _day_or_none(int(year) + (_CENTURY if len(year) == len("26") else 0), month, day)
+        result = _make_day(int(year) + (_CENTURY if len(year) == len("26") else 0), month, day)
     else:
         years = range(today.year, today.year + _LEAP_YEARS_APART + 1)
-        days = (_day_or_none(candidate_year, month, day) for candidate_year in years)
+        days = (_make_day(candidate_year, month, day) for candidate_year in years)
         result = next((candidate for candidate in days if candidate and candidate >= today), None)
-    return result if result and _weekday(match) in (None, result.weekday()) else None
+    return result if result and _read_weekday(match) in (None, result.weekday()) else None
 
 
 def _read_day_of_month(match: re.Match[str], today: date) -> date | None:
@@ -305,7 +307,7 @@ def _read_day_of_month(match: re.Match[str], today: date) -> date | None:
     day = int(match["day"])
     is_next = match["which"] != "nay" if match["which"] else day < today.day
     years, month = divmod(today.month - 1 + is_next, 12)
-    return _day_or_none(today.year + years, month + 1, day)
+    return _make_day(today.year + years, month + 1, day)
 
 
 _CENTURY = 2000
@@ -313,25 +315,25 @@ _LEAP_YEARS_APART = 8
 """The longest gap between leap years, as from 1896 to 1904."""
 
 
-def _day_or_none(year: int, month: int, day: int) -> date | None:
+def _make_day(year: int, month: int, day: int) -> date | None:
     try:
         return date(year, month, day)
     except ValueError:
         return None
 
 
-def _weekday(match: re.Match[str]) -> int | None:
+def _read_weekday(match: re.Match[str]) -> int | None:
     """Return the matched weekday, with Monday as 0; None if there is none."""
     name = match["vi"] or match["sunday"] or (match["en"] or "")[:3]
     return _NUMBERS[name] if name else None
 
 
-def _next_weekday(match: re.Match[str], today: date) -> date:
+def _find_next_weekday(match: re.Match[str], today: date) -> date:
     """Return the next date with the matched weekday, today included.
 
     "Tới" excludes today. "Tuần này" and "tuần sau" choose a week, which begins on Monday.
     """
-    weekday = _weekday(match) or 0
+    weekday = _read_weekday(match) or 0
     which = match["which"] or ("toi" if match["next"] else "")
     if which == "toi":
         today += timedelta(days=1)
@@ -340,13 +342,13 @@ def _next_weekday(match: re.Match[str], today: date) -> date:
     return today + timedelta(days=(weekday - today.weekday()) % 7)
 
 
-def _near(match: re.Match[str], today: date) -> date:
+def _read_near_day(match: re.Match[str], today: date) -> date:
     if match["today"]:
         return today
     return today + timedelta(days=1 if match["tomorrow"] else 2)
 
 
-def _last_of(match: re.Match[str], today: date) -> date | None:
+def _read_last_day(match: re.Match[str], today: date) -> date | None:
     """Return the last day of a month, quarter or year; without a number, of the present one."""
     in_a_year = _PARTS_OF_A_YEAR[match["unit"]]
     ordinal = match["number"]
@@ -368,7 +370,7 @@ _PARTS_OF_A_YEAR = {"thang": 12, "quy": 4, "nam": 1}
 _QUARTERS = {"i": "1", "ii": "2", "iii": "3", "iv": "4"}
 
 
-def _ahead(match: re.Match[str], today: date) -> date:
+def _read_days_ahead(match: re.Match[str], today: date) -> date:
     weeks = (match["unit"] or "").startswith(("tuan", "week"))
     return today + timedelta(days=int(match["count"]) * (7 if weeks else 1))
 
@@ -382,23 +384,23 @@ _SHAPES: tuple[tuple[re.Pattern[str], _DayReader], ...] = (
         re.compile(
             rf"{_WEEKDAY_BEFORE}{_DAY}(?P<sep> ?/ ?|[.-]){_MONTH}(?:(?:(?P=sep)| nam ){_YEAR})?"
         ),
-        _dated,
+        _read_date,
     ),
-    (re.compile(rf"{_WEEKDAY_BEFORE}{_DAY} thang {_MONTH}(?: ?/? ?nam {_YEAR})?"), _dated),
-    (re.compile(rf"{_WEEKDAY_BEFORE}{_YEAR}-{_MONTH}-{_DAY}"), _dated),
+    (re.compile(rf"{_WEEKDAY_BEFORE}{_DAY} thang {_MONTH}(?: ?/? ?nam {_YEAR})?"), _read_date),
+    (re.compile(rf"{_WEEKDAY_BEFORE}{_YEAR}-{_MONTH}-{_DAY}"), _read_date),
     (
         re.compile(rf"(?:ngay |(?=[0-9]+ thang)){_DAY}(?: thang (?P<which>nay|sau|toi))?"),
         _read_day_of_month,
     ),
     (
         re.compile(rf"(?P<next>next )?{_WEEKDAY}(?: (?P<which>nay|toi|sau|tuan (?:nay|toi|sau)))?"),
-        _next_weekday,
+        _find_next_weekday,
     ),
     (
         re.compile(
             r"(?P<today>hom nay|today)|(?P<tomorrow>(?:ngay )?mai|tomorrow)|ngay kia|(?:ngay )?mot"
         ),
-        _near,
+        _read_near_day,
     ),
     (re.compile(r"(?:ngay )?hom (?:qua|(?P<two>kia))|yesterday"), _read_days_ago),
     (
@@ -407,15 +409,15 @@ _SHAPES: tuple[tuple[re.Pattern[str], _DayReader], ...] = (
             r"(?: (?P<which>nay|sau|toi)| (?P<number>[0-9]{1,2}|i{1,3}|iv)(?![0-9]))?"
             r"(?:(?:/| nam | )(?P<year>20[0-9]{2}))?"
         ),
-        _last_of,
+        _read_last_day,
     ),
     (
         re.compile(r"(?:\+ ?|in )(?P<count>[0-9]{1,4})(?: (?P<unit>ngay|tuan|days?|weeks?))?"),
-        _ahead,
+        _read_days_ahead,
     ),
     (
         re.compile(r"(?:sau )?(?P<count>[0-9]{1,4}) (?P<unit>ngay|tuan|days?|weeks?)(?: nua)?"),
-        _ahead,
+        _read_days_ahead,
     ),
 )
 
@@ -441,10 +443,10 @@ def read_days(typed: str) -> dict[date, str]:
     Raises ValueError, which names the entry that is no date.
     """
     entries = filter(None, map(str.strip, re.split(r"[;\n]", typed)))
-    return dict(map(_day_and_name, entries))
+    return dict(map(_parse_day_and_name, entries))
 
 
-def _day_and_name(entry: str) -> tuple[date, str]:
+def _parse_day_and_name(entry: str) -> tuple[date, str]:
     match = _DAY_AND_NAME.match(entry)
     numbers = [int(group) for group in match.groups() if group] if match else [0, 0, 0]
     year, month, day = numbers if match and match[4] else reversed(numbers)
@@ -473,7 +475,7 @@ _CORRECTED_NAMES = {
 
 
 @cache
-def days_off(year: int, locale: str = "vi") -> Mapping[date, str]:
+def map_days_off(year: int, locale: str = "vi") -> Mapping[date, str]:
     """Map a year's public holidays in Vietnam to their names in "vi" or "en"."""
     from holidays.countries.vietnam import Vietnam  # late: it takes a fifth of a second
 
@@ -500,7 +502,7 @@ def name_holiday(day: date, locale: str = "vi") -> str:
     """Return the name of the holiday on that day; empty on any other day."""
     if day in _swapped:
         return ""
-    return _decreed.get(day) or days_off(day.year, locale).get(day, "")
+    return _decreed.get(day) or map_days_off(day.year, locale).get(day, "")
 
 
 def is_working(day: date) -> bool:
@@ -509,30 +511,30 @@ def is_working(day: date) -> bool:
         return day in _swapped
     if day.weekday() >= _SATURDAY:
         return day in _list_working_weekends(day.year)
-    return day not in days_off(day.year)
+    return day not in map_days_off(day.year)
 
 
-def working_day_by(day: date) -> date:
+def find_working_day_by(day: date) -> date:
     """Return `day` if it is a working day, else the last one before it."""
     while not is_working(day):
         day -= timedelta(days=1)
     return day
 
 
-def working_day_from(day: date) -> date:
+def find_working_day_from(day: date) -> date:
     """Return `day` if it is a working day, else the next one after it."""
     while not is_working(day):
         day += timedelta(days=1)
     return day
 
 
-def working_days_after(day: date, count: int) -> date:
+def add_working_days(day: date, count: int) -> date:
     """Return the `count`-th working day after `day`."""
     for _ in range(count):
-        day = working_day_from(day + timedelta(days=1))
+        day = find_working_day_from(day + timedelta(days=1))
     return day
 
 
 def end_of_working_day(moment: datetime, days: int) -> datetime:
     """Return the end of the `days`-th working day after the local day of `moment`."""
-    return end_of_day(working_days_after(local_date(moment), days))
+    return end_of_day(add_working_days(get_local_date(moment), days))

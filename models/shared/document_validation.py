@@ -113,7 +113,7 @@ _WRITTEN = re.compile(r"-?[0-9]{1,15}(?:[.,][0-9]{1,10})?")
 _WHOLE_LIMIT = 10**15
 
 
-def as_number(value: object) -> Decimal | None:
+def coerce_number(value: object) -> Decimal | None:
     """Convert `value` to an exact Decimal; None if it is no number, as for booleans and NaN."""
     if isinstance(value, bool):
         return None
@@ -128,24 +128,24 @@ def as_number(value: object) -> Decimal | None:
     return None
 
 
-def as_mapping(value: object) -> Mapping[Any, Any]:
+def coerce_mapping(value: object) -> Mapping[Any, Any]:
     """Return `value` if it is a mapping, else an empty one."""
     return value if isinstance(value, Mapping) else {}
 
 
-def as_list(value: object) -> Sequence[Any]:
+def coerce_list(value: object) -> Sequence[Any]:
     """Return `value` if it is a list or tuple, else an empty tuple."""
     return value if isinstance(value, list | tuple) else ()
 
 
-def as_text(value: object) -> str:
+def coerce_text(value: object) -> str:
     """Return `value` trimmed and in NFC; empty if it is not a string."""
     return unicodedata.normalize("NFC", value.strip()) if isinstance(value, str) else ""
 
 
 def read_number(data: Mapping[Any, Any], key: str) -> Decimal | None:
     """Return the number under `key`; None if it is missing, null or no number."""
-    return as_number(data.get(key))
+    return coerce_number(data.get(key))
 
 
 def read_setting(data: Mapping[Any, Any], key: str, default: Any) -> Any:
@@ -156,15 +156,15 @@ def read_setting(data: Mapping[Any, Any], key: str, default: Any) -> Any:
 
 def read_texts(value: object) -> tuple[str, ...]:
     """Return the entries of a list as texts, in order."""
-    return tuple(as_text(entry) for entry in as_list(value))
+    return tuple(coerce_text(entry) for entry in coerce_list(value))
 
 
 def read_translations(
     data: Mapping[Any, Any], vietnamese: str = "vi", english: str = "en"
 ) -> tuple[str, str]:
     """Return the Vietnamese and English texts; the English falls back to the Vietnamese."""
-    vi = as_text(data.get(vietnamese))
-    return vi, as_text(data.get(english)) or vi
+    vi = coerce_text(data.get(vietnamese))
+    return vi, coerce_text(data.get(english)) or vi
 
 
 Placed = tuple[Path, Mapping[Any, Any]]
@@ -175,8 +175,8 @@ def iterate_mappings(data: Mapping[Any, Any], *keys: str) -> Iterator[Placed]:
     """Yield each mapping of the list under `keys`, with its path."""
     value: object = data
     for key in keys:
-        value = as_mapping(value).get(key)
-    for index, entry in enumerate(as_list(value)):
+        value = coerce_mapping(value).get(key)
+    for index, entry in enumerate(coerce_list(value)):
         if isinstance(entry, Mapping):
             yield (*keys, index), entry
 
@@ -185,7 +185,7 @@ def check_repeated_codes(entries: Sequence[Placed]) -> Iterator[Fault]:
     """Yield a fault for each entry that repeats an earlier entry's code."""
     seen = set()
     for path, entry in entries:
-        code = as_text(entry.get("code"))
+        code = coerce_text(entry.get("code"))
         if code and code in seen:
             yield make_fault((*path, "code"), "duplicate_code", value=code)
         seen.add(code)
@@ -227,7 +227,7 @@ def expect_text(limit: int) -> Check:
             yield make_fault(path, "not_text")
         elif not value.strip():
             yield make_fault(path, "text_empty")
-        elif len(as_text(value)) > limit:
+        elif len(coerce_text(value)) > limit:
             yield make_fault(path, "text_too_long", limit=limit)
         elif has_hidden(value.strip()):
             yield make_fault(path, "text_hidden")
@@ -268,7 +268,7 @@ def expect_amount(low: Decimal, high: Decimal, places: int = PLACES) -> Check:
     """Build a check for a number from `low` to `high` with at most `places` decimals."""
 
     def check(path: Path, value: object) -> Iterator[Fault]:
-        number = as_number(value)
+        number = coerce_number(value)
         if number is None:
             yield make_fault(path, "not_a_number", value=abbreviate_value(value))
         elif number < 0 <= low:
@@ -365,5 +365,5 @@ def expect_record(required: Mapping[str, Check], optional: Mapping[str, Check]) 
 def get_at_path(data: Any, path: tuple[Any, ...]) -> Any:
     """Return the value under these keys of nested mappings, or None."""
     for step in path:
-        data = as_mapping(data).get(step)
+        data = coerce_mapping(data).get(step)
     return data

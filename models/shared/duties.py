@@ -166,11 +166,11 @@ def make_duty_key(cluster_id: int, thing: str, ref: object, unit_id: object) -> 
     return f"{cluster_id}/{thing}/{ref}/{unit_id}"
 
 
-def duties_topic(cluster_id: int) -> str:
+def make_duties_topic(cluster_id: int) -> str:
     """Return the topic whose invalidation has the cluster's reminders checked a moment later."""
     return f"duties:{cluster_id}"
 
 
 def list_clusters_to_recheck(topics: Iterable[str]) -> list[int]:
-    """List the clusters whose `duties_topic` is among these, in the order in which they lock."""
-    return sorted(list_topic_ids(topics, duties_topic))
+    """List the clusters whose `make_duties_topic` is among these, in their locking order."""
+    return sorted(list_topic_ids(topics, make_duties_topic))

@@ -12,7 +12,7 @@ from typing import Any
 from sqlalchemy import JSON, Column, UniqueConstraint, null, update
 from sqlmodel import Field, Session, col, select
 
-from models.shared.tables import Table, insert_new, same_fields, select_columns
+from models.shared.tables import Table, copy_fields, insert_new, select_columns
 
 Wording = Mapping[str, Any]
 """Everything that a file says, as plain JSON."""
@@ -59,7 +59,7 @@ class Edition:
 def list_editions(session: Session, subject: str) -> tuple[Edition, ...]:
     """Return a subject's editions, oldest first."""
     query = select(PaperEdition).filter_by(subject=subject).order_by(col(PaperEdition.number))
-    return tuple(Edition(**same_fields(Edition, row)) for row in session.exec(query))
+    return tuple(Edition(**copy_fields(Edition, row)) for row in session.exec(query))
 
 
 def read_storing_time(session: Session, edition: Edition) -> datetime:

@@ -95,7 +95,7 @@ def list_ignored(
     starts = [
         match.start()
         for match in ignored
-        if match[0] not in reading and read(_alter(text, match)) == reading
+        if match[0] not in reading and read(_alter_token(text, match)) == reading
     ]
     return [x[0] for x in _PART.finditer(text) if any(x.start() <= y < x.end() for y in starts)]
 
@@ -106,7 +106,7 @@ def _take_out(text: str, matches: list[re.Match[str]]) -> str:
     return re.sub("[-–−+]? {2,}|[-–−+] $", " ", text).strip()
 
 
-def _alter(text: str, match: re.Match[str]) -> str:
+def _alter_token(text: str, match: re.Match[str]) -> str:
     """Change a figure or turn a sign round: without them, 10 − 5 would still come to 5."""
     rest = text[match.start() :]
     for pattern, other in _ALTERATIONS.items():

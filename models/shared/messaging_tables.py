@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import JSON, BigInteger, Column, Index, Text, text
 from sqlmodel import Field, col
 
-from models.shared.tables import Table, inline, long_id, make_enum_column
+from models.shared.tables import Table, inline_enum, make_enum_column, make_long_id
 
 if TYPE_CHECKING:
     from models.shared.stored_screen import StoredScreen
@@ -106,7 +106,7 @@ class Card(Table, table=True):
 class Mark(Table, table=True):
     """An invalidation of a topic. Turns only insert these, so that none waits for a lock."""
 
-    id: int = Field(default=None, sa_column=long_id())
+    id: int = Field(default=None, sa_column=make_long_id())
     topic: str = Field(max_length=40)
     by: int | None = Field(default=None, sa_type=BigInteger)
     """The chat that made the change; its card was drawn in the same turn."""
@@ -137,7 +137,7 @@ REPLY_ROUTES = "reply_routes"
 class Letter(Table, table=True):
     """A message in the outbox. Its unique key ensures that it is queued only once."""
 
-    id: int = Field(default=None, sa_column=long_id())
+    id: int = Field(default=None, sa_column=make_long_id())
     key: str = Field(max_length=120, unique=True)
     kind: str = Field(max_length=40)
     person_id: int | None = Field(default=None, foreign_key="person.id", index=True)
@@ -186,14 +186,14 @@ class Letter(Table, table=True):
     )
 
 
-IS_WAITING = col(Letter.state) == inline(LetterState.WAITING)
+IS_WAITING = col(Letter.state) == inline_enum(LetterState.WAITING)
 """The condition for every query that looks for unsent letters."""
 
 
 class PageLetter(Table, table=True):
     """A letter as shown on its reader's page."""
 
-    id: int = Field(default=None, sa_column=long_id())
+    id: int = Field(default=None, sa_column=make_long_id())
     chat_id: int = Field(sa_type=BigInteger, index=True)
     letter_id: int = Field(sa_type=BigInteger, unique=True)
     """Unique, so that a letter sent again after a crash appears once."""
@@ -206,7 +206,7 @@ class PageLetter(Table, table=True):
 class PageReply(Table, table=True):
     """The result of a browser's request."""
 
-    id: int = Field(default=None, sa_column=long_id())
+    id: int = Field(default=None, sa_column=make_long_id())
     update_id: int = Field(sa_type=BigInteger, index=True)
     chat_id: int = Field(sa_type=BigInteger)
     device: str = Field(max_length=64)
@@ -401,7 +401,7 @@ class ZaloGroup(Table, table=True):
 class GroupPost(Table, table=True):
     """News for a Zalo group. Like a letter it is queued once, and worded when it is sent."""
 
-    id: int = Field(default=None, sa_column=long_id())
+    id: int = Field(default=None, sa_column=make_long_id())
     key: str = Field(max_length=120, unique=True)
     cluster_id: int = Field(foreign_key="cluster.id", index=True)
     kind: str = Field(max_length=40)

@@ -7,19 +7,20 @@ or its small letter show that it is none.
 import re
 from unicodedata import normalize
 
-from models.shared.text import any_of
+from models.shared.text import match_any
 from models.shared.vocabulary import ENDING, OPENING, THANKS
 
-_YES = any_of(f"{OPENING}|thưa|xin chào|chào bạn|chào")
-_SELF = any_of("tôi|em|mình|tui|cháu|anh|chị|tớ")
-_OTHER = any_of("đồng chí ấy|đồng chí đó|anh ấy|chị ấy|người đó|người thay|người dự thay|đó")
-_NAME = any_of("họ và tên|họ tên|tên") + f"(?: {any_of('đầy đủ|đúng')}(?= l[àa] |:))?"
+_YES = match_any(f"{OPENING}|thưa|xin chào|chào bạn|chào")
+_SELF = match_any("tôi|em|mình|tui|cháu|anh|chị|tớ")
+_OTHER = match_any("đồng chí ấy|đồng chí đó|anh ấy|chị ấy|người đó|người thay|người dự thay|đó")
+_NAME = match_any("họ và tên|họ tên|tên") + f"(?: {match_any('đầy đủ|đúng')}(?= l[àa] |:))?"
 _WHO = f"(?:{_OTHER}|{_SELF})"
 _IS = "(?:là|(?-i:la))"
 _LEAD_IN = re.compile(
     rf"(?:{_YES}(?: ạ)?[ ,.!]+)*(?:"
-    rf"(?:{_WHO} {_NAME}|{_NAME} (?:{any_of('của')} )?{_WHO}(?= {_IS} |:)|{_NAME} tôi)(?: {_IS})?"
-    rf"|(?:{_WHO}|{_NAME}) {_IS}|{_NAME}(?=:)|{any_of('họ và tên|họ tên|sửa thành|đổi thành')}"
+    rf"(?:{_WHO} {_NAME}|{_NAME} (?:{match_any('của')} )?{_WHO}(?= {_IS} |:)|{_NAME} tôi)"
+    rf"(?: {_IS})?"
+    rf"|(?:{_WHO}|{_NAME}) {_IS}|{_NAME}(?=:)|{match_any('họ và tên|họ tên|sửa thành|đổi thành')}"
     rf"|[đd][ồo]ng (?-i:ch[íi])|đ/c|my name is|i am)[ :]+"
     rf"|(?:{_YES} )*{_YES}(?: ạ)?[,.!] ?"
     rf"|(?:{OPENING}) (?:(?:vâng|là) )?(?=(?:\S+ ){{2}}\S)|(?-i:dạ |là )(?=\S+ \S)",
@@ -27,7 +28,7 @@ _LEAD_IN = re.compile(
 )
 _COURTESY = re.compile(f"(?:[ ,]+(?:{ENDING}|nhá|(?:xin )?(?:{THANKS})))+[.! ]*$")
 _MAYBE_COURTESY = re.compile(r"[ ,]+(?:a|nha|nhe|nghen|đây)[.! ]*$")
-_FORM_OF_ADDRESS = re.compile(f"(?:{any_of('anh|chị|ông|bà|cô|bác|thầy|em')}|chú|cháu) +")
+_FORM_OF_ADDRESS = re.compile(f"(?:{match_any('anh|chị|ông|bà|cô|bác|thầy|em')}|chú|cháu) +")
 """Without their accents, the last two are the family names Chu and Châu."""
 _WORDS_OF_A_FULL_NAME = 3
 _LONGEST = 300

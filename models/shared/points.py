@@ -48,12 +48,14 @@ def round_points(value: Decimal) -> Decimal:
     return value.quantize(HUNDREDTH, rounding=ROUND_HALF_UP)
 
 
-def half_up(value: Fraction) -> Decimal:
+def round_half_up(value: Fraction) -> Decimal:
     """Round a non-negative fraction to two decimals, half up: 2/3 -> 0.67."""
-    return from_hundredths((200 * value.numerator + value.denominator) // (2 * value.denominator))
+    return convert_from_hundredths(
+        (200 * value.numerator + value.denominator) // (2 * value.denominator)
+    )
 
 
-def to_hundredths(value: Decimal) -> int:
+def convert_to_hundredths(value: Decimal) -> int:
     """Convert points to whole hundredths; raise ValueError for a third decimal."""
     scaled = value * 100
     if scaled != scaled.to_integral_value():
@@ -62,7 +64,7 @@ def to_hundredths(value: Decimal) -> int:
 
 
 @lru_cache(maxsize=5000)
-def from_hundredths(hundredths: int) -> Decimal:
+def convert_from_hundredths(hundredths: int) -> Decimal:
     """Convert whole hundredths to points: 1225 -> Decimal("12.25")."""
     return Decimal(hundredths).scaleb(-PLACES)
 
@@ -84,7 +86,7 @@ def parse_decimal(text: str, beside: str = "") -> Decimal:
         raise NegativeNumber(strip_hidden_characters(text))
     if len(text) > TYPED_LIMIT:
         raise NotANumber(strip_hidden_characters(text))
-    digits = strip_thousands_separators(digits, _grouping(beside, digits))
+    digits = strip_thousands_separators(digits, _infer_grouping(beside, digits))
     written = _WRITTEN.fullmatch(digits)
     if not written:
         raise NotANumber(strip_hidden_characters(text))
@@ -93,7 +95,7 @@ def parse_decimal(text: str, beside: str = "") -> Decimal:
         raise AmbiguousNumber(
             strip_hidden_characters(text), two[1] + two[2], f"{small:f}".replace(".", ",")
         )
-    return _within_limits(text, written[1], written[2] or "")
+    return _require_within_limits(text, written[1], written[2] or "")
 
 
 def parse_points(text: str) -> Decimal:
@@ -105,7 +107,7 @@ def parse_points(text: str) -> Decimal:
     return parse_decimal(typed_text[: unit.start()] if unit and unit.start() else text)
 
 
-def _grouping(text: str, number: str) -> str:
+def _infer_grouping(text: str, number: str) -> str:
     """Infer the thousands separator of `number` from the `text` beside it; empty if unclear."""
     digits = text.strip().translate(_FULL_WIDTH)
     if two := _MAYBE_THOUSANDS.fullmatch(digits):
@@ -128,7 +130,7 @@ def strip_thousands_separators(digits: str, known: str = "") -> str:
     return digits.replace(known, "") if certain else digits
 
 
-def _within_limits(text: str, whole: str, places: str) -> Decimal:
+def _require_within_limits(text: str, whole: str, places: str) -> Decimal:
     if len(places) > PLACES:
         raise TooManyDecimals(strip_hidden_characters(text), PLACES)
     value = Decimal(f"{whole}.{places or 0}")

@@ -41,21 +41,21 @@ def fetch_rows(
     lengths = tuple(map(_measure_list, values.values()))
     if lengths and max(lengths) > LONGEST:
         return connection.execute(statement, values).all()
-    prepared = _prepare(statement, connection.dialect, tuple(values), lengths)
-    rows = _execute(connection, prepared.sql, prepared.bind(values), _fetch_all)
+    prepared = _prepare_statement(statement, connection.dialect, tuple(values), lengths)
+    rows = _execute_on_cursor(connection, prepared.sql, prepared.bind(values), _fetch_all)
     return prepared.compiled.convert_rows(rows)
 
 
 def execute_change(connection: Connection, statement: Change, values: Mapping[str, Any]) -> int:
     """Run an INSERT or UPDATE without IN-list parameters; return the number of rows affected."""
-    prepared = _prepare(statement, connection.dialect, tuple(values), None)
-    count: int = _execute(connection, prepared.sql, prepared.bind(values), _count_rows)
+    prepared = _prepare_statement(statement, connection.dialect, tuple(values), None)
+    count: int = _execute_on_cursor(connection, prepared.sql, prepared.bind(values), _count_rows)
     return count
 
 
 def execute_sql(connection: Connection, sql: str) -> None:
     """Run SQL text that has neither parameters nor a result."""
-    _execute(connection, sql, (), _count_rows)
+    _execute_on_cursor(connection, sql, (), _count_rows)
 
 
 def _measure_list(value: Any) -> int:
@@ -155,7 +155,7 @@ _compile = lru_cache(maxsize=1000)(_Compiled)
 
 
 @lru_cache(maxsize=2000)
-def _prepare(
+def _prepare_statement(
     statement: Query | Change,
     dialect: Dialect,
     names: tuple[str, ...],
@@ -165,7 +165,9 @@ def _prepare(
     return _Prepared(_compile(statement, dialect, names), by_name)
 
 
-def _execute(connection: Connection, sql: str, parameters: Any, read: Callable[[Any], T]) -> T:
+def _execute_on_cursor(
+    connection: Connection, sql: str, parameters: Any, read: Callable[[Any], T]
+) -> T:
     """Run SQL on the driver's cursor, with SQLAlchemy's cursor events and exception classes."""
     driver = connection.connection
     dialect = connection.dialect

@@ -12,7 +12,7 @@ Merits = tuple[Decimal, ...]
 Worth = TypeVar("Worth", int, Merits)
 
 
-def best_first(keys: Iterable[str], worth: Mapping[str, Worth]) -> Keys:
+def sort_best_first(keys: Iterable[str], worth: Mapping[str, Worth]) -> Keys:
     """Sort keys by descending worth, and ties by key."""
     return tuple(sorted(sorted(keys), key=worth.__getitem__, reverse=True))
 
@@ -24,7 +24,7 @@ def split_at_last_seat(
 
     There are at least as many keys as seats, and at least one seat.
     """
-    ordered = best_first(keys, worth)
+    ordered = sort_best_first(keys, worth)
     last = worth[ordered[seats - 1]]
     clear = tuple(key for key in ordered if worth[key] > last)
     equal = tuple(key for key in ordered if worth[key] == last)
@@ -41,13 +41,13 @@ def parse_merits(merits: Mapping[str, Sequence[str]], keys: Iterable[str]) -> di
 
     Unless all keys have equally many merits and all are decimals, all keys are worth the same.
     """
-    worth = {key: _decimals(merits.get(key, ())) for key in keys}
+    worth = {key: _parse_decimals(merits.get(key, ())) for key in keys}
     if len({len(numbers) for numbers in worth.values()}) > 1:
         return dict.fromkeys(worth, ())
     return worth
 
 
-def _decimals(texts: Sequence[str]) -> Merits:
+def _parse_decimals(texts: Sequence[str]) -> Merits:
     """Parse texts as exact decimals; return an empty tuple if any is not a finite number."""
     try:
         numbers = tuple(map(Decimal, texts))

@@ -25,19 +25,19 @@ class Refusal(Exception):  # noqa: N818 - a refusal is expected, not an error
     aside: ClassVar[bool] = False
     """Shown as a brief toast, not as an alert that has to be dismissed."""
 
-    def said(self, t: Language) -> Markup:
+    def describe(self, t: Language) -> Markup:
         """Return the sentence in the reader's language."""
-        values = self._values(t)
+        values = self._get_values(t)
         if isinstance(self.words, str):
             return t(self.words, **values)
         return t.n(*self.words, next(iter(vars(self).values())), **values)
 
-    def _values(self, t: Language) -> dict[str, object]:
+    def _get_values(self, t: Language) -> dict[str, object]:
         """Return the values of the sentence's placeholders."""
-        return {name: _said(value, t) for name, value in vars(self).items()}
+        return {name: _format_value(value, t) for name, value in vars(self).items()}
 
 
-def _said(value: object, t: Language) -> object:
+def _format_value(value: object, t: Language) -> object:
     match value:
         case datetime():
             return t.moment(value)
@@ -142,7 +142,7 @@ class NotANumber(Refusal):
     text: str
     words = "“%(text)s” is not a number. Please type a number such as 92 or 92.5."
 
-    def _values(self, _t: Language) -> dict[str, object]:
+    def _get_values(self, _t: Language) -> dict[str, object]:
         return {"text": self.text[:30]}
 
 
@@ -154,8 +154,8 @@ class AmbiguousNumber(NotANumber):
     other: str
     words = "“%(text)s” could mean two different numbers. Please type %(one)s or %(other)s."
 
-    def _values(self, t: Language) -> dict[str, object]:
-        return {**super()._values(t), "one": self.one, "other": self.other}
+    def _get_values(self, t: Language) -> dict[str, object]:
+        return {**super()._get_values(t), "one": self.one, "other": self.other}
 
 
 @dataclass(eq=False)
@@ -205,7 +205,7 @@ class NotADate(Refusal):
         "“%(shown)s” was not recognised as a date. Please type something like 15/11 or 15/11 17:00."
     )
 
-    def _values(self, _t: Language) -> dict[str, object]:
+    def _get_values(self, _t: Language) -> dict[str, object]:
         return {"shown": self.shown[:30]}
 
 
@@ -216,7 +216,7 @@ class NoSuchDay(Refusal):
     shown: str
     words = "There is no such date as “%(shown)s”. Please type another, such as 15/11."
 
-    def _values(self, _t: Language) -> dict[str, object]:
+    def _get_values(self, _t: Language) -> dict[str, object]:
         return {"shown": self.shown[:30]}
 
 
@@ -257,7 +257,7 @@ class FileKindUnknown(Refusal):
 
     found: str = ""
 
-    def said(self, t: Language) -> Markup:
+    def describe(self, t: Language) -> Markup:
         """Return the sentence, naming the file's type if it is known."""
         if self.found == ".heic":
             return t(
@@ -291,7 +291,7 @@ class FileToSaveAs(FileKindUnknown):
 
     wanted: str = ""
 
-    def said(self, t: Language) -> Markup:
+    def describe(self, t: Language) -> Markup:
         """Return the sentence that says how to save the file in an accepted format."""
         return t(
             "This file is of type %(found)s. Please open it, use “Save As” to save it as "

@@ -31,7 +31,7 @@ from sqlalchemy.dialects.postgresql import insert as postgres_insert
 from sqlalchemy.dialects.sqlite import insert as sqlite_insert
 from sqlmodel import Session, SQLModel
 
-from models.shared.points import from_hundredths, to_hundredths
+from models.shared.points import convert_from_hundredths, convert_to_hundredths
 from models.shared.prepared_statements import Change, Query, execute_change, fetch_rows
 
 # Set before the first table is defined: migrations can only alter constraints that have names.
@@ -69,12 +69,12 @@ class Points(TypeDecorator[Decimal]):
     def process_bind_param(self, value: Decimal | None, dialect: Dialect) -> int | None:
         """Convert points to hundredths; raise ValueError for a third decimal."""
         del dialect
-        return None if value is None else to_hundredths(value)
+        return None if value is None else convert_to_hundredths(value)
 
     def process_result_value(self, value: Any | None, dialect: Dialect) -> Decimal | None:
         """Convert stored hundredths to points with two decimals."""
         del dialect
-        return None if value is None else from_hundredths(int(value))
+        return None if value is None else convert_from_hundredths(int(value))
 
 
 def make_enum_column(
@@ -102,7 +102,7 @@ def make_enum_column(
     )
 
 
-def long_id() -> Column[Any]:
+def make_long_id() -> Column[Any]:
     """Build a 64-bit auto-increment key; SQLite auto-increments only INTEGER keys."""
     kind = BigInteger().with_variant(Integer, "sqlite")
     return Column(kind, primary_key=True, autoincrement=True)
@@ -110,7 +110,7 @@ def long_id() -> Column[Any]:
 
 def insert_new(session: Session, table: type[SQLModel], **values: Any) -> bool:
     """Insert a row unless its key is taken, and return whether it was. Pass all columns."""
-    statement = _new_in(table, session.get_bind().dialect.name, told=True)
+    statement = _build_insert_new(table, session.get_bind().dialect.name, told=True)
     return session.connection().execute(statement, values).first() is not None
 
 
@@ -121,19 +121,21 @@ def insert_all_new(session: Session, table: type[SQLModel], rows: list[dict[str,
     """
     if not rows:
         return 0
-    statement = _new_in(table, session.get_bind().dialect.name, told=False)
+    statement = _build_insert_new(table, session.get_bind().dialect.name, told=False)
     counted = {"preserve_rowcount": True}
     return session.connection().execute(statement, rows, execution_options=counted).rowcount
 
 
 def put_row(session: Session, table: type[SQLModel], **values: Any) -> None:
     """Insert a row, or replace the one with the same key. Pass all columns."""
-    execute_write(session, _in_place_in(table, session.get_bind().dialect.name), **values)
+    execute_write(session, _build_upsert(table, session.get_bind().dialect.name), **values)
 
 
 def put_row_if_new(session: Session, table: type[SQLModel], **values: Any) -> None:
     """Insert a row unless its key is taken. Faster than `insert_new`, but applies no defaults."""
-    execute_write(session, _new_in(table, session.get_bind().dialect.name, told=False), **values)
+    execute_write(
+        session, _build_insert_new(table, session.get_bind().dialect.name, told=False), **values
+    )
 
 
 def _insert_into(table: type[SQLModel], dialect: str) -> Any:
@@ -142,13 +144,13 @@ def _insert_into(table: type[SQLModel], dialect: str) -> Any:
 
 
 @cache
-def _new_in(table: type[SQLModel], dialect: str, *, told: bool) -> Any:
+def _build_insert_new(table: type[SQLModel], dialect: str, *, told: bool) -> Any:
     statement = _insert_into(table, dialect).on_conflict_do_nothing()
     return statement.returning(*statement.table.primary_key) if told else statement
 
 
 @cache
-def _in_place_in(table: type[SQLModel], dialect: str) -> Any:
+def _build_upsert(table: type[SQLModel], dialect: str) -> Any:
     statement = _insert_into(table, dialect)
     columns_ = statement.table.columns
     new = {
@@ -165,7 +167,7 @@ def select_columns(*wanted: Any) -> Select[Any]:
     return select(*wanted)
 
 
-def inline(member: StrEnum) -> ColumnElement[Any]:
+def inline_enum(member: StrEnum) -> ColumnElement[Any]:
     """Write an enum's value into the SQL text, for a condition that a partial index has too.
 
     With a parameter in its place, SQLite compiles the whole statement anew at every run, and
@@ -199,7 +201,7 @@ def fetch_prepared(session: Session, statement: Query, **values: Any) -> Sequenc
 
 
 @contextmanager
-def sharing_reads(session: Session) -> Iterator[None]:
+def share_reads(session: Session) -> Iterator[None]:
     """Have prepared statements and `Session.get` read nothing twice while no row changes."""
     loaded = []  # the session itself forgets an object that nobody holds
 
@@ -216,7 +218,7 @@ def sharing_reads(session: Session) -> Iterator[None]:
 
 
 def is_sharing_reads(session: Session) -> bool:
-    """Tell whether the session is inside `sharing_reads`."""
+    """Tell whether the session is inside `share_reads`."""
     return _SHARED_READS in session.info
 
 
@@ -225,21 +227,21 @@ def execute_write(session: Session, statement: Change, **values: Any) -> int:
     return execute_change(session.connection(), statement, values)
 
 
-def new_row(table: type[SQLModel]) -> Insert:
+def build_insert(table: type[SQLModel]) -> Insert:
     """Build the INSERT statement of a table, for `execute_write`."""
     return insert(SQLModel.metadata.tables[str(table.__tablename__)])
 
 
-def same_fields(state: type, row: Table) -> dict[str, Any]:
+def copy_fields(state: type, row: Table) -> dict[str, Any]:
     """Return the row's values for the fields of `state` that have the same name and type.
 
     The caller passes the others: `MeetingState(**same_fields(…), cluster_name=…)`.
     """
-    return {name: getattr(row, name) for name in _same_names(state, type(row))}
+    return {name: getattr(row, name) for name in _list_shared_fields(state, type(row))}
 
 
 @cache
-def _same_names(state: type, table: type[Table]) -> tuple[str, ...]:
+def _list_shared_fields(state: type, table: type[Table]) -> tuple[str, ...]:
     """List the fields that agree in name and type: `by` may be an id here and a name there."""
     types = get_type_hints(state)
     columns_of = {name: field.annotation for name, field in table.model_fields.items()}

@@ -7,8 +7,8 @@ from functools import lru_cache
 from models.shared.refusals import HiddenCharacters, NothingTyped, ReasonNeeded, TextTooLong
 
 # -- what is typed --------------------------------------------------------------------------------
-# All typed text is read here: names and titles by `one_line`, longer text by `many_lines`, and
-# reasons by `checked_reason`.
+# All typed text is read here: names and titles by `clean_line`, longer text by `clean_lines`, and
+# reasons by `require_reason`.
 
 
 WORDS_AT_MOST = 1000
@@ -26,7 +26,7 @@ _PICTURES = range(0x1F000, 0x1FC00)
 """Emoji. Some are newer than Python's Unicode tables, which call them unassigned."""
 
 
-def one_line(text: str, limit: int) -> str:
+def clean_line(text: str, limit: int) -> str:
     """Return `text` trimmed and in NFC; it must be one line of 1 to `limit` characters.
 
     Raises TextTooLong, HiddenCharacters, NothingTyped.
@@ -43,7 +43,7 @@ def one_line(text: str, limit: int) -> str:
     return line
 
 
-def many_lines(text: str, limit: int = WORDS_AT_MOST) -> str:
+def clean_lines(text: str, limit: int = WORDS_AT_MOST) -> str:
     """Return `text` in NFC without hidden characters; it must have 1 to `limit` characters.
 
     Pasted text is full of hidden characters, so they are dropped rather than refused. Raises
@@ -66,12 +66,12 @@ def many_lines(text: str, limit: int = WORDS_AT_MOST) -> str:
     return joined
 
 
-def checked_reason(
+def require_reason(
     text: str, limit: int = WORDS_AT_MOST, missing: type[ReasonNeeded] = ReasonNeeded
 ) -> str:
     """Return a cleaned reason. Raises `missing` if it is too short, and TextTooLong."""
     try:
-        reason = many_lines(text, limit)
+        reason = clean_lines(text, limit)
     except NothingTyped:
         raise missing from None
     if len(reason) < REASON_AT_LEAST:
@@ -127,7 +127,7 @@ def allow_bare_letters(pattern: str) -> str:
     return re.sub(r"[^\W\x00-\x7f]", lambda x: f"(?-i:[{x[0]}{fold_text(x[0])}])", pattern)
 
 
-def any_of(words: str) -> str:
+def match_any(words: str) -> str:
     """Return a pattern for these whole words, typed with their diacritics or with none."""
     return rf"(?<!\w)(?:{'|'.join(dict.fromkeys(f'{words}|{fold_text(words)}'.split('|')))})(?!\w)"
 
@@ -157,20 +157,20 @@ def sort_key(text: str) -> tuple[Word, ...]:
     letters and go by value: "Cụm 2" is before "Cụm 10". Case, punctuation and the form of the marks
     (NFC, NFD) make no difference.
     """
-    return tuple(map(_word, _WORD.findall(unicodedata.normalize("NFC", text.lower()))))
+    return tuple(map(_make_word_key, _WORD.findall(unicodedata.normalize("NFC", text.lower()))))
 
 
 @lru_cache(maxsize=2000)
-def _word(word: str) -> Word:
+def _make_word_key(word: str) -> Word:
     """Return one word's sort key. Cached, since names share a few hundred syllables."""
     if word[0] in "0123456789":
         value = word.lstrip("0")
         return 0, ((len(value), value),), ()
-    letters, tones = zip(*map(_letter, word), strict=True)
+    letters, tones = zip(*map(_rank_letter, word), strict=True)
     return 1, letters, tones
 
 
-def _letter(character: str) -> tuple[Letter, int]:
+def _rank_letter(character: str) -> tuple[Letter, int]:
     """Return a letter with its rank, and its tone; letters of other languages come last."""
     marks = unicodedata.normalize("NFD", character)
     tone = next((_TONES[mark] for mark in marks if mark in _TONES), 0)

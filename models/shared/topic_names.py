@@ -23,66 +23,66 @@ def list_topic_ids(topics: Iterable[str], make_topic: Callable[[int], str]) -> l
     return [topic_id for topic_id in ids if topic_id is not None]
 
 
-def cluster_topic(cluster_id: int) -> str:
+def make_cluster_topic(cluster_id: int) -> str:
     """Return the topic of all of a cluster's screens; a dialog that names it is replaced, too."""
     return f"cluster:{cluster_id}"
 
 
-def group_topic(cluster_id: int) -> str:
+def make_group_topic(cluster_id: int) -> str:
     """Return the topic of a cluster's group card, and of screens that follow all its votes."""
     return f"group:{cluster_id}"
 
 
-def zalo_group_topic(cluster_id: int) -> str:
+def make_zalo_group_topic(cluster_id: int) -> str:
     """Return the topic of the screens that wait for a cluster's Zalo group to be linked."""
     return f"zalo-group:{cluster_id}"
 
 
-def person_topic(person_id: int) -> str:
+def make_person_topic(person_id: int) -> str:
     """Return the topic of everything that is shown to one person."""
     return f"person:{person_id}"
 
 
-def ended_login_topic(user_id: int) -> str:
+def make_ended_login_topic(user_id: int) -> str:
     """Return the topic of the card of a Telegram account whose login was ended."""
     return f"ended:{user_id}"
 
 
-def criteria_topic(criteria_id: int) -> str:
+def make_criteria_topic(criteria_id: int) -> str:
     """Return the topic of a table of criteria."""
     return f"criteria:{criteria_id}"
 
 
-def sheet_topic(sheet_id: int) -> str:
+def make_sheet_topic(sheet_id: int) -> str:
     """Return the topic of a unit's sheet."""
     return f"sheet:{sheet_id}"
 
 
-def board_topic(period_id: int) -> str:
+def make_board_topic(period_id: int) -> str:
     """Return the topic of a period's progress board."""
     return f"board:{period_id}"
 
 
-def cross_task_topic(task_id: int) -> str:
+def make_cross_task_topic(task_id: int) -> str:
     """Return the topic of one unit's cross-scoring of another."""
     return f"cross-task:{task_id}"
 
 
-def ballot_topic(motion_id: int) -> str:
+def make_ballot_topic(motion_id: int) -> str:
     """Return the topic of a vote's ballots, which do not change when others vote."""
     return f"ballot:{motion_id}"
 
 
-def turnout_topic(motion_id: int) -> str:
+def make_turnout_topic(motion_id: int) -> str:
     """Return the topic of a vote's turnout."""
     return f"votes:{motion_id}"
 
 
-def announcement_topic(announcement_id: int) -> str:
+def make_announcement_topic(announcement_id: int) -> str:
     """Return the topic of an announcement's deliveries."""
     return f"announce:{announcement_id}"
 
 
-def hall_topic(meeting_id: int) -> str:
+def make_hall_topic(meeting_id: int) -> str:
     """Return the topic of what the chair shows on a meeting's hall screen."""
     return f"hall:{meeting_id}"

@@ -81,7 +81,7 @@ def get_changed(session: Session) -> frozenset[str]:
     return frozenset(session.info.get(_CHANGED, ()))
 
 
-def chat_topic(chat_id: int) -> str:
+def make_chat_topic(chat_id: int) -> str:
     """Return the topic of what reaches a page unasked: letters, late files, a redrawn card."""
     return f"chat:{chat_id}"
 

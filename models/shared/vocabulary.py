@@ -9,7 +9,7 @@ from functools import reduce
 from operator import or_
 from unicodedata import normalize
 
-from models.shared.text import allow_bare_letters, any_of, fold_text
+from models.shared.text import allow_bare_letters, fold_text, match_any
 
 OPENING = "dạ|vâng"
 ENDING = "ạ|nhé"
@@ -71,13 +71,13 @@ _GROUPS = "|".join(f"(?P<{grade.name}>{words})" for grade, words in _WORDS_BY_GR
 _WORD = re.compile(allow_bare_letters(rf"(?<!\S)(?:{_GROUPS}|{POLITE})(?!\S)"), re.IGNORECASE)
 _UNMISTAKABLE = re.compile(
     rf"(?:(?:{_RIGHT}|được)(?: rồi| vậy| thế)?|dung (?:roi|vay)|(?:{OK})(?: anh| chị)?|agree|right"
-    rf"|{any_of(f'chính xác|xác nhận|{PLAIN_YES}|{AGREEING}')}"
+    rf"|{match_any(f'chính xác|xác nhận|{PLAIN_YES}|{AGREEING}')}"
     rf"|{allow_bare_letters(f'{_NO}|{_NONE}')})?"
 )
-_AGREEMENT = any_of(f"{AGREEING}|agreed?|approved?|in favou?r")
-_BESIDE_AGREEMENT = any_of("chúng|xin|hoàn toàn|toàn bộ|i|we|fully|very much")
+_AGREEMENT = match_any(f"{AGREEING}|agreed?|approved?|in favou?r")
+_BESIDE_AGREEMENT = match_any("chúng|xin|hoàn toàn|toàn bộ|i|we|fully|very much")
 _CONSENT = re.compile("nhat tri(?: toan bo)?|dong y|thong nhat|i agree|agreed")
-_GREETING = any_of(f"{THANKS}|đã rõ|đã nhận|xin chào|chào|{PERSON}|e|{CLOSING}")
+_GREETING = match_any(f"{THANKS}|đã rõ|đã nhận|xin chào|chào|{PERSON}|e|{CLOSING}")
 
 
 def grade_answer(words: str) -> Grade:

@@ -19,32 +19,32 @@ class YearKind(StrEnum):
     CALENDAR = "calendar"
     SCHOOL = "school"
 
-    def year_of(self, day: date) -> int:
+    def get_year(self, day: date) -> int:
         """Return the year to which a day belongs."""
-        return day.year if day >= self.first_day(day.year) else day.year - 1
+        return day.year if day >= self.get_first_day(day.year) else day.year - 1
 
-    def first_day(self, year: int) -> date:
+    def get_first_day(self, year: int) -> date:
         """Return the day on which a year begins."""
         return date(year, _AUGUST if self is YearKind.SCHOOL else 1, 1)
 
-    def last_day(self, year: int) -> date:
+    def get_last_day(self, year: int) -> date:
         """Return the day on which a year ends."""
-        return self.first_day(year + 1) - _A_DAY
+        return self.get_first_day(year + 1) - _A_DAY
 
     def span(self, year: int) -> tuple[date, date]:
         """Return a year's first and last day."""
-        return self.first_day(year), self.last_day(year)
+        return self.get_first_day(year), self.get_last_day(year)
 
     def end_of_month(self, year: int, number: int) -> date:
         """Return the last day of a year's nth month. The 13th is the next year's first."""
-        years, month = divmod(self.first_day(year).month - 1 + number, 12)
+        years, month = divmod(self.get_first_day(year).month - 1 + number, 12)
         return date(year + years, month + 1, 1) - _A_DAY
 
-    def closing_season(self, year: int) -> tuple[date, date]:
+    def get_closing_season(self, year: int) -> tuple[date, date]:
         """Return the days between which clusters close a year: a quarter either side of its end."""
         return self.end_of_month(year, 9) + _A_DAY, self.end_of_month(year, 15)
 
-    def usual_day(self, step: str, year: int) -> date:
+    def get_usual_day(self, step: str, year: int) -> date:
         """Return the default day of a `YearStep` in a year."""
         years_later, month, day = _USUAL_DAYS[self][step]
         return date(year + years_later, month, day)

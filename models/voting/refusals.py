@@ -119,7 +119,7 @@ class DecisionDiffers(Refusal):
         "another office holder."
     )
 
-    def _values(self, _t: Language) -> dict[str, object]:
+    def _get_values(self, _t: Language) -> dict[str, object]:
         return {}
 
 
@@ -272,7 +272,7 @@ class OtherVotes(Refusal):
 
     name: str
 
-    def said(self, t: Language) -> Markup:
+    def describe(self, t: Language) -> Markup:
         """Word the refusal, naming the voter if there is one."""
         if self.name:
             return t(
@@ -291,7 +291,7 @@ class VoterLeft(OtherVotes):
 
     has_vote: bool
 
-    def said(self, t: Language) -> Markup:
+    def describe(self, t: Language) -> Markup:
         """Word the refusal, saying whether the unit's vote is in."""
         if self.has_vote:
             return t(
@@ -311,7 +311,7 @@ class VoteBeforeLeaving(Refusal):
 
     name: str
 
-    def said(self, t: Language) -> Markup:
+    def describe(self, t: Language) -> Markup:
         """Word the refusal, naming the voter."""
         return t(
             "The seat cannot be handed over yet: %(name)s must vote first, or the unit would lose "
@@ -430,7 +430,7 @@ class RemindedLately(Refusal):
         "%(again)s."
     )
 
-    def _values(self, t: Language) -> dict[str, object]:
+    def _get_values(self, t: Language) -> dict[str, object]:
         return {"again": t.time(self.again)}
 
 
@@ -506,10 +506,10 @@ class CountsDoNotAddUp(Refusal):
     what: str
     words = "The numbers do not add up: %(what)s. Please check and correct that line."
 
-    def _values(self, t: Language) -> dict[str, object]:
-        return {"what": self.wrong_line(t)}
+    def _get_values(self, t: Language) -> dict[str, object]:
+        return {"what": self.explain_wrong_line(t)}
 
-    def wrong_line(self, t: Language) -> Markup:
+    def explain_wrong_line(self, t: Language) -> Markup:
         """Explain which line is impossible, and why."""
         return {
             "issued": t("more ballots were issued than there are units on the list"),

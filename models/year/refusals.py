@@ -37,10 +37,10 @@ class StepsOutOfOrder(Refusal):
         "move the other step first."
     )
 
-    def _values(self, t: Language) -> dict[str, object]:
+    def _get_values(self, t: Language) -> dict[str, object]:
         return {
-            "earlier": YearStep(self.earlier).said(t),
-            "later": YearStep(self.later).said(t),
+            "earlier": YearStep(self.earlier).describe(t),
+            "later": YearStep(self.later).describe(t),
             "at": t.date(self.at),
         }
 

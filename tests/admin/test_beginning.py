@@ -13,10 +13,10 @@ from models.people.rules.beginning import list_beginnings
 from models.people.tables import Cluster, Office, OfficeTerm
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.tables import Motion
 from models.year.queries.beginning import load_beginning
-from models.year.rules.steps import DateSource, at_hour
+from models.year.rules.steps import DateSource, make_moment_at_hour
 from models.year.tables import CalendarStep
 from tests.admin.clerk import CODE, NAME, UNITS, Clerk
 from tests.admin.clusters_helpers import join, set_up
@@ -30,7 +30,7 @@ ADOPT = "Dùng các thời hạn này"
 
 
 async def come_on(admin, day):
-    admin.stage.moment = at_hour(day)
+    admin.stage.moment = make_moment_at_hour(day)
     await admin.sign_in()
 
 
@@ -40,7 +40,7 @@ def list_own(stage, table, **equals):
 
 def list_conferences(stage):
     return [
-        (row.year, row.code, local_date(row.at))
+        (row.year, row.code, get_local_date(row.at))
         for row in list_own(stage, CalendarStep, source=DateSource.CALENDAR)
         if row.code in ("signing", "mid_review", "year_review")
     ]
@@ -232,7 +232,10 @@ async def test_a_date_is_taken_only_with_the_conference_that_was_shown(admin):
     day = date(2027, 1, 29)
     await admin.create(next="calendar-2026-review")
     confirm = partial(
-        admin.post, f"/hoi-nghi?cum={CODE}", day="29/1", confirmed=at_hour(day).isoformat()
+        admin.post,
+        f"/hoi-nghi?cum={CODE}",
+        day="29/1",
+        confirmed=make_moment_at_hour(day).isoformat(),
     )
     await confirm()
 

@@ -7,7 +7,7 @@ from models.admin.actions.broadcasts import OfferOutcome, offer_criteria
 from models.admin.actions.clusters import NewCluster, create_cluster
 from models.admin.rules.unit_list import ListedUnit
 from models.criteria.actions import adopt_version, store_draft
-from models.criteria.queries import find_current, newest_version
+from models.criteria.queries import find_current, find_newest_version
 from models.criteria.tables import CriteriaSet
 from models.people.rules.beginning import FirstStep
 from models.people.tables import Cluster
@@ -57,11 +57,11 @@ async def test_a_repeated_table_leaves_the_heads_later_draft_on_top(stage):
     await stage.head()
     way = PeriodDriver(stage)
     offer_table(stage, 1, "X")
-    stage.do(lambda s: adopt_version(s, newest_version(s, 1, 2026), stage.clock()))
+    stage.do(lambda s: adopt_version(s, find_newest_version(s, 1, 2026), stage.clock()))
     stage.do(lambda s: store_draft(s, way.head(s), 1, write_table("Z"), stage.clock()))
 
     assert offer_table(stage, 1, "X") is OfferOutcome.KNOWN
-    assert stage.do(lambda session: newest_version(session, 1, 2026)).title == "Z"
+    assert stage.do(lambda session: find_newest_version(session, 1, 2026)).title == "Z"
 
 
 @pytest.mark.in_ci
@@ -74,7 +74,7 @@ def test_imports_that_are_run_again_leave_the_clusters_own_table_in_force(flat):
 
     flat.do(run_imports)
     flat.do(lambda s: store_draft(s, way.head(s), 1, write_table("Z"), flat.clock()))
-    flat.do(lambda s: adopt_version(s, newest_version(s, 1, 2026), flat.clock()))
+    flat.do(lambda s: adopt_version(s, find_newest_version(s, 1, 2026), flat.clock()))
     flat.do(run_imports)
 
     assert flat.do(lambda session: find_current(session, 1, 2026)).title == "Z"

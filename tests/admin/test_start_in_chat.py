@@ -24,11 +24,11 @@ from models.people.access import find_actor
 from models.people.actions.channels.zalo_guests import delete_old_guests
 from models.people.actions.signing_in.invitation_codes import hash_code
 from models.people.actions.signing_in.start_codes import make_start_code, use_start_code
-from models.people.queries.members import member_units
+from models.people.queries.members import list_member_units
 from models.people.refusals import WrongStartCode
 from models.people.tables import PAGE_NUMBERS, Account, Cluster, Device, Office, StartCode
 from models.schema import METADATA
-from models.shared.dates import ZONE, local_date
+from models.shared.dates import ZONE, get_local_date
 from tests.admin.clerk import Clerk, served
 from tests.bot.cli_helpers import run
 from tests.bot.group_helpers import Group
@@ -96,7 +96,9 @@ async def act(person, *steps):
 
 def list_offices(stage):
     [cluster] = stage.rows(Cluster)
-    units = stage.do(lambda session: member_units(session, cluster.id, local_date(stage.clock())))
+    units = stage.do(
+        lambda session: list_member_units(session, cluster.id, get_local_date(stage.clock()))
+    )
     return {unit.name: unit.offices for unit in units if unit.offices}
 
 
@@ -144,7 +146,9 @@ async def test_she_becomes_the_head_and_no_administrator(office, people):
 
     await act(head, CREATE)
     account = stage.rows(Account)[-1]
-    me = stage.do(lambda session: find_actor(session, account.user_id, local_date(stage.clock())))
+    me = stage.do(
+        lambda session: find_actor(session, account.user_id, get_local_date(stage.clock()))
+    )
     assert (me.name, me.seat.offices) == ("Thanh Trang", {Office.HEAD})
     assert list_offices(stage) == {"Sở Tư pháp": {Office.HEAD}, "Sở Y tế": {Office.DEPUTY}}
     assert stage.rows(AdminKey) == stage.rows(StartCode) == []
@@ -320,7 +324,7 @@ async def test_a_cluster_that_is_created_meanwhile_ends_codes_and_drafts(
 
 
 def describe_draft(stage):
-    return describe_new_cluster(DRAFT, local_date(stage.clock()))
+    return describe_new_cluster(DRAFT, get_local_date(stage.clock()))
 
 
 @pytest.mark.race
@@ -334,7 +338,7 @@ async def test_a_confirmation_waits_for_a_cluster_that_is_being_created(office, 
         stage.do(partial(use_start_code, user_id=user_id, code=code, now=now))
     (tmp_path / "cum.yaml").write_text(ROSTER, "utf-8")
     t = translator("vi")
-    roster = read_cluster(tmp_path / "cum.yaml", t, make_roster_defaults(t, local_date(now)))
+    roster = read_cluster(tmp_path / "cum.yaml", t, make_roster_defaults(t, get_local_date(now)))
     start = partial(start_first_cluster, new=new, now=now, rng=stage.rng)
     create = {
         "browser": partial(create_cluster, new=new, now=now),

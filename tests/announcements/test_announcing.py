@@ -24,10 +24,10 @@ from models.announcements.queries import (
 )
 from models.announcements.tables import Announcement, AnnouncementRead, AnnouncementUnit
 from models.people.actions import mandates
-from models.people.queries.members import MemberUnit, member_units
+from models.people.queries.members import MemberUnit, list_member_units
 from models.people.tables import Account, ClusterKind, Mandate, Membership, Person, Role
-from models.schema import known_files
-from models.shared.dates import local_date
+from models.schema import list_known_files
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Letter, LetterState
 from tests.databases import OTHER_CLUSTER
 from tests.documents.sample_files import pdf, picture
@@ -77,7 +77,7 @@ def account_of(session, phone):
 
 def unit_id(stage, name):
     def work(session):
-        units = member_units(session, 1, local_date(stage.clock()))
+        units = list_member_units(session, 1, get_local_date(stage.clock()))
         return next(unit.unit_id for unit in units if name in unit.name)
 
     return stage.do(work)
@@ -259,7 +259,7 @@ async def test_a_file_goes_with_it_and_is_opened_from_the_message(stage):
     assert "Đính kèm: ke-hoach.pdf" in head.card
     assert "Kế hoạch năm 2027" in head.card
 
-    assert len(stage.do(known_files)) == 1, "a sweep leaves the draft its file"
+    assert len(stage.do(list_known_files)) == 1, "a sweep leaves the draft its file"
 
     await head.tap(SEND)
     await customs.tap("Mở tệp")
@@ -390,7 +390,7 @@ async def test_an_observer_reads_and_confirms_nothing(stage):
             cluster_id=1,
             unit_id=None,
             role=Role.OBSERVER,
-            from_on=local_date(stage.clock()),
+            from_on=get_local_date(stage.clock()),
         )
         session.add(mandate)
         session.flush()
@@ -534,7 +534,7 @@ async def test_a_person_who_joined_later_is_said_so_and_a_unit_that_has_left_is_
 ):
     head = await announces(stage)
     await stage.joins("Kho bạc")
-    today = local_date(stage.clock())
+    today = get_local_date(stage.clock())
 
     def all_others_leave(session):
         names = {unit_id(stage, name) for name in ("Kho bạc", "Cục Thuế")}

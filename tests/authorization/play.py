@@ -18,7 +18,7 @@ from handlers.routing_tables import on
 from handlers.screen import NO_WORDS, Screen
 from handlers.turn import LoginMoved, Turn, Upload
 from models.people import access
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import Refusal
 from tests.authorization.actions import STRICTER_THAN_ACTION, call_as, record_actions
 from tests.authorization.cast import ACCOUNTS, ROLES
@@ -209,7 +209,7 @@ class Play:
             "thidua_bot",
             chat_id=chat_id or account,
             user_id=account,
-            person=access.find_actor(session, account, local_date(self.now)),
+            person=access.find_actor(session, account, get_local_date(self.now)),
             keys=self.keys,
             page="https://thidua.example",
             notifier_contacts=NOTIFIER_CONTACTS,

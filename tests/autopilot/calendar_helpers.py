@@ -14,7 +14,7 @@ from models.shared.messaging_tables import Card
 from models.voting.rules.motion import MotionKind, VotingForm
 from models.voting.tables import ReviewSession
 from models.year.queries.open_conferences import YearConference
-from models.year.rules.steps import YearStep, at_hour
+from models.year.rules.steps import YearStep, make_moment_at_hour
 from tests.voting.sessions import SessionDriver
 from tests.year.calendar_helpers import Year
 
@@ -32,8 +32,8 @@ def set_conference(stage, day=date(2027, 1, 13), code=PeriodCode.YEAR_END):
 
     def adopt(session, head):
         now = stage.clock()
-        shown = propose_schedule(session, head, 1, code, at_hour(day), now).fingerprint
-        adopt_schedule(session, head, 1, code, at_hour(day), shown, now, year=None)
+        shown = propose_schedule(session, head, 1, code, make_moment_at_hour(day), now).fingerprint
+        adopt_schedule(session, head, 1, code, make_moment_at_hour(day), shown, now, year=None)
 
     Year(stage).does(adopt)
 
@@ -43,7 +43,9 @@ def call_conference(stage, day):
 
     def call(session, head):
         now = stage.clock()
-        draft = create_draft(session, head, 1, MeetingKind.YEAR_END, "Tổng kết", at_hour(day), now)
+        draft = create_draft(
+            session, head, 1, MeetingKind.YEAR_END, "Tổng kết", make_moment_at_hour(day), now
+        )
         call_meeting(session, head, draft, now)
 
     Year(stage).does(call)

@@ -18,7 +18,12 @@ from models.meetings.queries.meeting_year import choose_meeting_year
 from models.meetings.queries.rollcall import load_roll_call
 from models.people.tables import Cluster
 from models.scoring.tables import Period, PeriodCode
-from models.shared.dates import is_working, local_date, working_day_by, working_day_from
+from models.shared.dates import (
+    find_working_day_by,
+    find_working_day_from,
+    get_local_date,
+    is_working,
+)
 from models.shared.messaging_tables import IS_WAITING, Alarm, Letter
 from models.shared.years import YearKind
 from models.voting.actions.casting import cast_vote
@@ -26,7 +31,7 @@ from models.voting.actions.counting import close_early, number_count_minutes
 from models.voting.queries.minutes import count_minutes, load_minutes
 from models.voting.tables import Motion
 from models.year.queries.review_deadlines import REVIEW_OF
-from models.year.rules.steps import at_hour
+from models.year.rules.steps import make_moment_at_hour
 from tests.autopilot.home_helpers import find_stale_task
 from tests.autopilot.years_helpers import (
     Mornings,
@@ -107,7 +112,7 @@ class Story:
                 is_inherited = self.way != "bot" and code in last_days and not is_default
                 if is_inherited:
                     day = last_days[code].replace(year=day.year)
-                last_days[code] = working_day_by(day)
+                last_days[code] = find_working_day_by(day)
                 is_typed = not (is_default or is_inherited)
                 conferences.append(Conference(year, code, last_days[code], is_typed))
         return [x for x in conferences if x.year < conferences[0].year + self.years]
@@ -150,7 +155,7 @@ class Life(PeriodDriver):
 
     @property
     def today(self):
-        return local_date(self.stage.clock())
+        return get_local_date(self.stage.clock())
 
     def find_year_head(self, year):
         return ROTATION[(year - self.first_year) % len(ROTATION)]
@@ -169,7 +174,7 @@ class Life(PeriodDriver):
 
     def plan(self, day, step, *args):
         tomorrow = self.today + timedelta(days=1)
-        self.diary.setdefault(working_day_from(max(day, tomorrow)), []).append((step, args))
+        self.diary.setdefault(find_working_day_from(max(day, tomorrow)), []).append((step, args))
 
     async def play(self):
         await self.set_up()
@@ -209,7 +214,7 @@ class Life(PeriodDriver):
         is_in_season = any(-12 <= (x.day - day).days <= 55 for x in self.conferences)
         if is_in_season or day in self.diary:
             return True
-        return any(local_date(alarm.at) <= day for alarm in self.stage.rows(Alarm))
+        return any(get_local_date(alarm.at) <= day for alarm in self.stage.rows(Alarm))
 
     async def set_up(self):
         set_clock(self.stage, self.story.first_day, 14)
@@ -280,7 +285,7 @@ class Life(PeriodDriver):
 
     async def choose_day(self, conference):
         self.year = conference.year
-        args = (1, conference.code, at_hour(conference.day))
+        args = (1, conference.code, make_moment_at_hour(conference.day))
         proposal = self.act(partial(propose_schedule, year=self.year), *args)
         self.act(partial(adopt_schedule, year=self.year), *args, proposal.fingerprint)
 
@@ -289,7 +294,7 @@ class Life(PeriodDriver):
             return
         self.year = conference.year
         kind = REVIEW_OF[conference.code].kind
-        at = at_hour(conference.day)
+        at = make_moment_at_hour(conference.day)
         year = self.stage.do(lambda session: choose_meeting_year(session, 1, kind, at))
         title = propose_title(kind, year, translator("vi").for_years(self.story.year_kind))
 

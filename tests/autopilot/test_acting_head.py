@@ -6,9 +6,9 @@ from bot.jobs.unattended_votes import settle_unattended_votes
 from models.elections.actions.succession import appoint_head
 from models.elections.refusals import OfficeNotVacant, WinnerLeft
 from models.people.actions.channels.reachability import set_reachable
-from models.people.queries.members import member_units
+from models.people.queries.members import list_member_units
 from models.people.tables import Cluster, Office, OfficeTerm
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Letter
 from models.voting.rules.motion import MotionKind
 from tests.admin.clerk import CODE, Clerk, served
@@ -22,7 +22,7 @@ ACTS_ON = "tiếp tục điều hành"
 
 
 def find_head(stage):
-    units = stage.do(lambda session: member_units(session, 1, local_date(stage.clock())))
+    units = stage.do(lambda session: list_member_units(session, 1, get_local_date(stage.clock())))
     [head] = [unit for unit in units if Office.HEAD in unit.offices]
     return head
 

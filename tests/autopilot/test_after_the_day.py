@@ -10,8 +10,8 @@ from models.meetings.tables import Meeting
 from models.reminders.queries import load_snapshots
 from models.shared.duties import DutyKind
 from models.year.actions.calendar import list_step_changes, move_step
-from models.year.queries.calendar import year_calendar
-from models.year.rules.steps import YearStep, at_hour
+from models.year.queries.calendar import load_year_calendar
+from models.year.rules.steps import YearStep, make_moment_at_hour
 from models.year.tables import CalendarStep
 from tests.autopilot.calendar_helpers import (
     call_conference,
@@ -68,7 +68,7 @@ async def test_a_meeting_without_word_offers_both_answers_and_is_not_said_to_hav
     await head.tap("Chưa họp")
     await head.send("24/12 8:00")
     await press_main(head)
-    assert stage.rows(Meeting)[0].starts_at == at_hour(date(2026, 12, 24))
+    assert stage.rows(Meeting)[0].starts_at == make_moment_at_hour(date(2026, 12, 24))
     assert HELD not in list_routes(stage, head, "meeting.show:1")
 
     jump_to(stage, 2026, 12, 25)
@@ -139,7 +139,7 @@ async def test_a_postponement_does_not_make_the_appraisal_overdue_again(stage, i
     assert "Quá hạn" in draw(stage, head, appraisal).text
 
     jump_to(stage, 2026, 12, 7)
-    start = {MeetingField.STARTS: at_hour(date(2026, 12, 24))}
+    start = {MeetingField.STARTS: make_moment_at_hour(date(2026, 12, 24))}
     version = stage.rows(Meeting)[0].version
     Year(stage).does(lambda s, me: change_meeting(s, me, 1, start, version, stage.clock()))
 
@@ -152,9 +152,9 @@ async def test_a_postponement_does_not_make_the_appraisal_overdue_again(stage, i
 def move_alone(stage, step, day):
     def move(session, head):
         now = stage.clock()
-        calendar = year_calendar(session, 1, 2026, now)
-        shown = list_step_changes(calendar, step, at_hour(day), now, along=False)
-        move_step(session, head, 1, 2026, step, at_hour(day), shown, now)
+        calendar = load_year_calendar(session, 1, 2026, now)
+        shown = list_step_changes(calendar, step, make_moment_at_hour(day), now, along=False)
+        move_step(session, head, 1, 2026, step, make_moment_at_hour(day), shown, now)
 
     Year(stage).does(move)
 

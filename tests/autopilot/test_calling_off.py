@@ -9,7 +9,7 @@ from models.shared.messaging_tables import Letter
 from models.year.queries.review_deadlines import load_schedule
 from models.year.refusals import NoConferenceToCancel, StepHasMeeting, StepMovedMeanwhile
 from models.year.rules.review_deadlines import Milestone
-from models.year.rules.steps import YearStep, at_hour
+from models.year.rules.steps import YearStep, make_moment_at_hour
 from tests.autopilot.calendar_helpers import (
     call_conference,
     call_off,
@@ -93,7 +93,7 @@ async def test_after_its_day_it_revives_nothing_and_a_new_date_keeps_the_year(st
     await head.send("dời hội nghị tổng kết sang 8h ngày 3/3")
     await press_main(head)
     state = year.state(REVIEW)
-    assert (state.at, state.is_called_off) == (at_hour(date(2027, 3, 3)), False)
+    assert (state.at, state.is_called_off) == (make_moment_at_hour(date(2027, 3, 3)), False)
 
 
 @pytest.mark.parametrize(
@@ -104,7 +104,7 @@ async def test_reminders_stop_and_resume_even_with_the_same_date(stage, step, da
     await stage.joins("Bảo hiểm")
     year = Year(stage)
     jump_to(stage, day.year, day.month, 15)
-    year.moves(step, at_hour(day))
+    year.moves(step, make_moment_at_hour(day))
 
     for _ in range(2):
         call_off(year, step)
@@ -112,7 +112,7 @@ async def test_reminders_stop_and_resume_even_with_the_same_date(stage, step, da
     assert year.rung_for(step) == []
     assert len(stage.rows(Letter, kind="conference-cancelled")) == 1
 
-    year.moves(step, at_hour(day))
+    year.moves(step, make_moment_at_hour(day))
     assert sum(duty.is_expected for duty in year.rung_for(step)) == 8
     assert len(stage.rows(Letter, kind="plan-moved")) == 2
 
@@ -146,7 +146,7 @@ async def test_a_conference_that_is_moved_called_or_held_is_refused(stage):
     year = Year(stage, 2026)
     set_conference(stage)
     with pytest.raises(StepMovedMeanwhile):
-        call_off(year, shown_at=at_hour(FRIDAY))
+        call_off(year, shown_at=make_moment_at_hour(FRIDAY))
 
     call_conference(stage, FRIDAY)
     with pytest.raises(StepHasMeeting):

@@ -6,7 +6,7 @@ import pytest
 from alembic import command
 
 from bot.database import alembic_config
-from models.dossier.queries.cluster_report import cluster_report
+from models.dossier.queries.cluster_report import load_cluster_report
 from models.meetings.actions.meeting import cancel_meeting
 from models.meetings.actions.paper_conference import mark_conference_held
 from models.meetings.actions.rollcall import end_meeting, open_roll
@@ -16,10 +16,10 @@ from models.meetings.rules import MeetingField
 from models.meetings.tables import Meeting
 from models.scoring.tables import PeriodCode
 from models.voting.rules.motion import VotingForm
-from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar import load_year_calendar
 from models.year.queries.conferences import ConferenceStatus
-from models.year.queries.half_years import Half
-from models.year.rules.steps import YearStep, at_hour
+from models.year.queries.half_years import HalfYear
+from models.year.rules.steps import YearStep, make_moment_at_hour
 from models.year.tables import CalendarStep
 from tests.autopilot.calendar_helpers import (
     call_conference,
@@ -34,16 +34,18 @@ from tests.voting.sessions import SessionDriver
 from tests.year.calendar_helpers import Year
 from tests.year.following import jump_to, press_main
 
-IN_MARCH = at_hour(date(2027, 3, 3))
+IN_MARCH = make_moment_at_hour(date(2027, 3, 3))
 
 
 def read_status(stage, step=YearStep.YEAR_REVIEW, year=2026):
     now = stage.clock()
-    return stage.do(lambda session: year_calendar(session, 1, year, now).find_status(step, now))
+    return stage.do(
+        lambda session: load_year_calendar(session, 1, year, now).find_status(step, now)
+    )
 
 
 def give_word(meeting, *, is_held=True):
-    review = Half(1, 2026, PeriodCode.YEAR_END)
+    review = HalfYear(1, 2026, PeriodCode.YEAR_END)
     meeting.by(
         lambda session, me, now: mark_conference_held(session, me, review, now, is_held=is_held)
     )
@@ -96,12 +98,12 @@ def test_a_conference_that_was_held_stays(flat, hold):
 
 def test_the_clusters_report_calls_no_conference_held_without_word(flat):
     meeting = Gathering(flat)
-    review = Half(1, 2026, PeriodCode.YEAR_END)
+    review = HalfYear(1, 2026, PeriodCode.YEAR_END)
     jump_to(flat, 2026, 12, 16)
-    assert meeting.by(cluster_report, review).meetings == ()
+    assert meeting.by(load_cluster_report, review).meetings == ()
 
     give_word(meeting)
-    assert [held.starts_at for held in meeting.by(cluster_report, review).meetings] == [STARTS]
+    assert [held.starts_at for held in meeting.by(load_cluster_report, review).meetings] == [STARTS]
 
 
 def test_a_roll_call_before_a_postponement_holds_nothing(flat):
@@ -128,7 +130,7 @@ def test_a_meeting_that_counted_as_held_stays_so_at_the_upgrade(either_stage, ho
     command.upgrade(config, "head")
 
     later = began + timedelta(days=2)
-    calendar = stage.do(lambda session: year_calendar(session, 1, 2026, later))
+    calendar = stage.do(lambda session: load_year_calendar(session, 1, 2026, later))
     assert calendar.find_status(YearStep.YEAR_REVIEW, later) is status
 
 
@@ -173,7 +175,7 @@ async def test_the_question_leads_to_a_new_time_and_the_units_hear_of_a_late_can
     await head.tap("Chưa họp")
     await head.send("24/12 8:00")
     await press_main(head)
-    assert stage.rows(Meeting)[0].starts_at == at_hour(date(2026, 12, 24))
+    assert stage.rows(Meeting)[0].starts_at == make_moment_at_hour(date(2026, 12, 24))
 
     await run_on(stage, 2026, 12, 25)
     await head.send("hủy hội nghị tổng kết")
@@ -190,14 +192,16 @@ def test_only_a_launch_with_a_date_is_reminded_and_it_lapses(flat):
     jump_to(flat, 2027, 2, 15)
     assert read_status(flat, YearStep.SIGNING, 2027) is ConferenceStatus.NOT_NEEDED
 
-    year.moves(YearStep.SIGNING, at_hour(date(2027, 2, 26)))
+    year.moves(YearStep.SIGNING, make_moment_at_hour(date(2027, 2, 26)))
     assert sum(duty.is_expected for duty in year.rung_for("signing")) == 8
 
     jump_to(flat, 2027, 3, 1)
     now = flat.clock()
     assert read_status(flat, YearStep.SIGNING, 2027) is ConferenceStatus.PAST
     assert year.rung_for("signing") == []
-    assert flat.do(lambda session: year_calendar(session, 1, 2027, now).overdue(now)) == ()
+    assert (
+        flat.do(lambda session: load_year_calendar(session, 1, 2027, now).list_overdue(now)) == ()
+    )
 
 
 @pytest.mark.before_release

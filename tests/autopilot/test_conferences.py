@@ -11,9 +11,9 @@ from models.meetings.tables import MeetingKind
 from models.people.tables import OfficeTerm, ScoringScope
 from models.scoring.actions.period import open_period
 from models.scoring.tables import Period, PeriodCode
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import end_of_day, get_local_date
 from models.shared.messaging_tables import Letter
-from models.year.rules.steps import YearStep, at_hour
+from models.year.rules.steps import YearStep, make_moment_at_hour
 from tests.autopilot.calendar_helpers import change_cluster, run_on, set_conference
 from tests.autopilot.years_helpers import create_cluster, enter_conference, set_clock
 from tests.journeys.installation_helpers import install
@@ -25,7 +25,7 @@ async def list_reminded_days(stage, phone):
     """Return the days of January on which somebody is reminded."""
     await live_until(stage, 2027, 1, 20)
     letters = stage.rows(Letter, kind="remind", chat_id=phone.user_id)
-    return [local_date(x.sent_at).day for x in letters if x.sent_at and x.sent_at.year == 2027]
+    return [get_local_date(x.sent_at).day for x in letters if x.sent_at and x.sent_at.year == 2027]
 
 
 async def test_opening_the_scoring_leaves_the_conferences_reminders(stage):
@@ -50,7 +50,7 @@ async def test_a_conference_that_was_called_off_is_not_reminded(stage):
 
     def call_and_cancel(session, head):
         now = stage.clock()
-        at = at_hour(date(2027, 1, 13))
+        at = make_moment_at_hour(date(2027, 1, 13))
         meeting_id = create_draft(session, head, 1, MeetingKind.YEAR_END, "Tổng kết", at, now)
         call_meeting(session, head, meeting_id, now)
         cancel_meeting(session, head, meeting_id, "Chờ hướng dẫn của tỉnh", now)
@@ -154,4 +154,4 @@ async def test_the_next_year_inherits_the_day_to_which_a_january_conference_was_
     set_conference(stage, date(2027, 1, 20))
     await run_on(stage, 2027, 1, 28)
 
-    assert local_date(Year(stage).state(YearStep.YEAR_REVIEW).at) == date(2028, 1, 20)
+    assert get_local_date(Year(stage).state(YearStep.YEAR_REVIEW).at) == date(2028, 1, 20)

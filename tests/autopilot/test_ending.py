@@ -11,7 +11,7 @@ from models.people.tables import Office, OfficeTerm
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
 from models.shared.refusals import StaleCard
-from models.year.queries.half_years import Half
+from models.year.queries.half_years import HalfYear
 from models.year.rules.steps import YearStep
 from tests.autopilot.calendar_helpers import (
     call_conference,
@@ -87,7 +87,7 @@ async def test_a_conference_that_was_put_off_is_reminded_and_asked_about_again(s
     await head.tap(head.buttons[0])
 
     assert len(year.rung_for("year_review")) == 8 + 1  # the units attend, and the head invites
-    review = Half(1, 2026, PeriodCode.YEAR_END)
+    review = HalfYear(1, 2026, PeriodCode.YEAR_END)
     with pytest.raises(StaleCard):
         year.does(lambda s, me: mark_conference_held(s, me, review, stage.clock(), is_held=True))
 

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 import pytest
 
 from handlers.route import get_route_name
-from models.shared.dates import is_working, local_date
+from models.shared.dates import get_local_date, is_working
 from models.shared.messaging_tables import Letter
 from models.voting.rules.motion import MotionKind, VotingForm
 from models.year.actions.calendar import start_calendar
@@ -26,7 +26,7 @@ async def live_through(stage, first, last):
 
 def list_requests(stage):
     letters = stage.rows(Letter, kind="calendar-question")
-    days = {local_date(x.made_at) for x in letters if x.params["question"] == "conference"}
+    days = {get_local_date(x.made_at) for x in letters if x.params["question"] == "conference"}
     return [f"{day:%d/%m}" for day in sorted(days)]
 
 

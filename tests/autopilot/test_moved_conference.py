@@ -8,10 +8,10 @@ from models.announcements.tables import Announcement
 from models.meetings.actions.meeting import cancel_meeting, change_meeting
 from models.meetings.rules import MeetingField
 from models.meetings.tables import Meeting
-from models.shared.dates import local_date, to_local_time
+from models.shared.dates import convert_to_local, get_local_date
 from models.shared.messaging_tables import Letter, LetterState
 from models.year.actions.calendar import drop_preparatory_date
-from models.year.rules.steps import YearStep, at_hour
+from models.year.rules.steps import YearStep, make_moment_at_hour
 from tests.autopilot.calendar_helpers import (
     call_conference,
     call_off,
@@ -35,7 +35,7 @@ QUESTION = "Hội nghị tổng kết năm 2026 chưa có ngày mới"
 
 
 def read_dossier_day(year):
-    return local_date(year.state(YearStep.DOSSIER).at)
+    return get_local_date(year.state(YearStep.DOSSIER).at)
 
 
 def lock_table(stage):
@@ -61,7 +61,7 @@ async def test_a_telegram_group_hears_of_each_change_once(stage, by_calendar):
 
     for _ in range(2):
         if by_calendar:
-            year.moves(YearStep.YEAR_REVIEW, at_hour(LATER))
+            year.moves(YearStep.YEAR_REVIEW, make_moment_at_hour(LATER))
         else:
             set_conference(stage, LATER)
     [moved] = await list_news()
@@ -86,7 +86,7 @@ async def test_a_group_that_was_reminded_of_an_expected_day_hears_of_the_real_on
         await stage.later(minutes=1)
     assert "15/01" in group.last
 
-    Year(stage, 2026).moves(YearStep.YEAR_REVIEW, at_hour(LATER))
+    Year(stage, 2026).moves(YearStep.YEAR_REVIEW, make_moment_at_hour(LATER))
     await stage.later(minutes=1)
     assert "20/01/2027" in group.last
 
@@ -110,7 +110,7 @@ async def test_the_units_hear_that_a_preparatory_meeting_is_off(stage):
     member = await stage.joins("Bảo hiểm")
     year = Year(stage, 2026)
     set_conference(stage, LATER)
-    year.moves(YearStep.PREPARATORY, at_hour(date(2027, 1, 12)), along=False)
+    year.moves(YearStep.PREPARATORY, make_moment_at_hour(date(2027, 1, 12)), along=False)
     year.does(lambda session, head: drop_preparatory_date(session, head, 1, 2026, stage.clock()))
     await stage.later(minutes=1)
 
@@ -156,7 +156,7 @@ async def test_a_waiting_reminder_can_be_given_a_day_or_cancelled(stage, order, 
     await head.send(order)
 
     waiting = stage.rows(Letter, kind="own-reminder", state=LetterState.WAITING)
-    assert [f"{to_local_time(letter.not_before):%d/%m/%Y %R}" for letter in waiting] == times
+    assert [f"{convert_to_local(letter.not_before):%d/%m/%Y %R}" for letter in waiting] == times
     assert "2999" not in head.text
 
 
@@ -169,7 +169,7 @@ def test_the_dossier_follows_a_conference_that_moves_after_the_lock(stage):
 
     set_conference(stage, LATER)
     assert read_dossier_day(year) == DOSSIER_DAY
-    assert local_date(year.state(YearStep.HANDOVER).at) >= DOSSIER_DAY
+    assert get_local_date(year.state(YearStep.HANDOVER).at) >= DOSSIER_DAY
 
 
 @pytest.mark.parametrize(
@@ -180,9 +180,9 @@ def test_the_dossier_follows_a_moved_invitation_unless_its_day_was_typed(stage, 
     set_conference(stage, FIRST)
     call_conference(stage, FIRST)
     if typed:
-        year.moves(YearStep.DOSSIER, at_hour(typed, time(17)))
+        year.moves(YearStep.DOSSIER, make_moment_at_hour(typed, time(17)))
     [meeting] = stage.rows(Meeting)
-    change = {MeetingField.STARTS: at_hour(LATER)}
+    change = {MeetingField.STARTS: make_moment_at_hour(LATER)}
     year.does(lambda s, me: change_meeting(s, me, meeting.id, change, 1, stage.clock()))
 
     assert read_dossier_day(year) == expected
@@ -216,7 +216,7 @@ async def test_without_a_day_the_head_is_asked_for_one_and_nothing_is_overdue(st
     await head.send("20/1")
     await press_main(head)
 
-    assert local_date(year.state(YearStep.YEAR_REVIEW).at) == LATER
+    assert get_local_date(year.state(YearStep.YEAR_REVIEW).at) == LATER
     assert read_dossier_day(year) == DOSSIER_DAY
     assert QUESTION not in draw(stage, head, "home.show").text
 

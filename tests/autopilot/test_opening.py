@@ -19,10 +19,10 @@ from models.people.tables import Cluster, OpeningMode
 from models.scoring.refusals import PeriodExists
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Letter
 from models.shared.refusals import StaleCard
-from models.year.rules.steps import at_hour
+from models.year.rules.steps import make_moment_at_hour
 from tests.autopilot.calendar_helpers import change_cluster, count_texts, run_on, set_conference
 from tests.autopilot.years_helpers import set_clock
 from tests.scoring.way import PeriodDriver
@@ -53,7 +53,7 @@ async def test_it_opens_a_week_after_head_and_deputy_were_told(either_stage):
     await run_on(stage, 2026, 12, 7)
 
     [period] = stage.rows(Period)
-    assert (period.opened_by, local_date(period.due_at)) == (None, date(2026, 12, 21))
+    assert (period.opened_by, get_local_date(period.due_at)) == (None, date(2026, 12, 21))
     assert "21/12" in member.text
 
 
@@ -66,7 +66,7 @@ async def test_a_late_notice_leaves_one_working_day(stage, hour, opens_on):
         await run_on(stage, 2026, 12, day)
 
     assert count_texts(head, f"{opens_on}/12 bot sẽ mở") == 1
-    assert [local_date(period.opened_at).day for period in stage.rows(Period)] == [opens_on]
+    assert [get_local_date(period.opened_at).day for period in stage.rows(Period)] == [opens_on]
 
 
 async def test_one_reply_postpones_it_once_however_often_it_comes(stage):
@@ -78,14 +78,14 @@ async def test_one_reply_postpones_it_once_however_often_it_comes(stage):
         await run_on(stage, 2026, 12, day)
 
     assert count_texts(head, "14/12 bot sẽ mở") == 1
-    assert [local_date(period.opened_at).day for period in stage.rows(Period)] == [14]
+    assert [get_local_date(period.opened_at).day for period in stage.rows(Period)] == [14]
 
 
 async def test_only_the_offered_day_is_taken_and_only_before_the_opening(stage):
     await announce(stage)
 
     def postpone(session, head):
-        at = at_hour(date(2026, 12, 28))
+        at = make_moment_at_hour(date(2026, 12, 28))
         postpone_opening(session, head, 1, 2026, PeriodCode.YEAR_END, at, stage.clock())
 
     with pytest.raises(StaleCard):
@@ -189,7 +189,7 @@ async def test_next_year_has_the_same_table_and_terms_and_keeps_the_heads_draft(
         await run_on(stage, 2027, 11, day)
 
     [period] = stage.rows(Period, year=2027)
-    assert (local_date(period.due_at), period.grace_days) == (date(2027, 11, 23), 3)
+    assert (get_local_date(period.due_at), period.grace_days) == (date(2027, 11, 23), 3)
     assert period.criteria_set_id != draft_id
     adopted = Year(stage).does(lambda s, head: adopt_draft(s, head, draft_id, stage.clock()))
     assert adopted.state is SetState.ADOPTED

@@ -7,7 +7,7 @@ import pytest
 from models.people.tables import OpeningMode
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Sheet
-from models.shared.dates import is_working, local_date
+from models.shared.dates import get_local_date, is_working
 from models.shared.years import YearKind
 from models.year.rules.steps import YearStep
 from tests.autopilot.calendar_helpers import change_cluster, run_on, set_conference
@@ -112,7 +112,7 @@ async def test_an_averaged_year_is_due_only_once_its_quarters_are_locked(either_
     await head.send("/start")
 
     [duty] = year.rung_for(YearStep.YEAR_REPORT)
-    assert local_date(duty.due_at) == date(2026, 12, 23)
+    assert get_local_date(duty.due_at) == date(2026, 12, 23)
     assert "/4 · Tổng kết năm 2026" in head.card
 
 

@@ -16,7 +16,7 @@ from models.meetings.tables import Meeting
 from models.people.tables import Office, OfficeTerm
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Sheet, SheetState
-from models.shared.dates import working_day_by
+from models.shared.dates import find_working_day_by
 from models.shared.years import YearKind
 from tests.autopilot.detour_helpers import LaunchOnPaper, NeverMeeting, Postponing, VotingAfterwards
 from tests.autopilot.story_helpers import MID_YEAR, NAMES, YEAR_END, Life, Story
@@ -69,7 +69,7 @@ def list_missing_reminders(life):
     """List the weeks before and the eves on which somebody heard nothing of a conference."""
     missing = []
     for conference, days in product(life.list_announced(), (7, 1)):
-        day = working_day_by(conference.day - timedelta(days=days))
+        day = find_working_day_by(conference.day - timedelta(days=days))
         missing += [
             (unit, day)
             for unit, messages in zip(UNITS, life.unasked, strict=True)

@@ -9,7 +9,7 @@ from models.reminders.queries import load_snapshot
 from models.scoring.actions.score_table.versions import bind_version
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
-from models.shared.dates import ZONE, local_date
+from models.shared.dates import ZONE, get_local_date
 from models.shared.years import YearKind
 from models.voting.rules.motion import MotionKind, VotingForm
 from models.voting.tables import Motion, MotionState
@@ -99,7 +99,7 @@ async def test_the_year_end_follows_an_unpublished_first_term(empty_url, tmp_pat
         await mornings.live_through(date(2027, 5, 5))
         first_term, year_end = stage.rows(Period)
         assert first_term.stage is Stage.LOCKED
-        assert (year_end.opened_by, local_date(year_end.due_at)) == (None, date(2027, 5, 6))
+        assert (year_end.opened_by, get_local_date(year_end.due_at)) == (None, date(2027, 5, 6))
         assert "06/05" in member.screen
 
 
@@ -200,7 +200,7 @@ async def test_once_the_sheets_are_in_the_head_is_reminded_once_to_go_on(stage, 
         set_conference(stage)
     PeriodDriver(stage).submit_all()
     [duty] = Year(stage, 2026).rung_for("close")
-    await run_on(stage, *local_date(duty.due_at).timetuple()[:3])
+    await run_on(stage, *get_local_date(duty.due_at).timetuple()[:3])
     await stage.later(minutes=1)
     assert head.data("Chốt tự chấm").endswith("agreeing.close:1")
 
@@ -215,7 +215,7 @@ async def test_her_reminder_names_who_is_left_out_and_leads_where_home_does(stag
     PeriodDriver(stage).submit_all(but=(1,))
     jump_to(stage, 2026, 12, 4)
     [duty] = Year(stage, 2026).rung_for("close")
-    await run_on(stage, *local_date(duty.due_at).timetuple()[:3])
+    await run_on(stage, *get_local_date(duty.due_at).timetuple()[:3])
     await notified(stage)
     reminder = head.last if is_in_zalo else head.texts[-1]
 
@@ -232,7 +232,7 @@ async def test_the_reminder_to_close_is_done_by_the_vote_too(stage, is_voted):
     head = await stage.head()
     review = RemoteReview(stage)
     [duty] = Year(stage, 2026).rung_for("close")
-    await run_on(stage, *local_date(duty.due_at).timetuple()[:3])
+    await run_on(stage, *get_local_date(duty.due_at).timetuple()[:3])
     await stage.later(minutes=1)
     if is_voted:
         await order_vote(head, "Thông qua", "Mở biểu quyết")
@@ -250,7 +250,7 @@ async def test_the_advice_to_close_outlasts_an_outage_and_is_not_repeated(stage,
     PeriodDriver(stage).submit_all()
     [duty] = Year(stage, 2026).rung_for("close")
     for days in (-1, days_off):
-        await run_on(stage, *(local_date(duty.due_at) + timedelta(days=days)).timetuple()[:3])
+        await run_on(stage, *(get_local_date(duty.due_at) + timedelta(days=days)).timetuple()[:3])
         await stage.later(minutes=1)
     lines = (x for text in head.texts if "Kính nhắc" in text for x in text.splitlines())
     [advice] = [x for x in lines if "Chốt tự chấm điểm" in x]
@@ -271,7 +271,7 @@ def test_no_vote_is_advised_if_no_unit_has_submitted(stage):
     book = stage.do(lambda session: load_snapshot(session, 1, stage.clock()))
     [duty] = Year(stage, 2026).rung_for("close")
 
-    assert book.steps(duty, ZONE.key) == ()
+    assert book.list_steps(duty, ZONE.key) == ()
 
 
 async def test_the_dossier_is_expected_after_a_vote_that_came_late(stage):
@@ -281,7 +281,7 @@ async def test_the_dossier_is_expected_after_a_vote_that_came_late(stage):
     await run_on(stage, 2027, 3, 2)
 
     [duty] = Year(stage, 2026).rung_for("dossier")
-    assert local_date(duty.due_at) == date(2027, 3, 10)
+    assert get_local_date(duty.due_at) == date(2027, 3, 10)
 
 
 def test_no_unit_is_reminded_to_object_during_the_vote_nor_after_its_own(either_stage):

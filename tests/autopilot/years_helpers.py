@@ -9,8 +9,8 @@ from sqlmodel import select
 from bot.admin.links import ROOT, SIGN_IN
 from bot.jobs.calendar_run import CalendarJob
 from bot.playground.telegram.state import DEFAULT_TOKEN
-from models.reminders.actions.due_reminders import due_clusters
-from models.shared.dates import ZONE, local_date
+from models.reminders.actions.due_reminders import list_due_clusters
+from models.shared.dates import ZONE, get_local_date
 from models.shared.messaging_tables import IS_WAITING, Letter
 from tests.admin.clerk import new_secret
 from tests.criteria.own_tables import word_file
@@ -90,7 +90,7 @@ class Mornings:
 
     def has_work(self, session):
         letters = select(Letter.id).where(IS_WAITING)
-        return session.exec(letters).first() or due_clusters(session, self.stage.clock())
+        return session.exec(letters).first() or list_due_clusters(session, self.stage.clock())
 
     async def deliver(self):
         """Send the letters that are due, and then the notifications that gather them."""
@@ -112,6 +112,6 @@ class Mornings:
         known = {person: len(person.texts) for person in self.unasked if person is not but}
         yield
 
-        today = local_date(self.stage.clock())
+        today = get_local_date(self.stage.clock())
         for person, count in known.items():
             self.unasked[person] += [Message(today, text) for text in person.texts[count:]]

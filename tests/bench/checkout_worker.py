@@ -30,7 +30,7 @@ from models.people.actions.signing_in import devices
 from models.people.tables import PAGE_NUMBERS, Account, Cluster
 from models.scoring.actions.period import open_period
 from models.scoring.tables import PeriodCode, Sheet
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import end_of_day, get_local_date
 from models.shared.messaging_tables import Card, Letter, LetterState, Mark
 from models.voting.actions.show_of_hands import enter_remaining_hands
 from models.voting.rules.motion import YES, VotingForm
@@ -77,7 +77,7 @@ def open_sheets(url, count, table=None, first=1):
     The accounts are written directly: going through the invitations would take twice as long.
     """
     now, tokens = system_clock(), {}
-    today = local_date(now)
+    today = get_local_date(now)
     table = (table or read_sample()) | {"year": today.year}
     due = end_of_day(today + timedelta(days=14))
 
@@ -165,7 +165,7 @@ def enter_all_hands(url, chat, motion_id, size):
     desk, now = open_desk(url, chat), system_clock()
 
     def try_action(session):
-        me = access.find_actor(session, chat, local_date(now))
+        me = access.find_actor(session, chat, get_local_date(now))
         trial = session.begin_nested()
 
         def enter():

@@ -17,11 +17,11 @@ from handlers.i18n import translator
 from models.people import access
 from models.people.actions import joining as invitation_act
 from models.people.actions import mandates
-from models.people.queries.members import list_representatives, member_units
+from models.people.queries.members import list_member_units, list_representatives
 from models.people.tables import Cluster
 from models.scoring.actions import period as period_act
 from models.scoring.tables import PeriodCode
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import end_of_day, get_local_date
 from models.shared.messaging_tables import Letter, LetterState
 from tests.databases import POSTGRES
 
@@ -79,7 +79,7 @@ def read_sample():
 def fill(database, people, *, letters=False, table=None):
     """Clusters for so many people; the invitations to self-scoring wait, if asked."""
     now = system_clock()
-    year = local_date(now).year
+    year = get_local_date(now).year
     table = (table or read_sample()) | {"year": year}
     rng = Random(10)  # noqa: S311 - codes of nobody
     codes = (PeriodCode.MID_YEAR, PeriodCode.YEAR_END) if letters else (PeriodCode.YEAR_END,)
@@ -94,12 +94,12 @@ def fill(database, people, *, letters=False, table=None):
 
 
 def _cluster(session, number, table, codes, now, rng):
-    today = local_date(now)
+    today = get_local_date(now)
     import_cluster(session, roster(number, today.year), now)
     import_criteria(session, f"cum-{number}", table, now, adopted=True)
     cluster = session.exec(select(Cluster).where(Cluster.code == f"cum-{number}")).one()
     user_id = FIRST_PERSON + (number - 1) * UNITS
-    for unit in member_units(session, cluster.id, today):
+    for unit in list_member_units(session, cluster.id, today):
         (speaker,) = list_representatives(session, cluster.id, today, unit_id=unit.unit_id)
         code = mandates.create_invitation(session, None, speaker.mandate_id, now, rng)
         state = invitation_act.load_invitation_for_code(session, user_id, code, now, today)

@@ -17,7 +17,7 @@ from models.people.actions.signing_in import devices
 from models.people.tables import PAGE_NUMBERS, Account
 from models.scoring.tables import Sheet
 from models.shared.audit import Audit
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from tests.bench import programs
 from tests.bench.clients.people import gather_people
 from tests.bench.clients.scripts import SheetPress
@@ -101,7 +101,9 @@ def give_pages(url, people):
             number = PAGE_NUMBERS + 8 * account.user_id
             session.add(Account(person_id=account.person_id, channel="page", user_id=number))
             devices.sign_in(session, number, f"token-{number}", now)
-            (seat,) = access.load_person_as_actor(session, account.person_id, local_date(now)).seats
+            (seat,) = access.load_person_as_actor(
+                session, account.person_id, get_local_date(now)
+            ).seats
             tokens[sheets[seat.unit_id]] = f"token-{number}"
         return tokens
 

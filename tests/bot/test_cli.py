@@ -35,7 +35,7 @@ from bot.web_server import bind_socket
 from models.criteria.rules.comparison import normalize_value
 from models.criteria.tables import CriteriaSet
 from models.people.tables import Invitation, Mandate
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from tests.bench.programs import free_port
 from tests.bot.cli_helpers import ROSTER, TABLE, called_from, filled, place, run  # noqa: F401 - fixtures
 from tests.criteria.own_tables import ROWS, word_file
@@ -361,7 +361,7 @@ def test_a_folder_gives_its_workbooks_but_not_the_locks_beside_them(place):
 
 def count_seated(place):
     """The sample's substitute serves two months only, and the commands live on today's date."""
-    today = local_date(system_clock())
+    today = get_local_date(system_clock())
     seats = rows(place, select(Mandate))
     return sum(seat.from_on <= today <= (seat.to_on or today) for seat in seats)
 

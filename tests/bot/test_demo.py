@@ -11,7 +11,7 @@ from bot.demo.cluster import mark_personas_reachable
 from bot.demo.conference_data import WAITED_FOR
 from bot.demo.free_exploration import find_next_reminder, prepare_demo
 from bot.demo.personas import CLUSTER, PROVINCES
-from models.shared.dates import to_local_time
+from models.shared.dates import convert_to_local
 from models.voting.rules.tally import read_count
 from models.voting.tables import Envelope, Motion
 from tests.bot.backups.backup_helpers import config_of, unheard
@@ -65,7 +65,7 @@ async def to_next_reminder(stage):
     """As the button on top of the page."""
     at = stage.do(lambda session: find_next_reminder(session, stage.clock()))
     await stage.later(seconds=(at - stage.clock()).total_seconds())
-    return to_local_time(at).strftime("%d/%m %H:%M")
+    return convert_to_local(at).strftime("%d/%m %H:%M")
 
 
 async def the_provinces_wait_for_three_votes(played):

@@ -1,12 +1,12 @@
 """The demo's button for the next reminder."""
 
 from bot.demo.free_exploration import find_next_reminder
-from models.shared.dates import to_local_time
+from models.shared.dates import convert_to_local
 
 
 def find_next_time(stage):
     at = stage.do(lambda session: find_next_reminder(session, stage.clock()))
-    return at and to_local_time(at).strftime("%H:%M")
+    return at and convert_to_local(at).strftime("%H:%M")
 
 
 async def test_the_clock_stops_at_a_reminder_that_somebody_has_asked_for(stage):

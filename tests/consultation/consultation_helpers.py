@@ -6,7 +6,7 @@ from models.consultation.actions import consultation as act
 from models.consultation.rules.consultation import ConsultedKind
 from models.people import access
 from models.people.tables import Cluster
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import end_of_day, get_local_date
 from tests.databases import CLUSTER
 from tests.remembered import remembered_conversation
 
@@ -30,7 +30,7 @@ async def put_up(stage):
 
     def work(session):
         now = stage.clock()
-        me = access.find_actor(session, head.user_id, local_date(now))
+        me = access.find_actor(session, head.user_id, get_local_date(now))
         number = act.start_consultation(
             session, me, cluster_id, 2027, ConsultedKind.REGULATION, now
         )

@@ -17,7 +17,7 @@ from models.people import access
 from models.people.tables import Role
 from models.pledges.tables import Agreement
 from models.reminders.queries import list_all_duties
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Letter
 from models.voting.tables import Motion, ReviewSession
 from tests.consultation.consultation_helpers import REGULATION, cluster_in, put_up, puts_up, says
@@ -147,7 +147,7 @@ async def test_an_answered_comment_cannot_be_taken_back(stage):
     await says(unit, "Điều 2", "Nộp trước ngày 25/11")
     await unit.tap_data("consult.comment:1")
     take_back, now = unit.data("Rút lại để sửa"), stage.clock()
-    me = stage.do(lambda session: access.find_actor(session, head.user_id, local_date(now)))
+    me = stage.do(lambda session: access.find_actor(session, head.user_id, get_local_date(now)))
     stage.do(lambda session: act.answer_comment(session, me, 1, CommentVerdict.ACCEPTED, "", now))
 
     await unit.tap_data(take_back)
@@ -264,7 +264,7 @@ async def test_the_paper_counts_by_the_last_draft_that_the_units_were_asked_abou
     await head.tap("✅")
 
     def reword_and_end(session):
-        me = access.find_actor(session, head.user_id, local_date(stage.clock()))
+        me = access.find_actor(session, head.user_id, get_local_date(stage.clock()))
         act.start_consultation(
             session, me, me.seat.cluster_id, 2027, ConsultedKind.REGULATION, stage.clock()
         )
@@ -406,7 +406,7 @@ async def test_ending_keeps_a_new_draft_that_has_only_a_file(stage, sha256, file
     cluster_id, now = cluster_in(stage), stage.clock()
 
     def end_with_file(session):
-        me = access.find_actor(session, head.user_id, local_date(now))
+        me = access.find_actor(session, head.user_id, get_local_date(now))
         number = act.start_consultation(
             session, me, cluster_id, 2027, ConsultedKind.REGULATION, now
         )
@@ -423,7 +423,7 @@ async def test_a_draft_is_not_sent_with_a_file_that_was_enclosed_after_it_was_sh
     cluster_id, now = cluster_in(stage), stage.clock()
 
     def enclose_and_send(session):
-        me = access.find_actor(session, head.user_id, local_date(now))
+        me = access.find_actor(session, head.user_id, get_local_date(now))
         number = act.start_consultation(
             session, me, cluster_id, 2027, ConsultedKind.REGULATION, now
         )

@@ -11,14 +11,14 @@ from models.consultation.rules.consultation import (
     Article,
     CommentVerdict,
     ConsultedKind,
-    as_articles,
+    deserialize_articles,
     serialize_articles,
 )
 from models.consultation.rules.consulted_table import ConsultedRow, extract_wording, match_rows
 from models.consultation.tables import Comment, Consultation, ConsultedDraft
 from models.criteria.rules.table import read_table
 from models.criteria.tables import CriteriaSet, SetState
-from models.voting.queries.comment_motions import with_votes
+from models.voting.queries.comment_motions import add_votes
 from tests.remembered import remembered_conversation
 
 CODE = "I.1.2"
@@ -203,7 +203,7 @@ async def test_wording_that_the_units_voted_for_is_missed_until_it_is_in_the_tab
     head, _ = await consult(stage)
     await head.tap_data("consult.vote:1:1")
     place = 1, 2027, ConsultedKind.CRITERIA, stage.clock().date()
-    state = stage.do(lambda session: with_votes(session, find_consultation(session, *place)))
+    state = stage.do(lambda session: add_votes(session, find_consultation(session, *place)))
 
     assert state.missing_wording == ()
     assert replace(state, voted_in=frozenset({1})).missing_wording == state.comments
@@ -241,4 +241,4 @@ def test_a_label_or_rule_that_was_copied_along_is_no_wording():
 def test_free_text_is_stored_without_a_row():
     rows = [[1, "Điều 1", "Phạm vi", ""]]
 
-    assert serialize_articles(as_articles(rows)) == rows
+    assert serialize_articles(deserialize_articles(rows)) == rows

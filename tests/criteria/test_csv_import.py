@@ -149,5 +149,5 @@ def test_too_many_rows_are_refused_by_naming_the_limit():
     with pytest.raises(TooManyCriteria) as refusal:
         read_tables("\n".join(lines).encode(), "txt")
 
-    assert "at most 1200 rows" in refusal.value.said(translator("en"))
+    assert "at most 1200 rows" in refusal.value.describe(translator("en"))
     assert len(read_tables("\n".join(lines[:-1]).encode(), "txt")[0].lines) == 1200

@@ -275,7 +275,7 @@ def test_weights_beside_points_are_asked_about_if_they_differ(points, causes):
 def test_a_refusal_names_its_cause_and_shows_three_lines_that_work(text, cause, language):
     with pytest.raises(NoTableFound) as refusal:
         read_file(text.encode(), "txt", is_announced=True)
-    example = refusal.value.said(translator(language)).splitlines()[-3:]
+    example = refusal.value.describe(translator(language)).splitlines()[-3:]
 
     assert refusal.type is cause
     assert shape(read_text("\n".join(example)).data) == [[60, 40]]

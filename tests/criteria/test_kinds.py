@@ -40,7 +40,7 @@ def test_every_parameter_of_a_kind_has_a_column_in_the_workbook_of_the_table():
 @each_item
 def test_the_best_answer_earns_the_maximum(state):
     item = state.item
-    best = item.rule.best(item, None)
+    best = item.rule.make_best_answer(item, None)
     check_answer(item, best)
     working = compute_item_points(item, best)
 

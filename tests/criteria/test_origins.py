@@ -20,7 +20,7 @@ from models.criteria.rules.table import read_table
 from models.criteria.rules.validation import check_table
 from models.people.tables import ClusterKind
 from models.shared.years import YearKind
-from models.voting.rules.motion import MotionKind, VotingForm, usual_terms
+from models.voting.rules.motion import MotionKind, VotingForm, build_usual_terms
 from models.voting.rules.motion_edits import MotionContent, MotionPart, edit_content
 from tests.criteria.imported import OPEN_BONUS, imported
 from tests.criteria.xlsx_file_helpers import TABLE
@@ -39,7 +39,7 @@ from tests.criteria.xlsx_file_helpers import TABLE
     ],
 )
 def test_a_motion_cites_the_table_only_for_a_majority_from_its_file(data, origin, cited):
-    terms = usual_terms(MotionKind.HONOUR, read_table(data).ballot, "the table")
+    terms = build_usual_terms(MotionKind.HONOUR, read_table(data).ballot, "the table")
 
     assert find_origin(data, BALLOT) is origin
     assert bool(terms.source) is cited
@@ -63,7 +63,7 @@ def test_a_changed_majority_no_longer_cites_the_table(locale):
     _, source = make_motion_wording(
         locale, next(iter(ClusterKind)), 2026, year_kind=YearKind.CALENDAR
     )
-    terms = usual_terms(MotionKind.CHOICE, read_table(TABLE).ballot, source)
+    terms = build_usual_terms(MotionKind.CHOICE, read_table(TABLE).ballot, source)
     motion = MotionContent(MotionKind.CHOICE, VotingForm.OPEN, "Chọn", (), terms)
     typed = edit_content(motion, MotionPart.SOURCE, "Điều 5 Quy chế")
 

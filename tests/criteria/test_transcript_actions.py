@@ -11,7 +11,7 @@ from models.criteria.queries import open_transcript
 from models.criteria.rules.transcript.review import review_file
 from models.criteria.tables import Transcription
 from models.people import access
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import StaleCard
 from tests.criteria.own_tables import DOCX, word_file
 
@@ -27,7 +27,7 @@ async def head(stage):
 async def test_a_correction_is_taken_back_only_from_the_version_that_shows_it(stage, head):
     def act(action, *args):
         def run(session):
-            me = access.find_actor(session, head.user_id, local_date(stage.clock()))
+            me = access.find_actor(session, head.user_id, get_local_date(stage.clock()))
             return open_transcript(action(session, me, *args), (2026,)).corrections
 
         return stage.do(run)

@@ -14,7 +14,7 @@ from models.meetings.actions import rollcall
 from models.people.rules.unit_change import ChangeKind, UnitRequest
 from models.people.tables import UnitName
 from models.scoring.actions import stage_changes as steps
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.issued_papers import PaperEdition, PaperFile
 from models.voting.actions.score_table_votes import publish_table
 from models.voting.actions.units.membership import change_units
@@ -210,7 +210,7 @@ def rename_next_day(stage, sitting, unit):
     stage.clock.advance(timedelta(days=1))
     request = UnitRequest(
         ChangeKind.RENAME,
-        local_date(stage.clock()),
+        get_local_date(stage.clock()),
         sitting.unit(unit),
         name=NAME,
         short_name=NAME,

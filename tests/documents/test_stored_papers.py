@@ -16,7 +16,7 @@ from models.honours.tables import HonourProposal
 from models.people.tables import Person, UnitName
 from models.pledges.tables import Agreement
 from models.practices import actions as practice
-from models.schema import known_files
+from models.schema import list_known_files
 from models.shared.issued_papers import PaperEdition, PaperFile, record_rendering
 from models.voting.actions import open_votes
 from tests.bot.backups.backup_helpers import config_of, rows_of, unheard
@@ -151,7 +151,7 @@ async def test_the_first_rendering_stays_through_sweep_backup_and_restore(either
     rows, late = stage.rows(PaperFile), stage.store.put(b"rendered by a slower process")
 
     assert stage.do(lambda s: record_rendering(s, rows[0].id, late)) == rows[0].sha256
-    assert stage.store.sweep(stage.do(known_files), datetime(2100, 1, 1, tzinfo=UTC)) == 1
+    assert stage.store.sweep(stage.do(list_known_files), datetime(2100, 1, 1, tzinfo=UTC)) == 1
     back_up(config_of(stage), stage.database, path, unheard)
     there = config_of(stage, tmp_path / "there")
     restore_backup(there, path, stage.clock(), unheard)

@@ -8,7 +8,7 @@ from models.meetings.tables import Meeting, MeetingKind
 from models.pledges.actions.agreement import publish_agreement
 from models.pledges.rules.agreement import read_contents
 from models.pledges.tables import Agreement
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from tests.documents.years import read_text
 from tests.meetings.meetings import HEAD, STARTS, Gathering
 from tests.scoring.sheets.proxy_helpers import UNIT, Absent
@@ -63,4 +63,4 @@ async def test_a_replaced_agreement_is_cited_by_the_day_of_its_signing(stage):
     second = publish("Thu vượt ngân sách")
 
     paper = await download(head, f"agreement.paper:{second}:docx")
-    assert f"thay thế giao ước ngày {local_date(STARTS):%d/%m/%Y}." in paper
+    assert f"thay thế giao ước ngày {get_local_date(STARTS):%d/%m/%Y}." in paper

@@ -16,7 +16,7 @@ from models.honours.tables import HonourProposal
 from models.meetings.actions import rollcall
 from models.people.rules.unit_change import ChangeKind, UnitRequest
 from models.people.tables import Cluster, Office, OfficeTerm
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.issued_papers import PaperEdition, PaperFile
 from models.voting.actions.units.membership import change_units
 from tests.documents.minutes.minutes_helpers import words
@@ -91,7 +91,7 @@ class Year(SessionDriver):
 
     def _change(self, kind, unit, other, name):
         self.stage.clock.advance(timedelta(days=2))
-        request = UnitRequest(kind, local_date(self.stage.clock()), unit, other, name, name)
+        request = UnitRequest(kind, get_local_date(self.stage.clock()), unit, other, name, name)
         args = (self.cluster_id, request, self.stage.clock())
         do_with_consent(self.stage, lambda s: change_units(s, self.actor(s, self.head), *args))
 
@@ -108,7 +108,7 @@ class Year(SessionDriver):
             session.add(OfficeTerm(**office, **term))
 
         self.stage.do(work)
-        self.stage.clock.advance(first - local_date(self.stage.clock()))
+        self.stage.clock.advance(first - get_local_date(self.stage.clock()))
         self.head, self.phone = "Kho bạc", await self.stage.joins("Kho bạc")
 
 

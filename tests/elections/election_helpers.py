@@ -5,8 +5,8 @@ from datetime import date
 from models.elections.actions import election as electing
 from models.people import access
 from models.people.access import Right
-from models.people.queries.members import member_units
-from models.shared.dates import local_date
+from models.people.queries.members import list_member_units
+from models.shared.dates import get_local_date
 from models.voting.rules.motion import VotingForm
 from tests.voting.sessions import SessionDriver
 
@@ -38,8 +38,8 @@ class Elections(SessionDriver):
 
     def offices(self, day=None):
         """Office -> short words of the unit's name, as of that day (else today)."""
-        day = day or local_date(self.stage.clock())
-        units = self.stage.do(lambda s: member_units(s, self.cluster_id_in(s), day))
+        day = day or get_local_date(self.stage.clock())
+        units = self.stage.do(lambda s: list_member_units(s, self.cluster_id_in(s), day))
         return {office.value: unit.name for unit in units for office in unit.offices}
 
     def runs(self, unit):

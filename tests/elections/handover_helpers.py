@@ -7,7 +7,7 @@ from models.elections.rules.handover import find_line_position
 from models.elections.tables import Handover, HandoverItem
 from models.reminders.duties.calendar import list_duties
 from models.voting.rules.motion import MotionKind
-from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar import load_year_calendar
 from models.year.rules.steps import YearStep
 from tests.elections.election_helpers import Elections
 from tests.year.calendar_helpers import store_issued_calendar
@@ -62,5 +62,5 @@ class Handing:
 
     def is_done(self):
         number = self.sitting.cluster_id
-        calendar = self.stage.do(lambda s: year_calendar(s, number, 2026, self.stage.clock()))
+        calendar = self.stage.do(lambda s: load_year_calendar(s, number, 2026, self.stage.clock()))
         return calendar.state(YearStep.HANDOVER).done

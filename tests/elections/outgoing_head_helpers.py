@@ -5,7 +5,7 @@ from datetime import date, timedelta
 from sqlalchemy import update
 
 from models.people.tables import Office, OfficeTerm
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 
 YEAR_END = date(2027, 12, 31)
 
@@ -20,4 +20,4 @@ def hand_over(sitting, first=date(2027, 1, 8), last=YEAR_END):
         session.add(OfficeTerm(**office, unit_id=unit_id, from_on=first, to_on=last))
 
     stage.do(work)
-    stage.clock.advance(max(first - local_date(stage.clock()), timedelta(0)))
+    stage.clock.advance(max(first - get_local_date(stage.clock()), timedelta(0)))

@@ -14,7 +14,7 @@ from models.dossier.tables import Dossier
 from models.elections.actions import election as electing
 from models.elections.queries.election import find_office_holder, load_election
 from models.elections.refusals import SameUnitTwice, TermDays, TermTaken, WinnerLeft
-from models.elections.rules.terms_of_office import check_term, usual_term
+from models.elections.rules.terms_of_office import check_term, compute_usual_term
 from models.elections.tables import Handover, HandoverItem
 from models.people import access
 from models.people.access import Right
@@ -27,7 +27,7 @@ from models.scoring.actions import period as period_act
 from models.scoring.actions import stage_changes as stage_act
 from models.scoring.tables import Period, PeriodCode
 from models.scoring.visibility import build_reader
-from models.shared.dates import ZONE, end_of_day, local_date
+from models.shared.dates import ZONE, end_of_day, get_local_date
 from models.shared.messaging_tables import Letter
 from models.shared.years import YearKind
 from models.voting.actions.open_votes import declare_void
@@ -108,7 +108,7 @@ async def test_a_new_head_takes_over_by_itself_at_new_year(either_stage):
         sitting.unit("Cục Thuế"), sitting.unit("Kho bạc"))  # fmt: skip
 
     stage.clock.advance(NEW_YEAR - timedelta(seconds=1) - stage.clock())
-    assert local_date(stage.clock()) == date(2026, 12, 31)
+    assert get_local_date(stage.clock()) == date(2026, 12, 31)
     assert (sitting.runs("Cục Thuế"), sitting.runs("Kho bạc")) == (True, False)
     stage.clock.advance(timedelta(seconds=1))
     assert (sitting.runs("Cục Thuế"), sitting.runs("Kho bạc")) == (False, True)
@@ -335,8 +335,8 @@ def test_days_that_no_term_can_have(first, last):
 
 
 def test_the_usual_term_is_the_year_after():
-    assert usual_term(2026, date(2026, 12, 20), year_kind=YearKind.CALENDAR) == USUAL
-    assert usual_term(2026, date(2027, 1, 15), year_kind=YearKind.CALENDAR) == (
+    assert compute_usual_term(2026, date(2026, 12, 20), year_kind=YearKind.CALENDAR) == USUAL
+    assert compute_usual_term(2026, date(2027, 1, 15), year_kind=YearKind.CALENDAR) == (
         date(2027, 1, 16),
         date(2027, 12, 31),
     )
@@ -467,7 +467,7 @@ def test_the_former_head_reads_only_the_year_that_it_headed(flat):
     def sees(unit, period_id):
         def work(session):
             me, row = sitting.actor(session, unit), session.get_one(Period, period_id)
-            reader = build_reader(session, me, row, local_date(flat.clock()))
+            reader = build_reader(session, me, row, get_local_date(flat.clock()))
             sheet = next(sheet for sheet in _sheets(session, period) if sheet.unit_id == insurance)
             return reader.sees(sheet, Layer.SELF)
 

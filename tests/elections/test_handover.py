@@ -5,7 +5,7 @@ from datetime import UTC, date, datetime
 import pytest
 
 from models.elections.actions import handover as act
-from models.elections.queries.handover import handover_for
+from models.elections.queries.handover import load_handover
 from models.elections.refusals import (
     HandoverChanged,
     HandoverDone,
@@ -17,9 +17,9 @@ from models.elections.rules.handover import ITEMS, OWN_AT_MOST, find_line_positi
 from models.elections.tables import Handover
 from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import Cluster, Mandate, Role
-from models.record.rules import to_canonical_json
+from models.record.rules import serialize_canonically
 from models.record.tables import RecordEntry
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Letter
 from models.voting.rules.motion import MotionKind
 from models.year.tables import StepDone
@@ -187,7 +187,9 @@ def test_a_handover_confirmed_by_both_cannot_be_changed(flat):
     body = next(entry.body for entry in flat.rows(RecordEntry) if entry.kind == "handover")
     assert "nhật ký" in checked(flat).lower()
     assert '"incoming":"thanh-hoa-kho-bac' in body
-    assert to_canonical_json({"code": "pennant", "given": True, "note": "", "title": ""}) in body
+    assert (
+        serialize_canonically({"code": "pennant", "given": True, "note": "", "title": ""}) in body
+    )
 
 
 def test_repeating_a_handover_edit_changes_nothing(flat):
@@ -222,14 +224,14 @@ def test_each_unit_confirms_for_itself_only(flat):
         flat.do(lambda s: act.mark_handed_over(
             s, other.actor(s, "Liên minh"), handing.id, [0], flat.clock(), given=True))  # fmt: skip
     with pytest.raises(NotYourCluster):
-        flat.do(lambda s: handover_for(s, other.actor(s, "Liên minh"), handing.id))
+        flat.do(lambda s: load_handover(s, other.actor(s, "Liên minh"), handing.id))
 
 
 def test_a_person_who_speaks_for_both_units_gives_and_takes(flat):
     handing = Handing(flat).gives_all()
 
     terms = {"cluster_id": handing.row.cluster_id, "unit_id": handing.row.incoming_id}
-    terms |= {"role": Role.OFFICER, "from_on": local_date(flat.clock())}
+    terms |= {"role": Role.OFFICER, "from_on": get_local_date(flat.clock())}
 
     def work(session):
         person = handing.sitting.actor(session, "Cục Thuế").person_id

@@ -20,7 +20,7 @@ from models.scoring.actions.time_limits import end_timer
 from models.scoring.queries.time_limits import Timer
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Exchange, Period
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Letter
 from models.voting.actions import counting
 from models.voting.rules.motion import MotionKind
@@ -88,7 +88,7 @@ async def test_she_locks_proposes_downloads_and_sends(either_stage):
     await head.send("/start")
     assert not any("Hồ sơ đề nghị" in label for label in head.buttons)
 
-    stage.clock.advance(date(2027, 6, 15) - local_date(stage.clock()))
+    stage.clock.advance(date(2027, 6, 15) - get_local_date(stage.clock()))
     await head.tap_data(f"honours.show:{review.cluster_id}:2027")
     await head.tap("Năm 2026")
     assert "Hải quan" in head.card
@@ -161,7 +161,7 @@ def test_the_handover_ends_her_rights(either_stage):
 def test_her_rights_lapse_six_months_after_her_term(stage):
     sitting = SessionDriver(stage)
     hand_over(sitting)
-    stage.clock.advance(date(2027, 7, 7) - local_date(stage.clock()))
+    stage.clock.advance(date(2027, 7, 7) - get_local_date(stage.clock()))
     sitting.by(set_theme, sitting.cluster_id, 2026, "Đoàn kết")
 
     stage.clock.advance(timedelta(days=1))
@@ -186,7 +186,7 @@ def test_she_opens_no_vote_about_the_new_year(stage, motion):
 @pytest.mark.parametrize("chair", ["Cục Thuế", "Thống kê"])
 async def test_either_head_runs_the_conference_and_its_minutes_name_her(stage, chair):
     hall = Hall(stage, await stage.joins(chair))
-    hand_over(hall.votes, local_date(STARTS))
+    hand_over(hall.votes, get_local_date(STARTS))
     await hall.arrive()
     await hall.phone.send("điều hành hội nghị")
     assert hall.card.route.startswith("chair.show")
@@ -241,7 +241,7 @@ async def test_home_holds_the_handover_back_until_her_conference_is_over(stage):
 def test_the_duties_of_her_year_stay_hers(stage):
     sitting, way = SessionDriver(stage), PeriodDriver(stage)
     way.submit_all()
-    hand_over(sitting, local_date(stage.clock()) + timedelta(days=1))
+    hand_over(sitting, get_local_date(stage.clock()) + timedelta(days=1))
     cluster_ids = [sitting.cluster_id]
 
     duties = stage.do(lambda session: head_duties.list_duties(session, cluster_ids, stage.clock()))
@@ -252,7 +252,7 @@ def test_the_duties_of_her_year_stay_hers(stage):
 async def test_the_successors_step_says_which_office_is_still_open(stage):
     hall = await begin_election(stage)
     await elect(hall, "Kho bạc")
-    hand_over(hall.votes, local_date(STARTS))
+    hand_over(hall.votes, get_local_date(STARTS))
     await hall.show()
 
     assert "Đã có Cụm trưởng, chỉ còn bầu Cụm phó.\nNhiệm kỳ mới đã bắt đầu" in hall.text

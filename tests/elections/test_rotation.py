@@ -7,7 +7,7 @@ import pytest
 from handlers.documents.paper.letterhead import Letterhead
 from handlers.documents.paper_content import render_docx
 from handlers.dossier.cluster_report import build_cluster_report_paper
-from models.dossier.queries.cluster_report import cluster_report
+from models.dossier.queries.cluster_report import load_cluster_report
 from models.elections.actions.succession import name_successor
 from models.elections.refusals import ElectionFirst
 from models.elections.tables import Handover
@@ -15,7 +15,7 @@ from models.people.refusals import NotForYou
 from models.people.tables import OfficeTerm
 from models.scoring.tables import PeriodCode
 from models.voting.rules.motion import MotionKind
-from models.year.queries.half_years import Half
+from models.year.queries.half_years import HalfYear
 from tests.documents.dossier.cluster_report_helpers import read
 from tests.documents.papers import VI
 from tests.late_starter.late_starter_helpers import read_word
@@ -47,7 +47,7 @@ def read_minutes(hall):
 
 
 def read_report(hall):
-    report = hall.meeting.by(cluster_report, Half(1, 2026, PeriodCode.YEAR_END))
+    report = hall.meeting.by(load_cluster_report, HalfYear(1, 2026, PeriodCode.YEAR_END))
     paper = build_cluster_report_paper(
         report, Letterhead("Cụm 10"), None, None, VI, mid_year=None, own=None
     )

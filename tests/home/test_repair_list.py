@@ -8,7 +8,7 @@ from handlers.grammar.sentence import Sentence
 from handlers.intents.repair_requests import admits_mistake
 from models.meetings.tables import Meeting
 from models.scoring.tables import PeriodCode, ProxySheet
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Card
 from models.voting.tables import Motion, MotionState
 from models.year.queries.review_deadlines import load_schedule
@@ -204,7 +204,7 @@ async def test_a_conference_is_postponed_before_its_invitations(stage):
     await head.tap("Dùng các thời hạn này")
 
     schedule = stage.do(lambda session: load_schedule(session, 1, 2026, PeriodCode.YEAR_END))
-    assert local_date(schedule.conference_at) == date(2026, 12, 28)
+    assert get_local_date(schedule.conference_at) == date(2026, 12, 28)
 
     member = await stage.joins("Cục Hải quan")
     await member.send("khi nào họp")

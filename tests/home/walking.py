@@ -5,14 +5,14 @@ from handlers.route import unpack
 from handlers.routing_tables import on
 from handlers.turn import Turn
 from models.people.access import find_actor
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import Refusal
 
 
 def draw(stage, phone, route):
     def work(session):
         now, (name, args) = stage.clock(), unpack(route)
-        me = find_actor(session, phone.user_id, local_date(now))
+        me = find_actor(session, phone.user_id, get_local_date(now))
         t = translator("vi")
         return on.ROUTES[name](
             Turn(session, now, t, stage.rng, "bot", phone.user_id, person=me, args=args)

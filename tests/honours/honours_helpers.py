@@ -4,7 +4,7 @@ import json
 from datetime import date
 
 from models.honours.actions import honours as act
-from models.honours.queries.honours import year_honours
+from models.honours.queries.honours import load_year_honours
 from models.honours.tables import HonourProposal
 from models.scoring.rules.evidence import Decision
 from models.scoring.rules.stages import Stage
@@ -89,7 +89,7 @@ class Honours(SessionDriver):
     def year(self, who=None):
         today = date(2026, 11, 9)
         return self.stage.do(
-            lambda s: year_honours(
+            lambda s: load_year_honours(
                 s, self.actor(s, who or self.head), self.cluster_id_in(s), 2026, today
             )
         )
@@ -99,7 +99,7 @@ class Honours(SessionDriver):
 
     def why(self, code):
         """Unit name -> why it is left out of that honour."""
-        return {unit.unit_name: unit.why for unit in self.year().honour(code).left_out}
+        return {unit.unit_name: unit.why for unit in self.year().get_honour(code).left_out}
 
 
 TWO = {"Cục Thuế": (1, FLAG), "Kho bạc": (2, PROVINCE), "Ngân hàng": (3, MERIT)}

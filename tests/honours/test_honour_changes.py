@@ -9,7 +9,7 @@ from models.honours.tables import HonourProposal, HonourState
 from models.scoring.actions.score_table.correcting import ask_correction
 from models.scoring.rules.evidence import Decision
 from models.scoring.tables import Reopening, Sheet
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.actions.corrections.table_corrections import confirm_correction
 from tests.honours.honour_years import reach_honours
 from tests.people.consents import actor
@@ -50,7 +50,7 @@ async def swap_first_two(stage):
 
 
 def list_differences(stage):
-    today = local_date(stage.clock())
+    today = get_local_date(stage.clock())
     doubts = stage.do(lambda session: list_doubtful_honours(session, 1, 2026, today))
     return [(doubt.unit_name, doubt.successor_name) for doubt in doubts]
 
@@ -129,7 +129,7 @@ async def test_a_proposal_without_a_vote_is_replaced_too(stage):
 async def test_an_honour_that_the_higher_level_has_awarded_is_left_alone(stage):
     hall = await swap_first_two(stage)
     [flag] = stage.rows(HonourProposal, unit_id=TAX)
-    decision = Decision("15/QĐ-UBND", local_date(stage.clock()), "UBND tỉnh")
+    decision = Decision("15/QĐ-UBND", get_local_date(stage.clock()), "UBND tỉnh")
 
     def list_doubted_units(session):
         return [change.holder.unit_id for change in list_honour_changes(session, 1, 2026)]

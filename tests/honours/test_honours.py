@@ -10,8 +10,8 @@ from handlers.record.record_view import describe_milestone
 from models.criteria.queries import parse_stored_table
 from models.criteria.tables import CriteriaSet
 from models.honours.actions import honours as act
-from models.honours.queries.honours import unit_history, year_honours
-from models.honours.queries.proposed import voted_honours
+from models.honours.queries.honours import list_unit_history, load_year_honours
+from models.honours.queries.proposed import load_voted_honours
 from models.honours.refusals import (
     BallotNeeded,
     DecisionNeeded,
@@ -19,7 +19,7 @@ from models.honours.refusals import (
     ProposalNotSent,
     UnitIneligible,
 )
-from models.honours.rules.honours import Why
+from models.honours.rules.honours import HonourObstacle
 from models.honours.tables import HonourProposal, HonourQuota, HonourState
 from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import Cluster
@@ -123,7 +123,7 @@ async def test_the_head_sets_a_quota_and_the_suggestion_follows(stage):
     await head.send("3")
 
     assert head.card.count("Bằng khen") == 3
-    assert honours.year().honour(MERIT).quota == 3
+    assert honours.year().get_honour(MERIT).quota == 3
 
 
 async def test_a_proposal_ends_with_a_reason(stage):
@@ -244,7 +244,7 @@ def test_the_score_table_proposes_whom_the_votes_have_passed(flat):
     honours.voted("Ngân hàng", MERIT, 2, again=True)
 
     def told():
-        return flat.do(lambda s: voted_honours(s, honours.cluster_id_in(s), 2026)).proposed
+        return flat.do(lambda s: load_voted_honours(s, honours.cluster_id_in(s), 2026)).proposed
 
     assert told() == {FLAG: {honours.unit("Cục Thuế"), honours.unit("Kho bạc")}}
     honours.by(act.withdraw_proposal, honours.proposal("Cục Thuế").id, "Đơn vị xin rút")
@@ -289,7 +289,7 @@ async def test_the_table_that_was_really_agreed_is_read(stage):
     way.agree()
     sitting = SessionDriver(stage)
     today = date(2026, 11, 9)
-    state = stage.do(lambda s: year_honours(
+    state = stage.do(lambda s: load_year_honours(
         s, sitting.actor(s, "Cục Thuế"), sitting.cluster_id_in(s), 2026, today))  # fmt: skip
 
     assert state.agreed
@@ -310,7 +310,9 @@ def test_without_a_vote_that_passed_nobody_is_proposed(flat):
     honours.voted("Ngân hàng", MERIT, 5)  # 70 % of eight is six
     with pytest.raises(BallotNeeded):
         honours.proposes("Ngân hàng")
-    assert honours.why(MERIT) == {"Ngân hàng Nhà nước Chi nhánh Thanh Hóa": Why.NOT_PASSED}
+    assert honours.why(MERIT) == {
+        "Ngân hàng Nhà nước Chi nhánh Thanh Hóa": HonourObstacle.NOT_PASSED
+    }
     honours.voted("Cục Thuế", FLAG)
     with pytest.raises(BallotNeeded):  # the vote was on another honour
         honours.proposes("Cục Thuế", code=PROVINCE)
@@ -398,13 +400,15 @@ def test_grounds_and_grades_bar(flat):
             honours.proposes(name)
     with pytest.raises(UnitIneligible):
         honours.proposes("Bảo hiểm", code=MERIT)
-    assert honours.why(FLAG)["Cục Thuế Thanh Hóa"] is Why.GROUND
-    assert honours.why(PROVINCE)["Kho bạc Nhà nước tỉnh"] is Why.GRADE
+    assert honours.why(FLAG)["Cục Thuế Thanh Hóa"] is HonourObstacle.GROUND
+    assert honours.why(PROVINCE)["Kho bạc Nhà nước tỉnh"] is HonourObstacle.GRADE
 
     honours.voted("Cục Thuế", FLAG)
     honours.voted("Bảo hiểm", MERIT)
     warned = [now.why for card in honours.year().honours for _, now in card.changed]
-    assert warned == [Why.GROUND, Why.UNRANKED], "a passed vote stands, with a warning"
+    assert warned == [HonourObstacle.GROUND, HonourObstacle.UNRANKED], (
+        "a passed vote stands, with a warning"
+    )
 
 
 def _first_ground(session, criteria_set_id):
@@ -440,14 +444,14 @@ def test_a_secret_ballot_among_few_shows_no_numbers(flat):
     honours = Honours(flat, TWO)
     motion = honours.votes("Cục Thuế", FLAG, 6, form=VotingForm.SECRET, cast=8)
     honours.close_early(motion)
-    assert honours.year().honour(FLAG).proposals[0].vote.votes == 6
+    assert honours.year().get_honour(FLAG).proposals[0].vote.votes == 6
 
     def few(session):
         row = session.get_one(Motion, motion)
         row.result = {**row.result, "valid": 4}
 
     flat.do(few)
-    assert honours.year().honour(FLAG).proposals[0].vote.votes is None
+    assert honours.year().get_honour(FLAG).proposals[0].vote.votes is None
 
 
 # -- presses ----------------------------------------------------------------------------------
@@ -616,7 +620,7 @@ async def test_a_proposal_that_the_table_bears_out_no_longer_is_pointed_at(stage
         facts = row.model_dump(exclude={"version", "content"})
         session.add(TableVersion(**facts, version=2, content=json.dumps(content)))
 
-    assert not honours.year().honour(FLAG).changed
+    assert not honours.year().get_honour(FLAG).changed
     stage.do(anew)
     head, member = await stage.head(), await stage.joins("Bảo hiểm")
     await presses(head, f"honours.show:{honours.cluster_id}:2026")
@@ -641,12 +645,12 @@ def test_a_units_history_over_the_years(flat):
     honours.proposal_id = honours.proposal("Cục Thuế").id
     flat.do(earlier)
     unit, today = honours.unit("Cục Thuế"), date(2026, 11, 9)
-    rows = flat.do(lambda s: unit_history(s, honours.actor(s, "Bảo hiểm"), unit, today))
+    rows = flat.do(lambda s: list_unit_history(s, honours.actor(s, "Bảo hiểm"), unit, today))
 
     assert [(row.year, row.state) for row in rows] == [
         (2026, HonourState.AWARDED), (2025, HonourState.AWARDED)]  # fmt: skip
     other = SessionDriver(flat, cluster=OTHER_CLUSTER, head="Liên minh")
-    assert flat.do(lambda s: unit_history(s, other.actor(s, "Liên minh"), unit, today)) == ()
+    assert flat.do(lambda s: list_unit_history(s, other.actor(s, "Liên minh"), unit, today)) == ()
 
 
 async def test_a_reason_that_is_none_is_asked_for_without_talk_of_mending(stage):

@@ -45,8 +45,8 @@ from handlers.route import get_route_name
 from handlers.routing_tables import on
 from models.criteria.rules.kinds import RuleKind
 from models.people.tables import Account, UnitName
-from models.scoring.queries.progress_board import table_for
-from models.scoring.queries.sheets.sheet import my_sheet
+from models.scoring.queries.progress_board import load_period_criteria
+from models.scoring.queries.sheets.sheet import load_own_sheet_details
 from models.scoring.tables import Entry, PeriodCode, Sheet
 from models.shared.messaging_tables import Card
 from models.voting.rules.motion import VotingForm
@@ -155,7 +155,7 @@ class Cluster:
 
     def load_table(self):
         period = self.stage.period(self.setting.code)
-        return self.stage.do(lambda session: table_for(session, period))
+        return self.stage.do(lambda session: load_period_criteria(session, period))
 
     def appraise(self):
         """Give each unit other points for the first freely scored item, and open the table."""
@@ -190,7 +190,9 @@ class Cluster:
     def load_points(self, sheet_id, code):
         def work(session):
             me = self.way.actors(session)[session.get_one(Sheet, sheet_id).unit_id]
-            return my_sheet(session, me, sheet_id, self.stage.clock()).items[code].points
+            return (
+                load_own_sheet_details(session, me, sheet_id, self.stage.clock()).items[code].points
+            )
 
         points = self.stage.do(work)
         return points and float(points)

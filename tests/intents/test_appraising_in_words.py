@@ -8,7 +8,7 @@ from models.criteria.rules.answers import Answer
 from models.criteria.rules.table import read_table
 from models.scoring.rules.appraiser_replies import restores_points, split_off_denial
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_points
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.year.rules.steps import YearStep
 from tests.intents.commands_helpers import route_of
 from tests.intents.test_unexplained_words import clinic, document
@@ -256,6 +256,6 @@ async def test_a_meeting_that_is_not_called_yet_is_told_by_its_planned_day(stage
     year.in_force()
     await stage.later(minutes=5)
     await unit.send("khi nào họp")
-    day = local_date(year.state(YearStep.YEAR_REVIEW).at)
+    day = get_local_date(year.state(YearStep.YEAR_REVIEW).at)
 
     assert f"{day:%d/%m}" in unit.card.partition("Dự kiến: ")[2]

@@ -10,7 +10,7 @@ from models.announcements.tables import Announcement, AnnouncementUnit
 from models.meetings.tables import Invitee, Meeting, Reply
 from models.people.tables import Person
 from models.scoring.tables import Exchange, Period, Sheet, SheetState
-from models.shared.dates import end_of_day, to_local_time
+from models.shared.dates import convert_to_local, end_of_day
 from models.shared.messaging_tables import Card
 from models.voting.rules.motion import VotingForm
 from tests.intents.commands_helpers import (
@@ -201,7 +201,7 @@ async def test_a_meeting_is_called_and_moved(stage):
     await confirm(stage, head)
     (called,) = stage.rows(Meeting)
 
-    assert f"{to_local_time(called.starts_at):%H:%M %d/%m}" == "14:00 20/11"
+    assert f"{convert_to_local(called.starts_at):%H:%M %d/%m}" == "14:00 20/11"
     assert called.ends_at - called.starts_at == timedelta(hours=2.5)
     assert (called.place, called.kind, bool(called.called_at)) == (
         "Hội trường Cục Thuế",

@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 import pytest
 
 from handlers.deadlines import parse_deadline
-from models.shared.dates import ZONE, to_local_time
+from models.shared.dates import ZONE, convert_to_local
 from models.shared.refusals import DateInPast, NotADate
 
 MONDAY = datetime(2026, 11, 9, 15, tzinfo=ZONE)
@@ -31,7 +31,7 @@ MONDAY = datetime(2026, 11, 9, 15, tzinfo=ZONE)
     ],
 )
 def test_words_give_their_deadline(text, expected):
-    assert f"{to_local_time(parse_deadline(text, MONDAY)):%d/%m %T}" == expected
+    assert f"{convert_to_local(parse_deadline(text, MONDAY)):%d/%m %T}" == expected
 
 
 @pytest.mark.parametrize(
@@ -69,4 +69,4 @@ async def test_a_period_opens_for_twenty_minutes_and_an_order_moves_its_end(stag
     assert stage.period().due_at == now + timedelta(minutes=20)
 
     await head.send("đổi hạn nộp thành 2 tiếng nữa")
-    assert f"{to_local_time(now + timedelta(hours=2)):%H:%M}" in head.card
+    assert f"{convert_to_local(now + timedelta(hours=2)):%H:%M}" in head.card

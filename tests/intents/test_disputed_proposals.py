@@ -6,9 +6,9 @@ import pytest
 
 from models.people.outbox import invalidate_screens
 from models.scoring.tables import Entry
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Card
-from models.shared.topic_names import person_topic
+from models.shared.topic_names import make_person_topic
 from tests.intents.commands_helpers import has_main_button, running
 from tests.scoring.way import PeriodDriver
 from tests.zalo.zalo_chat_helpers import answered, at_first_item, join_without_page
@@ -24,7 +24,7 @@ async def test_no_redraw_brings_the_main_button_back(stage):
     assert not has_main_button(head)
 
     [card] = stage.rows(Card, chat_id=head.user_id)
-    stage.do(lambda session: invalidate_screens(session, person_topic(card.person_id)))
+    stage.do(lambda session: invalidate_screens(session, make_person_topic(card.person_id)))
     await stage.later(minutes=1)
 
     assert not has_main_button(head)
@@ -65,11 +65,11 @@ async def test_in_zalo_the_verb_acts_only_after_a_new_read_back(stage, correctio
 
     assert "vẫn là nội dung cũ" in head.last
     assert "28/11" in head.last
-    assert local_date(stage.period().due_at).day == 23
+    assert get_local_date(stage.period().due_at).day == 23
 
     await head.send(verb)
 
-    assert local_date(stage.period().due_at).day == 28
+    assert get_local_date(stage.period().due_at).day == 28
 
 
 async def test_zalo_shows_the_old_answer_below_the_request_to_confirm_it_again(stage):

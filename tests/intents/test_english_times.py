@@ -8,7 +8,7 @@ import pytest
 from handlers.grammar.dates_and_times import HOUR, SPAN, mark_times, read_moment
 from handlers.grammar.sentence import Sentence
 from handlers.intents.commands.slot_filling import DEADLINE_HOURS, read_duration
-from models.shared.dates import to_local_time
+from models.shared.dates import convert_to_local
 from models.shared.refusals import NoSuchDay
 
 TUESDAY = datetime(2026, 11, 10, 2, tzinfo=UTC)
@@ -16,7 +16,7 @@ TUESDAY = datetime(2026, 11, 10, 2, tzinfo=UTC)
 
 def read(text):
     moment = read_moment(mark_times(Sentence.read(text)), TUESDAY, DEADLINE_HOURS)
-    return f"{to_local_time(moment):%d/%m %H:%M}"
+    return f"{convert_to_local(moment):%d/%m %H:%M}"
 
 
 @pytest.mark.parametrize(

@@ -3,7 +3,7 @@
 import pytest
 
 from models.meetings.tables import Meeting
-from models.shared.dates import to_local_time
+from models.shared.dates import convert_to_local
 from models.shared.messaging_tables import Card
 from models.year.queries.named_reviews import load_review_date
 from models.year.rules.steps import YearStep
@@ -22,7 +22,7 @@ async def call_meetings(stage, *orders):
 
 
 def list_starts(stage):
-    return [f"{to_local_time(row.starts_at):%d/%m %H}" for row in stage.rows(Meeting)]
+    return [f"{convert_to_local(row.starts_at):%d/%m %H}" for row in stage.rows(Meeting)]
 
 
 @pytest.mark.parametrize(
@@ -61,7 +61,7 @@ async def test_a_conference_without_invitations_is_moved_in_the_calendar(stage, 
 
     now = stage.clock()
     review = stage.do(lambda session: load_review_date(session, 1, 2026, YearStep.YEAR_REVIEW, now))
-    assert f"{to_local_time(review.at):%d/%m}" == day
+    assert f"{convert_to_local(review.at):%d/%m}" == day
     assert list_starts(stage) == ["20/11 08"]
 
 
@@ -126,7 +126,7 @@ async def test_a_conference_keeps_its_hour_unless_another_is_named(stage, questi
 
     now = stage.clock()
     review = stage.do(lambda session: load_review_date(session, 1, 2026, YearStep.YEAR_REVIEW, now))
-    assert f"{to_local_time(review.at):%d/%m %H}" == start
+    assert f"{convert_to_local(review.at):%d/%m %H}" == start
 
 
 async def test_a_review_that_may_mean_its_sheets_or_its_conference_gets_both_choices(stage):

@@ -15,7 +15,7 @@ from models.criteria.rules.transcript.structure.tables import find_criteria_tabl
 from models.meetings.tables import Invitee, Reply
 from models.people.queries.members import MemberUnit
 from models.scoring.tables import Entry, Period, PeriodCode
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Letter
 from tests.criteria.rules.own_rows import make_rows, write_document
 from tests.intents.commands_helpers import TREASURY, confirm, has_main_button, route_of, running
@@ -217,7 +217,7 @@ async def test_an_unread_correction_changes_nothing_and_takes_the_main_button(st
 
     await confirm(stage, head)
 
-    assert [local_date(period.due_at).day for period in stage.rows(Period)] == [28]
+    assert [get_local_date(period.due_at).day for period in stage.rows(Period)] == [28]
 
 
 async def test_another_units_absence_does_not_excuse_the_writers(stage):
@@ -242,7 +242,7 @@ async def test_a_period_is_opened_with_the_review_and_the_deadline_that_were_nam
     [period] = stage.rows(Period)
 
     assert period.code == PeriodCode.MID_YEAR
-    assert local_date(period.due_at).isoformat() == "2026-11-15"
+    assert get_local_date(period.due_at).isoformat() == "2026-11-15"
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ from random import Random
 import pytest
 
 from models.criteria.queries import parse_stored_table
-from models.criteria.rules.answers import from_json
+from models.criteria.rules.answers import deserialize_answer
 from models.criteria.rules.numbering import assign_unique_codes
 from models.scoring.rules.clauses import read_clauses
 from models.scoring.tables import Entry, ProxySheet
@@ -41,7 +41,7 @@ def load_table(numbering):
 
 
 def map_answers(stage):
-    return {entry.code: from_json(entry.answer).actual for entry in stage.rows(Entry)}
+    return {entry.code: deserialize_answer(entry.answer).actual for entry in stage.rows(Entry)}
 
 
 @pytest.mark.in_ci

@@ -9,7 +9,7 @@ import pytest
 from handlers.grammar.dates_and_times import REPEATED, read_reminder_time
 from handlers.intents.parsing.reminders import Matter, read_reminder_request
 from models.people.queries.members import MemberUnit
-from models.shared.dates import ZONE, to_local_time
+from models.shared.dates import ZONE, convert_to_local
 from models.shared.refusals import DateInPast, Refusal
 from models.shared.text import fold_text
 
@@ -126,7 +126,7 @@ def read(text):
 
 def read_time(request):
     at = read_reminder_time(request.when, NOW)
-    return at and f"{to_local_time(at):%d/%m %H:%M}"
+    return at and f"{convert_to_local(at):%d/%m %H:%M}"
 
 
 @pytest.mark.parametrize(("text", "at", "words"), OWN)

@@ -12,7 +12,7 @@ from handlers.grammar.rhythms import read_rhythm
 from handlers.intents.parsing.reminders import read_reminder_request
 from models.reminders.refusals import OtherRhythm
 from models.reminders.rules.timing import Frequency, Rhythm
-from models.shared.dates import ZONE, local_date
+from models.shared.dates import ZONE, get_local_date
 from models.shared.refusals import DateInPast, NoSuchDay, Refusal
 from models.shared.text import fold_text
 from models.year.rules.steps import YearStep
@@ -143,7 +143,7 @@ def test_similar_words_leave_a_single_reminder(text, day, words):
     request = read(text)
 
     assert read_rhythm(request.when, NOW) is None
-    assert f"{local_date(read_reminder_time(request.when, NOW)):%d/%m/%Y}" == f"{day}/2027"
+    assert f"{get_local_date(read_reminder_time(request.when, NOW)):%d/%m/%Y}" == f"{day}/2027"
     assert request.text == words
 
 
@@ -151,7 +151,7 @@ def test_a_day_of_last_december_has_still_passed_in_january():
     with pytest.raises(DateInPast) as refusal:
         read_reminder_time(read("ngày 30/12 nhắc tôi in").when, NOW)
 
-    assert local_date(refusal.value.moment) == date(2026, 12, 30)
+    assert get_local_date(refusal.value.moment) == date(2026, 12, 30)
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,7 @@ import pytest
 
 from models.meetings.tables import Meeting
 from models.scoring.tables import PeriodCode
-from models.shared.dates import to_local_time
+from models.shared.dates import convert_to_local
 from models.shared.messaging_tables import Card
 from tests.meetings.meetings import Gathering
 from tests.scoring.way import PeriodDriver
@@ -45,7 +45,7 @@ async def test_a_new_time_moves_the_called_conference(stage, text):
     await head.tap("Đổi và báo")
 
     (meeting,) = stage.rows(Meeting)
-    moved = (f"{to_local_time(meeting.starts_at):%H:%M %d/%m}", meeting.place)
+    moved = (f"{convert_to_local(meeting.starts_at):%H:%M %d/%m}", meeting.place)
     assert moved == ("14:00 16/12", "Nhà khách")
 
 

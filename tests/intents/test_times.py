@@ -7,7 +7,7 @@ import pytest
 
 from handlers.grammar.dates_and_times import mark_times, read_moment
 from handlers.grammar.sentence import Sentence
-from models.shared.dates import parse_moment, to_local_time
+from models.shared.dates import convert_to_local, parse_moment
 from models.shared.refusals import Refusal
 from models.shared.text import fold_text
 
@@ -43,7 +43,7 @@ def read_or_refuse(read, text, now):
 def test_an_hour_from_one_to_five_is_in_the_afternoon_unless_it_says_otherwise(
     read, text, expected
 ):
-    assert to_local_time(read(f"{text} ngày 20/11", FRIDAY_MORNING)).time() == expected
+    assert convert_to_local(read(f"{text} ngày 20/11", FRIDAY_MORNING)).time() == expected
 
 
 @pytest.mark.parametrize(
@@ -55,7 +55,7 @@ def test_an_hour_from_one_to_five_is_in_the_afternoon_unless_it_says_otherwise(
     ],
 )
 def test_a_field_reads_the_days_that_people_say_in_sentences(text, expected):
-    assert f"{to_local_time(parse_moment(text, FRIDAY_MORNING)):%d/%m}" == expected
+    assert f"{convert_to_local(parse_moment(text, FRIDAY_MORNING)):%d/%m}" == expected
 
 
 def test_any_hour_and_day_are_the_same_in_a_field_and_in_a_sentence():

@@ -8,7 +8,7 @@ import pytest
 from models.announcements.tables import Announcement
 from models.criteria.rules.kinds import RuleKind
 from models.meetings.tables import Invitee
-from models.scoring.queries.progress_board import table_for
+from models.scoring.queries.progress_board import load_period_criteria
 from models.scoring.tables import Entry, Sheet, SheetState
 from models.shared.dates import end_of_day
 from models.voting.tables import Motion
@@ -128,7 +128,7 @@ async def test_an_answer_with_its_code_is_proposed_from_anywhere(stage):
 async def test_a_bare_no_after_a_side_question_is_read_back(stage):
     phone = await at_item(stage, 1)
     period = stage.period()
-    table = stage.do(lambda session: table_for(session, period))
+    table = stage.do(lambda session: load_period_criteria(session, period))
     code = next(code for code, item in table.items.items() if item.kind is RuleKind.BINARY)
     await go_to(phone, table.number_of[code])
     for typed in ("nộp trễ có bị trừ điểm không", "không"):

@@ -7,14 +7,14 @@ from functools import partial
 from models.meetings.actions.review_deadlines import adopt_schedule, propose_schedule
 from models.people.actions.features import set_features
 from models.people.actions.mandates import create_invitation, create_seat
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.people.rules.features import Feature
 from models.people.rules.unit_change import ChangeKind, UnitRequest
 from models.people.tables import Cluster, Role, Unit
 from models.scoring.tables import Period, PeriodCode, Sheet, SheetState
-from models.shared.dates import is_working, local_date
+from models.shared.dates import get_local_date, is_working
 from models.voting.actions.units.membership import change_units
-from models.year.rules.steps import at_hour
+from models.year.rules.steps import make_moment_at_hour
 from tests.autopilot.story_helpers import NAMES
 from tests.autopilot.years_helpers import (
     UNITS,
@@ -58,7 +58,7 @@ class ChangingYears(PeriodDriver):
 
     @property
     def today(self):
-        return local_date(self.stage.clock())
+        return get_local_date(self.stage.clock())
 
     def act(self, action, *args):
         return self.stage.do(lambda s: action(s, self.head(s), *args, self.stage.clock()))
@@ -68,7 +68,7 @@ class ChangingYears(PeriodDriver):
 
     def map_units(self):
         ids = [unit.id for unit in self.stage.rows(Unit)]
-        names = self.stage.do(lambda session: unit_names(session, ids, self.today))
+        names = self.stage.do(lambda session: map_unit_names(session, ids, self.today))
         return {name: unit_id for unit_id, (name, _) in names.items()}
 
     def list_submitted(self, review):
@@ -145,7 +145,7 @@ class ChangingYears(PeriodDriver):
         self.mornings.unasked[person] = []
 
     async def choose_day(self, review):
-        args = (1, review.code, at_hour(review.conference))
+        args = (1, review.code, make_moment_at_hour(review.conference))
         proposal = self.act(partial(propose_schedule, year=review.year), *args)
         self.act(partial(adopt_schedule, year=review.year), *args, proposal.fingerprint)
 

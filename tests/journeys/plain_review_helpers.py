@@ -8,7 +8,7 @@ from bot.jobs.calendar_run import CalendarJob
 from bot.playground.zalo.bot_platform import BOT_NAME
 from handlers.i18n import translator
 from models.people.actions.bulk_invitations import Whom, invite_people
-from models.shared.dates import ZONE, local_date, to_local_time
+from models.shared.dates import ZONE, convert_to_local, get_local_date
 from tests.bot.group_helpers import Group
 from tests.journeys.people_helpers import READING, TelegramUser, ZaloUser
 from tests.journeys.transcript_helpers import Transcript, record_telegram, record_zalo
@@ -57,9 +57,9 @@ class PlainReview:
         roster_file.write_text(self.roster, "utf-8")
         table_file = self.installation.folder / "criteria.csv"
         table_file.write_text(self.table, "utf-8")
-        defaults = import_export.make_roster_defaults(t, local_date(now))
+        defaults = import_export.make_roster_defaults(t, get_local_date(now))
         roster = import_export.read_cluster(roster_file, t, defaults)
-        table = import_export.read_criteria(table_file, t, local_date(now))
+        table = import_export.read_criteria(table_file, t, get_local_date(now))
 
         def work(session):
             code = import_export.import_cluster(session, roster, now).code
@@ -73,7 +73,7 @@ class PlainReview:
 
     async def wait_until(self, moment, is_over=lambda: False):
         """Let time pass until this moment, or until `is_over` says so."""
-        while not is_over() and (now := to_local_time(self.stage.clock())) < moment:
+        while not is_over() and (now := convert_to_local(self.stage.clock())) < moment:
             next_hour = now.replace(minute=0, second=0) + timedelta(hours=1)
             while next_hour.hour not in WAKING_HOURS:
                 next_hour += timedelta(hours=1)
@@ -168,7 +168,7 @@ class PlainReview:
         """Let the bot work alone, up to the last morning before a moment. Idle days are skipped."""
         stage = self.stage
         calendar_job = CalendarJob(stage.database, stage.clock)
-        morning = to_local_time(stage.clock()).replace(hour=8, minute=0, second=0)
+        morning = convert_to_local(stage.clock()).replace(hour=8, minute=0, second=0)
         while (morning := morning + timedelta(days=1)) < moment:
             while (at := stage.do(find_next_work)) < morning:
                 stage.clock.set(max(at, stage.clock()))

@@ -11,7 +11,7 @@ from sqlalchemy.dialects import sqlite
 from sqlmodel import SQLModel, col
 
 from bot.demo.tour.background import notify_at_once
-from models.announcements.actions import ToSend, send_announcement
+from models.announcements.actions import NewAnnouncement, send_announcement
 from models.people.actions.questions_to_head import ask_head
 from models.people.tables import Account, Cluster, Person
 from models.shared.audit import Audit
@@ -181,7 +181,9 @@ class SlipTrials:
             if person is self.people[0]:
                 ask_head(session, deputy, cluster_id, "Có cần mang con dấu không?", now)
             else:
-                send_announcement(session, head, cluster_id, ToSend("slip", "Nhớ mang dấu."), now)
+                send_announcement(
+                    session, head, cluster_id, NewAnnouncement("slip", "Nhớ mang dấu."), now
+                )
 
         self.stage.do(write)
 

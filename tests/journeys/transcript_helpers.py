@@ -5,7 +5,7 @@ from collections import defaultdict
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from models.shared.dates import to_local_time
+from models.shared.dates import convert_to_local
 
 LEGEND = """\
 → is what the person sends, and [Label] a button.
@@ -75,7 +75,7 @@ class Transcript:
             last = None
             for event in self.chats[chat]:
                 if last is None or event.at - last >= _PAUSE:
-                    lines.append(f"\n[{to_local_time(event.at):%a %d %b, %H:%M}]")
+                    lines.append(f"\n[{convert_to_local(event.at):%a %d %b, %H:%M}]")
                 lines.append(event.write())
                 last = event.at
             lines.append("")

@@ -16,7 +16,7 @@ from handlers.i18n import translator
 from handlers.voting.papers.resolution import list_vote_notes
 from models.people.tables import AddressKind
 from models.scoring.tables import Period
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import end_of_day, get_local_date
 from models.shared.messaging_tables import HEARTBEAT, Lease, Letter
 from models.voting.actions.counting import number_count_minutes
 from models.voting.queries.minutes import count_minutes
@@ -54,7 +54,7 @@ async def play_absences(stage, seed, absent_after):
         sitting = Room(stage)
     await head.send(TOMORROW)
     await head.tap("Hẹn")
-    written_on = local_date(stage.clock())
+    written_on = get_local_date(stage.clock())
     for last in (False, False, True):
         minutes, form = rng.randint(5, 30), rng.choice([VotingForm.OPEN, VotingForm.SECRET])
         motion = open_vote(sitting, rng.randint(0, 7), minutes, form)
@@ -76,7 +76,7 @@ async def play_absences(stage, seed, absent_after):
             faults.append("not told")
         await run_for(stage, 10 * MINUTE)
         assert sitting.motion(motion).state is not MotionState.OPEN
-    days = {local_date(post.at) for post in member.from_bot if "chiều mai" in str(post.data)}
+    days = {get_local_date(post.at) for post in member.from_bot if "chiều mai" in str(post.data)}
     assert "mục" in checked(stage)
     return faults + ["wrong day"] * len(days - {written_on})
 
@@ -158,7 +158,7 @@ async def test_the_head_extends_a_missed_deadline_with_one_press(stage):
     letter = next(post for post in head.from_bot if "không nộp được" in post.data["text"])
     await head.tap("Gia hạn nộp", message_id=letter.data["message_id"])
 
-    assert stage.rows(Period)[0].due_at == end_of_day(local_date(stage.clock() + 24 * HOUR))
+    assert stage.rows(Period)[0].due_at == end_of_day(get_local_date(stage.clock() + 24 * HOUR))
 
 
 @pytest.mark.parametrize(("hours", "is_sent"), [(11, True), (23, False)])

@@ -16,7 +16,7 @@ from bot.monitor import monitor_app
 from handlers.i18n import translator
 from handlers.route import pack
 from handlers.voting.papers.resolution import list_vote_notes
-from models.shared.dates import end_of_working_day, to_local_time
+from models.shared.dates import convert_to_local, end_of_working_day
 from models.shared.hearing import PROGRAM, Gap, choose_interval
 from models.voting.actions.counting import number_count_minutes
 from models.voting.actions.interruptions import choose_new_end
@@ -463,7 +463,7 @@ async def keep_office_hours(vote):
 
 
 def find_time_until_morning(stage):
-    tomorrow = to_local_time(stage.clock()) + timedelta(days=1)
+    tomorrow = convert_to_local(stage.clock()) + timedelta(days=1)
     return tomorrow.replace(hour=7, minute=30, second=0) - stage.clock()
 
 

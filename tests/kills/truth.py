@@ -16,7 +16,7 @@ from models.shared.refusals import Unread
 from models.voting.ballot_sealing import NoKeys
 from tests.bench.turns import offline_bot
 
-UNREAD = str(Unread().said(translator("vi")))
+UNREAD = str(Unread().describe(translator("vi")))
 """A press right after the bot's start, which brings the card anew, may be too early."""
 
 

@@ -9,10 +9,10 @@ from models.meetings.actions import meeting as meeting_act
 from models.meetings.actions.invitation_reply import InvitationAnswer
 from models.meetings.tables import Invitee, Meeting, MeetingKind, Reply
 from models.people import access
-from models.people.queries.members import list_representatives, member_units
+from models.people.queries.members import list_member_units, list_representatives
 from models.people.tables import Cluster, Mandate, Membership, Person, Role
 from models.reminders.duties.meetings import list_duties
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Card
 from tests.databases import CLUSTER
 from tests.meetings.signer_helpers import let_leaders_sign
@@ -52,11 +52,11 @@ class Gathering:
         )
 
     def actor(self, session, unit, role=Role.LEADER, cluster_id=None):
-        today = local_date(self.stage.clock())
+        today = get_local_date(self.stage.clock())
         cluster_id = (
             cluster_id or session.exec(select(Cluster.id).where(Cluster.code == self.cluster)).one()
         )
-        units = {unit.unit_id: unit.name for unit in member_units(session, cluster_id, today)}
+        units = {unit.unit_id: unit.name for unit in list_member_units(session, cluster_id, today)}
         for speaker in list_representatives(session, cluster_id, today):
             if speaker.role == role and unit in units.get(speaker.unit_id, ""):
                 return access.load_person_as_actor(session, speaker.person_id, today)
@@ -77,8 +77,8 @@ class Gathering:
         )
 
     def unit(self, name):
-        today = local_date(self.stage.clock())
-        units = self.stage.do(lambda s: member_units(s, self.cluster_id, today))
+        today = get_local_date(self.stage.clock())
+        units = self.stage.do(lambda s: list_member_units(s, self.cluster_id, today))
         return next(unit.unit_id for unit in units if name in unit.name)
 
     def change(self, changes, version=None):
@@ -106,7 +106,7 @@ class Gathering:
         cluster_id, unit_id = self.cluster_id, self.unit(name)
 
         def work(session):
-            terms = {"role": Role.OFFICER, "from_on": local_date(self.stage.clock())}
+            terms = {"role": Role.OFFICER, "from_on": get_local_date(self.stage.clock())}
             person_id = self.actor(session, who).person_id
             mandate = Mandate(person_id=person_id, cluster_id=cluster_id, unit_id=unit_id, **terms)
             session.add(mandate)

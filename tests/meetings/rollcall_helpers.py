@@ -9,9 +9,9 @@ from models.meetings.actions import meeting as meeting_act
 from models.meetings.rules import MeetingField
 from models.meetings.tables import Meeting, MeetingKind, Presence
 from models.people import access
-from models.people.queries.members import list_representatives, member_units
+from models.people.queries.members import list_member_units, list_representatives
 from models.people.tables import Cluster, Role
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from tests.databases import CLUSTER
 
 EIGHT = datetime(2026, 11, 11, 1, tzinfo=UTC)
@@ -47,14 +47,14 @@ class CalledMeeting:
         return session.exec(select(Cluster.id).where(Cluster.code == code)).one()
 
     def unit(self, session, name):
-        today = local_date(self.stage.clock())
-        units = member_units(session, self.cluster(session), today)
+        today = get_local_date(self.stage.clock())
+        units = list_member_units(session, self.cluster(session), today)
         return next(unit.unit_id for unit in units if name in unit.name)
 
     def actor(self, session, unit, role=Role.LEADER, code=CLUSTER):
-        today = local_date(self.stage.clock())
+        today = get_local_date(self.stage.clock())
         cluster = self.cluster(session, code)
-        units = {unit.unit_id: unit.name for unit in member_units(session, cluster, today)}
+        units = {unit.unit_id: unit.name for unit in list_member_units(session, cluster, today)}
         for speaker in list_representatives(session, cluster, today):
             if speaker.role == role and unit in units.get(speaker.unit_id, ""):
                 return access.load_person_as_actor(session, speaker.person_id, today)

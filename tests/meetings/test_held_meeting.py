@@ -4,11 +4,11 @@ from datetime import timedelta
 
 import pytest
 
-from models.dossier.queries.cluster_report import cluster_report
+from models.dossier.queries.cluster_report import load_cluster_report
 from models.meetings.actions import rollcall
 from models.scoring.tables import PeriodCode
 from models.voting.rules.motion import YES
-from models.year.queries.half_years import Half
+from models.year.queries.half_years import HalfYear
 from tests.meetings.meetings import STARTS, Gathering
 from tests.voting.conference.chairing import Hall
 from tests.year.calendar_helpers import Year
@@ -53,7 +53,9 @@ async def test_the_report_leaves_out_an_unclosed_conference_that_was_replaced(st
     stage.clock.set(later)
 
     def list_starts():
-        report = first.by(cluster_report, Half(first.cluster_id, 2026, PeriodCode.YEAR_END))
+        report = first.by(
+            load_cluster_report, HalfYear(first.cluster_id, 2026, PeriodCode.YEAR_END)
+        )
         return [meeting.starts_at for meeting in report.meetings]
 
     assert list_starts() == [STARTS]
@@ -78,6 +80,6 @@ async def test_the_report_keeps_an_unclosed_conference_that_counted_a_vote(eithe
     stage.clock.set(later)
     second.by(rollcall.open_roll, second.id, None)
 
-    report = second.by(cluster_report, Half(second.cluster_id, 2026, PeriodCode.YEAR_END))
+    report = second.by(load_cluster_report, HalfYear(second.cluster_id, 2026, PeriodCode.YEAR_END))
 
     assert [meeting.starts_at for meeting in report.meetings] == [STARTS, later]

@@ -31,11 +31,11 @@ from models.meetings.tables import Invitee, Meeting, Reply
 from models.people.refusals import NotYourCluster
 from models.people.tables import Mandate, Role
 from models.reminders.duties.meetings import list_duties
-from models.schema import known_files
+from models.schema import list_known_files
 from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.tables import EvidenceKind
 from models.shared.audit import Audit
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Alarm, Letter
 from models.shared.refusals import HiddenCharacters, WhyNeeded
 from tests.databases import OTHER_CLUSTER
@@ -192,7 +192,7 @@ async def test_an_authorisation_may_follow_the_answer(stage):
     await phone.send_photo(sample.picture())
 
     assert "Đã tiếp nhận giấy ủy quyền" in phone.card
-    assert meeting.invitee("Kho bạc").authorisation in stage.do(known_files)
+    assert meeting.invitee("Kho bạc").authorisation in stage.do(list_known_files)
 
 
 @pytest.mark.by_page_too
@@ -440,7 +440,7 @@ def test_a_person_who_speaks_in_two_clusters_answers_for_the_unit_of_that_meetin
 
     def second_seat(session):
         me = here.actor(session, "Kho bạc")
-        terms = {"role": Role.SUBSTITUTE, "from_on": local_date(flat.clock())}
+        terms = {"role": Role.SUBSTITUTE, "from_on": get_local_date(flat.clock())}
         session.add(
             Mandate(person_id=me.person_id, cluster_id=cluster_id, unit_id=there_id, **terms)
         )
@@ -507,14 +507,14 @@ async def test_a_meeting_that_was_ended_before_its_hour_asks_for_no_answers(stag
 def test_a_unit_that_has_left_the_cluster_is_asked_and_counted_no_more(flat):
     meeting = Gathering(flat)
     cluster_id = meeting.cluster_id
-    unit = meeting.leaves("Kho bạc", local_date(flat.clock()))
+    unit = meeting.leaves("Kho bạc", get_local_date(flat.clock()))
 
     assert ("invitation", unit) in meeting.owed(), "on its last day it still belongs"
 
     flat.clock.advance(timedelta(days=1))
 
     def seen(session):
-        today, row = local_date(flat.clock()), session.get(Meeting, meeting.id)
+        today, row = get_local_date(flat.clock()), session.get(Meeting, meeting.id)
         roll_call = load_roll_call(session, meeting.actor(session, HEAD), meeting.id, today)
         listed = list_cluster_meetings(session, cluster_id, flat.clock(), runs=True)
         return (

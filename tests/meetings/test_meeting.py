@@ -7,7 +7,7 @@ import pytest
 from models.meetings.actions import meeting as act
 from models.meetings.actions.copy_last_meeting import COPIED_FIELDS, prepare_like
 from models.meetings.actions.rollcall import open_roll
-from models.meetings.queries.meeting import list_cluster_meetings, meeting_for
+from models.meetings.queries.meeting import list_cluster_meetings, load_meeting
 from models.meetings.refusals import (
     AnswerByTooLate,
     MeetingCancelled,
@@ -24,11 +24,11 @@ from models.meetings.tables import Invitee, Meeting, MeetingKind, MeetingPaper
 from models.people.access import Right
 from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import Role
-from models.schema import known_files
+from models.schema import list_known_files
 from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.tables import EvidenceKind
 from models.shared.audit import Audit
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import end_of_day, get_local_date
 from models.shared.messaging_tables import Alarm, Letter
 from models.shared.refusals import (
     DateInPast,
@@ -303,7 +303,7 @@ def test_a_draft_has_the_usual_values_and_is_known_to_its_head_only(flat):
     assert not meeting.owed()
     assert not letters(flat, "invitation")
     with pytest.raises(NotForYou):
-        flat.do(lambda s: meeting_for(s, meeting.actor(s, "Kho bạc"), meeting.id))
+        flat.do(lambda s: load_meeting(s, meeting.actor(s, "Kho bạc"), meeting.id))
 
     def seen(session, *, runs):
         return list_cluster_meetings(session, meeting.cluster_id, flat.clock(), runs=runs)
@@ -473,7 +473,7 @@ def test_a_meeting_has_ten_papers_at_most_and_each_once(flat):
     meeting.by(act.remove_paper, first)
 
     assert len(flat.rows(MeetingPaper)) == PAPERS_AT_MOST - 1
-    assert len(flat.do(known_files)) == PAPERS_AT_MOST - 1, "a sweep leaves them their files"
+    assert len(flat.do(list_known_files)) == PAPERS_AT_MOST - 1, "a sweep leaves them their files"
 
 
 async def test_only_the_head_picks_a_paper_to_remove(stage):
@@ -591,7 +591,7 @@ def test_a_draft_called_late_gives_the_units_time_to_answer(flat):
     flat.clock.advance(timedelta(days=35))
     meeting.by(act.call_meeting, meeting.id)
 
-    assert meeting.row.answer_by == end_of_day(local_date(flat.clock()))
+    assert meeting.row.answer_by == end_of_day(get_local_date(flat.clock()))
 
 
 async def test_a_draft_that_is_late_says_before_the_call_until_when_answers_are_wanted(stage):
@@ -762,4 +762,4 @@ def test_two_clusters_do_not_see_each_others_meetings(flat):
 
     assert here.cluster_id != there.cluster_id
     with pytest.raises(NotYourCluster):
-        flat.do(lambda s: meeting_for(s, here.actor(s, "Kho bạc"), there.id, Right.RUN))
+        flat.do(lambda s: load_meeting(s, here.actor(s, "Kho bạc"), there.id, Right.RUN))

@@ -11,7 +11,7 @@ from models.meetings.actions import meeting as meeting_act
 from models.meetings.actions import rollcall
 from models.meetings.actions.invitation_reply import InvitationAnswer
 from models.meetings.actions.start_now import start_unplanned
-from models.meetings.queries.rollcall import Roll, RollUnit, load_roll_call, present_units
+from models.meetings.queries.rollcall import Roll, RollUnit, list_present_units, load_roll_call
 from models.meetings.refusals import (
     MeetingCancelled,
     MeetingEnded,
@@ -516,7 +516,7 @@ def test_presence_is_known_for_every_moment(flat):
         treasury, customs = (meeting.unit(session, name) for name in ("Kho bạc", "Hải quan"))
         names = {treasury: "K", customs: "H"}
         minutes = (-11, -10, 15, 20, 50, 90, 91)
-        attendances = (present_units(session, meeting.id, at(minute)) for minute in minutes)
+        attendances = (list_present_units(session, meeting.id, at(minute)) for minute in minutes)
         return ["".join(sorted(names[unit] for unit in units)) for units in attendances]
 
     assert flat.do(there) == ["", "K", "HK", "H", "HK", "HK", ""]

@@ -4,7 +4,7 @@ from datetime import date
 
 from models.movements import actions as act
 from models.people.access import find_actor
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 
 NAME = "Thi đua cải cách hành chính"
 GOAL = "100% hồ sơ đúng hạn"
@@ -20,7 +20,7 @@ def launched(stage, plan=PLAN, cluster_id=1):
 
     def work(session):
         now = stage.clock()
-        me = find_actor(session, user, local_date(now))
+        me = find_actor(session, user, get_local_date(now))
         return act.launch_movement(session, me, cluster_id, plan, now)
 
     return stage.do(work)

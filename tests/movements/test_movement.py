@@ -30,19 +30,19 @@ from models.movements.refusals import (
 )
 from models.movements.rules import (
     find_current_report_day,
-    next_report,
+    find_next_report_day,
+    list_quarter_ends,
     parse_day,
     parse_days,
     parse_percent,
-    quarter_ends,
 )
 from models.movements.tables import Movement, MovementReport, MovementUnit
 from models.people.access import find_actor
-from models.people.queries.members import member_units
+from models.people.queries.members import list_member_units
 from models.people.refusals import NotYourCluster
 from models.people.tables import Membership, Role
 from models.reminders.duties.movements import list_duties
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import end_of_day, get_local_date
 from models.shared.messaging_tables import Letter, LetterState
 from models.shared.refusals import DateInPast, NothingTyped, TextTooLong
 from models.year.refusals import NotAMember
@@ -76,7 +76,7 @@ def by(stage, phone, verb, *args):
 
     def work(session):
         now = stage.clock()
-        me = find_actor(session, phone.user_id, local_date(now))
+        me = find_actor(session, phone.user_id, get_local_date(now))
         return verb(session, me, *args, now)
 
     return stage.do(work)
@@ -84,7 +84,7 @@ def by(stage, phone, verb, *args):
 
 def unit_id(stage, name):
     def work(session):
-        units = member_units(session, 1, local_date(stage.clock()))
+        units = list_member_units(session, 1, get_local_date(stage.clock()))
         return next(unit.unit_id for unit in units if name in unit.name)
 
     return stage.do(work)
@@ -645,7 +645,7 @@ async def test_two_people_of_a_unit_register_it_once_and_nobody_reports_past_the
 
     def registers(phone, pledge):
         def work(session):
-            me = find_actor(session, phone.user_id, local_date(now))
+            me = find_actor(session, phone.user_id, get_local_date(now))
             act.register_unit(session, me, 1, unit, pledge, now)
 
         return work
@@ -657,12 +657,12 @@ async def test_two_people_of_a_unit_register_it_once_and_nobody_reports_past_the
 
     def ends(session):
         act.end_movement(
-            session, find_actor(session, head.user_id, local_date(now)), 1, "đã hoàn thành", now
+            session, find_actor(session, head.user_id, get_local_date(now)), 1, "đã hoàn thành", now
         )
 
     def reports(session):
         act.report_progress(
-            session, find_actor(session, leader.user_id, local_date(now)), 1, unit, 5, "", now
+            session, find_actor(session, leader.user_id, get_local_date(now)), 1, unit, 5, "", now
         )
 
     assert isinstance(together(stage, ends, reports), MovementOver)
@@ -687,11 +687,11 @@ async def test_two_people_of_a_unit_register_it_once_and_nobody_reports_past_the
     ids=["a year", "a quarter", "a day", "over the year's end"],
 )
 def test_the_proposed_days_are_the_quarters_ends_and_the_last_day(starts, ends, days):
-    assert list(quarter_ends(starts, ends)) == days
+    assert list(list_quarter_ends(starts, ends)) == days
 
 
 def test_five_years_have_no_more_report_days_than_are_taken():
-    days = quarter_ends(date(2026, 1, 1), date(2030, 12, 31))
+    days = list_quarter_ends(date(2026, 1, 1), date(2030, 12, 31))
 
     assert len(days) == 12
     assert days[-1] == date(2030, 12, 31)
@@ -756,12 +756,16 @@ def test_the_report_that_is_wanted_is_the_last_that_has_come_near():
 def test_the_next_report_is_what_is_owed_or_what_comes():
     registered, none = date(2026, 11, 10), frozenset()
 
-    assert next_report(REPORTS, registered, date(2026, 11, 10), none) == REPORTS[0]
-    assert next_report(REPORTS, registered, date(2027, 1, 15), none) == REPORTS[0], "overdue"
-    assert next_report(REPORTS, registered, date(2027, 2, 15), none) == REPORTS[1], "missed"
+    assert find_next_report_day(REPORTS, registered, date(2026, 11, 10), none) == REPORTS[0]
+    assert find_next_report_day(REPORTS, registered, date(2027, 1, 15), none) == REPORTS[0], (
+        "overdue"
+    )
+    assert find_next_report_day(REPORTS, registered, date(2027, 2, 15), none) == REPORTS[1], (
+        "missed"
+    )
     done = frozenset({REPORTS[0]})
-    assert next_report(REPORTS, registered, date(2026, 12, 20), done) == REPORTS[1]
-    assert next_report(REPORTS, registered, ENDS, frozenset(REPORTS)) is None
+    assert find_next_report_day(REPORTS, registered, date(2026, 12, 20), done) == REPORTS[1]
+    assert find_next_report_day(REPORTS, registered, ENDS, frozenset(REPORTS)) is None
 
 
 @pytest.mark.parametrize(("refused", "taken"), [(-1, 0), (101, 100)])

@@ -12,10 +12,10 @@ from models.dossier.queries.dossier_facts import list_differences
 from models.dossier.tables import Dossier
 from models.honours.tables import HonourProposal, HonourState
 from models.meetings.tables import Meeting, MeetingKind
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.people.tables import Cluster, Office, OfficeTerm
 from models.scoring.tables import Period, PeriodCode
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from tests.documents.papers import text_of
 from tests.documents.plain_papers_helpers import find_software_words
 from tests.newcomer.browser import read_text
@@ -141,7 +141,7 @@ async def read_honours(cluster, year):
     assert proposals
     assert all(row.motion_id for row in proposals)
     full = cluster.stage.do(
-        lambda session: unit_names(session, [row.unit_id for row in proposals], cluster.today)
+        lambda session: map_unit_names(session, [row.unit_id for row in proposals], cluster.today)
     )
     honours = {full[row.unit_id][0]: row.vi for row in proposals}
     for user in cluster.users:
@@ -257,7 +257,7 @@ def check_reminders(cluster, year):
         if is_missed and not meetings:
             continue
         assert len(meetings) == 1, f"{name.format(year)} was not held"
-        day = local_date(meetings[0].starts_at)
+        day = get_local_date(meetings[0].starts_at)
         for user in cluster.users:
             earlier = [text for text, read_on in user.messages.items() if read_on < day]
             if not is_missed:

@@ -18,7 +18,7 @@ from models.autopilot.queries.reviews import list_coming_reviews
 from models.meetings.tables import Meeting
 from models.people.tables import Person
 from models.shared.audit import Audit
-from models.shared.dates import ZONE, local_date
+from models.shared.dates import ZONE, get_local_date
 from models.shared.messaging_tables import Alarm, Letter, LetterState
 from tests.admin.clerk import new_secret
 from tests.databases import switch_everything_on
@@ -106,7 +106,7 @@ class Cluster:
 
     @property
     def today(self):
-        return local_date(self.stage.clock())
+        return get_local_date(self.stage.clock())
 
     def count_changes(self):
         return self.stage.do(lambda session: session.exec(select(func.max(Audit.id))).one())
@@ -188,7 +188,7 @@ class Cluster:
         moments = [row.at for row in self.stage.rows(Alarm)] + [row.not_before for row in waiting]
         moments += self.stage.do(self._list_opening_times)
         meetings = [day for day in self._list_meeting_days() if day > self.today]
-        return max(self.today + timedelta(days=1), min([*map(local_date, moments), *meetings]))
+        return max(self.today + timedelta(days=1), min([*map(get_local_date, moments), *meetings]))
 
     def _list_opening_times(self, session):
         openings = (
@@ -234,7 +234,7 @@ class Cluster:
         return has_acted
 
     def _list_meeting_days(self):
-        return [local_date(row.starts_at) for row in self.stage.rows(Meeting) if row.called_at]
+        return [get_local_date(row.starts_at) for row in self.stage.rows(Meeting) if row.called_at]
 
     def _is_meeting(self):
         return self.stage.do(lambda session: session.exec(_RUNNING).first()) is not None

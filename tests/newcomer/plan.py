@@ -4,7 +4,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from random import Random
 
-from models.shared.dates import working_day_from
+from models.shared.dates import find_working_day_from
 from tests.newcomer.mishaps import Mishap, draw_mishaps
 
 UNITS = (
@@ -58,7 +58,7 @@ def draw_plan(seed):
     plan = Plan(
         units,
         joined=(2, len(units), 2, 1)[seed % 4] if has_own_table else 1 + seed % 2,
-        start=working_day_from(date(2026, (seed + 10) % 12 + 1, rng.randint(1, 18))),
+        start=find_working_day_from(date(2026, (seed + 10) % 12 + 1, rng.randint(1, 18))),
         lost_points=tuple(lost_points),
         manner=MANNERS[seed % 3],
         has_own_table=has_own_table,

@@ -3,7 +3,7 @@
 from datetime import date
 
 from models.elections.tables import Handover
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.people.tables import Office, OfficeTerm
 from tests.newcomer.checks import (
     MINUTES,
@@ -23,7 +23,7 @@ def read_offices(cluster):
     """Return the head and the deputy of 2027."""
     terms = [row for row in cluster.stage.rows(OfficeTerm) if row.to_on == date(2027, 12, 31)]
     ids = [row.unit_id for row in terms]
-    names = cluster.stage.do(lambda session: unit_names(session, ids, cluster.today))
+    names = cluster.stage.do(lambda session: map_unit_names(session, ids, cluster.today))
     holders = {row.office: names[row.unit_id][0] for row in terms}
     return holders[Office.HEAD], holders[Office.DEPUTY]
 

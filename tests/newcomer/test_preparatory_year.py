@@ -8,7 +8,7 @@ from zipfile import ZipFile
 
 from handlers.i18n import translator
 from handlers.voting.conference.hall_slides import render_hall_slide
-from models.criteria.queries import current_set, get_cached_table
+from models.criteria.queries import get_cached_table, load_current_criteria
 from models.elections.tables import Handover
 from models.meetings.tables import Meeting, MeetingKind
 from models.people.tables import EmulationYear
@@ -126,7 +126,7 @@ def check_january_minutes(dossier):
 
 def check_new_year(stage):
     def read_table(session):
-        adopted = current_set(session, 1, 2027)
+        adopted = load_current_criteria(session, 1, 2027)
         return get_cached_table(session, adopted.id, adopted.content_hash).table
 
     assert [item.max for item in stage.do(read_table).items] == [80, 20]

@@ -19,7 +19,7 @@ from handlers.routing_tables import on
 from handlers.screen import Screen
 from models.dossier.tables import Dossier
 from models.meetings.tables import Meeting
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.people.tables import Account, Invitation, Mandate, Person, Pin
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period
@@ -290,7 +290,7 @@ class LetterPlay(QuickPlay):
         if chat is None:
             return
         alert = sum_up_letters(turn, [(letter.kind, letter.params)], dict(chat.tells))
-        units = unit_names(session, [*self.leaders], turn.today).values()
+        units = map_unit_names(session, [*self.leaders], turn.today).values()
         self.wordings[name] = Wording(
             chat.text.striptags(),
             write_for_zalo(turn, [letter]) if turn.person and turn.person.everywhere else "",

@@ -34,7 +34,7 @@ from models.people.tables import (
     Role,
 )
 from models.reminders.actions.notifications import GATHERED, enqueue_notifications
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Letter, PendingNotification
 from tests.bot.sending.letters_helpers import owe_all, person_of
 from tests.notifications.notifications_helpers import GATHERED_BY, Ringer, with_bells
@@ -169,7 +169,7 @@ async def test_a_failed_address_works_again_after_a_successful_test(stage):
     assert stage.rows(NotificationAddress)[0].trouble is AddressProblem.GONE
 
     def tried(session):
-        me = access.load_person_as_actor(session, person, local_date(stage.clock()))
+        me = access.load_person_as_actor(session, person, get_local_date(stage.clock()))
         return queue_test_message(session, me, AddressKind.MAIL, stage.clock())
 
     assert stage.do(tried)

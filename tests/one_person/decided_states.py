@@ -15,7 +15,7 @@ from models.people.tables import Cluster
 from models.scoring.actions.period import return_sheet
 from models.scoring.actions.time_limits import end_timer
 from models.scoring.queries.time_limits import Timer
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.actions.conferences.acting_chair import take_chair
 from models.voting.actions.show_of_hands import enter_hand, enter_remaining_hands
 from tests.honours.honour_years import edit_honours, reach_honours
@@ -54,7 +54,7 @@ async def elect_another_unit_in_secret(stage):
 
 async def defeat_her_and_begin_the_new_term(stage):
     await elect_another_unit_in_secret(stage)
-    stage.clock.advance(date(2027, 1, 4) - local_date(stage.clock()))
+    stage.clock.advance(date(2027, 1, 4) - get_local_date(stage.clock()))
 
 
 async def elect_another_unit_by_hands(stage):

@@ -10,7 +10,7 @@ from collections import Counter, defaultdict
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from tests.one_person.decisions import list_forbidden_changes, read_facts
 from tests.one_person.lone_head import MID_TERM, Move, Position
 
@@ -160,7 +160,7 @@ class Explorer:
                 changes = list_forbidden_changes(self._decided, read_facts(self._head))
                 assert not changes, f"the head alone has changed {changes[:5]}"
                 # No job records the term while she waits, and it cannot begin in the past.
-                if self._has_elected and local_date(reached.now) < MID_TERM:
+                if self._has_elected and get_local_date(reached.now) < MID_TERM:
                     assert self._head.find_next_head(reached) == self.next_head, "no term arrives"
         except Exception as error:
             error.add_note("\n".join(f"{x.kind}  {x.label}" for x in (*position.moves, move)))

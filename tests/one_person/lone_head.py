@@ -22,14 +22,14 @@ from handlers.screen import NO_WORDS, Screen
 from handlers.turn import Turn, Upload
 from models.elections.actions.election import record_due_term
 from models.people.access import find_actor
-from models.people.queries.members import member_units
+from models.people.queries.members import list_member_units
 from models.people.tables import Office
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Card
 from models.shared.refusals import Refusal
 from models.voting.actions.counting import close_due
 from models.voting.queries.conferences.conference import list_due_elections
-from models.voting.queries.open_votes import due_motions
+from models.voting.queries.open_votes import list_due_motions
 from models.voting.refusals import ResultProvisional
 from tests.databases import share_statements
 from tests.documents.sample_files import pdf
@@ -149,7 +149,7 @@ class LoneHead:
         try:
             position = self._database.do(partial(self._serve, position=position, event=move.event))
         except Refusal as refusal:
-            refusal.said(translator("vi"))  # wording it may crash too
+            refusal.describe(translator("vi"))  # wording it may crash too
             return None
         if self._connection.total_changes != changes:
             self._pages = self._read_pages()
@@ -161,10 +161,10 @@ class LoneHead:
         now = max(position.now, NEW_YEARS_EVE)
 
         def record(session):
-            for motion_id in list_due_elections(session, local_date(now)):
+            for motion_id in list_due_elections(session, get_local_date(now)):
                 with suppress(ResultProvisional):  # the job, too, goes on to the next election
                     record_due_term(session, motion_id, now)
-            units = member_units(session, 1, MID_TERM)
+            units = list_member_units(session, 1, MID_TERM)
             return [unit.unit_id for unit in units if Office.HEAD in unit.offices]
 
         heads = self._database.do(record)
@@ -175,7 +175,7 @@ class LoneHead:
     def _serve(self, session, position, event):
         now, shown = position.now, position.screen
         if event is None:
-            for motion_id in due_motions(session, now, now):
+            for motion_id in list_due_motions(session, now, now):
                 close_due(session, self._keys, motion_id, now)
         person = self._find_actor(session, now)
         card = Card(
@@ -207,7 +207,7 @@ class LoneHead:
         return replace(position, screen=screen, drafts=card.drafts)
 
     def _find_actor(self, session, now):
-        return find_actor(session, self._user_id, local_date(now))
+        return find_actor(session, self._user_id, get_local_date(now))
 
     def _read_pages(self):
         """Copy the database. Positions share equal pages, so that thousands fit into memory."""

@@ -24,7 +24,7 @@ from models.admin.tables import AdminRole
 from models.people import access
 from models.people.rules.beginning import FirstStep
 from models.people.tables import Cluster
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Card
 from models.shared.years import YearKind
 from models.voting.actions.show_of_hands import TELL_AFTER
@@ -129,7 +129,7 @@ class OnePerson(RuleBasedStateMachine):
                 self.real[unit] = phone
 
     def find_actor(self, phone):
-        today = local_date(self.stage.clock())
+        today = get_local_date(self.stage.clock())
         return self.stage.do(lambda session: access.find_actor(session, phone.user_id, today))
 
     def list_seats(self, phone):

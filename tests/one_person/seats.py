@@ -13,7 +13,7 @@ from models.people.actions.signing_in.invitation_codes import CODE_LETTERS, hash
 from models.people.queries.members import find_mandate_cluster_and_unit, list_representatives
 from models.people.rules.pin import MOST_TRIES, hash_pin
 from models.people.tables import Account, Device, Invitation
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Letter, LetterState
 from tests.admin.clerk import CODE
 from tests.one_person.machine import DEPUTY, HEAD, MEMBER, SECRETARY, OnePerson, read_offers
@@ -156,7 +156,7 @@ class SeatRules(OnePerson):
         self._answer(data)
 
     def _name_seat(self, mandate_id):
-        today = local_date(self.stage.clock())
+        today = get_local_date(self.stage.clock())
         _, unit = self.stage.do(
             lambda session: find_mandate_cluster_and_unit(session, mandate_id, today)
         )
@@ -189,7 +189,7 @@ class SeatRules(OnePerson):
     # -- what must hold -----------------------------------------------------------------------
 
     def _read_positions(self, session):
-        people = list_representatives(session, self.cluster_id, local_date(self.stage.clock()))
+        people = list_representatives(session, self.cluster_id, get_local_date(self.stage.clock()))
         owners = select(Account.person_id).join(Device, Device.user_id == Account.user_id)
         browsers = Counter(session.exec(owners))
         positions = {}

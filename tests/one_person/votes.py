@@ -7,11 +7,11 @@ from hypothesis.stateful import initialize
 
 from models.meetings.tables import Meeting, Presence
 from models.people import access
-from models.people.access import Right, may
+from models.people.access import Right, holds_right
 from models.people.actions.mandates import add_speaker
 from models.people.queries.members import list_representatives
 from models.people.tables import Role
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Card, Letter, LetterState
 from models.voting.rules.motion import Method, VotingForm, choose_method, read_options, read_terms
 from models.voting.rules.paper_count_and_lots import list_count_lines
@@ -83,7 +83,7 @@ class VoteRules(SeatRules, metaclass=_AbstractMachine):
         now = self.stage.clock()
 
         def name_officer(session):
-            today = local_date(now)
+            today = get_local_date(now)
             people = list_representatives(session, self.cluster_id, today)
             leaders = {x.name.removeprefix("Lãnh đạo "): x for x in people}
             self.unit_ids = {unit: leaders[unit].unit_id for unit in UNITS}
@@ -107,7 +107,7 @@ class VoteRules(SeatRules, metaclass=_AbstractMachine):
 
     def find_chair(self):
         for phone in (*self.browsers, *self.real.values()):
-            if (actor := self.find_actor(phone)) and may(actor, self.cluster_id, Right.RUN):
+            if (actor := self.find_actor(phone)) and holds_right(actor, self.cluster_id, Right.RUN):
                 return phone
         return None
 
@@ -369,7 +369,7 @@ class VoteRules(SeatRules, metaclass=_AbstractMachine):
 
     def a_leader_joins(self):
         """The real leader of a unit that is still as the cluster began joins, by the operator."""
-        today = local_date(self.stage.clock())
+        today = get_local_date(self.stage.clock())
         people = self.stage.do(
             lambda session: list_representatives(session, self.cluster_id, today)
         )

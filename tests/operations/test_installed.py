@@ -159,7 +159,7 @@ async def read_until(process, pattern):
 async def test_one_command_and_a_browser_lead_to_the_first_sheet(installed, tmp_path):
     today = system_clock().date()
     first = propose_beginning(YearKind.CALENDAR, FirstStep.REVIEW, today)
-    _, last_day = YearKind.CALENDAR.closing_season(first.year)
+    _, last_day = YearKind.CALENDAR.get_closing_season(first.year)
     conference = today + timedelta(days=45)
     if conference > last_day:  # too late for last year's review: the mid-year one comes next
         first = propose_beginning(YearKind.CALENDAR, FirstStep.START, today)

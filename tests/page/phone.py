@@ -17,7 +17,7 @@ from bot.page.channel import CARD
 from bot.page.signing_in.visitor_cookies import name_plain_http_cookie
 from models.people.actions.signing_in import devices
 from models.shared.messaging_tables import Card
-from models.shared.topic_versions import chat_topic, count_changes
+from models.shared.topic_versions import count_changes, make_chat_topic
 from tests.page.reading import assert_shows, chat_text, hidden_fields, record_views
 from tests.phone import Phone
 
@@ -180,7 +180,9 @@ class PagePhone(Phone):
     def _count_drawings(self, session):
         card = session.get(Card, self.user_id)
         undrawn = [card.topic] if card and card.screen.get("outdated") else []
-        return card and card.wanted, count_changes(session, [chat_topic(self.user_id), *undrawn])
+        return card and card.wanted, count_changes(
+            session, [make_chat_topic(self.user_id), *undrawn]
+        )
 
     async def _read(self, answer):
         self.tree = fromstring(answer.text)

@@ -6,7 +6,7 @@ from models.people.actions import mandates
 from models.people.actions.consent import ask_consent
 from models.people.refusals import ConsentNeeded
 from models.people.tables import Account, ConsentRequest, Mandate, Person
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Card
 
 
@@ -30,7 +30,7 @@ def do_with_consent(stage, work):
 def actor(phone):
     stage = phone.stage
     return stage.do(
-        lambda session: access.find_actor(session, phone.user_id, local_date(stage.clock()))
+        lambda session: access.find_actor(session, phone.user_id, get_local_date(stage.clock()))
     )
 
 

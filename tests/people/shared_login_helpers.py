@@ -3,7 +3,7 @@
 from models.people import access
 from models.people.actions import mandates, person_moves
 from models.people.tables import Mandate, Role
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from tests.databases import CLUSTER
 
 UNIT, HER, HIM = "Kho bạc", "Phạm Anh Toàn", "Võ Văn Dũng"
@@ -18,8 +18,8 @@ def hand_on(stage, by, seat):
 
     def work(session):
         now = stage.clock()
-        me = access.load_actor(session, by, local_date(now))
-        new = person_moves.name_successor(session, me, seat, HIM, now, local_date(now))
+        me = access.load_actor(session, by, get_local_date(now))
+        new = person_moves.name_successor(session, me, seat, HIM, now, get_local_date(now))
         return mandates.create_invitation(session, me, new, now, stage.rng)
 
     return stage.do(work)

@@ -4,10 +4,10 @@ import re
 
 import pytest
 
-from models.people.queries.members import joined_people, list_representatives
+from models.people.queries.members import list_joined_people, list_representatives
 from models.people.tables import PAGE_NUMBERS, Account, Device, WrongCode
 from models.reminders.queries import load_snapshots
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Letter, LetterState
 from models.voting.queries.motion import list_electorate
 from models.voting.tables import ReviewSession
@@ -54,7 +54,7 @@ async def test_a_person_who_has_two_accounts_counts_once(either_stage, both):
                 for speaker in list_representatives(session, cluster_id, now.date())
             ]
         }
-        people["told"] = joined_people(session, cluster_id, local_date(now))
+        people["told"] = list_joined_people(session, cluster_id, get_local_date(now))
         people["reminded"] = [
             recipient.person_id
             for recipient in load_snapshots(session, [cluster_id], now)[cluster_id].people

@@ -6,7 +6,7 @@ import pytest
 from sqlmodel import delete
 
 from bot.playground.telegram.user_actions import set_blocked
-from models.people.actions.questions_to_head import ask_head, reply_to
+from models.people.actions.questions_to_head import ask_head, reply_to_inquiry
 from models.people.queries.lost_people import is_head_lost, list_lost_people
 from models.people.refusals import NotForYou
 from models.people.tables import (
@@ -19,7 +19,7 @@ from models.people.tables import (
     NotificationAddress,
     Role,
 )
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from tests.autopilot.calendar_helpers import count_texts
 from tests.people.consents import actor, sees
 from tests.people.seats_helpers import DEPUTY, gather, list_readers, press
@@ -117,7 +117,7 @@ async def test_the_deputy_answers_a_question_in_the_heads_place_and_reads_no_oth
     assert not sees(people.deputy, "hỏi riêng")
     deputy = actor(people.deputy)
     with pytest.raises(NotForYou):
-        stage.do(lambda session: reply_to(session, deputy, 1, "Đồng ý", stage.clock()))
+        stage.do(lambda session: reply_to_inquiry(session, deputy, 1, "Đồng ý", stage.clock()))
 
     await press(people.deputy, "ask.inquiry:2")
     await people.deputy.send("Ở hội trường tỉnh")
@@ -134,7 +134,7 @@ async def test_a_question_waits_for_the_head_if_the_deputy_has_nobody_else(stage
     await head.wire.aclose()  # she signs out of her only browser
     stage.page_phones.remove(head)
     stage.do(lambda session: session.execute(delete(Device)))
-    assert stage.do(lambda session: is_head_lost(session, 1, local_date(stage.clock())))
+    assert stage.do(lambda session: is_head_lost(session, 1, get_local_date(stage.clock())))
 
     await press(asker, "ask.head:1")
     await asker.send("Hội nghị họp ở đâu vậy?")
@@ -178,7 +178,7 @@ async def test_somebody_is_lost_only_if_no_way_leads_to_her(either_stage):
         if idle_days is not None:
             at = now - timedelta(days=idle_days)
             session.add(Device(token_hash="0" * 64, user_id=PAGE_NUMBERS, made_at=at, seen_at=at))
-        lost = list_lost_people(session, 1, local_date(now))
+        lost = list_lost_people(session, 1, get_local_date(now))
         trial.rollback()
         return person_id in lost
 

@@ -10,7 +10,7 @@ from models.people.refusals import NotYourCluster, SameUnit, StillSpeaks
 from models.people.tables import Account, Mandate, Person, Role, Unit
 from models.personal_data import erase_person
 from models.pledges.tables import Registration
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from tests.people.consents import confirm_latest, do_with_consent
 from tests.people.people_helpers import code_in, to_unit
 from tests.voting.sessions import SessionDriver
@@ -140,7 +140,7 @@ def test_only_a_members_person_moves_and_only_to_another_member(flat, role, goal
 
     def work(session):
         me = sitting.actor(session, sitting.head)
-        move_person(session, me, mandate.id, unit_id, now, local_date(now))
+        move_person(session, me, mandate.id, unit_id, now, get_local_date(now))
 
     with pytest.raises(refusal) if refusal else nullcontext():
         do_with_consent(flat, work)

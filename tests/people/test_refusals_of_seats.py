@@ -279,10 +279,15 @@ def test_a_question_keeps_its_first_reply(flat, seats):
     asker, head = seats.find_actor(HOLDER), seats.find_actor(THIRD)
     inquiry_id = seats.run(questions_to_head.ask_head, asker, seats.cluster_id, "Họp ở đâu?")
     for _ in range(2):
-        seats.run(questions_to_head.reply_to, head, inquiry_id, "Hội trường A")
+        seats.run(questions_to_head.reply_to_inquiry, head, inquiry_id, "Hội trường A")
 
     seats.refuse(
-        AlreadyReplied, seats.run, questions_to_head.reply_to, head, inquiry_id, "Hội trường B"
+        AlreadyReplied,
+        seats.run,
+        questions_to_head.reply_to_inquiry,
+        head,
+        inquiry_id,
+        "Hội trường B",
     )
 
     assert [row.reply for row in flat.rows(Inquiry)] == ["Hội trường A"]

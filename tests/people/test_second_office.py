@@ -5,7 +5,7 @@ import pytest
 from models.people.queries.consent import list_second_offices
 from models.scoring.actions.score_table.correcting import ask_correction
 from models.scoring.tables import Reopening
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from tests.people.consents import actor
 from tests.scoring.way import PeriodDriver
 from tests.voting.corrections.repair_helpers import DEPUTY
@@ -17,7 +17,7 @@ async def test_any_unit_is_a_second_office_until_one_with_an_office_has_joined(
 ):
     (seat,) = actor(await stage.head()).seats
     await stage.joins(joined)
-    args = (seat.cluster_id, {seat.unit_id}, local_date(stage.clock()))
+    args = (seat.cluster_id, {seat.unit_id}, get_local_date(stage.clock()))
 
     units = stage.do(lambda session: list_second_offices(session, *args, gaining=()))
 

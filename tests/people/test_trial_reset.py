@@ -13,7 +13,7 @@ from models.criteria.tables import CriteriaSet, SetState
 from models.dossier.actions.dossier import record_sent
 from models.people.actions.consent import ask_consent
 from models.people.actions.person_names import correct_name
-from models.people.queries.members import member_units
+from models.people.queries.members import list_member_units
 from models.people.refusals import ConsentNeeded, NotForYou, NotYourCluster, NotYoursToConfirm
 from models.people.tables import Cluster, ConsentRequest, Office
 from models.record.tables import RecordEntry
@@ -155,7 +155,7 @@ def test_the_head_that_a_trial_elected_does_not_take_office(flat):
     elections.records(elections.elected(MotionKind.HEAD, "Hải quan"))
     do_with_consent(flat, restart(units))
     cluster_id = flat.rows(Cluster, code=NEXT)[0].id
-    members = flat.do(lambda session: member_units(session, cluster_id, date(2027, 2, 1)))
+    members = flat.do(lambda session: list_member_units(session, cluster_id, date(2027, 2, 1)))
 
     assert ["Cục Thuế" in x.name for x in members if Office.HEAD in x.offices] == [True]
 

@@ -6,7 +6,7 @@ from itertools import permutations
 import pytest
 
 from models.admin.queries.results import list_results
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.people.refusals import NotASpelling, NotForYou, NotYourCluster, UnitIsShared
 from models.people.rules.unit_spelling import find_lookalike, replace_name, respell_short_name
 from models.people.tables import Membership, UnitChange
@@ -27,7 +27,7 @@ def respell(units, unit_id, typed, by=None):
 
 
 def read_names(units, unit_id, day=date(2020, 1, 1)):
-    return units.stage.do(lambda session: unit_names(session, [unit_id], day))[unit_id]
+    return units.stage.do(lambda session: map_unit_names(session, [unit_id], day))[unit_id]
 
 
 @pytest.mark.parametrize(

@@ -23,7 +23,7 @@ from models.people.rules.roster_check import check_roster
 from models.people.rules.unit_change import read_effective_day
 from models.people.tables import Cluster, ConsentRequest, Membership, Office, Role, Unit, UnitChange
 from models.pledges.actions.agreement import record_paper_signature
-from models.pledges.queries.agreement import agreement_for
+from models.pledges.queries.agreement import load_agreement
 from models.pledges.tables import Agreement
 from models.scoring.tables import Sheet
 from models.shared.audit import Audit
@@ -258,7 +258,7 @@ async def test_the_agreement_is_complete_without_a_dissolved_unit_and_keeps_sign
     stage.clock.advance(timedelta(days=1))
     units.change(RENAME, "Dự trữ", name=NEW)
     units.change(END, "Hải quan")
-    agreement = units.does(lambda s, head: agreement_for(s, head, 1, units.today))
+    agreement = units.does(lambda s, head: load_agreement(s, head, 1, units.today))
 
     assert units.state(YearStep.SIGNING).done
     assert "Dự trữ" in agreement.unit(units.find("Dự trữ")).name

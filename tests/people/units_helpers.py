@@ -3,12 +3,12 @@
 from datetime import timedelta
 
 from bot.files.import_export import import_cluster
-from models.people.queries.members import member_units
+from models.people.queries.members import list_member_units
 from models.people.queries.roster import build_roster
 from models.people.rules.unit_change import ChangeKind, UnitRequest
 from models.people.tables import Cluster, UnitChange
 from models.reminders.queries import list_all_duties
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.actions.units.membership import change_units, undo_change
 from tests.people.consents import do_with_consent
 from tests.year.calendar_helpers import Year
@@ -25,10 +25,10 @@ class Units(Year):
 
     @property
     def today(self):
-        return local_date(self.stage.clock())
+        return get_local_date(self.stage.clock())
 
     def list_members(self):
-        return self.stage.do(lambda s: member_units(s, self.cluster_id, self.today))
+        return self.stage.do(lambda s: list_member_units(s, self.cluster_id, self.today))
 
     def find(self, name):
         return next(unit_id for full, unit_id in self.ids.items() if name in full)

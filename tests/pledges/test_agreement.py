@@ -6,13 +6,13 @@ import pytest
 from sqlmodel import select
 
 from handlers.pledges.agreement_view import format_agreement_clause
-from models.people.queries.members import member_units
+from models.people.queries.members import list_member_units
 from models.people.tables import Membership, Role
 from models.pledges.refusals import TooManyContents
 from models.pledges.rules.agreement import CONTENTS_AT_MOST, AgreementItem, read_contents
 from models.pledges.tables import Agreement, AgreementWord
 from models.reminders.duties import agreements
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import end_of_day, get_local_date
 from models.shared.messaging_tables import Letter
 from models.shared.refusals import NothingTyped
 from tests.databases import OTHER_CLUSTER
@@ -211,7 +211,7 @@ def belongs(stage, name, **days):
     cluster_id = cluster_in(stage)
 
     def work(session):
-        units = member_units(session, cluster_id, local_date(stage.clock()))
+        units = list_member_units(session, cluster_id, get_local_date(stage.clock()))
         unit_id = next(unit.unit_id for unit in units if name in unit.name)
         place = {"cluster_id": cluster_id, "unit_id": unit_id}
         row = session.exec(select(Membership).filter_by(**place)).one()

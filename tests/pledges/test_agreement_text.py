@@ -6,10 +6,10 @@ import pytest
 
 from handlers.pledges.agreement_text import parse_agreement_file
 from models.pledges.actions.agreement import record_paper_signature
-from models.pledges.rules.agreement import as_contents, read_contents
+from models.pledges.rules.agreement import deserialize_contents, read_contents
 from models.pledges.tables import Agreement
 from models.shared.messaging_tables import Card
-from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar import load_year_calendar
 from models.year.rules.steps import YearStep
 from tests.documents.office_files import make_docx, paragraph
 from tests.documents.sample_files import picture
@@ -50,7 +50,7 @@ async def test_our_own_word_file_reads_back(stage):
     head = await put_up(stage)
     await head.tap("Word")
     read = read_contents("\n".join(parse_agreement_file(head.files[-1][1]).lines))
-    assert read == as_contents(stage.rows(Agreement)[0].contents)
+    assert read == deserialize_contents(stage.rows(Agreement)[0].contents)
 
 
 @pytest.mark.parametrize("seed", range(10))
@@ -118,4 +118,6 @@ async def test_signing_before_the_calendar_is_issued_completes_its_step(stage):
     year = (sitting.cluster_id, 2026)
     sitting.by(record_paper_signature, stage.rows(Agreement)[0].id, 0, "a" * 64, "trang-ky.pdf")
     sitting.by(store_issued_calendar, *year)
-    assert stage.do(lambda s: year_calendar(s, *year, stage.clock())).state(YearStep.SIGNING).done
+    assert (
+        stage.do(lambda s: load_year_calendar(s, *year, stage.clock())).state(YearStep.SIGNING).done
+    )

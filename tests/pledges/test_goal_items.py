@@ -16,9 +16,9 @@ from models.pledges.rules.goal_items import (
     COMMENDED,
     PRACTICES,
     asks_practices,
+    format_practice_answer,
+    format_result_answer,
     guess_practice_source,
-    practice_answer,
-    result_answer,
     share_answer,
 )
 from models.pledges.tables import GoalItem
@@ -59,7 +59,7 @@ def item(unit, target=None):
 def test_a_result_is_typed_as_the_item_asks_for_it(unit, target, assigned, typed):
     trees = AgreementItem("Trồng cây", "cây", "500")
     given = assigned and Decimal(assigned)
-    answer = result_answer(item(unit, target), given, trees, Decimal(480), Decimal(500))
+    answer = format_result_answer(item(unit, target), given, trees, Decimal(480), Decimal(500))
 
     assert answer == typed
     if answer is not None:
@@ -69,7 +69,9 @@ def test_a_result_is_typed_as_the_item_asks_for_it(unit, target, assigned, typed
 def test_a_plan_in_per_cent_stays_what_the_result_is_measured_by():
     budget = AgreementItem("Thu ngân sách", "% dự toán", "105")
 
-    assert result_answer(item("%", "100"), None, budget, Decimal(96), Decimal(105)) == "96/105"
+    assert (
+        format_result_answer(item("%", "100"), None, budget, Decimal(96), Decimal(105)) == "96/105"
+    )
     assert share_answer(item("%", "100"), None, 8, 9) == "88.89"
 
 
@@ -162,13 +164,15 @@ def test_items_that_ask_for_good_practices(name, kind, likely, typed):
 
     assert asks_practices(practice_item)
     assert guess_practice_source(practice_item) == likely
-    assert practice_answer(practice_item, None, 2) == typed
+    assert format_practice_answer(practice_item, None, 2) == typed
 
 
 def test_other_items_are_no_matter_of_good_practices():
     assert not asks_practices(asking("Phong trào thi đua do tỉnh phát động"))
     assert not asks_practices(asking("Vi phạm mô hình quản lý", RuleKind.DEDUCTION))
-    assert practice_answer(asking("Mô hình điểm", RuleKind.PROPORTIONAL), Decimal(3), 2) == "2"
+    assert (
+        format_practice_answer(asking("Mô hình điểm", RuleKind.PROPORTIONAL), Decimal(3), 2) == "2"
+    )
 
 
 async def test_a_unit_takes_over_its_good_practices_with_names_and_pictures(stage):

@@ -8,7 +8,7 @@ from handlers.i18n import translator
 from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import Membership, Role, Unit
 from models.pledges.refusals import TooManyTargets
-from models.pledges.rules.registration import TARGETS_AT_MOST, read_targets, with_titles
+from models.pledges.rules.registration import TARGETS_AT_MOST, append_titles, read_targets
 from models.pledges.tables import Registration
 from models.shared.dates import end_of_day
 from models.shared.messaging_tables import Letter
@@ -35,7 +35,7 @@ async def february(stage):
 
 
 def test_titles_and_targets_as_they_are_typed():
-    assert with_titles(("Bằng khen",), "- cờ thi đua của tỉnh.\nbằng khen") == (
+    assert append_titles(("Bằng khen",), "- cờ thi đua của tỉnh.\nbằng khen") == (
         "Bằng khen",
         "Cờ thi đua của tỉnh",
     )
@@ -239,4 +239,4 @@ async def test_others_neither_read_nor_type_it(stage):
         await phone.tap_data(f"registration.{name}:{year.at(row.unit_id)}")
 
         assert "Nông dân" not in phone.card
-        assert refusal().said(translator("vi")) in phone.toast
+        assert refusal().describe(translator("vi")) in phone.toast

@@ -9,7 +9,7 @@ from handlers.documents.paper.letterhead import Letterhead
 from handlers.documents.paper_content import render_docx
 from handlers.dossier.cluster_report import build_cluster_report_paper
 from handlers.reports.report_view import format_goal_results
-from models.dossier.queries.cluster_report import cluster_report
+from models.dossier.queries.cluster_report import load_cluster_report
 from models.pledges.actions.agreement import publish_agreement
 from models.pledges.actions.goal import attach_progress_file, report_progress, set_target_reached
 from models.pledges.queries.goal import count_unreported_targets, load_goals
@@ -19,7 +19,7 @@ from models.pledges.rules.goal import make_target_key
 from models.pledges.tables import GoalItem, GoalReport
 from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.tables import EvidenceKind, PeriodCode
-from models.year.queries.half_years import Half
+from models.year.queries.half_years import HalfYear
 from tests.autopilot.calendar_helpers import set_conference
 from tests.documents.dossier.cluster_report_helpers import read
 from tests.documents.papers import VI
@@ -57,7 +57,7 @@ class Target:
         self.stage.do(work)
 
     def read_counts(self, code=PeriodCode.YEAR_END):
-        report = self.people.by(cluster_report, Half(1, 2026, code))
+        report = self.people.by(load_cluster_report, HalfYear(1, 2026, code))
         paper = build_cluster_report_paper(
             report, Letterhead("Cụm 10"), None, None, VI, mid_year=None, own=None
         )

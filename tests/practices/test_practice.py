@@ -8,7 +8,7 @@ from models.people.tables import Role
 from models.practices.actions import withdraw_practice
 from models.practices.refusals import UnitsShare
 from models.practices.tables import Practice, PracticeFollower
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Letter
 from tests.databases import OTHER_CLUSTER
 from tests.documents.papers import text_of
@@ -87,7 +87,7 @@ async def test_in_january_it_counts_for_last_year_only_during_its_scoring(
 ):
     if still_scoring:
         stage.open_period()
-    stage.clock.advance(date(2027, 1, 8) - local_date(stage.clock()))
+    stage.clock.advance(date(2027, 1, 8) - get_local_date(stage.clock()))
     unit = await tells(stage)
     await unit.tap("Chia sẻ với các đơn vị")
 

@@ -4,7 +4,7 @@ import json
 from datetime import UTC, datetime, timedelta
 from random import Random
 
-from models.record.rules import FIRST, FORMAT, hash_entry, hash_value, to_canonical_json
+from models.record.rules import FIRST, FORMAT, hash_entry, hash_value, serialize_canonically
 from models.voting.rules.motion import (
     Method,
     MotionTerms,
@@ -49,7 +49,7 @@ class Chain:
             "by": {"offices": ["head"], "unit": by} if by else None,
             "facts": facts,
         } | others
-        body = to_canonical_json(content)
+        body = serialize_canonically(content)
         self.entries.append({"body": body, "hash": hash_entry(self.head, body)})
         return self
 
@@ -100,7 +100,7 @@ def units(count):
 def terms(**changed):
     """Terms that let everything be counted, unless changed."""
     usual = {"quorum": [0, 1]}
-    return MotionTerms(thresholds=()).stored() | usual | changed
+    return MotionTerms(thresholds=()).serialize() | usual | changed
 
 
 def share(op, num, den, base="valid"):
@@ -133,7 +133,7 @@ def manifest_of(seal, at, *, keys=("A", "B", "C"), electors=8, method="choose", 
         ],
         "roll": roll,
         "voters_hash": hash_value([[unit, 1] for unit in units(electors)]),
-        "terms": terms or MotionTerms(thresholds=()).stored() | {"quorum": [0, 1]},
+        "terms": terms or MotionTerms(thresholds=()).serialize() | {"quorum": [0, 1]},
         "opened_at": at.isoformat(),
         "closes_at": (at + timedelta(minutes=1)).isoformat(),
         "public_key": "ab" * 32 if form == "secret" else "",
@@ -210,7 +210,7 @@ def random_vote(chain):
         electors=entitled,
         method=asked["method"],
         form=form,
-        terms=terms_of(asked).stored() | {"quorum": [0, 1]},
+        terms=terms_of(asked).serialize() | {"quorum": [0, 1]},
     )
     present = rng.randint(len(asked["ballots"]), entitled)
     return chain.close(manifest, asked["ballots"], present)

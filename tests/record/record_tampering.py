@@ -13,7 +13,7 @@ from collections import Counter
 from random import Random
 
 from bot.verify import BrokenError, UnreadableError, report, verify
-from models.record.rules import FIRST, hash_entry, to_canonical_json
+from models.record.rules import FIRST, hash_entry, serialize_canonically
 from tests.record.record_samples import as_bytes, rich
 
 SOURCES = 5
@@ -124,7 +124,7 @@ class Tampering:
         chosen = self.rng.choice(entries)
         content = json.loads(chosen["body"])
         self._change(content)
-        chosen["body"] = to_canonical_json(content)
+        chosen["body"] = serialize_canonically(content)
         return self._export(number, entries, rehash=True)
 
     def renumber(self, number):
@@ -132,7 +132,7 @@ class Tampering:
         entries = self._entries(number)
         del entries[self.rng.randrange(len(entries))]
         for seq, entry in enumerate(entries, 1):
-            entry["body"] = to_canonical_json(json.loads(entry["body"]) | {"seq": seq})
+            entry["body"] = serialize_canonically(json.loads(entry["body"]) | {"seq": seq})
         return self._export(number, entries, rehash=True)
 
     def other_head(self, number):

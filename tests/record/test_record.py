@@ -15,7 +15,7 @@ from models.people.access import load_person_as_actor
 from models.people.outbox import enqueue_group_letter
 from models.people.tables import Person
 from models.record.actions import append_entry
-from models.record.rules import FIRST, to_canonical_json
+from models.record.rules import FIRST, serialize_canonically
 from models.record.tables import RecordEntry
 from models.scoring.actions import stage_changes as stage_act
 from models.shared.dates import end_of_working_day
@@ -131,7 +131,7 @@ async def test_an_export_is_one_document_with_its_head(stage):
     assert sorted(content) == ["cluster", "entries", "exported_at", "format", "head", "year"]
     assert content["head"] == content["entries"][-1]["hash"]
     assert all(
-        to_canonical_json(json.loads(entry["body"])) == entry["body"]
+        serialize_canonically(json.loads(entry["body"])) == entry["body"]
         for entry in content["entries"]
     )
 

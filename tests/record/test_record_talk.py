@@ -37,7 +37,7 @@ def a_vote(stage, seal="ab" * 16):
         session.add(
             Motion(
                 session_id=agenda.id, cluster_id=cluster.id, place=1, kind=MotionKind.HONOUR,
-                form=VotingForm.SECRET, title=TITLE, terms=MotionTerms(thresholds=()).stored(),
+                form=VotingForm.SECRET, title=TITLE, terms=MotionTerms(thresholds=()).serialize(),
                 state=MotionState.OPEN, made_by=person, seal=seal,
             )
         )  # fmt: skip
@@ -179,14 +179,14 @@ async def test_the_record_reads_in_english_too(stage):
 def test_every_kind_has_its_words():
     from handlers.i18n import translator
     from handlers.record.record_view import describe_milestone
-    from models.voting.queries.record import RecordEntryView
+    from models.voting.queries.record import RecordEntryDetails
     from tests.stage import MONDAY
 
     t, plain = translator("vi"), "Mục nhật ký"
     for kind in (*verify.KINDS, "honour-decided", "handover"):
         assert (
             describe_milestone(
-                RecordEntryView(
+                RecordEntryDetails(
                     1, kind, MONDAY, "0" * 64, title="", number=0, state="", absent_until=None
                 ),
                 t,
@@ -195,7 +195,7 @@ def test_every_kind_has_its_words():
         )
     assert (
         describe_milestone(
-            RecordEntryView(
+            RecordEntryDetails(
                 1, "other", MONDAY, "0" * 64, title="", number=0, state="", absent_until=None
             ),
             t,

@@ -11,7 +11,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from bot import verify
-from models.record.rules import hash_value, to_canonical_json
+from models.record.rules import hash_value, serialize_canonically
 from tests.record.record_samples import (
     BEGIN,
     CLUSTER,
@@ -80,7 +80,7 @@ def test_the_fingerprint_of_an_envelope_is_found_in_its_vote():
 ENTRY = {"seq": 1, "cluster": CLUSTER, "year": 2026, "kind": "paper", "by": None,
          "at": "2026-11-09T01:30:00+00:00",
          "facts": {"number": 1, "code": "BB", "subject": "session:1"}}  # fmt: skip
-BODY = to_canonical_json(ENTRY)
+BODY = serialize_canonically(ENTRY)
 
 
 def test_the_body_that_the_others_are_spoilt_from_is_good():
@@ -824,7 +824,7 @@ MARKED = st.text('aen\n"\\<\u0301\u0323\u0338\u00e1\u1eb9\u1ea1', max_size=6)
 @settings(deadline=None)
 @given(st.dictionaries(MARKED, MARKED | st.lists(MARKED, max_size=2), max_size=3))
 def test_it_writes_every_value_as_the_product_does(value):
-    assert verify.canonical(value) == to_canonical_json(value)
+    assert verify.canonical(value) == serialize_canonically(value)
 
 
 @settings(max_examples=150, deadline=None)

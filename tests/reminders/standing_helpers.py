@@ -2,7 +2,7 @@
 
 from datetime import datetime
 
-from models.shared.dates import ZONE, to_local_time
+from models.shared.dates import ZONE, convert_to_local
 from models.shared.messaging_tables import Letter, LetterState
 
 
@@ -18,7 +18,7 @@ async def live_until(stage, moment):
 
 def list_due(stage, kind="units-reminder"):
     letters = stage.rows(Letter, kind=kind, state=LetterState.WAITING)
-    return [f"{to_local_time(letter.not_before):%d/%m %H:%M}" for letter in letters]
+    return [f"{convert_to_local(letter.not_before):%d/%m %H:%M}" for letter in letters]
 
 
 async def schedule(head, text):

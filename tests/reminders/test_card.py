@@ -16,7 +16,7 @@ from models.reminders.rules.timing import Frequency, Rhythm
 from models.reminders.tables import ReminderHold, ScheduleSetting
 from models.scoring.tables import PeriodCode
 from models.shared.duties import DutyKind
-from models.year.rules.steps import at_hour
+from models.year.rules.steps import make_moment_at_hour
 from tests.autopilot.calendar_helpers import (
     call_conference,
     call_off,
@@ -46,7 +46,7 @@ async def head(stage):
 
 def schedule_for_units(stage, whom, text, day, timing=None):
     now = stage.clock()
-    at = timing.find_next(now) if timing else at_hour(day)
+    at = timing.find_next(now) if timing else make_moment_at_hour(day)
     Year(stage).does(lambda s, me: schedule_units_reminder(s, me, whom, text, at, now, timing))
 
 
@@ -73,7 +73,7 @@ async def test_it_shows_the_reminders_of_a_period_that_will_open_by_itself(head)
 
 async def test_a_review_without_a_date_says_so_and_offers_to_set_it(stage):
     head = await stage.head()
-    stage.clock.advance(at_hour(date(2027, 4, 5)) - stage.clock())
+    stage.clock.advance(make_moment_at_hour(date(2027, 4, 5)) - stage.clock())
     await head.send("/lichnhac")
 
     assert "Chưa chọn ngày nên bot chưa nhắc nộp bảng · Ngày 18/10 bot sẽ hỏi" in head.card
@@ -220,7 +220,7 @@ def test_a_request_with_a_condition_is_no_such_question(text):
 @pytest.fixture
 async def new_head(stage):
     """It is Monday 4 January 2027, and neither review of that year has a date."""
-    stage.clock.advance(at_hour(date(2027, 1, 4)) - stage.clock())
+    stage.clock.advance(make_moment_at_hour(date(2027, 1, 4)) - stage.clock())
     head = await stage.head()
     change_cluster(stage, features="")
     await presses(head, "beginning.set:1:calendar-2027-start")
@@ -280,7 +280,7 @@ async def test_the_calendar_reads_the_day_of_that_review_alike(new_head):
 async def test_an_overdue_year_end_keeps_its_year(stage):
     head = await stage.head()
     stage.open_period()
-    stage.clock.advance(at_hour(date(2027, 1, 20)) - stage.clock())
+    stage.clock.advance(make_moment_at_hour(date(2027, 1, 20)) - stage.clock())
     for text in ("/settings", "chọn ngày tổng kết", "26/2"):
         await head.send(text)
 
@@ -369,7 +369,7 @@ async def test_with_sixty_units_and_ten_reminders_it_is_one_message_in_zalo(stag
     chat = await (await start(stage)).join("Cục Thuế")
     stage.do(lambda session: add_units(session, 52))
     units = tuple(row.unit_id for row in stage.rows(Membership, cluster_id=1))
-    stage.clock.advance(at_hour(date(2027, 1, 4)) - stage.clock())
+    stage.clock.advance(make_moment_at_hour(date(2027, 1, 4)) - stage.clock())
     set_conference(stage, date(2027, 7, 9), PeriodCode.MID_YEAR)
     set_conference(stage, date(2028, 1, 12))
     for number in range(1, 11):

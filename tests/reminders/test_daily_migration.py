@@ -11,7 +11,7 @@ from sqlmodel import select
 from bot.database import Database, alembic_config
 from models.people.rules.features import Feature, write_features
 from models.people.tables import Cluster
-from models.reminders.rules.schedule import USUAL, with_days, with_hour, with_overdue_days
+from models.reminders.rules.schedule import USUAL, change_days, change_hour, change_overdue_days
 from models.reminders.tables import ScheduleSetting
 from models.shared.audit import write_audit_entry
 from models.shared.duties import DutyKind
@@ -19,9 +19,9 @@ from models.shared.issued_papers import PaperEdition
 from models.shared.messaging_tables import Alarm
 
 SHEET = USUAL[DutyKind.SHEET]
-LONGER, LATER = with_overdue_days(SHEET, 15), with_hour(SHEET, 10)
+LONGER, LATER = change_overdue_days(SHEET, 15), change_hour(SHEET, 10)
 APPRAISAL = USUAL[DutyKind.APPRAISAL]
-OLD_APPRAISAL = with_days(APPRAISAL, (7, 3, 1, 0))
+OLD_APPRAISAL = change_days(APPRAISAL, (7, 3, 1, 0))
 
 
 def day(number):
@@ -46,9 +46,9 @@ class History:
         )
 
     def change(self, on, old, new, kind="sheet"):
-        before, after = ({"rungs": x.stored(), "after": x.after_days} for x in (old, new))
+        before, after = ({"rungs": x.serialize(), "after": x.after_days} for x in (old, new))
         self.note(on, "ladder changed", part=kind, old=before, new=after)
-        values = {"rungs": new.stored(), "after_days": new.after_days, "by": 1, "at": day(on)}
+        values = {"rungs": new.serialize(), "after_days": new.after_days, "by": 1, "at": day(on)}
         self.store(ScheduleSetting(cluster_id=1, kind=kind, **values))
 
     def store(self, row):
@@ -74,7 +74,7 @@ def history(either_url):
 def test_without_a_trace_of_a_later_version_schedules_are_daily_and_remind_next_day(history):
     history.change(1, SHEET, LONGER)
     history.change(2, OLD_APPRAISAL, APPRAISAL, "appraisal")
-    history.change(3, APPRAISAL, with_hour(APPRAISAL, 8), "appraisal")
+    history.change(3, APPRAISAL, change_hour(APPRAISAL, 8), "appraisal")
     history.store(Alarm(cluster_id=1, ran_until=day(4), at=day(4) + timedelta(days=6)))
 
     assert history.upgrade() == {"sheet", "appraisal"}
@@ -84,13 +84,13 @@ def test_without_a_trace_of_a_later_version_schedules_are_daily_and_remind_next_
 def test_the_last_choice_of_the_days_after_the_deadline_decides(history):
     answer, meeting = USUAL[DutyKind.ANSWER], USUAL[DutyKind.MEETING]
     history.change(1, SHEET, LONGER)
-    history.change(1, answer, with_overdue_days(answer, 10), "answer")
-    history.change(1, meeting, with_hour(meeting, 8), "meeting")
-    history.change(2, with_hour(meeting, 8), meeting, "meeting")
+    history.change(1, answer, change_overdue_days(answer, 10), "answer")
+    history.change(1, meeting, change_hour(meeting, 8), "meeting")
+    history.change(2, change_hour(meeting, 8), meeting, "meeting")
     history.note(3, "signed in")
-    history.change(4, LONGER, with_hour(LONGER, 10))
-    history.change(4, with_overdue_days(answer, 10), with_overdue_days(answer, 20), "answer")
-    history.change(4, meeting, with_hour(meeting, 10), "meeting")
+    history.change(4, LONGER, change_hour(LONGER, 10))
+    history.change(4, change_overdue_days(answer, 10), change_overdue_days(answer, 20), "answer")
+    history.change(4, meeting, change_hour(meeting, 10), "meeting")
 
     assert history.upgrade() == {"sheet"}
 
@@ -106,7 +106,7 @@ def test_a_stored_paper_shows_that_the_weekly_version_ran(history):
 
 def test_a_change_from_a_newer_default_shows_it_too(history):
     history.change(1, SHEET, LATER)
-    history.change(2, APPRAISAL, with_overdue_days(APPRAISAL, 15), "appraisal")
+    history.change(2, APPRAISAL, change_overdue_days(APPRAISAL, 15), "appraisal")
 
     assert history.upgrade() == {"sheet"}
 

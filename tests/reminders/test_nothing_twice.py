@@ -7,7 +7,7 @@ import pytest
 from models.people.rules.features import Feature, write_features
 from models.people.tables import Role, ScoringScope
 from models.reminders.queries import load_snapshot
-from models.shared.dates import ZONE, local_date
+from models.shared.dates import ZONE, get_local_date
 from tests.autopilot.calendar_helpers import change_cluster, set_conference
 from tests.reminders.standing_helpers import live_until, move_clock
 from tests.scoring.way import PeriodDriver
@@ -85,9 +85,11 @@ async def test_a_report_is_not_reminded_just_after_the_opening_has_named_it(
     change_cluster(stage, features=write_features([Feature.REPORTS]))
     set_conference(stage)
     move_clock(stage, opened_at)
-    stage.open_period(days=20 - local_date(stage.clock()).day)
+    stage.open_period(days=20 - get_local_date(stage.clock()).day)
 
     book = stage.do(lambda session: load_snapshot(session, 1, stage.clock()))
 
     reports = [duty for duty in book.duties if duty.is_report]
-    assert {local_date(book.steps(duty, ZONE.key)[0].at).day for duty in reports} == {first_day}
+    assert {get_local_date(book.list_steps(duty, ZONE.key)[0].at).day for duty in reports} == {
+        first_day
+    }

@@ -7,11 +7,11 @@ from datetime import date, timedelta
 import pytest
 
 from models.people.outbox import enqueue_letter_at
-from models.people.queries.members import member_units
+from models.people.queries.members import list_member_units
 from models.people.tables import Role
 from models.reminders import queries
 from models.reminders.actions.due_reminders import STAMP
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import end_of_day, get_local_date
 from models.shared.duties import DutyKind
 from models.shared.messaging_tables import Letter
 from models.year.rules.steps import YearStep
@@ -60,7 +60,9 @@ async def test_where_nobody_has_an_address_the_head_reads_it_on_the_page(stage):
 
 @pytest.mark.telegram  # names who has only a page
 async def test_where_everybody_has_an_address_nobody_is_named(stage):
-    for unit in stage.do(lambda session: member_units(session, 1, local_date(stage.clock()))):
+    for unit in stage.do(
+        lambda session: list_member_units(session, 1, get_local_date(stage.clock()))
+    ):
         await stage.joins(unit.name)
     stage.open_period(DUE_IN)
     await until(stage, 20, 9)

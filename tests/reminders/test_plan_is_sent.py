@@ -20,14 +20,14 @@ from models.reminders.rules.timing import Frequency, Rhythm
 from models.scoring.tables import PeriodCode, Sheet, SheetState
 from models.shared.dates import (
     ZONE,
+    convert_to_local,
     enter_days,
+    find_working_day_from,
+    get_local_date,
     is_working,
-    local_date,
-    to_local_time,
-    working_day_from,
 )
 from models.shared.messaging_tables import Alarm, Letter, LetterState
-from models.year.rules.steps import YearStep, at_hour
+from models.year.rules.steps import YearStep, make_moment_at_hour
 from tests.autopilot.calendar_helpers import change_cluster, set_conference
 from tests.reminders.reminding_helpers import find_next_work
 from tests.reminders.schedules_helpers import cluster_id
@@ -61,7 +61,7 @@ async def test_each_person_gets_the_planned_reminders_and_no_others(stage, set_d
     await stage.joins("Kho bạc")
     await stage.joins("Kho bạc", Role.OFFICER)
     cluster = cluster_id(stage)
-    today = local_date(stage.clock())
+    today = get_local_date(stage.clock())
     set_days_off(today + timedelta(days=count) for count in rng.sample(range(40), rng.randrange(8)))
     await stage.later(hours=rng.randrange(7 * 24))
     stage.open_period(days=rng.randint(7, 16), grace=rng.choice([0, 3, 10]))
@@ -112,7 +112,7 @@ def list_sent(stage, person_id, since):
         if letter.kind in UNASKED and letter.sent_at > since
     ]
     repeated = [letter for letter in letters if "next" in letter.params][1:]
-    moments = (to_local_time(letter.sent_at) for letter in letters if letter not in repeated)
+    moments = (convert_to_local(letter.sent_at) for letter in letters if letter not in repeated)
     return {(at.month, at.day, f"{at:%H:%M}") for at in moments}
 
 
@@ -129,7 +129,9 @@ def draw_calendar(stage, rng):
     earliest = {PeriodCode.MID_YEAR: date(2027, 6, 14), PeriodCode.YEAR_END: date(2027, 12, 6)}
     for code, day in earliest.items():
         if rng.random() < 0.75:
-            set_conference(stage, working_day_from(day + timedelta(days=rng.randrange(35))), code)
+            set_conference(
+                stage, find_working_day_from(day + timedelta(days=rng.randrange(35))), code
+            )
 
 
 async def draw_schedules(head, rng):
@@ -146,11 +148,11 @@ def draw_requests(stage, rng, member_id):
     now = stage.clock()
 
     def draw_moment():
-        day = local_date(now) + timedelta(days=rng.randint(1, 70))
+        day = get_local_date(now) + timedelta(days=rng.randint(1, 70))
         return datetime.combine(day, time(rng.randint(9, 16), 30), ZONE)
 
     def schedule(session, head):
-        member = load_person_as_actor(session, member_id, local_date(now))
+        member = load_person_as_actor(session, member_id, get_local_date(now))
         units = rng.choice([(), (member.seat.unit_id,), (head.seat.unit_id,)])
         schedule_units_reminder(
             session, head, Addressees(1, units), "mang dấu", draw_moment(), now, timing=None
@@ -180,10 +182,10 @@ def submit_one_sheet(session):
 
 async def live_until(stage, last_day):
     """Let the calendar and the reminders work, up to the morning of a day."""
-    day = local_date(stage.clock())
+    day = get_local_date(stage.clock())
     while day < last_day:
         day += timedelta(days=1)
-        morning = at_hour(day)
+        morning = make_moment_at_hour(day)
         while (at := stage.do(find_next_work)) < morning:
             stage.clock.advance(max(at - stage.clock(), timedelta()))
             await stage.app.settle()
@@ -200,7 +202,7 @@ async def live_until(stage, last_day):
 async def test_the_card_shows_exactly_what_is_sent_if_nobody_acts(set_days_off, stage, seed):
     rng = Random(seed)  # noqa: S311 - must be repeatable
     set_days_off(FIRST_DAY + timedelta(days=count) for count in rng.sample(range(1, 270), 25))
-    stage.clock.advance(at_hour(FIRST_DAY, time(10)) - stage.clock())
+    stage.clock.advance(make_moment_at_hour(FIRST_DAY, time(10)) - stage.clock())
     head = await stage.head()
     seats = (("Kho bạc", Role.LEADER), ("Kho bạc", Role.OFFICER), ("Bảo hiểm", Role.LEADER))
     phones = [await stage.joins(*seat) for seat in seats]

@@ -23,7 +23,7 @@ from models.reminders.rules.schedule import EVERYBODY, ReminderTime, Tone
 from models.reminders.tables import ScheduleSetting
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.messaging_tables import Letter, LetterState
 from tests.bot.sending.letters_helpers import person_of
@@ -75,7 +75,7 @@ async def test_a_letter_on_its_way_is_not_put_off_again_but_another_one_is_owed(
     person, now = person_of(stage, officer), stage.clock()
 
     def presses(session):
-        me = access.load_person_as_actor(session, person, local_date(now))
+        me = access.load_person_as_actor(session, person, get_local_date(now))
         return snooze_duties(session, me, Snooze.HOURS, now)
 
     def leaves(session):
@@ -135,7 +135,7 @@ async def test_a_unit_that_has_left_the_cluster_owes_nothing_and_nobody_is_told_
 
     def leaves(session):
         membership = select(Membership).where(Membership.unit_id == max(before))
-        session.exec(membership).one().to_on = local_date(now) - timedelta(days=1)
+        session.exec(membership).one().to_on = get_local_date(now) - timedelta(days=1)
 
     stage.do(leaves)
 

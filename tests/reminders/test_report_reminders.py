@@ -12,7 +12,7 @@ from tests.journeys.installation_helpers import install
 
 def count_reminders_per_unit(stage):
     snapshot = stage.do(lambda session: load_snapshot(session, 1, stage.clock()))
-    return [len(snapshot.steps(duty, ZONE.key)) for duty in snapshot.duties if duty.is_report]
+    return [len(snapshot.list_steps(duty, ZONE.key)) for duty in snapshot.duties if duty.is_report]
 
 
 async def test_a_report_with_a_guessed_date_waits_for_the_scoring(empty_url, tmp_path, monkeypatch):

@@ -8,7 +8,7 @@ import pytest
 
 from bot.channel import Notification
 from bot.notifications.mail import MailServer, build_mail
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from tests.notifications.letters_helpers import DAY, make_template
 from tests.reminders.year_messages_helpers import Year, play_first_half, play_second_half
 
@@ -45,13 +45,13 @@ def test_a_mail_names_each_deadline_that_the_head_comes_to_in_time(year):
     reached = [
         duty
         for duty, (_, last_seen) in year.heads_duties.items()
-        if local_date(last_seen) >= local_date(duty.due_at)
+        if get_local_date(last_seen) >= get_local_date(duty.due_at)
     ]
     untold = [
         duty.thing
         for duty in reached
         if not any(
-            mail.at < duty.due_at and f"{local_date(duty.due_at):%d/%m}" in mail.text
+            mail.at < duty.due_at and f"{get_local_date(duty.due_at):%d/%m}" in mail.text
             for mail in year.read("head", "mail")
         )
     ]

@@ -9,7 +9,7 @@ from models.people import access
 from models.people.tables import Role
 from models.reports.tables import UnitReport
 from models.shared.audit import Audit
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from tests.databases import OTHER_CLUSTER
 from tests.documents.sample_files import EXE, docx
 from tests.reports.report_helpers import YEAR_END, cluster_in, opens
@@ -22,7 +22,7 @@ def does(stage, head, act, *args):
 
     def work(session):
         now = stage.clock()
-        me = access.find_actor(session, head.user_id, local_date(now))
+        me = access.find_actor(session, head.user_id, get_local_date(now))
         return act(session, me, *key, *args, now)
 
     return stage.do(work)
@@ -93,7 +93,7 @@ async def test_the_report_can_be_changed_until_the_dossier_has_been_sent(stage):
     await officer.enter("Thu ngân sách đạt 107% dự toán.")
     await officer.tap("Khó khăn")
     stage.clock.advance(timedelta(days=30))
-    assert does(stage, head, honours.forward_proposals, local_date(stage.clock())) == 0
+    assert does(stage, head, honours.forward_proposals, get_local_date(stage.clock())) == 0
     await officer.send("Thiếu biên chế.")
 
     assert "Hồ sơ của năm đã gửi ngày 09/12/2026" in officer.card
@@ -144,7 +144,7 @@ async def test_on_a_page_all_parts_are_one_form_that_keeps_what_is_refused(stage
     assert "Đạt 105%" in officer.tree.text_content()
 
     await officer.tap("Kết quả")
-    does(stage, head, honours.forward_proposals, local_date(stage.clock()))
+    does(stage, head, honours.forward_proposals, get_local_date(stage.clock()))
     await officer.send("Đạt 107%")
 
     assert "Hồ sơ của năm đã gửi" in officer.card

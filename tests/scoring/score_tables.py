@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta
 from decimal import Decimal
 from random import Random
 
-from models.criteria.queries import Loaded
+from models.criteria.queries import LoadedCriteria
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.points import sum_points, sum_sheet
@@ -13,7 +13,7 @@ from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Group
 from models.scoring.queries.period import PeriodState
 from models.scoring.queries.score_table.scores import ScoreTable, TableItem, TableRow
-from models.scoring.queries.sheets.sheet import ItemState, Receipt, SheetStatus, SheetView
+from models.scoring.queries.sheets.sheet import ItemState, Receipt, SheetDetails, SheetStatus
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import PeriodCode, SheetState
 from models.shared.points import ZERO
@@ -218,7 +218,9 @@ def sheet_view(*, submitted=True, answered=True, table=None, unit="Cục Thuế 
         totals.answered, totals.countable, totals.final, "", 0, ZERO, editable=not submitted,
     )  # fmt: skip
     receipt = Receipt("K7QM-2T", DUE, "Nguyễn Văn An", totals.final, 0, ZERO) if submitted else None
-    return SheetView(status, Loaded(table, by_code, parts, numbers), states, totals, receipt)
+    return SheetDetails(
+        status, LoadedCriteria(table, by_code, parts, numbers), states, totals, receipt
+    )
 
 
 def _answer(item):
@@ -238,4 +240,4 @@ def _answer(item):
         )
     if item.kind in (RuleKind.COUNT, RuleKind.BONUS):
         return Answer(count=2)
-    return item.rule.best(item, None)
+    return item.rule.make_best_answer(item, None)

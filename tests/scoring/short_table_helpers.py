@@ -8,7 +8,7 @@ from models.criteria.rules.answers import Answer
 from models.scoring.actions.derived_periods import add_up
 from models.scoring.actions.sheets.proxy import Received, enter_sheet
 from models.scoring.tables import PeriodCode
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from tests.criteria.rules.criteria_tables import document_of, sample_document
 from tests.databases import CLUSTER
 from tests.scoring.period_changes.steps import as_head
@@ -56,7 +56,7 @@ def start_review_of_paper(stage):
     """Open a table in which the head has entered `DECLARED` for the driver's own unit."""
     way = start_scoring(stage)
     way.submit_all({1: LEADING}, but=(way.place,))
-    way.do(way.head, enter_sheet, Received(DECLARED, local_date(stage.clock())), 0)
+    way.do(way.head, enter_sheet, Received(DECLARED, get_local_date(stage.clock())), 0)
     way.close()
     way.open()
     return way

@@ -7,14 +7,14 @@ import pytest
 from handlers.criteria.sheetbook.layout import compute_sheet_stamp
 from models.criteria.rules.answers import Answer
 from models.people.refusals import NotYourCluster
-from models.scoring.access import own_sheet
+from models.scoring.access import load_own_sheet
 from models.scoring.actions import cross_scores
 from models.scoring.actions.score_table import review
 from models.scoring.actions.sheets import sheet as sheet_actions
-from models.scoring.queries.sheets.sheet import sheet_view
+from models.scoring.queries.sheets.sheet import load_sheet_details
 from models.scoring.refusals import RoundExists, WorkbookAgain
 from models.scoring.tables import CrossConflict, Entry, Exchange, ExchangeKind, Sheet
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from tests.scoring.cross_scoring.rounds import CIRCLE, Round
 from tests.scoring.way import PeriodDriver
 
@@ -37,11 +37,11 @@ def test_a_workbook_compared_before_a_newer_answer_overwrites_nothing(flat):
     sheet = flat.rows(Sheet, id=way.sheet_of("Kho bạc"))[0]
 
     def read_stamp(session, me, now):
-        opened = own_sheet(session, me, sheet.id, local_date(now))
-        return compute_sheet_stamp(sheet_view(session, opened, now))
+        opened = load_own_sheet(session, me, sheet.id, get_local_date(now))
+        return compute_sheet_stamp(load_sheet_details(session, opened, now))
 
     def apply(result, stamp):
-        wanted = {ITEM: sheet_actions.Wanted(Answer(Decimal(result)), "")}
+        wanted = {ITEM: sheet_actions.WantedEntry(Answer(Decimal(result)), "")}
         return act(
             way, sheet_actions.apply_workbook, sheet.id, wanted, stamp, unit_id=sheet.unit_id
         )

@@ -15,7 +15,7 @@ from models.scoring.actions.sheets import submission
 from models.scoring.refusals import WrongStage
 from models.scoring.rules.stages import Stage as At
 from models.scoring.tables import Agreed, Appraisal, Exchange, Ineligible, Sheet, TableVersion
-from models.shared.dates import end_of_day, end_of_working_day, local_date
+from models.shared.dates import end_of_day, end_of_working_day, get_local_date
 from tests.scoring.one_moment_helpers import together
 from tests.scoring.way import PeriodDriver
 
@@ -270,7 +270,7 @@ async def test_a_sheet_handed_in_at_the_closing_is_compared_with_the_others(stag
 
 async def test_two_returned_sheets_that_come_back_at_one_moment_are_compared_with_each_other(stage):
     way = in_appraisal(stage)
-    due = end_of_day(local_date(stage.clock()))
+    due = end_of_day(get_local_date(stage.clock()))
 
     def returns(session):
         for place in (1, 2):

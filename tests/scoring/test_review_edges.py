@@ -7,9 +7,9 @@ from decimal import Decimal
 import pytest
 
 from bot.files.import_export import import_criteria
-from models.criteria.rules.answers import Answer, to_json
+from models.criteria.rules.answers import Answer, serialize_answer
 from models.criteria.rules.settings import Layer
-from models.scoring.access import own_sheet
+from models.scoring.access import load_own_sheet
 from models.scoring.actions import appraisal as appraisal_act
 from models.scoring.actions import explanations
 from models.scoring.actions import period as period_act
@@ -23,7 +23,7 @@ from models.scoring.queries.score_table.scores import gather_scores
 from models.scoring.refusals import LeftOut, OtherOfficeNeeded, SheetNotHandedIn, SheetsAwaited
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Agreed, Appraisal, Entry, EvidenceKind, Period, Sheet
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import end_of_day, get_local_date
 from tests.authorization.cast import make_criteria
 from tests.databases import CLUSTER
 from tests.scoring.way import PeriodDriver
@@ -45,7 +45,7 @@ def returned(stage, way, place):
     """Sent back, to come again today."""
 
     def work(session):
-        due = end_of_day(local_date(stage.clock()))
+        due = end_of_day(get_local_date(stage.clock()))
         sheet = sheet_at(session, way, place)
         period_act.return_sheet(session, way.head(session), sheet.id, WHY, due, stage.clock())
 
@@ -159,7 +159,7 @@ async def test_points_are_not_agreed_where_they_would_count_nothing(stage):
 
     def is_not_assigned(session):
         entry = session.get_one(Entry, (sheet_at(session, way, 1).id, "I.1.1"))
-        entry.answer = to_json(Answer(not_assigned=True))
+        entry.answer = serialize_answer(Answer(not_assigned=True))
 
     stage.do(is_not_assigned)
     way.appraise_all()
@@ -222,7 +222,7 @@ def test_an_item_has_its_own_units_final_points_once_no_layer_is_missing(flat):
 
     def find_points(session):
         me, sheet = actor_at(session, way, 1), sheet_at(session, way, 1)
-        opened = own_sheet(session, me, sheet.id, local_date(flat.clock()))
+        opened = load_own_sheet(session, me, sheet.id, get_local_date(flat.clock()))
         return review.find_item_points(session, opened, "I.3")
 
     assert flat.do(find_points) == 9

@@ -4,7 +4,7 @@ from sqlmodel import select
 
 from handlers.criteria.sheetbook.layout import compute_sheet_stamp
 from models.people import access
-from models.people.queries.members import list_representatives, member_units
+from models.people.queries.members import list_member_units, list_representatives
 from models.people.tables import Cluster
 from models.scoring import access as scoring_access
 from models.scoring.actions import cross_round, cross_scores
@@ -12,11 +12,11 @@ from models.scoring.actions import stage_changes as stage_act
 from models.scoring.actions.appraisal import agree_rest, change_item, send_appraisal
 from models.scoring.actions.sheets import sheet as workbook
 from models.scoring.actions.sheets import submission
-from models.scoring.actions.sheets.sheet import Wanted
-from models.scoring.queries.sheets.sheet import sheet_view
+from models.scoring.actions.sheets.sheet import WantedEntry
+from models.scoring.queries.sheets.sheet import load_sheet_details
 from models.scoring.rules.cross_assignment import assign_raters
 from models.scoring.tables import CrossTask, Sheet
-from models.shared.dates import end_of_working_day, local_date
+from models.shared.dates import end_of_working_day, get_local_date
 from tests.databases import CLUSTER
 from tests.remembered import remembered
 
@@ -34,7 +34,7 @@ class PeriodDriver:
     def actors(self, session):
         """Unit id -> the actor who leads it."""
         row = session.exec(select(Cluster).where(Cluster.code == self.cluster)).one()
-        today = local_date(self.stage.clock())
+        today = get_local_date(self.stage.clock())
         actors_by_unit = {}
         for speaker in list_representatives(session, row.id, today):
             if speaker.unit_id is not None and speaker.unit_id not in actors_by_unit:
@@ -60,8 +60,8 @@ class PeriodDriver:
 
         def work(session):
             row = session.exec(select(Cluster).where(Cluster.code == self.cluster)).one()
-            today = local_date(self.stage.clock())
-            units = {u.unit_id: u for u in member_units(session, row.id, today)}
+            today = get_local_date(self.stage.clock())
+            units = {u.unit_id: u for u in list_member_units(session, row.id, today)}
             for sheet in self.sheets(session):
                 if short_name in units[sheet.unit_id].name:
                     return sheet.id
@@ -79,13 +79,15 @@ class PeriodDriver:
                 if place in but:
                     continue
                 me = actors[sheet.unit_id]
-                open_sheet = scoring_access.own_sheet(session, me, sheet.id, local_date(now))
-                view = sheet_view(session, open_sheet, now)
+                open_sheet = scoring_access.load_own_sheet(
+                    session, me, sheet.id, get_local_date(now)
+                )
+                view = load_sheet_details(session, open_sheet, now)
                 items = [state.item for state in view.items.values()]
                 given = {item.code: full_marks(item) for item in items} | (answers or {}).get(
                     place, {}
                 )
-                wanted = {code: Wanted(answer, "") for code, answer in given.items() if answer}
+                wanted = {code: WantedEntry(answer, "") for code, answer in given.items() if answer}
                 # As from a file: forty-two answers in one act are what makes this quick.
                 workbook.apply_workbook(
                     session, me, sheet.id, wanted, compute_sheet_stamp(view), now
@@ -212,4 +214,4 @@ class PeriodDriver:
 
 def full_marks(item):
     """What a unit answers that has done everything; no bonus, no deduction."""
-    return item.rule.best(item, None)
+    return item.rule.make_best_answer(item, None)

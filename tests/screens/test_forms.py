@@ -17,7 +17,7 @@ from handlers.meetings.meeting_form import MEETING
 from handlers.movements.movement_draft_view import read_draft, serialize_draft
 from handlers.movements.movement_form import MOVEMENT, MovementDraft
 from models.meetings.rules import MeetingField
-from models.shared.dates import local_date, parse_moment
+from models.shared.dates import get_local_date, parse_moment
 from models.shared.refusals import NothingTyped, UnknownButton
 
 ROOT = Path(__file__).parents[2]
@@ -36,7 +36,7 @@ class Outing:
 
 
 def read_day(text, _draft, now):
-    return local_date(parse_moment(text, now))
+    return get_local_date(parse_moment(text, now))
 
 
 OUTING = Form(

@@ -15,7 +15,7 @@ from models.people.access import find_actor, load_person_as_actor
 from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import Account, Mandate, Person, Role
 from models.record.tables import RecordEntry
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.actions import casting
 from models.voting.actions.open_votes import extend_vote, void_vote
 from models.voting.refusals import (
@@ -87,12 +87,12 @@ def _second_officer(session, town):
             cluster_id=town.cluster_id,
             unit_id=town.leaders[1][1],
             role=Role.OFFICER,
-            from_on=local_date(MORNING),
+            from_on=get_local_date(MORNING),
         )
     )
     session.flush()
     casting.acknowledge_secrecy(
-        session, load_person_as_actor(session, person.id, local_date(MORNING)), MORNING
+        session, load_person_as_actor(session, person.id, get_local_date(MORNING)), MORNING
     )
 
 
@@ -240,7 +240,7 @@ class VoteMachine(RuleBasedStateMachine):
 
     def as_user(self, user_id, unit, mark):
         def work(session):
-            me = find_actor(session, user_id, local_date(self.town.now))
+            me = find_actor(session, user_id, get_local_date(self.town.now))
             unit_id = self.town.leaders[unit][1]
             casting.cast_vote(
                 session, me, self.motion_id, unit_id, [mark], self.town.now, self.town.rng

@@ -16,7 +16,7 @@ from bot.jobs.vote_counting import VoteCounter
 from models.people import access
 from models.people.refusals import ConsentNeeded
 from models.people.tables import Account, Cluster, Mandate, Membership, Role, Unit
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.actions import casting, counting, opening
 from models.voting.ballot_sealing import PLAIN, RID_BITS
 from models.voting.rules.motion import (
@@ -111,7 +111,7 @@ def roster(code, units, year):
 
 def settle(session, code, units, now, first_user=FIRST_USER):
     """A new cluster whose leaders have all joined and read what a secret ballot promises."""
-    today = local_date(now)
+    today = get_local_date(now)
     import_cluster(session, roster(code, units, today.year), now)
     cluster = session.exec(select(Cluster).where(Cluster.code == code)).one()
     for number, (person, _) in enumerate(leaders(session, cluster.id)):
@@ -168,7 +168,9 @@ class VotingInstallation:
         self.database.close()
 
     def actor(self, session, number=0):
-        return access.load_person_as_actor(session, self.leaders[number][0], local_date(self.now))
+        return access.load_person_as_actor(
+            session, self.leaders[number][0], get_local_date(self.now)
+        )
 
     # -- motions ------------------------------------------------------------------------------
 
@@ -176,7 +178,7 @@ class VotingInstallation:
         """A session of its own for each motion: openings are told apart by it."""
         agenda = ReviewSession(
             cluster_id=self.cluster_id,
-            year=local_date(self.now).year,
+            year=get_local_date(self.now).year,
             title="Phiên bình xét",
             draft=f"{self.code}-{self.rng.getrandbits(64)}",
             made_by=self.leaders[0][0],
@@ -207,8 +209,8 @@ class VotingInstallation:
                 form=form,
                 title="Nội dung",
                 subject=subject or {},
-                options=[option.stored() for option in options],
-                terms=terms.stored(),
+                options=[option.serialize() for option in options],
+                terms=terms.serialize(),
                 state=MotionState.DRAFT,
                 made_by=self.leaders[0][0],
             )

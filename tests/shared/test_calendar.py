@@ -4,7 +4,7 @@ import pytest
 from hypothesis import assume, given
 from hypothesis import strategies as st
 
-from models.shared.dates import ZONE, days_between, end_of_day, local_date, parse_moment
+from models.shared.dates import ZONE, count_days_between, end_of_day, get_local_date, parse_moment
 from models.shared.refusals import DateInPast, DateTooFar, NoSuchDay, NotADate, Refusal
 
 FRIDAY_MORNING = datetime(2026, 11, 6, 3, tzinfo=UTC)  # 10:00 in Vietnam
@@ -223,14 +223,14 @@ def test_the_farthest_day_from_a_leap_day_exists():
     st.sampled_from(["%d/%m/%Y", "%d-%m-%Y", "%d.%m.%Y", "%Y-%m-%d", "ngày %d/%m/%Y"]),
 )
 def test_a_written_day_is_read_back(now, ahead, shape):
-    day = local_date(now) + timedelta(days=ahead)
+    day = get_local_date(now) + timedelta(days=ahead)
 
     assert parse_moment(day.strftime(shape), now) == end_of_day(day)
 
 
 @given(MOMENTS, AHEAD, st.times())
 def test_a_written_moment_is_read_back(now, ahead, hour):
-    day = local_date(now) + timedelta(days=ahead)
+    day = get_local_date(now) + timedelta(days=ahead)
     moment = datetime.combine(day, time(hour.hour, hour.minute), ZONE)
 
     assert parse_moment(f"{moment:%H:%M} ngày {moment:%d/%m/%Y}", now) == moment
@@ -239,7 +239,7 @@ def test_a_written_moment_is_read_back(now, ahead, hour):
 
 @given(MOMENTS, st.integers(0, 364))
 def test_a_day_without_a_year_is_the_next_one(now, ahead):
-    day = local_date(now) + timedelta(days=ahead)
+    day = get_local_date(now) + timedelta(days=ahead)
     assume((day.day, day.month) != (29, 2))
 
     assert parse_moment(f"{day:%d/%m}", now) == end_of_day(day)
@@ -247,7 +247,7 @@ def test_a_day_without_a_year_is_the_next_one(now, ahead):
 
 @given(MOMENTS, st.integers(0, 600))
 def test_counted_days_are_local_days(now, ahead):
-    assert days_between(now, parse_moment(f"+{ahead}", now)) == ahead
+    assert count_days_between(now, parse_moment(f"+{ahead}", now)) == ahead
 
 
 @given(MOMENTS, st.sampled_from(["hai", "ba", "tư", "năm", "sáu", "bảy"]))
@@ -255,9 +255,9 @@ def test_a_weekday_is_within_a_week(now, name):
     on = parse_moment(f"thứ {name}", now)
     coming = parse_moment(f"thứ {name} tới", now)
 
-    assert 0 <= days_between(now, on) <= 6
-    assert 1 <= days_between(now, coming) <= 7
-    assert local_date(on).weekday() == local_date(coming).weekday()
+    assert 0 <= count_days_between(now, on) <= 6
+    assert 1 <= count_days_between(now, coming) <= 7
+    assert get_local_date(on).weekday() == get_local_date(coming).weekday()
 
 
 @given(DAYS)
@@ -265,13 +265,13 @@ def test_a_days_last_second_is_its_own(day):
     end = end_of_day(day)
 
     assert end.tzinfo is UTC
-    assert local_date(end) == day
-    assert local_date(end + timedelta(seconds=1)) == day + timedelta(days=1)
+    assert get_local_date(end) == day
+    assert get_local_date(end + timedelta(seconds=1)) == day + timedelta(days=1)
 
 
 @given(MOMENTS, MOMENTS)
 def test_days_between_run_both_ways(one, other):
-    assert days_between(one, other) == -days_between(other, one)
+    assert count_days_between(one, other) == -count_days_between(other, one)
 
 
 TYPED = st.one_of(
@@ -317,7 +317,7 @@ def test_any_text_is_parsed_as_a_near_moment_or_refused(text, now, end_of_day_de
 
 def test_a_moment_without_its_zone_is_a_mistake():
     with pytest.raises(ValueError, match="zone"):
-        local_date(FRIDAY_MORNING.replace(tzinfo=None))
+        get_local_date(FRIDAY_MORNING.replace(tzinfo=None))
 
 
 @pytest.mark.parametrize(

@@ -16,7 +16,7 @@ from handlers.grammar.sentence import Sentence
 from handlers.i18n import translator
 from models.movements.rules import parse_days
 from models.people.rules.unit_change import read_effective_day
-from models.shared.dates import ZONE, end_of_day, local_date, parse_moment, parse_past_day
+from models.shared.dates import ZONE, end_of_day, get_local_date, parse_moment, parse_past_day
 from models.shared.refusals import NoSuchDay, NotADate
 from tests.tiers import list_seeds
 
@@ -59,7 +59,7 @@ def test_a_date_is_read_in_any_spelling_and_so_is_its_read_back(seed):
     rng = Random(seed)  # noqa: S311
     for _ in range(200):
         now = NOW + timedelta(days=rng.randrange(3000))
-        day = local_date(now) + timedelta(days=rng.randrange(1, 360))
+        day = get_local_date(now) + timedelta(days=rng.randrange(1, 360))
         text = spell_date(day, rng, with_year=rng.random() < 0.5)
         hour = time(rng.randrange(24), rng.randrange(60))
         timed = rng.choice([f"{hour:%H:%M} {text}", f"{text} {hour:%H:%M}"])
@@ -100,7 +100,7 @@ def test_what_is_no_single_day_is_refused(text, refusal):
 def test_past_days_and_lists_of_days_may_name_their_months():
     year = (date(2027, 1, 1), date(2027, 12, 31))
 
-    assert parse_past_day("October 20", local_date(NOW)) == date(2026, 10, 20)
+    assert parse_past_day("October 20", get_local_date(NOW)) == date(2026, 10, 20)
     assert read_effective_day("1 Oct", NOW) == date(2026, 10, 1)
     assert parse_days("Jan 20, 2027, 30 June", NOW, *year) == (date(2027, 1, 20), date(2027, 6, 30))
 

@@ -7,13 +7,13 @@ from hypothesis import strategies as st
 
 from models.shared.points import (
     LARGEST,
-    from_hundredths,
-    half_up,
+    convert_from_hundredths,
+    convert_to_hundredths,
     parse_decimal,
     parse_points,
+    round_half_up,
     round_points,
     strip_hidden_characters,
-    to_hundredths,
 )
 from models.shared.refusals import (
     AmbiguousNumber,
@@ -152,10 +152,10 @@ def test_a_refused_text_is_repeated_short_and_without_hidden_characters():
 
 @given(HUNDREDTHS, st.sampled_from([",", "."]))
 def test_every_number_with_two_decimals_comes_back(hundredths, separator):
-    value = from_hundredths(hundredths)
+    value = convert_from_hundredths(hundredths)
 
     assert parse_decimal(f"{value:.2f}".replace(".", separator)) == value
-    assert to_hundredths(value) == hundredths
+    assert convert_to_hundredths(value) == hundredths
 
 
 @given(st.text())
@@ -166,23 +166,23 @@ def test_any_text_is_a_number_or_a_refusal(text):
         return
 
     assert 0 <= value <= LARGEST
-    assert from_hundredths(to_hundredths(value)) == value
+    assert convert_from_hundredths(convert_to_hundredths(value)) == value
 
 
 @given(st.integers(0, 10**6), st.integers(1, 10**4))
 def test_a_ratio_is_rounded_half_up(numerator, denominator):
     ratio = Fraction(numerator, denominator)
-    points = Fraction(half_up(ratio))
+    points = Fraction(round_half_up(ratio))
 
     assert points - Fraction(1, 200) <= ratio < points + Fraction(1, 200)
 
 
 def test_a_half_goes_up():
-    assert half_up(Fraction(1, 200)) == Decimal("0.01")
-    assert half_up(Fraction(2, 3)) == round_points(Decimal("0.666")) == Decimal("0.67")
+    assert round_half_up(Fraction(1, 200)) == Decimal("0.01")
+    assert round_half_up(Fraction(2, 3)) == round_points(Decimal("0.666")) == Decimal("0.67")
     assert round_points(Decimal("12.345")) == Decimal("12.35")
 
 
 def test_hundredths_refuse_a_third_place():
     with pytest.raises(ValueError, match="more than two decimals"):
-        to_hundredths(Decimal("1.005"))
+        convert_to_hundredths(Decimal("1.005"))

@@ -12,7 +12,7 @@ from models.shared.refusals import (
     TextTooLong,
     WhyNeeded,
 )
-from models.shared.text import checked_reason, fold_text, many_lines, one_line, says_something
+from models.shared.text import clean_line, clean_lines, fold_text, require_reason, says_something
 from tests.scoring.sheets.submission_helpers import presses
 
 UNSEEN = {
@@ -38,7 +38,7 @@ def test_folding_twice_changes_nothing_more(text):
 
 
 def test_a_line_is_kept_in_one_form_without_outer_spaces():
-    assert one_line(unicodedata.normalize("NFD", " Đạt \n"), 10) == "Đạt"
+    assert clean_line(unicodedata.normalize("NFD", " Đạt \n"), 10) == "Đạt"
 
 
 @pytest.mark.parametrize(
@@ -47,56 +47,56 @@ def test_a_line_is_kept_in_one_form_without_outer_spaces():
 )
 def test_an_empty_long_or_broken_line_is_refused(text, kind):
     with pytest.raises(kind):
-        one_line(text, 10)
+        clean_line(text, 10)
 
 
 @pytest.mark.parametrize("text", UNSEEN.values(), ids=UNSEEN)
 def test_a_text_of_which_nothing_is_seen_is_none(text):
     assert not says_something(text)
     with pytest.raises((HiddenCharacters, NothingTyped)):
-        one_line(text, 50)
+        clean_line(text, 50)
     with pytest.raises(NothingTyped):
-        many_lines(text)
+        clean_lines(text)
     with pytest.raises(ReasonNeeded):
-        checked_reason(text)
+        require_reason(text)
 
 
 def test_longer_texts_keep_their_lines_and_lose_what_nobody_sees():
     typed = "1. Khai mạc\u200b\r\n\n\n\n2.\tBáo cáo\u202e  \n"
 
-    assert many_lines(typed) == "1. Khai mạc\n\n2. Báo cáo"
+    assert clean_lines(typed) == "1. Khai mạc\n\n2. Báo cáo"
 
 
 def test_a_longer_text_has_its_limit():
-    assert len(many_lines("a" * 5000, 5000)) == 5000
+    assert len(clean_lines("a" * 5000, 5000)) == 5000
     with pytest.raises(TextTooLong):
-        many_lines("a" * 5001, 5000)
+        clean_lines("a" * 5001, 5000)
 
 
 @pytest.mark.parametrize("picture", ["👩‍🏫", "❤️", "👍🏽", "\U0001fa77"])  # the last of 2022
 def test_pictures_stay_as_they_were_typed(picture):
-    assert many_lines(f"Cảm ơn {picture}") == f"Cảm ơn {picture}"
-    assert many_lines(picture) == picture
+    assert clean_lines(f"Cảm ơn {picture}") == f"Cảm ơn {picture}"
+    assert clean_lines(picture) == picture
 
 
 @given(st.text())
 def test_cleaning_a_text_is_idempotent(text):
     try:
-        read = many_lines(text)
+        read = clean_lines(text)
     except NothingTyped:
         return
 
-    assert many_lines(read) == read
+    assert clean_lines(read) == read
 
 
 def test_a_reason_is_a_few_words():
-    assert checked_reason(" đi công tác ") == "đi công tác"
+    assert require_reason(" đi công tác ") == "đi công tác"
     with pytest.raises(ReasonNeeded):
-        checked_reason(" bận ")
+        require_reason(" bận ")
     with pytest.raises(WhyNeeded):
-        checked_reason(" bận ", missing=WhyNeeded)
+        require_reason(" bận ", missing=WhyNeeded)
     with pytest.raises(TextTooLong):
-        checked_reason("a" * 1001)
+        require_reason("a" * 1001)
 
 
 async def test_wherever_words_are_asked_for_unseen_ones_are_refused(stage):

@@ -2,18 +2,18 @@
 
 from inspect import getmembers, isfunction, signature
 
-from models.people.actions.channels.notification_addresses import addresses_topic
+from models.people.actions.channels.notification_addresses import make_addresses_topic
 from models.shared import topic_names
-from models.shared.duties import duties_topic
-from models.shared.topic_names import list_topic_ids, read_topic_id, sheet_topic
-from models.shared.topic_versions import chat_topic, draft_topic
-from models.voting.queries.conferences.vote_auto_open import opening_topic
+from models.shared.duties import make_duties_topic
+from models.shared.topic_names import list_topic_ids, make_sheet_topic, read_topic_id
+from models.shared.topic_versions import draft_topic, make_chat_topic
+from models.voting.queries.conferences.vote_auto_open import make_opening_topic
 
 ONE_ID_TOPICS = [
     function
     for name, function in getmembers(topic_names, isfunction)
     if name.endswith("_topic") and len(signature(function).parameters) == 1
-] + [addresses_topic, chat_topic, draft_topic, duties_topic, opening_topic]
+] + [make_addresses_topic, make_chat_topic, draft_topic, make_duties_topic, make_opening_topic]
 
 
 def test_a_topic_gives_its_id_only_to_the_function_that_made_it():
@@ -28,4 +28,4 @@ def test_a_topic_gives_its_id_only_to_the_function_that_made_it():
 def test_ids_are_listed_in_order_and_other_topics_are_left_out():
     topics = ["sheet:12", "", "year:1:2026", "sheet:0", "cross-task:4", "sheet:3"]
 
-    assert list_topic_ids(topics, sheet_topic) == [12, 0, 3]
+    assert list_topic_ids(topics, make_sheet_topic) == [12, 0, 3]

@@ -8,8 +8,8 @@ from models.shared.dates import (
     end_of_day,
     end_of_working_day,
     enter_days,
+    get_local_date,
     is_working,
-    local_date,
     name_holiday,
     read_days,
 )
@@ -39,8 +39,8 @@ def test_three_working_days_skip_the_weekend(told, until):
     st.integers(1, 30),
 )
 def test_the_end_is_a_working_day_with_so_many_of_them_in_between(told, days):
-    until = local_date(end_of_working_day(told, days))
-    day, working_days = local_date(told), 0
+    until = get_local_date(end_of_working_day(told, days))
+    day, working_days = get_local_date(told), 0
     while day < until:
         day += timedelta(days=1)
         working_days += is_working(day)

@@ -4,7 +4,7 @@ from datetime import date, timedelta
 
 import pytest
 
-from models.elections.rules.terms_of_office import is_term_due, usual_term
+from models.elections.rules.terms_of_office import compute_usual_term, is_term_due
 from models.people.rules.year_head import find_year_head
 from models.people.tables import OfficeTerm
 from models.shared.period_days import find_period_days
@@ -24,7 +24,7 @@ def test_a_year_holds_exactly_the_days_of_its_span(kind, first, last):
     days = (first - timedelta(days=1), first, last, last + timedelta(days=1))
 
     assert kind.span(2026) == (first, last)
-    assert [kind.year_of(day) for day in days] == [2025, 2026, 2026, 2027]
+    assert [kind.get_year(day) for day in days] == [2025, 2026, 2026, 2027]
 
 
 @pytest.mark.parametrize(
@@ -45,7 +45,7 @@ def test_a_schools_periods_lie_in_its_year(code, first, last):
 def test_a_head_whom_schools_elect_in_may_takes_office_in_august():
     elected_on = date(2027, 5, 25)
 
-    assert usual_term(2026, elected_on, SCHOOL) == (date(2027, 8, 1), date(2028, 7, 31))
+    assert compute_usual_term(2026, elected_on, SCHOOL) == (date(2027, 8, 1), date(2028, 7, 31))
     assert not is_term_due(2026, elected_on, date(2027, 7, 30), SCHOOL)
     assert is_term_due(2026, elected_on, date(2027, 7, 31), SCHOOL)
 
@@ -61,7 +61,7 @@ def test_a_head_whom_schools_elect_in_may_takes_office_in_august():
     ],
 )
 def test_a_replacement_takes_the_year_over_and_a_successor_does_not(kind, first, last, takes_over):
-    earlier = OfficeTerm(from_on=kind.first_day(2026), to_on=first - timedelta(days=1))
+    earlier = OfficeTerm(from_on=kind.get_first_day(2026), to_on=first - timedelta(days=1))
     later = OfficeTerm(from_on=first, to_on=last)
 
     assert find_year_head([later, earlier], 2026, kind) is (later if takes_over else earlier)

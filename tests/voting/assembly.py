@@ -11,7 +11,7 @@ from models.meetings.actions.start_now import mark_all_units_present, start_unpl
 from models.meetings.tables import MeetingKind
 from models.people.actions.signing_in import devices
 from models.people.tables import Role
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.actions.conferences import hall_codes
 from tests.bench.clusters import roster
 from tests.scoring.way import PeriodDriver
@@ -71,7 +71,7 @@ class Assembly(SessionDriver):
 
     def _found(self, session):
         founded = self.stage.clock() - timedelta(seconds=1)
-        year = local_date(founded).year
+        year = get_local_date(founded).year
         document = roster(77, year)
         unit, person = document["units"][0], document["people"][0]
         codes = [f"c77-u{number}" for number in range(len(self.names))]

@@ -25,9 +25,9 @@ from models.criteria.rules.answers import Answer
 from models.honours.tables import HonourProposal, HonourState
 from models.meetings.actions import meeting as meeting_act
 from models.meetings.tables import MeetingKind
-from models.people.queries.members import member_units
+from models.people.queries.members import list_member_units
 from models.people.tables import Cluster, OfficeTerm, UnitName
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.tables import Motion, MotionState, ReviewSession
 from tests.databases import SEEDED_AT
 from tests.scoring.way import PeriodDriver
@@ -91,9 +91,9 @@ class Hall:
 
     def units(self):
         """The names of the units, in the roster's order."""
-        today = local_date(self.stage.clock())
+        today = get_local_date(self.stage.clock())
         return self.stage.do(
-            lambda s: [unit.name for unit in member_units(s, self.cluster_id(s), today)]
+            lambda s: [unit.name for unit in list_member_units(s, self.cluster_id(s), today)]
         )
 
     # -- taps -----------------------------------------------------------------------------------
@@ -274,8 +274,8 @@ class Hall:
         }
         row = r"\n(\d+)\. (.*?): .*đã đề nghị.*\((\d+/\d+) phiếu"
         rows = re.findall(row, self.head.card)
-        today = local_date(self.stage.clock())
-        units = self.stage.do(lambda s: member_units(s, self.cluster_id(s), today))
+        today = get_local_date(self.stage.clock())
+        units = self.stage.do(lambda s: list_member_units(s, self.cluster_id(s), today))
         names = {unit.short_name: unit.name for unit in units}
         return [(names[unit], int(rank), votes) for rank, unit, votes in rows]
 

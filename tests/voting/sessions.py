@@ -8,10 +8,10 @@ from sqlmodel import Session, col, select
 
 from bot.jobs.vote_counting import VoteCounter
 from models.people import access
-from models.people.queries.members import list_representatives, member_units
+from models.people.queries.members import list_member_units, list_representatives
 from models.people.refusals import ConsentNeeded
 from models.people.tables import Account, Cluster, Mandate, Person, Role
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.actions import casting, counting, opening, witnessing
 from models.voting.actions.corrections.revoting import declare_revote
 from models.voting.actions.open_votes import declare_void
@@ -47,7 +47,7 @@ class SessionDriver:
             me = self.actor(session, head)
             agenda = ReviewSession(
                 cluster_id=self.cluster_id_in(session),
-                year=local_date(stage.clock()).year,
+                year=get_local_date(stage.clock()).year,
                 meeting_id=meeting_id,
                 title="Phiên bình xét năm 2026",
                 draft=f"sitting-{stage.rng.getrandbits(64)}",
@@ -73,7 +73,7 @@ class SessionDriver:
         """Every leader without an account gets one, as if they had used an invitation."""
 
         def work(session):
-            today = local_date(self.stage.clock())
+            today = get_local_date(self.stage.clock())
             for speaker in list_representatives(session, self.cluster_id_in(session), today):
                 if speaker.role == Role.LEADER and not speaker.joined:
                     session.add(
@@ -87,8 +87,8 @@ class SessionDriver:
         self.stage.do(work)
 
     def actor(self, session, unit, role=Role.LEADER):
-        today, cluster_id = local_date(self.stage.clock()), self.cluster_id_in(session)
-        units = {unit.unit_id: unit.name for unit in member_units(session, cluster_id, today)}
+        today, cluster_id = get_local_date(self.stage.clock()), self.cluster_id_in(session)
+        units = {unit.unit_id: unit.name for unit in list_member_units(session, cluster_id, today)}
         for speaker in list_representatives(session, cluster_id, today):
             if speaker.role == role and unit in units.get(speaker.unit_id, ""):
                 return access.load_person_as_actor(session, speaker.person_id, today)
@@ -96,8 +96,8 @@ class SessionDriver:
 
     def units(self):
         """The cluster's units: (id, name)."""
-        today = local_date(self.stage.clock())
-        members = self.stage.do(lambda s: member_units(s, self.cluster_id_in(s), today))
+        today = get_local_date(self.stage.clock())
+        members = self.stage.do(lambda s: list_member_units(s, self.cluster_id_in(s), today))
         return [(unit.unit_id, unit.name) for unit in members]
 
     def unit(self, name):
@@ -127,8 +127,8 @@ class SessionDriver:
                 form=form,
                 title=title or f"Nội dung {len(motions) + 1}",
                 subject=subject or {},
-                options=[option.stored() for option in options],
-                terms=terms.stored(),
+                options=[option.serialize() for option in options],
+                terms=terms.serialize(),
                 state=MotionState.DRAFT,
                 made_by=self.actor(session, self.head).person_id,
             )

@@ -271,12 +271,12 @@ def test_the_verifier_recounts_a_poll_and_lets_it_decide_nothing():
         "form": "open",
         "method": "choose",
         "kind": "quick",
-        "terms": terms.stored(),
+        "terms": terms.serialize(),
         "ballots": ballots,
     }
 
     assert "ĐẠT" in said(voted(**poll).written())
     assert "được thông qua" in fault(voted(put("result", "elected", value=["A"]), **poll))
     assert "số phiếu" in fault(voted(put("result", "votes", "B", value=2), **poll))
-    for change in ({"kind": "choice"}, {"terms": replace(terms, min_yes=1).stored()}):
+    for change in ({"kind": "choice"}, {"terms": replace(terms, min_yes=1).serialize()}):
         assert "chọn nhiều không đúng mẫu" in fault(voted(**poll | change))

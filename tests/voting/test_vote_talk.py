@@ -6,7 +6,7 @@ import pytest
 
 from models.people.refusals import NotForYou
 from models.people.tables import Role
-from models.schema import known_files
+from models.schema import list_known_files
 from models.shared.messaging_tables import Card
 from models.voting.actions import casting, tie_break_lots
 from models.voting.actions import open_votes as run
@@ -364,4 +364,4 @@ async def test_the_document_itself_lies_beside_the_vote(stage, form):
     await unit.tap("Xem văn bản")
 
     assert unit.files == [("quy-che.pdf", pdf())]
-    assert stage.rows(Motion)[0].sha256 in stage.do(known_files)
+    assert stage.rows(Motion)[0].sha256 in stage.do(list_known_files)

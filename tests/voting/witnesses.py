@@ -3,7 +3,7 @@
 from sqlmodel import select
 
 from models.people.access import load_person_as_actor
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.actions.witnessing import ask_to_confirm_results, confirm_hands
 from models.voting.queries.witnessing import (
     choose_to_witness,
@@ -25,13 +25,13 @@ def confirm_waiting_hands(stage):
         for session_id in session.exec(select(ReviewSession.id)).all():
             for hand_list in list_counted_lists(session, session_id, now)[:1]:
                 chair_id = session.get_one(Motion, hand_list.motion_id).made_by
-                chair = load_person_as_actor(session, chair_id, local_date(now))
+                chair = load_person_as_actor(session, chair_id, get_local_date(now))
                 ask_to_confirm_results(session, chair, session_id, now)
             lists = [x for x in list_hand_lists(session, session_id, now) if x.awaits_witness]
             if lists:
                 assert lists[0].witnesses, "no unit in the room can confirm these hands"
                 me = load_person_as_actor(
-                    session, max(lists[0].witnesses.values()), local_date(now)
+                    session, max(lists[0].witnesses.values()), get_local_date(now)
                 )
                 stamp = hash_hand_lists(choose_to_witness(lists, me))
                 final += confirm_hands(session, stage.keys, me, session_id, stamp, now)

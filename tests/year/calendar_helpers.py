@@ -8,9 +8,9 @@ from models.people.queries.members import list_representatives
 from models.people.tables import Cluster
 from models.reminders.duties.calendar import list_duties
 from models.reminders.queries import load_snapshots
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.year.actions import calendar as act
-from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar import load_year_calendar
 from models.year.rules.steps import DateSource, MoveMode, YearStep
 from tests.databases import CLUSTER
 
@@ -18,7 +18,7 @@ from tests.databases import CLUSTER
 def store_issued_calendar(session, me, cluster_id, year, now):
     """Store a calendar as earlier releases issued it: every date binds, chosen or not."""
     act.start_calendar(session, cluster_id, year, now)
-    for state in year_calendar(session, cluster_id, year, now).steps:
+    for state in load_year_calendar(session, cluster_id, year, now).steps:
         if state.source is DateSource.DERIVED:
             act.set_date(session, me, (cluster_id, year), state.step, state.at, now)
     act.lock_year(session, cluster_id, year).is_tentative = False
@@ -39,7 +39,7 @@ class Year:
         return ":".join(map(str, (self.cluster_id, self.year, *args)))
 
     def _actors(self, session):
-        today = local_date(self.stage.clock())
+        today = get_local_date(self.stage.clock())
         for speaker in list_representatives(session, self.cluster_id, today):
             yield access.load_person_as_actor(session, speaker.person_id, today)
 
@@ -81,7 +81,7 @@ class Year:
         return self.stage.do(lambda s: self._calendar(s).state(step))
 
     def _calendar(self, session):
-        return year_calendar(session, self.cluster_id, self.year, self.stage.clock())
+        return load_year_calendar(session, self.cluster_id, self.year, self.stage.clock())
 
     def moves(self, step, at, *, along=True):
         """The head confirms what the screen would show."""

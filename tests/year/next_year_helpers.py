@@ -4,8 +4,8 @@ from datetime import timedelta
 
 from models.dossier.tables import Dossier
 from models.elections.actions.succession import name_successor
-from models.people.queries.members import member_units
-from models.shared.dates import local_date
+from models.people.queries.members import list_member_units
+from models.shared.dates import get_local_date
 from models.voting.rules.motion import MotionKind
 from tests.elections.election_helpers import Elections
 from tests.scoring.way import PeriodDriver
@@ -25,7 +25,7 @@ def finish_year(stage, elected=NEW):
         sitting = Elections(stage)
         sitting.records(sitting.elected(MotionKind.HEAD, elected))
     now = stage.clock()
-    sent = {"cluster_id": 1, "year": 2026, "sent_on": local_date(now), "at": now}
+    sent = {"cluster_id": 1, "year": 2026, "sent_on": get_local_date(now), "at": now}
     Year(stage, 2026).does(lambda s, head: s.add(Dossier(**sent, by=head.person_id)))
 
 
@@ -35,7 +35,9 @@ def pass_office_to(stage, name):
 
     def record(session, head):
         now = stage.clock()
-        [unit] = [unit for unit in member_units(session, 1, local_date(now)) if name in unit.name]
+        [unit] = [
+            unit for unit in list_member_units(session, 1, get_local_date(now)) if name in unit.name
+        ]
         name_successor(session, head, 1, 2026, unit.unit_id, None, now)
 
     Year(stage, 2026).does(record)

@@ -8,7 +8,7 @@ from sqlalchemy import event
 
 from models.meetings.tables import Meeting, MeetingKind
 from models.people import access
-from models.people.queries.members import member_units
+from models.people.queries.members import list_member_units
 from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import EmulationYear, Office, Role
 from models.pledges.actions.agreement import publish_agreement
@@ -16,7 +16,7 @@ from models.pledges.rules.agreement import AgreementItem
 from models.reminders.duties.calendar import list_duties
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import CrossRound, Period
-from models.shared.dates import end_of_day, local_date, to_local_time
+from models.shared.dates import convert_to_local, end_of_day, get_local_date
 from models.shared.messaging_tables import Alarm, Letter
 from models.shared.refusals import DateInPast, TextTooLong
 from models.year.actions import calendar as act
@@ -213,7 +213,7 @@ async def test_an_afternoon_begins_a_meeting_and_ends_a_deadline(stage, step, da
     await head.send(f"chiều {day}")
     await head.tap("✅ Đổi ngày")
 
-    assert f"{to_local_time(year.state(YearStep(step)).at):%H:%M %d/%m/%Y}" == f"{hour} {day}"
+    assert f"{convert_to_local(year.state(YearStep(step)).at):%H:%M %d/%m/%Y}" == f"{hour} {day}"
 
 
 async def test_no_step_moves_along_beyond_the_years_last_day(stage):
@@ -493,7 +493,7 @@ async def test_the_home_card_names_the_next_step_that_the_unit_has_not_done(stag
     stage.do(
         lambda s: _tick(
             s,
-            access.find_actor(s, phone.user_id, local_date(stage.clock())),
+            access.find_actor(s, phone.user_id, get_local_date(stage.clock())),
             year,
             YearStep.REGISTRATION,
         )
@@ -516,7 +516,7 @@ async def test_in_january_the_home_card_looks_at_both_years(stage):
     stage.do(
         lambda s: _tick(
             s,
-            access.find_actor(s, phone.user_id, local_date(stage.clock())),
+            access.find_actor(s, phone.user_id, get_local_date(stage.clock())),
             year,
             YearStep.REGISTRATION,
         )
@@ -547,7 +547,7 @@ async def test_only_those_who_owe_a_step_are_asked_for_it(either_stage):
     assert year.owed() == {}, "nobody, before the calendar is in force"
 
     year.in_force()
-    units = stage.do(lambda s: member_units(s, year.cluster_id, local_date(stage.clock())))
+    units = stage.do(lambda s: list_member_units(s, year.cluster_id, get_local_date(stage.clock())))
     heads = {unit.unit_id for unit in units if Office.HEAD in unit.offices}
     steps_by_unit = year.owed()
 
@@ -654,7 +654,7 @@ async def test_cross_scoring_that_nobody_has_opened_is_not_called_overdue(stage)
     year.in_force_with_preparatory()
     stage.clock.advance(end_of_day(date(2026, 12, 15)) - stage.clock())
     calendar = stage.do(year._calendar)
-    late = {state.step for state in calendar.overdue(stage.clock())}
+    late = {state.step for state in calendar.list_overdue(stage.clock())}
 
     assert YearStep.CROSS not in late
     assert YearStep.PREPARATORY in late

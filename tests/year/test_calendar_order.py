@@ -8,8 +8,8 @@ from bot.database import alembic_config
 from models.meetings.actions.review_deadlines import adopt_schedule, propose_schedule
 from models.people.tables import EmulationYear
 from models.scoring.tables import PeriodCode
-from models.shared.dates import end_of_day, local_date
-from models.year.rules.steps import YearStep, at_hour
+from models.shared.dates import end_of_day, get_local_date
+from models.year.rules.steps import YearStep, make_moment_at_hour
 from models.year.tables import CalendarStep
 from tests.home.home_helpers import begins
 from tests.year.calendar_helpers import Year, opens
@@ -19,7 +19,7 @@ WARNING = "cần diễn ra trước “Hồ sơ gửi cơ quan thường trực�
 
 def read_days(year):
     steps = (YearStep.YEAR_REVIEW, YearStep.DOSSIER, YearStep.HANDOVER)
-    return [local_date(year.state(step).at) for step in steps]
+    return [get_local_date(year.state(step).at) for step in steps]
 
 
 def test_the_usual_dossier_follows_the_conference_also_when_that_is_put_off(flat):
@@ -79,7 +79,7 @@ async def test_a_new_year_has_last_years_dates_in_order(stage):
     assert review == date(2027, 12, 22) < dossier < date(2028, 1, 10)
 
 
-JANUARY_MEETING = at_hour(date(2027, 1, 17), time(14))
+JANUARY_MEETING = make_moment_at_hour(date(2027, 1, 17), time(14))
 
 
 def date_january_meetings(stage):
@@ -95,10 +95,16 @@ def test_a_typed_preparatory_meeting_is_reminded_and_deadlines_end_before_it(fla
     assert "preparatory" in begins(year)
 
     def adopt(session, head):
-        args = (session, head, year.cluster_id, PeriodCode.YEAR_END, at_hour(date(2027, 1, 22)))
+        args = (
+            session,
+            head,
+            year.cluster_id,
+            PeriodCode.YEAR_END,
+            make_moment_at_hour(date(2027, 1, 22)),
+        )
         proposal = propose_schedule(*args, flat.clock())
         adopt_schedule(*args, proposal.fingerprint, flat.clock(), year=None)
-        assert local_date(max(proposal.deadlines.values())) == date(2027, 1, 14)
+        assert get_local_date(max(proposal.deadlines.values())) == date(2027, 1, 14)
 
     year.does(adopt)
 
@@ -135,7 +141,13 @@ async def test_a_preparatory_meeting_that_nobody_dated_shows_no_date(stage):
     year, head = Year(stage, 2026), await stage.head()
 
     def adopt(session, me):
-        args = (session, me, year.cluster_id, PeriodCode.YEAR_END, at_hour(date(2027, 1, 21)))
+        args = (
+            session,
+            me,
+            year.cluster_id,
+            PeriodCode.YEAR_END,
+            make_moment_at_hour(date(2027, 1, 21)),
+        )
         adopt_schedule(
             *args, propose_schedule(*args, stage.clock()).fingerprint, stage.clock(), year=None
         )

@@ -6,10 +6,16 @@ from random import Random
 import pytest
 
 from models.scoring.tables import Period
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import end_of_day, get_local_date
 from models.shared.years import YearKind
 from models.year.rules.expected_dates import GivenDates, carry_dates_over, derive_dates
-from models.year.rules.steps import DateSource, YearStep, at_hour, find_disorder, usual_plan
+from models.year.rules.steps import (
+    DateSource,
+    YearStep,
+    build_usual_plan,
+    find_disorder,
+    make_moment_at_hour,
+)
 from tests.autopilot.calendar_helpers import call_conference, run_on, set_conference
 from tests.scoring.way import PeriodDriver
 from tests.year.calendar_helpers import Year
@@ -18,7 +24,7 @@ from tests.year.following import jump_to
 
 def read_step(stage, step, year=2027):
     state = Year(stage, year).state(step)
-    return local_date(state.at), state.source
+    return get_local_date(state.at), state.source
 
 
 def test_closing_the_scoring_in_the_hall_keeps_next_years_conference(flat):
@@ -55,7 +61,7 @@ async def test_scoring_opens_in_time_for_an_earlier_invitation(stage):
     await run_on(stage, 2027, 11, 9)
     await run_on(stage, 2027, 11, 16)
 
-    assert [(x.year, local_date(x.due_at)) for x in stage.rows(Period)] == [
+    assert [(x.year, get_local_date(x.due_at)) for x in stage.rows(Period)] == [
         (2027, date(2027, 11, 30))
     ]
 
@@ -70,34 +76,38 @@ async def test_scoring_opens_in_time_for_an_earlier_invitation(stage):
     ids=["leap_day", "saturday", "new_year"],
 )
 def test_an_inherited_date_is_a_working_day_of_its_year(last, inherited):
-    dates = carry_dates_over({YearStep.SIGNING: at_hour(last)}, 2029, YearKind.CALENDAR)
+    dates = carry_dates_over({YearStep.SIGNING: make_moment_at_hour(last)}, 2029, YearKind.CALENDAR)
 
-    assert dates == {YearStep.SIGNING: at_hour(inherited)}
+    assert dates == {YearStep.SIGNING: make_moment_at_hour(inherited)}
 
 
 def test_the_sheets_deadline_follows_the_conference_unless_it_was_chosen():
     conference, sheets = YearStep.YEAR_REVIEW, YearStep.YEAR_REPORT
-    plan = usual_plan(2027, YearKind.CALENDAR) | {conference: at_hour(date(2027, 12, 22))}
+    plan = build_usual_plan(2027, YearKind.CALENDAR) | {
+        conference: make_moment_at_hour(date(2027, 12, 22))
+    }
 
     def derive(*chosen):
         return derive_dates(GivenDates(2027, YearKind.CALENDAR, plan, fixed=chosen))
 
-    assert local_date(derive(conference)[sheets]) == date(2027, 11, 30)
+    assert get_local_date(derive(conference)[sheets]) == date(2027, 11, 30)
     assert sheets not in derive(conference, sheets)
 
 
 @pytest.mark.parametrize("year_kind", YearKind)
 def test_whatever_is_inherited_the_review_is_in_order_and_its_conference_stays(year_kind):
     rng = Random(1)  # noqa: S311 - the same dates each time
-    first_day, last_day = year_kind.closing_season(2027)
+    first_day, last_day = year_kind.get_closing_season(2027)
     closing_steps = list(YearStep)[list(YearStep).index(YearStep.GUIDANCE) :]
 
     for _ in range(200):
         inherited = {
-            step: at_hour(first_day + timedelta(days=rng.randrange((last_day - first_day).days)))
+            step: make_moment_at_hour(
+                first_day + timedelta(days=rng.randrange((last_day - first_day).days))
+            )
             for step in (YearStep.YEAR_REVIEW, *rng.sample(closing_steps, 3))
         }
-        plan = usual_plan(2027, year_kind) | inherited
+        plan = build_usual_plan(2027, year_kind) | inherited
         derived = derive_dates(GivenDates(2027, year_kind, plan, inherited=inherited))
 
         assert YearStep.YEAR_REVIEW not in derived

@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar import load_year_calendar
 from models.year.rules.steps import YearStep
 from tests.autopilot.calendar_helpers import set_conference
 from tests.year.following import jump_to
@@ -34,5 +34,5 @@ async def test_the_appraisal_waits_for_the_sheets_or_she_is_warned(stage, deadli
     await notified(stage)
     assert "Quá hạn" not in await read_appraisal_line(member)
     now = stage.clock()
-    calendar = stage.do(lambda session: year_calendar(session, 1, 2026, now))
+    calendar = stage.do(lambda session: load_year_calendar(session, 1, 2026, now))
     assert calendar.plan[YearStep.APPRAISAL] > stage.period().due_at

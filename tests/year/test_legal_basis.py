@@ -7,7 +7,13 @@ import pytest
 
 from models.people.tables import Cluster, EmulationYear, Person
 from models.shared.dates import end_of_day
-from models.year.rules.legal_basis import LAWS, Expired, find_expired_laws, read_basis, usual_basis
+from models.year.rules.legal_basis import (
+    LAWS,
+    Expired,
+    find_expired_laws,
+    list_usual_basis,
+    read_basis,
+)
 from models.year.tables import CalendarStep
 from tests.databases import CLUSTER
 from tests.pledges.agreement_helpers import put_up
@@ -26,7 +32,7 @@ OLD, NEW = "152/2025/NĐ-CP", "368/2026/NĐ-CP"
     ],
 )
 def test_a_paper_names_the_decree_of_its_day(day, decree):
-    [citation] = [line for line in usual_basis(day) if line.startswith("Nghị định")]
+    [citation] = [line for line in list_usual_basis(day) if line.startswith("Nghị định")]
 
     assert decree in citation
 
@@ -35,8 +41,8 @@ def test_no_day_has_two_decrees_or_names_what_is_out_of_force():
     for law in LAWS:
         for day in (law.from_on, law.to_on):
             if day.year in (2024, 2025, 2026):
-                assert find_expired_laws(usual_basis(day), day) == ()
-                assert sum(line.startswith("Nghị định") for line in usual_basis(day)) == 1
+                assert find_expired_laws(list_usual_basis(day), day) == ()
+                assert sum(line.startswith("Nghị định") for line in list_usual_basis(day)) == 1
 
 
 @pytest.mark.parametrize("law", [law for law in LAWS if law.words], ids=lambda law: law.number)

@@ -13,8 +13,8 @@ from models.elections.tables import Handover
 from models.people import access
 from models.people.refusals import NotForYou
 from models.people.tables import Office, OfficeTerm
-from models.shared.dates import end_of_day, is_working, local_date
-from models.year.queries.calendar import year_calendar
+from models.shared.dates import end_of_day, get_local_date, is_working
+from models.year.queries.calendar import load_year_calendar
 from models.year.queries.current_review import find_closing_year
 from models.year.rules.steps import YearStep
 from tests.autopilot.calendar_helpers import run_on
@@ -26,7 +26,7 @@ from tests.year.next_year_helpers import MEMBER, NEW, OLD, finish_year, pass_off
 
 
 def load_calendar(stage):
-    return stage.do(lambda session: year_calendar(session, 1, 2027, stage.clock()))
+    return stage.do(lambda session: load_year_calendar(session, 1, 2027, stage.clock()))
 
 
 # -- the handover -------------------------------------------------------------------------------
@@ -46,7 +46,7 @@ async def test_the_main_button_leads_both_heads_into_the_next_year(either_stage)
     calendar = load_calendar(stage)
 
     assert calendar.plan[YearStep.YEAR_REPORT] == end_of_day(date(2027, 11, 23))
-    assert all(is_working(local_date(at)) for at in calendar.plan.values())
+    assert all(is_working(get_local_date(at)) for at in calendar.plan.values())
     for phone in (old, new, member):
         assert "ranking." not in str(draw(stage, phone, "home.show").rows)
     assert find_main(stage, new, "period.new:1") == "period.due:1:2027:SK6"

@@ -9,7 +9,7 @@ from models.meetings.actions.review_deadlines import propose_schedule
 from models.meetings.tables import Meeting
 from models.people.tables import EmulationYear
 from models.reminders.queries import list_all_duties
-from models.scoring.queries.sheet_deadlines import accepted_until
+from models.scoring.queries.sheet_deadlines import compute_late_limit
 from models.scoring.tables import PeriodCode
 from models.shared.audit import Audit
 from models.shared.dates import end_of_day
@@ -214,7 +214,7 @@ async def test_a_deadline_that_has_passed_stays_and_only_late_days_are_cut(stage
     period = stage.period()
 
     assert period.due_at == before
-    assert accepted_until(before, period.grace_days, period.late_until) == end_of_day(
+    assert compute_late_limit(before, period.grace_days, period.late_until) == end_of_day(
         date(2026, 12, 29)
     )
 

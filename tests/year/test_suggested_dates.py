@@ -11,7 +11,7 @@ from bot.database import Database, alembic_config
 from handlers.i18n import translator
 from handlers.reminders.duty_view import format_duty_deadline
 from models.people.tables import EmulationYear
-from models.reminders.duties.head_duties import Begin
+from models.reminders.duties.head_duties import StageToBegin
 from models.shared.audit import write_audit_entry
 from models.shared.duties import Duty, DutyKind
 from tests.newcomer.cluster import open_cluster
@@ -114,7 +114,8 @@ def test_an_upgrade_leaves_an_issued_calendar_binding(either_url, cluster_id, is
 
 
 @pytest.mark.parametrize(
-    ("begin", "words"), [(Begin.MEETING, "Nên gửi giấy mời: "), (Begin.PERIOD, "Dự kiến: ")]
+    ("begin", "words"),
+    [(StageToBegin.MEETING, "Nên gửi giấy mời: "), (StageToBegin.PERIOD, "Dự kiến: ")],
 )
 def test_the_day_to_invite_does_not_read_as_the_day_of_the_meeting(begin, words):
     duty = Duty(DutyKind.DOCUMENT, "", "", 1, 1, MONDAY, about={"begin": begin}, is_suggested=True)

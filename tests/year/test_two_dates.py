@@ -5,9 +5,9 @@ import random
 import pytest
 
 from handlers.year.typed_dates import split_dates
-from models.scoring.queries.sheet_deadlines import accepted_until
+from models.scoring.queries.sheet_deadlines import compute_late_limit
 from models.scoring.tables import PeriodCode
-from models.shared.dates import to_local_time
+from models.shared.dates import convert_to_local
 from models.year.queries.review_deadlines import load_current_schedule
 from models.year.rules.review_deadlines import Milestone
 from models.year.tables import CalendarStep
@@ -52,7 +52,7 @@ def read_days(stage):
     schedule = read_schedule(stage)
     stages = (Milestone.SCORING, Milestone.LATE, Milestone.OBJECTIONS)
     moments = (*(schedule.deadlines[milestone] for milestone in stages), schedule.conference_at)
-    return " ".join(f"{to_local_time(moment):%d/%m}" for moment in moments)
+    return " ".join(f"{convert_to_local(moment):%d/%m}" for moment in moments)
 
 
 @pytest.mark.parametrize(
@@ -223,7 +223,7 @@ async def test_the_stages_and_late_days_follow_an_open_period(either_stage):
     await head.send("hạn nộp 16/12")
     await head.tap(head.buttons[0])
     period = stage.period()
-    until = accepted_until(period.due_at, period.grace_days, period.late_until)
+    until = compute_late_limit(period.due_at, period.grace_days, period.late_until)
 
     assert read_days(stage) == "16/12 18/12 24/12 25/12"
     assert read_schedule(stage).deadlines[Milestone.APPRAISAL] > until

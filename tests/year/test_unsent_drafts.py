@@ -7,7 +7,7 @@ import pytest
 from bot.turns.drafts import KEPT_FOR
 from models.consultation.tables import Comment
 from models.pledges.tables import Agreement
-from models.schema import known_files
+from models.schema import list_known_files
 from models.shared.messaging_tables import Card
 from tests.consultation.consultation_helpers import put_up, says
 from tests.pledges.agreement_helpers import cluster_in
@@ -84,7 +84,7 @@ async def test_a_comment_is_offered_again_on_its_consultation(stage):
 async def test_the_file_of_a_draft_is_not_swept_away(stage):
     unit = await tells(stage)
     await unit.send("/start")
-    assert len(stage.do(known_files)) == 1
+    assert len(stage.do(list_known_files)) == 1
 
 
 async def test_an_old_draft_is_forgotten(stage):

@@ -13,7 +13,7 @@ from bot.zalo.official_account import OfficialAccount
 from bot.zalo.service import add_webhooks
 from bot.zalo.zalo_bot import ZaloBot
 from models.people.tables import AddressKind
-from models.shared.dates import to_local_time
+from models.shared.dates import convert_to_local
 from tests.notifications.mail_helpers import PAGE
 from tests.page.visitor import Visitor, served
 from tests.zalo import reading_helpers
@@ -188,7 +188,7 @@ class Group:
 
     def transcript(self):
         return "\n\n".join(
-            f"[{to_local_time(arrival.at):%d/%m/%Y %H:%M}] "
+            f"[{convert_to_local(arrival.at):%d/%m/%Y %H:%M}] "
             f"{'> ' if arrival.mine else ''}{arrival.text}"
             for arrival in self.platform.arrivals.of(self.address)
         )

@@ -13,7 +13,7 @@ from models.people import access
 from models.people.actions.mandates import add_speaker, create_invitation
 from models.people.actions.person_moves import name_successor
 from models.people.actions.signing_in.invitation_codes import CODE_LETTERS, extract_invitation_code
-from models.people.queries.zalo_consent import number_chat
+from models.people.queries.zalo_consent import get_chat_number
 from models.people.tables import (
     Account,
     AddressKind,
@@ -24,7 +24,7 @@ from models.people.tables import (
     Person,
     Role,
 )
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Card, ZaloGuest
 from tests.notifications.mail_helpers import opens_a_period
 from tests.page.visitor import Visitor, served
@@ -39,11 +39,13 @@ WRONG_CODE = "K7M29-QXA4D"
 
 
 def find_actor(stage, number):
-    return stage.do(lambda session: access.find_actor(session, number, local_date(stage.clock())))
+    return stage.do(
+        lambda session: access.find_actor(session, number, get_local_date(stage.clock()))
+    )
 
 
 def find_member(chat):
-    return find_actor(chat.stage, number_chat(chat.zalo.kind, chat.address))
+    return find_actor(chat.stage, get_chat_number(chat.zalo.kind, chat.address))
 
 
 def invite(stage, inviter, mandate_id):
@@ -219,7 +221,7 @@ async def test_a_held_seat_is_taken_by_consent_and_never_by_its_pin(stage, is_su
     seat = find_member(holder).seat.mandate_id
     if is_successor:
         seat = stage.do(
-            lambda session: name_successor(session, head, seat, "Vũ Lan", now, local_date(now))
+            lambda session: name_successor(session, head, seat, "Vũ Lan", now, get_local_date(now))
         )
     newcomer = await zalo.accept_invitation(invite(stage, head, seat), "new")
 
@@ -248,7 +250,7 @@ async def wait_for_consent(stage, days):
     holder = await stage.joins("Kho bạc")
     held = find_actor(stage, holder.user_id).seat.mandate_id
     now = stage.clock()
-    seat = stage.do(lambda s: name_successor(s, head, held, "Vũ Lan", now, local_date(now)))
+    seat = stage.do(lambda s: name_successor(s, head, held, "Vũ Lan", now, get_local_date(now)))
     newcomer = await zalo.accept_invitation(invite(stage, head, seat), "new")
     await stage.later(days=days)
     await stage.app.upkeep.delete_old_rows()
@@ -289,7 +291,7 @@ async def test_a_leaders_substitute_joins_at_once(stage):
     zalo, now = await start(stage), stage.clock()
     head = find_member(await zalo.accept_invitation(stage.code_for("Cục Thuế"), "head"))
     named = head.seat.cluster_id, head.seat.unit_id, "Vũ Lan", Role.SUBSTITUTE
-    seat = stage.do(lambda session: add_speaker(session, head, *named, now, local_date(now)))
+    seat = stage.do(lambda session: add_speaker(session, head, *named, now, get_local_date(now)))
     substitute = await zalo.accept_invitation(invite(stage, head, seat), "lan")
 
     assert find_member(substitute).seat.role == Role.SUBSTITUTE

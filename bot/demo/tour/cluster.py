@@ -17,8 +17,8 @@ from bot.playground.telegram.state import World
 from handlers.i18n import translator
 from models.people.tables import PAGE_NUMBERS
 from models.reminders.actions.due_reminders import queue_due_reminders
-from models.reminders.queries import next_reminder
-from models.shared.dates import end_of_day, local_date
+from models.reminders.queries import find_next_reminder_time
+from models.shared.dates import end_of_day, get_local_date
 from models.shared.messaging_tables import Letter
 
 CODE = "tour"
@@ -105,11 +105,11 @@ def seed_cluster(
     """Create the cluster, let its leaders join, and hand in four sheets."""
     rng = Random(2026)  # noqa: S311 - the same story each time
     joined = now - timedelta(days=JOINED_DAYS_AGO)
-    import_cluster(session, _write_roster(language, local_date(now).year), joined)
+    import_cluster(session, _write_roster(language, get_local_date(now).year), joined)
     table = read_criteria(CRITERIA, translator(language))
     import_criteria(session, CODE, table, joined, adopted=True)
 
-    seats = list(list_seats(session, CODE, local_date(now)))
+    seats = list(list_seats(session, CODE, get_local_date(now)))
     user_ids = [PAGE_NUMBERS + 8, PAGE_NUMBERS + 16]
     user_ids += [world.add_person(seat.speaker.name, language_code=language) for seat in seats[2:]]
     head, in_zalo, in_telegram, *others = (
@@ -136,7 +136,7 @@ def seed_cluster(
 
     queue_due_reminders(session, now)
     session.execute(delete(Letter))  # the chats begin empty, without the past's reminders
-    reminder_at = next_reminder(session, end_of_day(local_date(now)))
+    reminder_at = find_next_reminder_time(session, end_of_day(get_local_date(now)))
     if reminder_at is None:
         raise LookupError("no reminder is scheduled")
     meeting_at = now + timedelta(days=MEETING_IN_DAYS)

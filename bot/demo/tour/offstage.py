@@ -24,10 +24,10 @@ from models.scoring.actions import appraisal, stage_changes
 from models.scoring.actions.cancelling import restore_period
 from models.scoring.actions.score_table.review import answer_objection
 from models.scoring.actions.time_limits import end_timer
-from models.scoring.queries.score_table.ranking import objections_in
+from models.scoring.queries.score_table.ranking import load_objections
 from models.scoring.queries.time_limits import Timer
 from models.scoring.tables import Period, Sheet, SheetState
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import end_of_day, get_local_date
 from models.shared.refusals import Refusal
 from models.voting.actions import casting, witnessing
 from models.voting.actions.conferences.conference import skip_step
@@ -90,7 +90,7 @@ class Offstage:
             self._begin_meeting()
         if not self._period.stage.is_open:
             now = self._clock()
-            until = end_of_day(local_date(now))
+            until = end_of_day(get_local_date(now))
             stage_changes.open_table(self._session, self._head, self._period.id, until, now)
 
     def prepare_vote(self) -> None:
@@ -105,7 +105,7 @@ class Offstage:
         resume_meeting(self._session, head, meeting.id, now)
         mark_all_units_present(self._session, head, meeting.id, now)
         remember_manner(self._session, head, meeting.cluster_id, Manner.PHONES, now)
-        for objection in objections_in(self._session, self._period.id, local_date(now)):
+        for objection in load_objections(self._session, self._period.id, get_local_date(now)):
             if objection.waits:
                 reason = str(self._t("The score stands."))
                 answer_objection(self._session, head, objection.exchange_id, "", reason, now)

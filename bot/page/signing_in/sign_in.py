@@ -44,8 +44,8 @@ from models.people.actions.signing_in import devices, invitation_codes, logins, 
 from models.people.queries.login_owners import list_stranded_seats
 from models.people.queries.logins import (
     SHOWN,
+    find_invitation_state,
     find_link_offer,
-    invitation_state,
     is_own_invitation,
     list_browsers,
     list_telegram_accounts,
@@ -54,10 +54,10 @@ from models.people.queries.zalo_consent import ZALO_KINDS, list_links
 from models.people.refusals import WrongPin
 from models.people.rules.pin import hash_pin, parse_new_pin, read_pin, verify_pin
 from models.people.tables import AddressKind
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Card
 from models.shared.refusals import Refusal, UnknownButton
-from models.voting.queries.motion import secret_since
+from models.voting.queries.motion import find_secret_opening
 
 Say = Callable[[int, str, str], Awaitable[None]]
 """Submits a text to a page's chat, as if typed by a visitor who has chosen a language or none."""
@@ -146,7 +146,7 @@ class Door:
         language = Arrival.read(request).language
 
         def store(session: Session) -> None:
-            if me := access.find_actor(session, chat, local_date(self._clock())):
+            if me := access.find_actor(session, chat, get_local_date(self._clock())):
                 preferences.choose_language(session, me, language)
 
         if language:
@@ -212,7 +212,9 @@ class Door:
         if not code:
             return self._open_by_sign_in_code(session, typed, token, known, kind)
 
-        state = invitation_state(session, invitation_codes.hash_code(code), now, local_date(now))
+        state = find_invitation_state(
+            session, invitation_codes.hash_code(code), now, get_local_date(now)
+        )
         if state is None or not state[1]:
             if known and is_own_invitation(session, invitation_codes.hash_code(code), known):
                 return known, "", False
@@ -272,7 +274,7 @@ class Door:
         except Refusal as refusal:
             return respond_with_html(
                 drawing.render_returning_member_form(
-                    code, Arrival.read(request), t, refusal.said(t)
+                    code, Arrival.read(request), t, refusal.describe(t)
                 ),
                 422,
             )
@@ -342,7 +344,7 @@ class Door:
 
         def work(session: Session) -> bool:
             who = devices.find_signed_in_account(session, token, now)
-            me = access.find_actor(session, who, local_date(now)) if who else None
+            me = access.find_actor(session, who, get_local_date(now)) if who else None
             return bool(me and me.everywhere) and pins.load_stored_pin(session, token) is None
 
         return await self._database.run(work)
@@ -352,7 +354,7 @@ class Door:
         who = await self._visits.who(request)
         if who is None:
             return self._visits.words(request)
-        work = partial(access.find_actor, user_id=who, today=local_date(self._clock()))
+        work = partial(access.find_actor, user_id=who, today=get_local_date(self._clock()))
         person = await self._database.run(work)
         return choose_translator(person=person) if person else self._visits.words(request)
 
@@ -388,7 +390,7 @@ class Door:
         try:
             digits = parse_new_pin(sent.get("pin", ""))
         except Refusal as refusal:
-            return await self._choosing(request, refusal.said(await self._t(request)), 422)
+            return await self._choosing(request, refusal.describe(await self._t(request)), 422)
         rests = await asyncio.to_thread(hash_pin, digits, secrets.token_bytes(16))
         await self._database.run(partial(pins.store_pin, token=token, hashed=rests, now=now))
         return respond_with_html(drawing.render_pin_saved(await self._t(request)))
@@ -408,7 +410,7 @@ class Door:
                 pin = await self._database.run(partial(pins.load_stored_pin, token=token))
                 await self._refuse_pin(request, [pin.person_id] if pin else [])
         except Refusal as refusal:
-            return respond_with_html(drawing.render_pin_prompt(onward, t, refusal.said(t)), 422)
+            return respond_with_html(drawing.render_pin_prompt(onward, t, refusal.describe(t)), 422)
         await self._database.run(partial(pins.record_pin_entry, token=token, now=now))
         who = await self._visits.who(request)
         if onward.get("to") and who is not None:
@@ -495,7 +497,7 @@ class Door:
         try:
             await self._database.run(choose)
         except Refusal as refusal:
-            return await self.devices(request, "", refusal.said(await self._t(request)))
+            return await self.devices(request, "", refusal.describe(await self._t(request)))
         return RedirectResponse("/may", 303)
 
 
@@ -505,7 +507,7 @@ def _whose(pin: str, known: list[pins.Known]) -> int | None:
 
 def _is_last_login(session: Session, who: int, now: datetime) -> bool:
     """Say whether the signed-in person has a seat, and no other way in."""
-    me = access.find_actor(session, who, local_date(now))
+    me = access.find_actor(session, who, get_local_date(now))
     return me is not None and bool(list_stranded_seats(session, me, now))
 
 
@@ -517,7 +519,7 @@ def _secret_since(session: Session, to: str) -> datetime | None:
         return None
     if not PAPERS.fullmatch(name) or not args or not _ID.fullmatch(args[0]):
         return None
-    return secret_since(session, int(args[0]))
+    return find_secret_opening(session, int(args[0]))
 
 
 def must_enter_pin(session: Session, token: str, to: str, now: datetime) -> bool:

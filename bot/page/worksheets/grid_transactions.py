@@ -134,7 +134,7 @@ def try_paste(turn: Turn, route: str, paste: Paste) -> tuple[dict[str, str], str
 
 def explain_fault(fault: NotSavedError | Refusal, t: Translator) -> NotSavedError:
     """Return a fault with its sentence in the reader's language."""
-    return NotSavedError(fault.said(t)) if isinstance(fault, Refusal) else fault
+    return NotSavedError(fault.describe(t)) if isinstance(fault, Refusal) else fault
 
 
 def attach_file(turn: Turn, route: str, key: str, upload: Upload) -> WorksheetSnapshot:

@@ -28,9 +28,9 @@ from handlers.grid import Edit
 from handlers.turn import Turn
 from models.meetings.queries.next_meeting import find_next_start
 from models.shared.dates import end_of_day
-from models.shared.topic_names import cluster_topic, person_topic
-from models.shared.topic_versions import chat_topic, count_by_topic
-from models.voting.queries.conferences.vote_auto_open import opening_topic
+from models.shared.topic_names import make_cluster_topic, make_person_topic
+from models.shared.topic_versions import count_by_topic, make_chat_topic
+from models.voting.queries.conferences.vote_auto_open import make_opening_topic
 
 TICKET = "X-Ticket"
 UNREAD = "X-Unread"
@@ -196,10 +196,10 @@ def _count_each(turn: Turn, topics: set[str]) -> dict[str, int]:
 
 def _list_person_topics(turn: Turn) -> set[str]:
     """Return the topics that change with the person's browsers, rights and votes."""
-    topics = {chat_topic(turn.chat_id), person_topic(turn.me.person_id)}
+    topics = {make_chat_topic(turn.chat_id), make_person_topic(turn.me.person_id)}
     for seat in turn.me.everywhere:
         cluster = seat.cluster_id
-        topics |= {cluster_topic(cluster), opening_topic(cluster)}
+        topics |= {make_cluster_topic(cluster), make_opening_topic(cluster)}
     return topics
 
 

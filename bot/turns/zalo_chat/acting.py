@@ -33,7 +33,7 @@ from handlers.route import get_route_name, is_ballot_route
 from handlers.routing_tables import on
 from handlers.screen import NoticeCue, Screen
 from handlers.turn import Turn
-from models.reminders.queries import own_duties
+from models.reminders.queries import load_own_duties
 from models.shared.duties import DutyKind
 from models.shared.messaging_tables import Card
 from models.shared.refusals import NotUnderstood
@@ -115,7 +115,7 @@ def _run_command(turn: Turn, event: Event, card: Card, command: Advertised) -> S
     screen = handle_event(turn, sent, card).screen
     if not is_ballot_route(card.route):
         return screen
-    duties = own_duties(turn.session, turn.me, turn.now)
+    duties = load_own_duties(turn.session, turn.me, turn.now)
     is_awaited = any(duty.kind is DutyKind.BALLOT for duty in duties)
     return warn_of_no_vote(turn, screen) if is_awaited else screen
 

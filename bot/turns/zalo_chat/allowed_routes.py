@@ -22,7 +22,7 @@ from handlers.turn import Turn
 from models.people.access import Right, has_right
 from models.people.tables import MailedPaper
 from models.shared.refusals import Refusal
-from models.voting.queries.ballot import ballot_state
+from models.voting.queries.ballot import load_ballot
 from models.voting.queries.secrecy import has_open_secret, is_open_secret, is_secret
 
 OFFERED = frozenset(
@@ -72,7 +72,7 @@ def refer_to_secret_ballot(turn: Turn, route: str) -> Screen:
     try:
         match = _BALLOT.match(route)
         if match and match[1] != "list":
-            state = ballot_state(turn.session, turn.me, int(match[2]), turn.now)
+            state = load_ballot(turn.session, turn.me, int(match[2]), turn.now)
             if state.takes(turn.now):
                 return Screen(
                     view.render_secret_ballot_notice([state], turn.page, turn.t), route=route

@@ -13,7 +13,7 @@ from handlers.criteria.sheetbook.file import (
 )
 from handlers.criteria.sheetbook.layout import ItemBlock
 from handlers.i18n import Translator
-from models.criteria.rules.answers import Answer, target_for
+from models.criteria.rules.answers import Answer, choose_target
 from models.criteria.rules.items import parse_answer
 from models.scoring.refusals import CellEmpty
 
@@ -34,7 +34,7 @@ class MeasuredView(KindView):
         target = _read_own_target(rows)
         answer = Answer(actual, target, counts=rows.counts() if rows.is_counted else {})
         blamed = rows.target if rows.block.takes_target else rows.result
-        if target_for(rows.item, answer, rows.state.target) is None:
+        if choose_target(rows.item, answer, rows.state.target) is None:
             raise WrongCell(blamed.place, CellEmpty())
         return rows.checked(blamed, answer)
 

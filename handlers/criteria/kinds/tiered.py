@@ -20,7 +20,7 @@ from models.criteria.rules.kinds.rule import Working
 from models.criteria.rules.kinds.tiered import read_level
 from models.criteria.rules.readings import list_readings
 from models.scoring.queries.sheets.sheet import ItemState
-from models.shared.text import fold_text, one_line
+from models.shared.text import clean_line, fold_text
 
 
 class TieredView(KindView):
@@ -63,7 +63,7 @@ class TieredView(KindView):
 def _read_level_cell(rows: ItemRows, cell: WorkbookCell) -> Answer:
     """Read a level by its label in the list, or else as it would be typed."""
     item = rows.item
-    typed = one_line(read_as_typed(cell), LINE_LIMIT)
+    typed = clean_line(read_as_typed(cell), LINE_LIMIT)
     for locale in LOCALES:
         labels = list_level_labels(item, translator(locale))
         matches = [

@@ -26,7 +26,13 @@ from handlers.criteria.sheetbook.layout import (
 )
 from handlers.documents.zip_checks import ALL_PARTS, ZipFault, find_zip_fault
 from models.criteria.refusals import WrongUnit
-from models.criteria.rules.answers import PERCENT, Answer, from_json, read_amount, read_times
+from models.criteria.rules.answers import (
+    PERCENT,
+    Answer,
+    deserialize_answer,
+    read_amount,
+    read_times,
+)
 from models.criteria.rules.items import check_answer
 from models.criteria.rules.table import Item
 from models.scoring.refusals import CellEmpty, FormulaInCell, NotOurWorkbook, WorkbookTooLarge
@@ -181,7 +187,9 @@ def _read_earlier_answers(book: Any) -> dict[str, Before]:
     for row in page:
         code, answer, note, target = (unescape(str(value or "")) for value in row)
         if code:
-            answers[code] = Before(from_json(json.loads(answer)) if answer else None, note, target)
+            answers[code] = Before(
+                deserialize_answer(json.loads(answer)) if answer else None, note, target
+            )
     return answers
 
 

@@ -15,7 +15,7 @@ from models.criteria.rules.kinds.measured import Measured
 from models.criteria.rules.kinds.subtract import Subtract
 from models.criteria.rules.table import CriteriaTable, Group, Item
 from models.criteria.rules.terms import UNCAPPED, Violation
-from models.scoring.queries.sheets.sheet import ItemState, SheetView
+from models.scoring.queries.sheets.sheet import ItemState, SheetDetails
 from models.scoring.rules.stages import hash_sheet_inputs
 
 if TYPE_CHECKING:
@@ -123,7 +123,7 @@ class SheetLayout:
         return {heading.group.code: heading for heading in self.headings if heading.top}
 
 
-def lay_out_sheet(view: SheetView) -> SheetLayout:
+def lay_out_sheet(view: SheetDetails) -> SheetLayout:
     """Assign a sheet's rows; the same sheet always gets the same ones."""
     headings: list[Heading] = []
     blocks: list[ItemBlock] = []
@@ -158,7 +158,7 @@ def _list_level_ranges(table: CriteriaTable) -> Iterator[tuple[str, tuple[int, i
             row += len(item.tiers)
 
 
-def compute_sheet_stamp(view: SheetView) -> str:
+def compute_sheet_stamp(view: SheetDetails) -> str:
     """Compute the stamp of the sheet as `view` shows it."""
     versions = {code: state.version for code, state in view.items.items()}
     targets = {

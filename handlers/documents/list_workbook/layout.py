@@ -8,7 +8,7 @@ from decimal import Decimal
 from typing import Any, Literal
 
 from handlers.documents.list_workbook.grids import NotPlain, SheetCells
-from models.shared.document_validation import Path, as_number
+from models.shared.document_validation import Path, coerce_number
 from models.shared.text import fold_text
 
 # -- cell kinds -----------------------------------------------------------------------------------
@@ -67,7 +67,7 @@ def _read_number(value: Any) -> Any:
     if isinstance(value, str):
         if _THOUSANDS.fullmatch(value):
             raise WrongCellError("xlsx_ambiguous_number", value=value)
-        known = as_number(value)
+        known = coerce_number(value)
         return value if known is None else _shortest(known)
     if isinstance(value, float):
         return _shortest(Decimal(f"{value:.15g}"))  # as many digits as a cell shows
@@ -79,7 +79,7 @@ def _shortest(value: Decimal) -> int | float:
 
 
 def _write_number(value: Any) -> Any:
-    known = as_number(value)
+    known = coerce_number(value)
     return value if known is None else _shortest(known)
 
 

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from itertools import pairwise
 
 from models.criteria.rules.transcript.structure.columns import Columns, get_cell
-from models.criteria.rules.transcript.wording import cell_points
+from models.criteria.rules.transcript.wording import parse_cell_points
 
 _WORD = re.compile(r"[^\W\d_]{2}")
 
@@ -51,7 +51,9 @@ def _list_doubtful_commas(cells: Sequence[str], columns: Columns, width: int, ty
 
     # In a row of the right length, a space proves nothing if every separator has one.
     pairs = pairwise(cells[points:])
-    has_later_points = any(cell_points(cell) and f"{left},{cell}" in typed for left, cell in pairs)
+    has_later_points = any(
+        parse_cell_points(cell) and f"{left},{cell}" in typed for left, cell in pairs
+    )
     is_shifted = is_too_long or has_later_points
     return range(min(columns.texts, default=0), points) if is_shifted else range(0)
 
@@ -61,4 +63,4 @@ def _is_one_text(left: str, right: str, typed: str) -> bool:
 
 
 def _is_text(cell: str) -> bool:
-    return _WORD.search(cell) is not None and cell_points(cell) is None
+    return _WORD.search(cell) is not None and parse_cell_points(cell) is None

@@ -16,7 +16,7 @@ from handlers.screen import (
     compose,
     join_lines,
 )
-from models.people.rules.invitation_expiry import last_day
+from models.people.rules.invitation_expiry import get_last_valid_day
 from models.personal_data import MessageSummary, PersonalData, SeatHeld, WayIn
 from models.shared.messaging_tables import LetterState
 
@@ -50,7 +50,10 @@ def describe_seat(seat: SeatHeld, t: Translator) -> Markup:
     """Describe a seat in one line: role, unit, cluster and dates."""
     until = Markup(" – {}").format(t.date(seat.to_on)) if seat.to_on else ""
     code = (
-        t("; a code is out until the end of %(day)s", day=t.date(last_day(seat.code_until)))
+        t(
+            "; a code is out until the end of %(day)s",
+            day=t.date(get_last_valid_day(seat.code_until)),
+        )
         if seat.code_until
         else ""
     )

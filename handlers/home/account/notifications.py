@@ -22,7 +22,7 @@ def _require_channel(turn: Turn, kind: AddressKind) -> None:
 
 
 def _get_topic(turn: Turn) -> str:
-    return act.addresses_topic(turn.me.person_id)
+    return act.make_addresses_topic(turn.me.person_id)
 
 
 @on.show("bells.show", needs="token")
@@ -105,7 +105,7 @@ def connect_zalo(turn: Turn, kind: AddressKind) -> Screen:
     _require_channel(turn, kind)
     if not turn.notifier_contacts[kind]:
         return show_notification_settings(turn).with_notice(view.say_zalo_unavailable(turn.t))
-    code = act.code_for_zalo(turn.session, turn.me, kind, turn.now, turn.rng)
+    code = act.make_zalo_code(turn.session, turn.me, kind, turn.now, turn.rng)
     return view.render_zalo_code(kind, turn.notifier_contacts[kind], code, _get_topic(turn), turn.t)
 
 

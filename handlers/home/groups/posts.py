@@ -58,7 +58,7 @@ from models.voting.queries.conferences.scoring_session import takes_objections_u
 from models.voting.queries.group_votes import find_last_counted_motion
 from models.voting.queries.open_votes import list_open_vote_progress
 from models.voting.rules.motion import VotingForm
-from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar import load_year_calendar
 from models.year.rules.steps import YearStep
 
 Params = Mapping[str, Any]
@@ -185,7 +185,7 @@ def _write_meeting_eve(turn: Turn, cluster_id: int, params: Params) -> Markup:
 
 
 def _write_conference(turn: Turn, cluster_id: int, params: Params) -> Markup:
-    calendar = year_calendar(turn.session, cluster_id, params["year"], turn.now)
+    calendar = load_year_calendar(turn.session, cluster_id, params["year"], turn.now)
     if cancelled := find_cancelled_conference(calendar, params):
         return view.say_conference_cancelled(calendar.year, cancelled, turn.t)
     state = calendar.get_conference(YearStep(params["step"]))

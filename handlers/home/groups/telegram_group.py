@@ -9,12 +9,16 @@ from handlers.home.groups import telegram_group_view as view
 from handlers.i18n import Translator, load_cluster_translator
 from handlers.screen import Screen
 from handlers.turn import Turn
-from models.people.access import Right, has_right, require
+from models.people.access import Right, has_right, require_right
 from models.people.actions.channels import telegram_group as act
 from models.people.queries.delivery_settings import find_group_restriction
 from models.people.refusals import NotForYou
 from models.people.tables import Cluster
-from models.scoring.queries.progress_board import cluster_of_group, latest_period, load_board
+from models.scoring.queries.progress_board import (
+    find_cluster_of_group,
+    find_latest_period,
+    load_board,
+)
 from models.voting.actions.vote_messages import repost_open_calls
 from models.voting.queries.open_votes import list_open_vote_progress
 from models.voting.queries.score_table_votes import awaits_new_vote
@@ -23,7 +27,7 @@ from models.voting.queries.score_table_votes import awaits_new_vote
 @on.show("group.status", in_group=True)
 def show_group_status(turn: Turn) -> Screen:
     """Show the status card of a linked group, or else offer to link the group."""
-    cluster = cluster_of_group(turn.session, turn.chat_id)
+    cluster = find_cluster_of_group(turn.session, turn.chat_id)
     if cluster is not None:
         return _show_status(turn, cluster)
     return view.render_link_offer(turn.kept.get("by") or turn.user_id, turn.t)
@@ -32,7 +36,7 @@ def show_group_status(turn: Turn) -> Screen:
 @on.show("group.explain")
 def explain_linking(turn: Turn, cluster_id: int) -> Screen:
     """Tell the head how her group is linked."""
-    require(turn.me, cluster_id, Right.RUN)
+    require_right(turn.me, cluster_id, Right.RUN)
     return view.render_link_steps(cluster_id, turn.bot_name, turn.t)
 
 
@@ -60,7 +64,7 @@ def _show_status(turn: Turn, cluster: Cluster) -> Screen:
 
 def _render_progress(turn: Turn, cluster: Cluster, t: Translator) -> Screen:
     """Render the latest period, or else that none is open."""
-    period = latest_period(turn.session, cluster.id)
+    period = find_latest_period(turn.session, cluster.id)
     if period is None:
         return view.render_idle_status(cluster.id, cluster.name, t)
     board = load_board(turn.session, period, None, turn.now, turn.today)
@@ -74,7 +78,7 @@ def write_missing_rights_letter(turn: Turn, params: Mapping[str, Any]) -> Screen
     bar = find_group_restriction(turn.session, params["chat"])
     if not bar:
         return None
-    cluster = cluster_of_group(turn.session, params["chat"])
+    cluster = find_cluster_of_group(turn.session, params["chat"])
     return view.render_missing_rights_letter(
         cluster.name if cluster else "", turn.bot_name, turn.t, bar=bar
     )

@@ -31,7 +31,7 @@ from handlers.voting.wording.motion_words import (
 )
 from models.people.queries.delivery_settings import Bar
 from models.scoring.queries.progress_board import Board, BoardStatus
-from models.shared.topic_names import group_topic
+from models.shared.topic_names import make_group_topic
 from models.voting.queries.open_votes import VoteProgress
 from models.voting.rules.motion import VotingForm
 
@@ -62,7 +62,7 @@ def render_scoring_status(state: Board, bot_name: str, now: datetime, t: Transla
         text,
         ((bot_button(bot_name, t),),),
         route="group.status",
-        topic=group_topic(state.period.cluster_id),
+        topic=make_group_topic(state.period.cluster_id),
     )
 
 
@@ -96,7 +96,10 @@ def render_voting_status(
         not is_each_named and name_missing_units(votes, t),
     )
     return Screen(
-        text, ((bot_button(bot_name, t),),), route="group.status", topic=group_topic(cluster_id)
+        text,
+        ((bot_button(bot_name, t),),),
+        route="group.status",
+        topic=make_group_topic(cluster_id),
     )
 
 
@@ -155,7 +158,7 @@ def _describe_vote(vote: VoteProgress, now: datetime, t: Translator) -> Markup:
 def render_idle_status(cluster_id: int, cluster_name: str, t: Translator) -> Screen:
     """Render the card of a linked group before any period is open."""
     layout = Layout(cluster_name, body=t("No self-scoring period is open."))
-    return compose(layout, route="group.status", topic=group_topic(cluster_id))
+    return compose(layout, route="group.status", topic=make_group_topic(cluster_id))
 
 
 def render_link_offer(added_by: int, t: Translator) -> Screen:

@@ -29,7 +29,7 @@ from models.voting.queries.group_votes import (
     list_own_marks,
     load_group_vote,
 )
-from models.voting.queries.open_votes import VoteProgress, opened_together
+from models.voting.queries.open_votes import VoteProgress, load_opening_progress
 from models.voting.queries.results import Result, load_group_result, load_group_results
 from models.voting.queries.score_table_votes import find_voted_period
 from models.voting.queries.voters import find_opening_notes
@@ -57,7 +57,7 @@ def write_call(turn: Turn, params: Params) -> Screen | None:
     """
     session = turn.session
     t = turn.t
-    opened = opened_together(session, params["agenda"], params["opening"], turn.now)
+    opened = load_opening_progress(session, params["agenda"], params["opening"], turn.now)
     votes = [vote for vote in opened if vote.is_open]
     is_reminder = params.get("is_reminder")
     is_card = is_in_telegram(turn) and not is_reminder

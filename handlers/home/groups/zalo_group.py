@@ -18,7 +18,7 @@ from models.people.queries.consent import list_waiting, map_stranded_units
 from models.people.queries.zalo_group import GROUP_INVITATION, list_notified_units, load_group
 from models.people.rules.zalo_posts import PostTopic
 from models.reminders.rules.group_reminders import find_topic, is_public
-from models.shared.dates import days_between
+from models.shared.dates import count_days_between
 from models.shared.duties import Duty, DutyKind
 
 WARNED_DAYS = 7
@@ -30,14 +30,14 @@ def _can_join(turn: Turn) -> bool:
 
 
 def _preview(turn: Turn, cluster_id: int, topic: PostTopic, right: Right) -> str:
-    cluster = access.cluster_for(turn.session, turn.me, cluster_id, right)
+    cluster = access.load_cluster(turn.session, turn.me, cluster_id, right)
     return describe_topic(replace(turn, t=load_cluster_translator(cluster)), cluster_id, topic)
 
 
 @on.show("zalo.show")
 def show_zalo_group(turn: Turn, cluster_id: int) -> Screen:
     """Show whether the group is linked, and which kinds of post it gets."""
-    cluster = access.cluster_for(turn.session, turn.me, cluster_id, Right.RUN)
+    cluster = access.load_cluster(turn.session, turn.me, cluster_id, Right.RUN)
     has_telegram = cluster.group_chat_id is not None
     group = load_group(turn.session, cluster_id)
     return view.render_group(group, turn.t, can_join=_can_join(turn), has_telegram=has_telegram)
@@ -81,7 +81,7 @@ def switch_topic(turn: Turn, cluster_id: int, topic: PostTopic, is_on: bool) -> 
 def show_reminder_text(turn: Turn, cluster_id: int) -> Screen:
     """Show what the members owe, as a text to copy or share."""
     text = _preview(turn, cluster_id, PostTopic.REMINDERS, Right.REMIND)
-    is_head = access.may(turn.me, cluster_id, Right.RUN)
+    is_head = access.holds_right(turn.me, cluster_id, Right.RUN)
     return view.render_reminder_text(cluster_id, text, turn.t, is_head=is_head)
 
 
@@ -121,6 +121,6 @@ def _is_worth_a_reminder(duty: Duty, now: datetime) -> bool:
     """Say whether its deadline is near, and it is not about to be settled in the hall."""
     if duty.is_expected or duty.kind is DutyKind.BALLOT:
         return False
-    if duty.kind is DutyKind.INVITATION and duty.until and not days_between(now, duty.until):
+    if duty.kind is DutyKind.INVITATION and duty.until and not count_days_between(now, duty.until):
         return False
-    return now <= duty.due_at and days_between(now, duty.due_at) <= WARNED_DAYS
+    return now <= duty.due_at and count_days_between(now, duty.due_at) <= WARNED_DAYS

@@ -15,7 +15,7 @@ from handlers.year.layout_parts import make_rows
 from models.people.queries.zalo_group import GroupState
 from models.people.rules.zalo_posts import PostTopic
 from models.shared.messaging_tables import GroupProblem
-from models.shared.topic_names import group_topic, zalo_group_topic
+from models.shared.topic_names import make_group_topic, make_zalo_group_topic
 
 UNITS_NAMED = 8
 _TOPICS = {
@@ -89,7 +89,7 @@ def render_group(group: GroupState, t: Translator, *, can_join: bool, has_telegr
     )
     rows = make_rows(*_list_actions(group, t, can_join=can_join))
     return compose(
-        layout, rows, route=pack("zalo.show", cluster_id), topic=zalo_group_topic(cluster_id)
+        layout, rows, route=pack("zalo.show", cluster_id), topic=make_zalo_group_topic(cluster_id)
     )
 
 
@@ -130,7 +130,7 @@ def render_link_steps(cluster_id: int, invitation: str, code: str, t: Translator
         layout,
         rows,
         route=pack("zalo.show", cluster_id),
-        topic=zalo_group_topic(cluster_id),
+        topic=make_zalo_group_topic(cluster_id),
         secrets=(Markup("<b>{}</b>").format(code),),
     )
 
@@ -157,7 +157,7 @@ def render_topic(group: GroupState, topic: PostTopic, preview: str, t: Translato
     )
     rows = ((switch,), make_back_row(t, "zalo.show", cluster_id))
     route = pack("zalo.topic", cluster_id, topic.value)
-    return compose(layout, rows, route=route, topic=zalo_group_topic(cluster_id))
+    return compose(layout, rows, route=route, topic=make_zalo_group_topic(cluster_id))
 
 
 def say_switched(topic: PostTopic, t: Translator, *, is_on: bool) -> Markup:
@@ -180,7 +180,9 @@ def render_reminder_text(cluster_id: int, text: str, t: Translator, *, is_head: 
         t("◀️ Back"), "zalo.show" if is_head else "reminders.plan", cluster_id, role="back"
     )
     rows = ((button(t("Done"), "home.show"),), (back,))
-    return compose(layout, rows, route=pack("zalo.text", cluster_id), topic=group_topic(cluster_id))
+    return compose(
+        layout, rows, route=pack("zalo.text", cluster_id), topic=make_group_topic(cluster_id)
+    )
 
 
 def warn_of_unreached(

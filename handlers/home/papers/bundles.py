@@ -14,8 +14,8 @@ from handlers.turn import Turn
 from handlers.voting.conference.chair import send_meeting_and_count_minutes
 from handlers.voting.conference.meeting_minutes_download import load_readable_roll
 from models.meetings.tables import REVIEWED
-from models.people.access import Right, require
-from models.scoring.access import period_for
+from models.people.access import Right, require_right
+from models.scoring.access import load_period
 from models.scoring.queries.period import find_period
 from models.scoring.queries.progress_board import load_board
 
@@ -41,9 +41,9 @@ def send_group_papers(turn: Turn, meeting_id: int) -> Screen:
 @on.show("board.bundle", needs="file")
 def send_unit_sheets(turn: Turn, period_id: int) -> Screen:
     """Send one archive with a PDF of each sheet that is begun or handed in."""
-    period = period_for(turn.session, turn.me, period_id)
-    chair = turn.me.as_chair_of_review(period.year, period.code)
-    require(chair, period.cluster_id, Right.RUN, period.year)
+    period = load_period(turn.session, turn.me, period_id)
+    chair = turn.me.grant_review_chair_rights(period.year, period.code)
+    require_right(chair, period.cluster_id, Right.RUN, period.year)
     board = load_board(turn.session, period, turn.me, turn.now, turn.today)
     sheets = [load_readable_sheet(turn, row.sheet_id) for row in board.rows if row.answered]
 

@@ -15,10 +15,10 @@ from handlers.scoring.wording.approval_words import summarize_approval
 from handlers.screen import Button, button
 from models.dossier.queries.dossier_facts import list_differences
 from models.scoring.queries.score_table.reopening import (
+    find_waiting_reopening,
     list_awaited_confirmers,
     list_periods_in_correction,
     may_confirm,
-    waiting_reopening,
     was_published,
 )
 from models.scoring.rules.stages import Stage
@@ -70,7 +70,7 @@ def _add_table_task(here: Situation, period: Period, tasks: CorrectionTasks) -> 
     """Add the reader's step for a table, and return whether its points are final again."""
     session = here.turn.session
     t = here.t
-    if request := waiting_reopening(session, period.id):
+    if request := find_waiting_reopening(session, period.id):
         _add_request_task(here, period, request, tasks)
         return False
     if not here.leads(period.year):

@@ -14,7 +14,7 @@ from models.dossier.rules.paper_details import PaperDetail
 from models.meetings.tables import MeetingKind
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import PeriodCode
-from models.year.queries.half_years import Half
+from models.year.queries.half_years import HalfYear
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.steps import DateSource, YearStep
 
@@ -29,7 +29,7 @@ def list_report_tasks(here: Situation) -> Iterator[Task]:
         if not (code and is_near and row.cluster_id == here.cluster_id):
             continue
         periods = here.get_records(row.year).periods
-        half = Half(row.cluster_id, row.year, code)
+        half = HalfYear(row.cluster_id, row.year, code)
         if any(period.period is code and period.stage is Stage.SCORING for period in periods):
             continue
         if here.leads(row.year) and load_details(here.turn.session, half, None).lacks_report_texts:
@@ -62,7 +62,7 @@ def list_review_wrap_up_tasks(here: Situation) -> Iterator[Task]:
         words = t("↩️ The dossier of %(year)s was returned", year=year)
         yield make_task_from_button(button(words, "dossier.show", here.cluster_id, year))
     # A dossier that went on paper must not lead home for ever.
-    is_late = here.turn.today > here.seat.year_kind.closing_season(year)[1]
+    is_late = here.turn.today > here.seat.year_kind.get_closing_season(year)[1]
     if records.dossiers or (is_late and year < here.review.year):
         return
     if is_reviewed := _is_reviewed(here, year, PeriodCode.YEAR_END):
@@ -120,10 +120,10 @@ def _list_mid_year_report(situation: Situation) -> Iterator[Task]:
     """Offer the report and the minutes until the head has been asked for their numbers."""
     year = situation.this_year
     code = PeriodCode.MID_YEAR
-    is_stale = situation.turn.today >= situation.seat.year_kind.closing_season(year)[0]
+    is_stale = situation.turn.today >= situation.seat.year_kind.get_closing_season(year)[0]
     if is_stale or not _is_reviewed(situation, year, code) or find_near_review(situation):
         return
-    half = Half(situation.cluster_id, year, code)
+    half = HalfYear(situation.cluster_id, year, code)
     unasked = read_details(situation.turn.session, half, situation.now).unasked
     if PaperDetail.MID_REPORT_NO in unasked or PaperDetail.MINUTES_NO in unasked:
         label = name_cluster_report(code, year, situation.t)

@@ -10,7 +10,7 @@ from handlers.home.tasks.task import Task, make_task_from_button
 from handlers.layout import Layout
 from handlers.screen import button
 from handlers.year.calendar_words import announce_next_head_term
-from models.elections.queries.handover import build_outlook, find_handover, handover_state
+from models.elections.queries.handover import build_handover_state, build_outlook, find_handover
 from models.scoring.tables import PeriodCode
 from models.year.queries.progress import find_coming_term, list_done_steps
 from models.year.rules.steps import YearStep
@@ -25,7 +25,7 @@ def list_handover_tasks(here: Situation) -> Iterator[Task]:
     if row is None:
         label = _name_first_step(here, year)
     elif row.incoming_at is None and here.seat.unit_id in (row.outgoing_id, row.incoming_id):
-        state = handover_state(turn.session, turn.me, row, today)
+        state = build_handover_state(turn.session, turn.me, row, today)
         # The handover ends the outgoing head's rights, which she needs for her conference.
         is_early = not state.takes and is_conference_ahead(here, year, PeriodCode.YEAR_END)
         is_due = state.is_my_turn and not is_early

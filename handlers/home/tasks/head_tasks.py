@@ -25,7 +25,7 @@ from handlers.year.review_deadlines_view import (
     warn_of_overrun,
 )
 from models.criteria.queries import list_contradicted
-from models.reminders.duties.head_duties import Begin
+from models.reminders.duties.head_duties import StageToBegin
 from models.reminders.duties.rights import list_running_rights
 from models.scoring.rules.periods import is_time_to_remind
 from models.scoring.rules.stages import Stage
@@ -36,7 +36,7 @@ from models.year.rules.review_deadlines import Milestone, Schedule, propose_dead
 
 _OPENED_WITHIN = timedelta(weeks=8)
 """Units cannot score a period long before its deadline, and an earlier review may come first."""
-_STAGES = (Begin.CLOSE, Begin.OPEN, Begin.AGREE)
+_STAGES = (StageToBegin.CLOSE, StageToBegin.OPEN, StageToBegin.AGREE)
 
 
 def find_upcoming_review(here: Situation) -> tuple[PeriodCode, datetime, Schedule] | None:
@@ -45,7 +45,7 @@ def find_upcoming_review(here: Situation) -> tuple[PeriodCode, datetime, Schedul
     for code, review in REVIEW_OF.items():
         state = calendar.state(review.conference)
         coming = not calendar.has_ended(code, here.now) and (state.link or state.at > here.now)
-        is_scored = calendar.scores(code) or calendar.reviews[code].deadlines
+        is_scored = calendar.is_scored(code) or calendar.reviews[code].deadlines
         if coming and is_scored and state.step in calendar.scheduled and not state.is_called_off:
             return code, state.at, calendar.reviews[code]
     return None
@@ -73,7 +73,7 @@ def list_inquiry_tasks(here: Situation) -> Iterator[Task]:
 
 def _awaits_explanations(here: Situation, duty: Duty) -> bool:
     """Say whether opening the table now would end a time to explain that a unit still needs."""
-    if duty.to_begin != Begin.OPEN or here.now > duty.due_at:
+    if duty.to_begin != StageToBegin.OPEN or here.now > duty.due_at:
         return False
     rights = list_running_rights(here.turn.session, [duty.cluster_id], here.now)
     return any(
@@ -83,7 +83,7 @@ def _awaits_explanations(here: Situation, duty: Duty) -> bool:
 
 def _awaits_vote(here: Situation, duty: Duty) -> bool:
     """Say whether the table that is to be agreed has been left to the units' vote."""
-    if duty.to_begin != Begin.AGREE:
+    if duty.to_begin != StageToBegin.AGREE:
         return False
     period = here.turn.session.get_one(Period, int(duty.ref))
     return find_pending_vote(here.turn, period) is not None
@@ -133,7 +133,7 @@ def _list_review_tasks(
             yield from list_year_setup_tasks(situation)
     elif can_open:
         yield make_setup_task(situation, code, schedule)
-        ready = [duty for duty in ready if duty.to_begin != Begin.PERIOD]
+        ready = [duty for duty in ready if duty.to_begin != StageToBegin.PERIOD]
     yield from (_make_head_task(situation, duty) for duty in ready)
     yield from _list_reminding(situation)
     # A sheet that nobody appraises must not hold up the table.
@@ -150,7 +150,7 @@ def _list_review_tasks(
 def _make_head_task(situation: Situation, duty: Duty) -> Task:
     task = make_duty_task(situation, duty)
     glance = situation.glance
-    closing = glance and duty.to_begin == Begin.CLOSE and duty.ref == str(glance.period.id)
+    closing = glance and duty.to_begin == StageToBegin.CLOSE and duty.ref == str(glance.period.id)
     if glance and closing and glance.submitted < glance.units:
         return replace(
             task, links=(button(situation.t("✍️ Enter for a unit"), "proxy.units", duty.ref),)

@@ -24,12 +24,12 @@ from models.meetings.queries.meeting import ROLL_AFTER, ROLL_BEFORE
 from models.meetings.queries.past_meeting import Occasion
 from models.meetings.queries.rollcall import list_reopenings, load_roll_call
 from models.meetings.tables import Meeting, has_current_roll, is_written_up
-from models.people.access import Right, has_right, may
+from models.people.access import Right, has_right, holds_right
 from models.people.queries.consent import find_approvers, find_hall_request, list_waiting
 from models.people.rules.consent import ConsentKind
 from models.people.tables import Role
 from models.scoring.tables import SheetState
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.duties import DutyKind
 from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.conferences.scoring_session import is_in_scoring_session
@@ -39,7 +39,7 @@ from models.voting.queries.motion import may_in_vote
 from models.voting.queries.open_votes import list_finished_votes, list_open_vote_progress
 from models.voting.queries.provisional_results import list_provisional
 from models.voting.queries.show_of_hands import list_own_hands
-from models.voting.queries.tellers import paper_counts
+from models.voting.queries.tellers import load_paper_counts
 from models.voting.queries.voters import find_missed_vote
 from models.voting.queries.witnessing import find_session_to_witness, list_hand_lists
 from models.voting.queries.write_up import find_written_up_meeting
@@ -94,7 +94,7 @@ def _list_deputys_meeting(situation: Situation) -> Iterator[Task]:
         return
 
     for row in situation.survey.records.meetings:
-        is_today = local_date(row.starts_at) == situation.turn.today
+        is_today = get_local_date(row.starts_at) == situation.turn.today
         if not is_today or row.cluster_id != seat.cluster_id or situation.leads(row.year):
             continue
         if is_chair_vacant(situation.turn.session.get_one(Meeting, row.id), situation.now):
@@ -134,7 +134,7 @@ def _list_meetings_to_close(situation: Situation) -> Iterator[Task]:
     turn = situation.turn
     t = situation.t
     for row in situation.survey.records.meetings:
-        is_left_open = not row.closed_at and local_date(row.starts_at) < turn.today
+        is_left_open = not row.closed_at and get_local_date(row.starts_at) < turn.today
         is_own = row.cluster_id == situation.cluster_id and situation.leads(row.year)
         if is_left_open and is_own and list_reopenings(turn.session, row.id):
             action = button(t("Close the meeting"), "chair.show", row.id, StepKind.CLOSE)
@@ -298,9 +298,14 @@ def _find_todays_meeting(situation: Situation) -> Row[Any] | None:
         row
         for row in situation.survey.records.meetings
         if row.cluster_id == situation.cluster_id
-        and may(situation.turn.me.as_chair_of(row.id), row.cluster_id, Right.PREPARE, row.year)
+        and holds_right(
+            situation.turn.me.grant_meeting_chair_rights(row.id),
+            row.cluster_id,
+            Right.PREPARE,
+            row.year,
+        )
         and (
-            local_date(row.starts_at) == today
+            get_local_date(row.starts_at) == today
             or -ROLL_BEFORE <= situation.now - row.starts_at < ROLL_AFTER
         )
     ]
@@ -336,7 +341,7 @@ def _list_meetings(situation: Situation, row: Row[Any] | None) -> Iterator[Task]
         state = situation.calendar.state(step)
         if (
             not (state.done or situation.calendar.is_optional(state))
-            and local_date(state.at) == today
+            and get_local_date(state.at) == today
         ):
             yield make_task_from_button(
                 button(t("Run today's meeting"), "chair.new", situation.cluster_id, kind.value)
@@ -350,7 +355,7 @@ def _find_vote_to_count(turn: Turn) -> int | None:
         if is_counted_by_hand(vote.form, vote.method) and any(
             unit.unit_id == seat.unit_id for unit in vote.roll
         ):
-            state = paper_counts(turn.session, turn.me, vote.motion_id, turn.now)
+            state = load_paper_counts(turn.session, turn.me, vote.motion_id, turn.now)
             counted = any(count.unit_id == seat.unit_id for count in state.counts)
             if state.may_count and state.units < state.needed and not counted:
                 return vote.motion_id

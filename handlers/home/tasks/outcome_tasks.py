@@ -16,9 +16,9 @@ from models.autopilot.queries.ended_reviews import ASKED_WITHIN, is_outcome_unkn
 from models.meetings.queries.past_meeting import Occasion, identify_occasion
 from models.meetings.tables import Meeting, has_current_roll, is_after_last_day, is_written_up
 from models.scoring.tables import PeriodCode
-from models.shared.dates import days_between
+from models.shared.dates import count_days_between
 from models.year.queries.conferences import ConferenceStatus
-from models.year.queries.half_years import Half
+from models.year.queries.half_years import HalfYear
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.steps import DateSource
 
@@ -29,7 +29,7 @@ def list_write_up_tasks(here: Situation) -> Iterator[Task]:
     for row in here.survey.records.meetings:
         if row.cluster_id != here.cluster_id or row.closed_at or not here.leads(row.year):
             continue
-        is_recent = 0 < days_between(row.starts_at, here.now) <= ASKED_WITHIN.days
+        is_recent = 0 < count_days_between(row.starts_at, here.now) <= ASKED_WITHIN.days
         if not (is_written_up(row) or (is_recent and not row.is_held_on_paper)):
             continue
 
@@ -66,7 +66,7 @@ def list_outcome_tasks(here: Situation) -> Iterator[Task]:
         conference = calendar.state(REVIEW_OF[code].conference)
         if calendar.awaits_date(code, here.now):
             title, body = write_date_question(conference, year, here.t)
-            dating = offer_new_date(Half(here.cluster_id, year, code), here.t)
+            dating = offer_new_date(HalfYear(here.cluster_id, year, code), here.t)
             yield Task(Layout(title, body=body), dating)
             continue
 

@@ -38,7 +38,7 @@ def list_start_tasks(here: Situation) -> Iterator[Task]:
     calendar = here.calendar
     is_late = here.review.code is PeriodCode.YEAR_END
     is_fresh = not here.get_records(calendar.year).periods
-    scores = calendar.scores(PeriodCode.YEAR_END)
+    scores = calendar.is_scored(PeriodCode.YEAR_END)
 
     if is_fresh and not (is_late and scores) and not _awaits_comments(here, calendar.year):
         yield from list_year_setup_tasks(here)
@@ -110,7 +110,7 @@ def list_year_setup_tasks(here: Situation) -> Iterator[Task]:
     year = calendar.year
     dating = button(t("📅 Set the meeting date"), "schedule.day", here.cluster_id)
     steps = [_check_invitations(here), (_has_dates(calendar), t("Meeting date"), dating)]
-    if calendar.scores(PeriodCode.YEAR_END):
+    if calendar.is_scored(PeriodCode.YEAR_END):
         steps.insert(0, _check_table(here))
     if action := next((link for done, _, link in steps if not done), None):
         checklist = _make_checklist(t("Preparing %(year)s", year=year), steps, action, t=t)

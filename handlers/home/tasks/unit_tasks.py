@@ -23,10 +23,10 @@ from models.people.queries.consent import find_approvers, list_hall_people, list
 from models.scoring.queries.appraisal_overview import AppraisalSummary
 from models.scoring.queries.latest_period import Glance
 from models.scoring.queries.period import is_of_periods
-from models.scoring.queries.sheet_deadlines import is_sheet_closed, sheet_due
+from models.scoring.queries.sheet_deadlines import get_sheet_deadline, is_sheet_closed
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Sheet, SheetState
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.duties import Duty, DutyKind
 from models.voting.queries.conferences.scoring_session import takes_objections_until_count
 
@@ -113,7 +113,7 @@ def list_coming_meetings(here: Situation) -> Iterator[Task]:
 
 
 def _is_later_meeting(here: Situation, duty: Duty) -> bool:
-    return duty.kind is DutyKind.MEETING and local_date(duty.due_at) > here.turn.today
+    return duty.kind is DutyKind.MEETING and get_local_date(duty.due_at) > here.turn.today
 
 
 def find_announcement_task(here: Situation) -> Task | None:
@@ -197,7 +197,7 @@ def make_sheet_task(here: Situation, period: Period, sheet: Sheet) -> Task:
             body=describe_proxy(here.proxy, t) if here.proxy else "",
         )
         return Task(layout, button(t("📋 See the submitted sheet"), "sheet.show", sheet.id))
-    due_at = sheet_due(sheet, period)
+    due_at = get_sheet_deadline(sheet, period)
     has_lapsed = here.now > due_at and here.is_period_left_over
     returned = sheet.state == SheetState.RETURNED
     state = t("Returned for correction") if returned else t("Not submitted")

@@ -44,16 +44,16 @@ from handlers.route import pack
 from handlers.scoring.score_table.ranking import read_table
 from handlers.screen import Button, Screen, button, join_lines
 from handlers.turn import Turn
-from models.scoring.access import period_for
+from models.scoring.access import load_period
 from models.scoring.queries.progress_board import BoardStatus, UnitRow
 from models.scoring.queries.score_table.scores import ScoreTable
-from models.scoring.queries.sheet_deadlines import accepted_until
-from models.scoring.queries.sheets.sheet import SheetStatus, my_sheet
+from models.scoring.queries.sheet_deadlines import compute_late_limit
+from models.scoring.queries.sheets.sheet import SheetStatus, load_own_sheet_details
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import PeriodCode, SheetState
 from models.shared.refusals import UnknownButton
 from models.voting.queries.conferences.scoring_session import takes_objections_until_count
-from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar import load_year_calendar
 from models.year.queries.calendar_state import STEP_OF
 from models.year.rules.review_deadlines import Milestone
 
@@ -111,14 +111,14 @@ def _tell_objection_deadline(facts: Facts) -> Answer:
     if facts.told and facts.sheet:
         return tell_explanation_deadline(facts, facts.sheet)
     if period is None or not period.stage.is_open or period.review_due_at is None:
-        calendar = year_calendar(facts.session, facts.cluster, facts.year, facts.turn.now)
+        calendar = load_year_calendar(facts.session, facts.cluster, facts.year, facts.turn.now)
         coming = (
             x.deadlines
             for x in calendar.reviews.values()
             if x.get_planned(Milestone.OBJECTIONS, facts.turn.now)
         )
         lines = [
-            Markup("{}: <b>{}</b>").format(stage.said(t), t.moment(at))
+            Markup("{}: <b>{}</b>").format(stage.describe(t), t.moment(at))
             for stage, at in next(coming, {}).items()
             if stage in (Milestone.EXPLANATIONS, Milestone.OBJECTIONS)
         ]
@@ -139,7 +139,7 @@ def _tell_report_deadline(facts: Facts) -> Answer:
     turn = facts.turn
     t = facts.turn.t
     code = PeriodCode(facts.half)
-    calendar = year_calendar(turn.session, facts.cluster, facts.year, turn.now)
+    calendar = load_year_calendar(turn.session, facts.cluster, facts.year, turn.now)
     report = t(
         "The written report for %(period)s is due at <b>%(when)s</b>.",
         period=period_name(code, facts.year, t),
@@ -163,7 +163,7 @@ def _tell_lateness(facts: Facts) -> Answer:
     if period.stage is not Stage.SCORING:
         return deadline, link
     due_at = status.due_at if status else period.due_at
-    closes_at = accepted_until(due_at, period.grace_days, period.late_until)
+    closes_at = compute_late_limit(due_at, period.grace_days, period.late_until)
     if closes_at <= due_at:
         return join_lines(deadline, t("A late sheet is accepted only if more time is given.")), link
     cost = t("No points are deducted for lateness.")
@@ -239,7 +239,7 @@ def _tell_missing(facts: Facts) -> Answer:
         return _tell_progress_of_units(facts)
     if status is None or not status.editable:
         return _tell_status(facts) if status else _tell_next_due(facts)
-    sheet = my_sheet(turn.session, turn.me, status.sheet_id, turn.now)
+    sheet = load_own_sheet_details(turn.session, turn.me, status.sheet_id, turn.now)
     missing = [sheet.items[code] for code in sheet.totals.missing]
     unproven = [entry.item.label for entry in sheet.items.values() if entry.unproven]
     codes = join_first_names([entry.item.label for entry in missing], t)
@@ -280,7 +280,7 @@ def _tell_evidence_sent(facts: Facts) -> Answer:
     status = facts.status
     if status is None:
         return _say_no_scoring(facts)
-    items = my_sheet(turn.session, turn.me, status.sheet_id, turn.now).items.values()
+    items = load_own_sheet_details(turn.session, turn.me, status.sheet_id, turn.now).items.values()
     proven = [entry.item.label for entry in items if entry.proof.pieces]
     unproven = [entry.item.label for entry in items if entry.unproven]
     sent = (
@@ -319,7 +319,9 @@ def _tell_points(facts: Facts) -> Answer:
 
 def _read_score_table(facts: Facts) -> ScoreTable | None:
     turn = facts.turn
-    return read_table(turn, period_for(turn.session, turn.me, facts.table)) if facts.table else None
+    return (
+        read_table(turn, load_period(turn.session, turn.me, facts.table)) if facts.table else None
+    )
 
 
 def _describe_rank(facts: Facts, unit_ids: Sequence[int]) -> Answer | None:

@@ -93,7 +93,7 @@ def tell_replies(facts: Facts) -> Answer:
     replies = [(f"“{to_plain_text(x.text)}”", x.reply) for x in inquiries[:1]]
     if facts.sheet and facts.told:
         for item in load_own_appraisal(turn.session, turn.me, facts.sheet, turn.now).items.values():
-            for exchange in item.of_kind(ExchangeKind.EXPLANATION)[-1:]:
+            for exchange in item.list_exchanges(ExchangeKind.EXPLANATION)[-1:]:
                 replies.append((t("The explanation of %(code)s", code=item.label), exchange.answer))
                 link = button(t("Appraisal and explanations"), "explaining.show", facts.sheet)
     lines = [

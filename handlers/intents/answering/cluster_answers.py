@@ -14,12 +14,12 @@ from handlers.intents.parsing.periods import split_period_key
 from handlers.screen import Button, button, join_lines, to_plain_text
 from handlers.year.calendar_words import format_short_date, name_calendar_step
 from models.elections.queries.election import OFFICE_OF, find_elected_unit, list_coming_terms
-from models.meetings.queries.meeting import meeting_for
+from models.meetings.queries.meeting import load_meeting
 from models.people.queries.members import list_representatives
 from models.people.tables import Office, Role
 from models.scoring.tables import REVIEWS, PeriodCode
 from models.voting.queries.conferences.conference import find_unrecorded_election
-from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar import load_year_calendar
 from models.year.queries.current_review import find_closing_year
 from models.year.queries.named_reviews import find_coming_review
 from models.year.queries.review_deadlines import REVIEW_OF
@@ -91,7 +91,7 @@ def _tell_conference(facts: Facts, code: PeriodCode, year: int) -> Answer:
     step = REVIEW_OF[code].conference
     if abs(year - turn.this_year(facts.cluster)) > 1:
         year = find_coming_review(turn.session, facts.cluster, step, turn.now).year
-    state = year_calendar(turn.session, facts.cluster, year, turn.now).state(step)
+    state = load_year_calendar(turn.session, facts.cluster, year, turn.now).state(step)
     if state.link is not None:
         return _tell_called_meeting(facts, state.link.ref)
 
@@ -141,7 +141,7 @@ def _tell_plans(facts: Facts) -> Answer:
 def _tell_called_meeting(facts: Facts, meeting_id: int) -> Answer:
     turn = facts.turn
     t = turn.t
-    meeting = meeting_for(turn.session, turn.me, meeting_id)
+    meeting = load_meeting(turn.session, turn.me, meeting_id)
     sentence = join_lines(
         t(
             "%(title)s: <b>%(time)s %(day)s</b>.",

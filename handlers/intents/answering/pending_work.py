@@ -9,7 +9,7 @@ from models.scoring.queries.appraisal_overview import (
     WaitingExplanation,
     load_appraisal_overview,
 )
-from models.scoring.queries.score_table.ranking import Objection, objections_in
+from models.scoring.queries.score_table.ranking import Objection, load_objections
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period
 from models.scoring.visibility import build_reader
@@ -49,7 +49,7 @@ class Waiting:
         period = self._period
         if period is None or period.stage is not Stage.REVIEW:
             return []
-        objections = objections_in(turn.session, period.id, turn.today)
+        objections = load_objections(turn.session, period.id, turn.today)
         return [objection for objection in objections if objection.waits]
 
     def find_sheet(self, unit_id: int) -> UnitAppraisal | None:

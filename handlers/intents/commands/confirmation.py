@@ -30,7 +30,7 @@ from handlers.voting.preparing.quick_vote import ask_change, preview_question
 from handlers.voting.preparing.quick_vote_view import QuickQuestion
 from models.meetings.rules import suggest_start_times
 from models.people.refusals import NotForYou
-from models.shared.dates import end_of_working_day, to_local_time
+from models.shared.dates import convert_to_local, end_of_working_day
 from models.shared.refusals import StaleCard, UnknownButton
 from models.shared.text import REASON_AT_LEAST
 
@@ -216,7 +216,7 @@ def _offer_values(facts: Facts, command: Command, slot: CommandSlot) -> Rows:
 def _offer_moments(facts: Facts, command: Command) -> list[datetime]:
     now = facts.turn.now
     if command.verb is Verb.MOVE_MEETING and (called := facts.find_meeting_to_move(command.title)):
-        return suggest_start_times(None, now, to_local_time(called.starts_at).time())
+        return suggest_start_times(None, now, convert_to_local(called.starts_at).time())
     if command.verb in (Verb.CALL_MEETING, Verb.MOVE_MEETING):
         return suggest_start_times(None, now)
     start = max(now, facts.latest.due_at) if facts.latest else now

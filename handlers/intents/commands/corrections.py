@@ -33,7 +33,7 @@ from models.announcements.actions import clean_announcement_text
 from models.meetings.rules import PLACE_LIMIT, clean_substitute_name
 from models.meetings.tables import MeetingKind
 from models.shared.leftovers import refuse_leftovers
-from models.shared.text import checked_reason, many_lines
+from models.shared.text import clean_lines, require_reason
 from models.shared.vocabulary import ENDING, PARTICLES, strip_courtesies
 
 _CORRECTING = (
@@ -61,13 +61,13 @@ def fill_slot(facts: Facts, command: Command, slot: CommandSlot, text: str) -> C
     if slot is CommandSlot.TEXT:
         is_message = command.verb is Verb.ANNOUNCE
         cleaned = (
-            clean_announcement_text(text) if is_message else checked_reason(read_free_text(text))
+            clean_announcement_text(text) if is_message else require_reason(read_free_text(text))
         )
         return replace(command, text=cleaned)
-    sentence = mark_slots(facts, many_lines(text, _LONGEST_SLOT))
+    sentence = mark_slots(facts, clean_lines(text, _LONGEST_SLOT))
     if slot is CommandSlot.PLACE:
         place = sentence.drop("^(?:ở|tại|địa điểm(?: họp)?(?: là| :)?)").typed
-        return replace(command, place=many_lines(strip_courtesies(place, PARTICLES), PLACE_LIMIT))
+        return replace(command, place=clean_lines(strip_courtesies(place, PARTICLES), PLACE_LIMIT))
     if slot is CommandSlot.NAME and command.verb is Verb.CALL_MEETING:
         return replace(command, name=capitalise(strip_courtesies(sentence.typed, PARTICLES)))
     if slot is CommandSlot.NAME:

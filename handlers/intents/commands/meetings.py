@@ -29,17 +29,17 @@ from models.meetings.queries.meeting import (
     has_begun,
     list_colleagues,
     list_invited_units,
+    load_meeting,
     lock_meeting_for_changes,
     lock_movable_meeting,
-    meeting_for,
 )
 from models.meetings.queries.meeting_year import choose_meeting_year
-from models.meetings.rules import Changes, MeetingField, Value, checked_text
+from models.meetings.rules import Changes, MeetingField, Value, clean_meeting_text
 from models.meetings.tables import Meeting, MeetingKind, Reply
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.text import fold_text
 from models.voting.actions.voters.substitutes import answer_invitation
-from models.year.rules.steps import at_hour
+from models.year.rules.steps import make_moment_at_hour
 
 
 def _describe_place(facts: Facts, place: str) -> Markup | str:
@@ -73,14 +73,14 @@ class CallMeeting(CommandKind):
 
     def complete(self, facts: Facts, command: Command) -> Command:
         if command.days:
-            start = at_hour(facts.turn.today + timedelta(days=command.days))
+            start = make_moment_at_hour(facts.turn.today + timedelta(days=command.days))
             command = replace(command, at=start.isoformat(), days=0)
-        place = command.place and checked_text(MeetingField.PLACE, command.place)
+        place = command.place and clean_meeting_text(MeetingField.PLACE, command.place)
         return replace(command, place=place, title=command.title or MeetingKind.THEMATIC.value)
 
     def _make_title(self, facts: Facts, command: Command) -> str:
         if command.name:
-            return checked_text(MeetingField.TITLE, command.name)
+            return clean_meeting_text(MeetingField.TITLE, command.name)
         kind = MeetingKind(command.title)
         t = in_cluster_language(facts.turn, facts.cluster).t
         start = command.moment if command.at else facts.turn.now
@@ -133,11 +133,11 @@ class _OfMeeting(CommandKind):
     def complete(self, facts: Facts, command: Command) -> Command:
         if command.subject:
             return command
-        coming = meeting_for(facts.session, facts.turn.me, facts.meeting or 0)
+        coming = load_meeting(facts.session, facts.turn.me, facts.meeting or 0)
         return replace(command, subject=coming.id, version=coming.version)
 
     def _load(self, facts: Facts, command: Command) -> Meeting:
-        return meeting_for(facts.session, facts.turn.me, command.subject)
+        return load_meeting(facts.session, facts.turn.me, command.subject)
 
     def _describe(self, facts: Facts, command: Command) -> Markup:
         called = self._load(facts, command)
@@ -159,7 +159,7 @@ class MoveMeeting(_OfMeeting):
         if named is None:
             return "ahead"
         # For a meeting that goes on, `complete` says what keeps it from moving.
-        called = meeting_for(facts.session, facts.turn.me, named.meeting_id)
+        called = load_meeting(facts.session, facts.turn.me, named.meeting_id)
         is_over = called.closed_at or called.is_held_on_paper
         return "ahead" if is_over and called.starts_at <= facts.turn.now else ""
 
@@ -317,7 +317,11 @@ class SendSubstitute(Attend):
         turn = facts.turn
         command = super().complete(facts, command)
         people = list_colleagues(
-            turn.session, turn.me, self._load(facts, command), facts.unit or 0, local_date(turn.now)
+            turn.session,
+            turn.me,
+            self._load(facts, command),
+            facts.unit or 0,
+            get_local_date(turn.now),
         )
         named = [
             person

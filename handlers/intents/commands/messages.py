@@ -46,7 +46,7 @@ class Announce(CommandKind):
     def run(self, facts: Facts, command: Command) -> tuple[Markup, Button]:
         turn = facts.turn
         t = facts.turn.t
-        draft = announcement.ToSend(
+        draft = announcement.NewAnnouncement(
             command.stamp, command.text, units=frozenset(command.units) or None
         )
         sent = announcement.send_announcement(

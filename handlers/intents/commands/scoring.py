@@ -21,14 +21,14 @@ from handlers.people.reminder_receipt import mention_quiet_hours, mention_unreac
 from handlers.scoring.schedule import cap_deadlines_to_schedule, warn_of_date
 from handlers.screen import Button, button, join_lines
 from models.meetings.actions.review_deadlines import move_review_deadline
-from models.people.access import Right, may
+from models.people.access import Right, holds_right
 from models.people.tables import Office
 from models.scoring import access
 from models.scoring.actions import deadline_extension, period
 from models.scoring.queries.progress_board import UnitRow, find_sheet_id
 from models.scoring.refusals import NoMoreTime
 from models.scoring.tables import Period
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import end_of_day, get_local_date
 from models.shared.leftovers import refuse_leftovers
 from models.shared.refusals import RemindedToday, StaleCard
 from models.voting.actions.conferences.scoring_session import propose_change
@@ -143,7 +143,7 @@ def _count_days(command: Command, start: datetime) -> Command:
     """Turn a number of days into the end of the day that many days after `start`."""
     if not command.days:
         return command
-    due_at = end_of_day(local_date(start) + timedelta(days=command.days))
+    due_at = end_of_day(get_local_date(start) + timedelta(days=command.days))
     return replace(command, at=due_at.isoformat(), days=0)
 
 
@@ -184,13 +184,13 @@ class Extend(_OfPeriod):
             own = (row.own_due_at for row in rows if row.own_due_at)
             command = _count_days(command, max(turn.now, due_at, *own))
         if command.at and command.moment <= due_at:
-            command = replace(command, at="").remark(NoMoreTime(due_at).said(turn.t))
+            command = replace(command, at="").remark(NoMoreTime(due_at).describe(turn.t))
         if command.text or not rows:
             return command
         sheet = access.load_sheet_for_head(
             turn.session, turn.me, rows[0].sheet_id, turn.today
         ).sheet
-        is_head = may(turn.me, period.cluster_id, Right.MANAGE, period.year)
+        is_head = holds_right(turn.me, period.cluster_id, Right.MANAGE, period.year)
         office = office_name(
             Office.HEAD if is_head else Office.DEPUTY, turn.seat.cluster_kind, turn.t
         )

@@ -40,9 +40,9 @@ from handlers.intents.follow_ups import OWN_UNIT, LastQuestion
 from handlers.intents.parsing.names import OFFICE_HOLDER, STRANGER
 from handlers.intents.parsing.slots import THEM, mark_slots
 from handlers.intents.rulebook.subjects import find_item_subject
-from models.meetings.queries.meeting import meeting_for
+from models.meetings.queries.meeting import load_meeting
 from models.meetings.rules import choose_start
-from models.shared.dates import local_date, to_local_time
+from models.shared.dates import convert_to_local, get_local_date
 from models.shared.leftovers import arrange_leftovers, find_leftovers, list_second_thoughts
 from models.shared.refusals import Refusal
 from models.shared.text import fold_text
@@ -154,7 +154,7 @@ def _fill_named_meeting(facts: Facts, command: Command, frame: Sentence) -> Comm
         named = facts.find_coming(free_text.find_meeting_kind(frame))
     if named is None or named == facts.find_coming(""):
         return command
-    meeting = meeting_for(facts.session, facts.turn.me, named.meeting_id)
+    meeting = load_meeting(facts.session, facts.turn.me, named.meeting_id)
     return replace(command, subject=meeting.id, version=meeting.version)
 
 
@@ -178,8 +178,8 @@ def _list_unused_times(facts: Facts, command: Command, frame: Sentence) -> list[
     if command.verb in (Verb.ATTEND, Verb.SUBSTITUTE, Verb.EXCUSE):
         named = fill_time(facts, command, frame.drop(HOUR))
         meeting = facts.find_coming(free_text.find_meeting_kind(frame)) or facts.coming
-        day = meeting and local_date(meeting.starts_at)
-        return frame.list_typed(DAY) if named.at and local_date(named.moment) != day else []
+        day = meeting and get_local_date(meeting.starts_at)
+        return frame.list_typed(DAY) if named.at and get_local_date(named.moment) != day else []
     if command.at or command.days or command.minutes:
         hours = frame.list_typed(HOUR)[2 if command.minutes else 1 :]  # “từ 8h đến 11h”
         return [*frame.list_typed(DAY, SPAN, VAGUE, MINUTES)[1:], *hours]
@@ -228,16 +228,16 @@ def fill_time(facts: Facts, command: Command, sentence: Sentence) -> Command:
     if command.verb in (Verb.CALL_MEETING, Verb.MOVE_MEETING):
         hours = {"": USUAL_HOUR, **MEETING_HOURS}
         if command.at:
-            hours[""] = to_local_time(command.moment).time()
+            hours[""] = convert_to_local(command.moment).time()
         elif start := _find_start_to_move(facts, command):
-            hours[""] = to_local_time(start).time()
+            hours[""] = convert_to_local(start).time()
         if [fold_text(typed) for typed in sentence.list_typed(DAY)] == ["hom nay"]:
             start = choose_start(facts.turn.today, facts.turn.now, hours[""])
-            hours[""] = to_local_time(start).time()
+            hours[""] = convert_to_local(start).time()
     try:
         moment = read_moment(sentence, facts.turn.written, hours, day)
     except Refusal as refusal:
-        return replace(command, at="").remark(refusal.said(t))
+        return replace(command, at="").remark(refusal.describe(t))
     if not moment and (delay := sentence.find(_FROM_NOW)):
         moment = read_deadline_time(sentence.extract(delay), facts.turn.written)
     if moment:
@@ -252,9 +252,9 @@ def fill_time(facts: Facts, command: Command, sentence: Sentence) -> Command:
 def _find_present_day(facts: Facts, command: Command) -> date | None:
     """Return the day to which an hour alone refers."""
     if command.at:
-        return local_date(command.moment)
+        return get_local_date(command.moment)
     start = _find_start_to_move(facts, command)
-    return local_date(start) if start else None
+    return get_local_date(start) if start else None
 
 
 def _find_start_to_move(facts: Facts, command: Command) -> datetime | None:
@@ -449,7 +449,7 @@ def _read_meeting(facts: Facts, wording: Wording, last: LastQuestion, verb: Verb
         command = replace(command, name=free_text.find_meeting_name(frame))
     command = fill_time(facts, fill_units(facts, command, frame, last), frame)
     if command.at and len(hours := frame.list_values(HOUR)) > 1 and verb is Verb.CALL_MEETING:
-        start, end = to_local_time(command.moment), hours[1].to_time()
+        start, end = convert_to_local(command.moment), hours[1].to_time()
         minutes = (end.hour - start.hour) * 60 + end.minute - start.minute
         command = replace(command, minutes=minutes % (_DAY_MINUTES // 2))  # “từ 7h tối đến 9h”
     is_only_planned = find_meeting_step(command.title) and not facts.find_meeting_to_move(

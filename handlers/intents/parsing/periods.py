@@ -35,7 +35,7 @@ _QUARTERS = {"i": "1", "ii": "2", "iii": "3", "iv": "4"}
 def mark_periods(sentence: Sentence, today: date, year_kind: YearKind) -> Sentence:
     """Put a slot with a year and a kind, either of which may be empty, in place of each period."""
     return sentence.mark(
-        _PERIODS, PERIOD, lambda match: _read_period(match, year_kind.year_of(today))
+        _PERIODS, PERIOD, lambda match: _read_period(match, year_kind.get_year(today))
     )
 
 

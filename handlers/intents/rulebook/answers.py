@@ -27,14 +27,14 @@ from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import CriteriaTable, Group, Item
 from models.criteria.rules.terms import UNCAPPED
 from models.people.tables import Cluster, PointsVisible
-from models.scoring.access import period_for
-from models.scoring.queries.appraisal import AppraisalView, load_appraisal, load_own_appraisal
-from models.scoring.queries.sheets.sheet import ItemState, my_sheet
-from models.scoring.rules.evidence import asked_types
+from models.scoring.access import load_period
+from models.scoring.queries.appraisal import AppraisalDetails, load_appraisal, load_own_appraisal
+from models.scoring.queries.sheets.sheet import ItemState, load_own_sheet_details
+from models.scoring.rules.evidence import list_asked_types
 from models.scoring.tables import ExchangeKind
 from models.shared.points import parse_decimal
 from models.shared.refusals import Refusal, UnknownButton
-from models.voting.queries.ballot import session_ballots
+from models.voting.queries.ballot import load_session_ballots
 
 Answer = tuple[Markup, Button]
 LINES_AT_MOST = 8
@@ -53,7 +53,7 @@ def _link_item(facts: Facts, number: int) -> Button:
     return button(label, "sheet.item", facts.sheet, number) if facts.sheet else _link_table(facts)
 
 
-def _load_named_appraisal(facts: Facts) -> AppraisalView | None:
+def _load_named_appraisal(facts: Facts) -> AppraisalDetails | None:
     """Return the named unit's appraisal, if the asker appraises it."""
     turn = facts.turn
     sheet_id = facts.appraised_sheet
@@ -76,7 +76,11 @@ def _load_state(facts: Facts, item: Item, number: int) -> ItemState:
     if (appraisal := _load_named_appraisal(facts)) and item.code in appraisal.items:
         return appraisal.items[item.code].state
     has_own = facts.sheet and appraisal is None
-    states = my_sheet(turn.session, turn.me, facts.sheet or 0, turn.now).items if has_own else {}
+    states = (
+        load_own_sheet_details(turn.session, turn.me, facts.sheet or 0, turn.now).items
+        if has_own
+        else {}
+    )
     blank = ItemState.make_unanswered(item, number=number)
     return states.get(item.code, blank)
 
@@ -123,7 +127,8 @@ def _describe_answer(facts: Facts, state: ItemState) -> Markup | None:
 def _list_evidence(facts: Facts, table: CriteriaTable, item: Item) -> Markup:
     t = facts.turn.t
     kinds = [
-        to_plain_text(t.pick(kind.vi, kind.en), NAME_LIMIT) for kind in asked_types(table, item)
+        to_plain_text(t.pick(kind.vi, kind.en), NAME_LIMIT)
+        for kind in list_asked_types(table, item)
     ]
     if not kinds:
         return t("The table asks for no evidence here.")
@@ -146,7 +151,7 @@ def _explain_heading(facts: Facts, heading: Group) -> Markup:
 def _explain_evidence(facts: Facts, table: CriteriaTable, item: Item | None) -> Markup:
     t = facts.turn.t
     kinds = (
-        asked_types(table, item)
+        list_asked_types(table, item)
         if item
         else [kind for kind in table.evidence_types.values() if not kind.auto]
     )
@@ -181,7 +186,7 @@ def _suppose(facts: Facts, table: CriteriaTable, item: Item, number: int, figure
         why = (
             t("That depends on the unit's target.")
             if lacks_target(item, target)
-            else refusal.said(t)
+            else refusal.describe(t)
         )
         return join_lines(why, _explain_item(facts, table, item, number))
     working = compute_item_points(item, answer, assigned_target=target)
@@ -269,7 +274,7 @@ def _explain_changes(facts: Facts, item: Item | None) -> Answer:
         own = load_own_appraisal(turn.session, turn.me, facts.sheet, turn.now)
         return join_lines(*_list_cuts(facts, own, item)), link
     table = (
-        read_table(turn, period_for(turn.session, turn.me, facts.table)) if facts.table else None
+        read_table(turn, load_period(turn.session, turn.me, facts.table)) if facts.table else None
     )
     row = next((row for row in table.rows if row.unit_id == facts.unit), None) if table else None
     if row is None and facts.unsent and facts.sheet:
@@ -303,7 +308,7 @@ def _list_lost_points(facts: Facts, sheet_id: int) -> Markup:
     """List the saved items of the own sheet that fall short of their maximum."""
     turn = facts.turn
     t = facts.turn.t
-    sheet = my_sheet(turn.session, turn.me, sheet_id, turn.now)
+    sheet = load_own_sheet_details(turn.session, turn.me, sheet_id, turn.now)
     bonus = sheet.loaded.table.bonus
     deductions = sheet.loaded.table.deductions
     lines = [
@@ -331,7 +336,7 @@ def _say_unchanged(facts: Facts, item: Item | None) -> Markup:
     return t("All items are as the unit scored them.")
 
 
-def _list_cuts(facts: Facts, appraisal: AppraisalView, item: Item | None) -> list[Markup]:
+def _list_cuts(facts: Facts, appraisal: AppraisalDetails, item: Item | None) -> list[Markup]:
     """Quote an appraisal's changes, or that of one item with the answer to its explanation."""
     t = facts.turn.t
     lines = [
@@ -344,7 +349,7 @@ def _list_cuts(facts: Facts, appraisal: AppraisalView, item: Item | None) -> lis
         if cut.judgement and item in (None, cut.state.item)
     ] or [_say_unchanged(facts, item)]
     if item and (appraised := appraisal.items.get(item.code)):
-        explained = appraised.of_kind(ExchangeKind.EXPLANATION)[-1:]
+        explained = appraised.list_exchanges(ExchangeKind.EXPLANATION)[-1:]
         lines += [format_exchange(x, t, 2 * NAME_LIMIT, appraised) for x in explained]
     more = len(lines) - LINES_AT_MOST
     return [*lines[:LINES_AT_MOST], t("… and %(more)s more", more=more)] if more > 0 else lines
@@ -383,7 +388,7 @@ def _explain_voting(facts: Facts, topic: RuleTopic) -> Answer:
 def _is_voter(facts: Facts) -> bool:
     """Say whether the reader votes in one of the sessions that have an open vote."""
     for session_id in {vote.session_id for vote in facts.votes}:
-        _, states = session_ballots(facts.session, facts.turn.me, session_id, facts.turn.now)
+        _, states = load_session_ballots(facts.session, facts.turn.me, session_id, facts.turn.now)
         if any(state.mine for state in states):
             return True
     return False

@@ -7,13 +7,13 @@ from handlers.scoring.appraising.typed_results import read_back_value
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.scoring.actions.appraisal import parse_recognition, weigh_recognition
-from models.scoring.queries.appraisal import AppraisalView, AppraisedItem, ItemExchange
+from models.scoring.queries.appraisal import AppraisalDetails, AppraisedItem, ItemExchange
 from models.scoring.rules.answer_outcomes import Outcome, fit_to_outcome
 from models.scoring.rules.typed_points import Ruling
 
 
 def weigh_answer(
-    turn: Turn, appraisal: AppraisalView, item: AppraisedItem, ruling: Ruling
+    turn: Turn, appraisal: AppraisalDetails, item: AppraisedItem, ruling: Ruling
 ) -> tuple[Ruling, Outcome]:
     """Return an answer, fitted to its outcome, and that. Raises what `parse_recognition` does."""
     t = turn.t
@@ -31,7 +31,7 @@ def weigh_answer(
 
 def read_answer_back(
     turn: Turn,
-    appraisal: AppraisalView,
+    appraisal: AppraisalDetails,
     item: AppraisedItem,
     explanation: ItemExchange,
     ruling: Ruling,

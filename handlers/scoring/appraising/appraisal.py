@@ -52,29 +52,29 @@ from models.scoring.access import require_sheet_to_judge
 from models.scoring.actions import appraisal as act
 from models.scoring.actions import explanations
 from models.scoring.queries.appraisal import (
+    AppraisalDetails,
     AppraisalMark,
-    AppraisalView,
     AppraisedItem,
     ItemExchange,
     load_appraisal,
     load_exchange_with_item,
 )
 from models.scoring.queries.appraised_total import map_computed_points, sum_appraised
-from models.scoring.queries.sheets.evidence import cross_duplicates, list_evidence_pieces
+from models.scoring.queries.sheets.evidence import find_cross_duplicates, list_evidence_pieces
 from models.scoring.queries.sheets.sheet import list_item_history
 from models.scoring.rules.answer_outcomes import Outcome
 from models.scoring.rules.appraiser_replies import (
     ends_by_keeping,
     find_lone_figure,
+    is_only_agreement,
     names_points,
-    only_agrees,
     parse_appraisal_command,
 )
 from models.scoring.rules.clauses import drop_agreement_with_rest
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_points, find_just_saved
 from models.scoring.tables import ExchangeKind
 from models.shared.dates import end_of_working_day
-from models.shared.points import to_hundredths
+from models.shared.points import convert_to_hundredths
 from models.shared.refusals import Refusal, UnknownButton
 from models.year.rules.review_deadlines import Milestone
 
@@ -82,7 +82,7 @@ RETURN_ROUTE = "return_route"
 """Kept with points that were typed at a sheet, which is shown again after saving."""
 
 
-def _load_appraisal(turn: Turn, sheet_id: int) -> AppraisalView:
+def _load_appraisal(turn: Turn, sheet_id: int) -> AppraisalDetails:
     """Return a sheet with its appraisal, only to those who appraise it."""
     return load_appraisal(turn.session, turn.me, sheet_id, turn.now)
 
@@ -98,7 +98,7 @@ def show_sheet(turn: Turn, sheet_id: int, part: int | None = None, page: PageNum
     return view.render_appraisal_part(appraisal, part, page, turn.t)
 
 
-def _render_sheet(turn: Turn, appraisal: AppraisalView) -> Screen:
+def _render_sheet(turn: Turn, appraisal: AppraisalDetails) -> Screen:
     status = appraisal.sheet.status
     period = appraisal.sheet.status.period
     # An outside body sees only its own items, which add up to no total.
@@ -137,10 +137,10 @@ def check_sheet(turn: Turn, sheet_id: int) -> Screen:
 def show_item(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Show one item to its appraiser."""
     appraisal = _load_appraisal(turn, sheet_id)
-    return _render_item(turn, appraisal, appraisal.by_number(number))
+    return _render_item(turn, appraisal, appraisal.get_by_number(number))
 
 
-def _render_item(turn: Turn, appraisal: AppraisalView, item: AppraisedItem) -> Screen:
+def _render_item(turn: Turn, appraisal: AppraisalDetails, item: AppraisedItem) -> Screen:
     sheet_id = appraisal.sheet.status.sheet_id
     opened = require_sheet_to_judge(turn.session, turn.me, sheet_id, turn.today)
     evidence = (
@@ -148,7 +148,7 @@ def _render_item(turn: Turn, appraisal: AppraisalView, item: AppraisedItem) -> S
     )
     # An outside body must not learn of items other than its own.
     shows_uses = evidence and not appraisal.from_outside
-    uses = cross_duplicates(turn.session, turn.me, opened, turn.today) if shows_uses else {}
+    uses = find_cross_duplicates(turn.session, turn.me, opened, turn.today) if shows_uses else {}
     shared = [piece for piece in evidence if piece.evidence_id in uses]
     computed = (
         map_computed_points(turn.session, appraisal).get(item.code) if item.computed else None
@@ -195,7 +195,7 @@ def read_typed_points(
     typing = turn
     if subject.number != number or version is None:
         typing = replace(turn, kept={})
-        version = appraisal.by_number(subject.number).version
+        version = appraisal.get_by_number(subject.number).version
     screen = _propose_points(typing, appraisal, subject, version)
     figure = find_lone_figure(turn.text)
     if figure and not figure.is_count and subject.number == number and not pending.rows:
@@ -204,14 +204,14 @@ def read_typed_points(
 
 
 def _offer_for_saved_item(
-    turn: Turn, appraisal: AppraisalView, just_saved: int | None, proposal: Screen
+    turn: Turn, appraisal: AppraisalDetails, just_saved: int | None, proposal: Screen
 ) -> Screen:
     """Offer proposed points that have no reason for the item just saved, if it can have them."""
     ruling = load_ruling(replace(turn, kept=proposal.kept))
     if not (just_saved and ruling.value) or ruling.reason:
         return proposal
 
-    saved = appraisal.by_number(just_saved)
+    saved = appraisal.get_by_number(just_saved)
     try:
         act.parse_recognition(saved, ruling.value)
     except Refusal:
@@ -226,7 +226,7 @@ def _keep_origin(turn: Turn, screen: Screen) -> Screen:
     return replace(screen, kept={**screen.kept, RETURN_ROUTE: turn.kept[RETURN_ROUTE]})
 
 
-def _describe_sheet(turn: Turn, appraisal: AppraisalView) -> ScoredSheet:
+def _describe_sheet(turn: Turn, appraisal: AppraisalDetails) -> ScoredSheet:
     status = appraisal.sheet.status
     find = appraisal.by_number
     return ScoredSheet(
@@ -241,8 +241,8 @@ def _describe_sheet(turn: Turn, appraisal: AppraisalView) -> ScoredSheet:
     )
 
 
-def _find_just_saved(turn: Turn, appraisal: AppraisalView, shown: int | None) -> int | None:
-    if shown and appraisal.by_number(shown).mark is not AppraisalMark.WAITING:
+def _find_just_saved(turn: Turn, appraisal: AppraisalDetails, shown: int | None) -> int | None:
+    if shown and appraisal.get_by_number(shown).mark is not AppraisalMark.WAITING:
         return None  # she has opened it again, so a correction is about this one
     saved_at = {
         item.state.number: item.judgement.at
@@ -252,15 +252,17 @@ def _find_just_saved(turn: Turn, appraisal: AppraisalView, shown: int | None) ->
     return find_just_saved(saved_at, shown, turn.now)
 
 
-def describe_judged_item(appraisal: AppraisalView, item: AppraisedItem) -> JudgedItem:
+def describe_judged_item(appraisal: AppraisalDetails, item: AppraisedItem) -> JudgedItem:
     """Return an item with the points that count at present."""
     return JudgedItem(appraisal.sheet.loaded.table, item.state.item, item.points, item.declared)
 
 
-def _propose_points(turn: Turn, appraisal: AppraisalView, subject: Subject, version: int) -> Screen:
-    item = appraisal.by_number(subject.number)
+def _propose_points(
+    turn: Turn, appraisal: AppraisalDetails, subject: Subject, version: int
+) -> Screen:
+    item = appraisal.get_by_number(subject.number)
     ruling = load_ruling(turn)
-    if not subject.text or (not ruling.value and only_agrees(subject.text)):
+    if not subject.text or (not ruling.value and is_only_agreement(subject.text)):
         screen = _render_item(turn, appraisal, item)
         return point_to_main_button(screen, turn.t) if subject.text else screen
     if subject.is_worded and not names_points(subject.text) and not ends_by_keeping(subject.text):
@@ -299,7 +301,7 @@ def _say_kept(item: AppraisedItem, t: Translator) -> Markup:
 
 
 def _propose_as_answer(
-    turn: Turn, appraisal: AppraisalView, item: AppraisedItem, ruling: Ruling
+    turn: Turn, appraisal: AppraisalDetails, item: AppraisedItem, ruling: Ruling
 ) -> Screen | None:
     """Make higher points the answer to the item's explanation, if one waits."""
     waiting = item.waiting_explanation
@@ -313,7 +315,7 @@ def _propose_as_answer(
 
 
 def _render_proposal(
-    turn: Turn, appraisal: AppraisalView, item: AppraisedItem, ruling: Ruling, version: int
+    turn: Turn, appraisal: AppraisalDetails, item: AppraisedItem, ruling: Ruling, version: int
 ) -> Screen:
     if not view.can_appraise(appraisal):
         return _render_item(turn, appraisal, item)
@@ -344,7 +346,7 @@ def show_proposed_points(
     With `keeps_reason` they correct the item's saved points, whose reason stays.
     """
     appraisal = _load_appraisal(turn, sheet_id)
-    item = appraisal.by_number(number)
+    item = appraisal.get_by_number(number)
     ruling = load_ruling(turn)
     if keeps_reason and ruling.value and item.judgement:
         ruling = replace(ruling, reason=item.judgement.reason)
@@ -372,7 +374,7 @@ def save_proposed_points(
     turn: Turn, sheet_id: int, number: int, version: int, checksum: str
 ) -> Screen:
     """Save the points and the reason on screen, and go on to the next item."""
-    _load_appraisal(turn, sheet_id).by_number(number)
+    _load_appraisal(turn, sheet_id).get_by_number(number)
     rulings = load_confirmed_rulings(turn, number, version, checksum)
     codes = [
         act.change_item(
@@ -413,7 +415,7 @@ def agree_with_rest(turn: Turn, sheet_id: int, part: int, item_count: int) -> Sc
     codes = ["", *(group.code for group in appraisal.sheet.loaded.table.parts)]
     if not 0 <= part < len(codes):
         raise UnknownButton
-    waiting = appraisal.to_agree(codes[part])
+    waiting = appraisal.list_agreeable(codes[part])
     if len(waiting) != item_count:
         return _say_sheet_changed(turn, appraisal)
     agreed = appraisal.count(waiting)
@@ -422,7 +424,7 @@ def agree_with_rest(turn: Turn, sheet_id: int, part: int, item_count: int) -> Sc
     return show_sheet(turn, sheet_id).with_notice(notice)
 
 
-def _say_sheet_changed(turn: Turn, appraisal: AppraisalView) -> Screen:
+def _say_sheet_changed(turn: Turn, appraisal: AppraisalDetails) -> Screen:
     notice = turn.t("⚠️ The sheet has just changed. Please check it again.")
     return _render_sheet(turn, appraisal).with_notice(notice)
 
@@ -435,8 +437,8 @@ def accept_sheet(turn: Turn, sheet_id: int, item_count: int, hundredths: int) ->
     sheet has changed since, it is shown again instead.
     """
     appraisal = _load_appraisal(turn, sheet_id)
-    if not appraisal.is_sent or appraisal.to_agree():
-        current = len(appraisal.to_agree()), to_hundredths(appraisal.sheet.points)
+    if not appraisal.is_sent or appraisal.list_agreeable():
+        current = len(appraisal.list_agreeable()), convert_to_hundredths(appraisal.sheet.points)
         if current != (item_count, hundredths):
             return _say_sheet_changed(turn, appraisal)
         act.agree_rest(turn.session, turn.me, sheet_id, "", turn.now)
@@ -478,7 +480,7 @@ def notify_unit(turn: Turn, sheet_id: int) -> Screen:
 def show_history(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Show the changes of an item's recognised points."""
     appraisal = _load_appraisal(turn, sheet_id)
-    item = appraisal.by_number(number)
+    item = appraisal.get_by_number(number)
     changes = list_item_history(turn.session, sheet_id, item.code, frozenset({Layer.STANDING}))
     return item_view.render_history(appraisal, item, changes, turn.t)
 
@@ -490,7 +492,7 @@ def show_history(turn: Turn, sheet_id: int, number: int) -> Screen:
 def ask_for_question(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Ask the appraiser to type a question to the unit about an item."""
     appraisal = _load_appraisal(turn, sheet_id)
-    return item_view.ask_question(appraisal, appraisal.by_number(number), turn.t)
+    return item_view.ask_question(appraisal, appraisal.get_by_number(number), turn.t)
 
 
 @on.text("appraisal.asked", kind=ForOthers(takes_questions=True))
@@ -511,7 +513,7 @@ def send_question(turn: Turn, sheet_id: int, number: int) -> Screen:
 
 def load_exchange(
     turn: Turn, exchange_id: int
-) -> tuple[AppraisalView, AppraisedItem, ItemExchange]:
+) -> tuple[AppraisalDetails, AppraisedItem, ItemExchange]:
     """Return an exchange with its item and sheet, only to those who appraise it."""
     return load_exchange_with_item(turn.session, load_appraisal, turn.me, exchange_id, turn.now)
 
@@ -526,7 +528,7 @@ def write_reply_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
 def write_explained_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell the appraiser of a unit's explanations, while any of them waits."""
     appraisal = _load_appraisal(turn, params["sheet"])
-    waiting = len(appraisal.waiting(ExchangeKind.EXPLANATION))
+    waiting = len(appraisal.list_waiting(ExchangeKind.EXPLANATION))
     return (
         explanations_view.render_explained_letter(appraisal, waiting, turn.t) if waiting else None
     )

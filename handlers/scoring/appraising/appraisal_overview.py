@@ -10,7 +10,7 @@ from handlers.scoring.appraising import appraisal_overview_view as view
 from handlers.scoring.appraising import explanations_view
 from handlers.screen import Screen
 from handlers.turn import Turn
-from models.people.queries.members import member_units
+from models.people.queries.members import list_member_units
 from models.people.refusals import NotForYou
 from models.people.tables import Office
 from models.scoring import access
@@ -22,7 +22,7 @@ from models.scoring.visibility import build_reader
 
 def read_overview(turn: Turn, period_id: int) -> AppraisalOverview:
     """Return a period's appraisal to the head and its appraisers. Raises NotForYou."""
-    period = access.appraised_period(turn.session, turn.me, period_id)
+    period = access.load_appraised_period(turn.session, turn.me, period_id)
     reader = build_reader(turn.session, turn.me, period, turn.today)
     state = load_appraisal_overview(turn.session, period, reader, turn.now, turn.today)
     if not state.may_run and not any(row.mine for row in state.rows):
@@ -55,9 +55,9 @@ def list_explanations(turn: Turn, period_id: int, page: PageNumber = 0) -> Scree
 @on.show("appraisal.team")
 def list_appraisers(turn: Turn, period_id: int) -> Screen:
     """List the units that the head has appointed to appraise, or could appoint."""
-    period = access.period_to_finish(turn.session, turn.me, period_id)
+    period = access.load_period_to_finish(turn.session, turn.me, period_id)
     state = read_overview(turn, period_id)
-    units = member_units(turn.session, period.cluster_id, turn.today)
+    units = list_member_units(turn.session, period.cluster_id, turn.today)
     candidates = tuple(unit for unit in units if Office.HEAD not in unit.offices)
     return view.render_appraisers(state, candidates, state.appointed_ids, turn.t)
 

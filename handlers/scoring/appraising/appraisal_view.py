@@ -41,10 +41,10 @@ from handlers.screen import (
     to_plain_text,
 )
 from models.criteria.rules.kinds import ADDED
-from models.scoring.queries.appraisal import AppraisalMark, AppraisalView, AppraisedItem
+from models.scoring.queries.appraisal import AppraisalDetails, AppraisalMark, AppraisedItem
 from models.scoring.rules.stages import Stage
-from models.shared.points import ZERO, to_hundredths
-from models.shared.topic_names import sheet_topic
+from models.shared.points import ZERO, convert_to_hundredths
+from models.shared.topic_names import make_sheet_topic
 
 MARKS = {AppraisalMark.WAITING: "⬜", AppraisalMark.AGREED: "✅", AppraisalMark.CHANGED: "✏️"}
 LISTED = 12
@@ -54,7 +54,7 @@ SAID = 80
 
 
 def render_sheet(
-    view: AppraisalView,
+    view: AppraisalDetails,
     *,
     may_run: bool,
     t: Translator,
@@ -102,18 +102,18 @@ def render_sheet(
         route=pack("appraisal.sheet", status.sheet_id),
         grid=pack("grid.appraisal", status.sheet_id),
         grid_is_optional=not can_appraise(view),
-        topic=sheet_topic(status.sheet_id),
+        topic=make_sheet_topic(status.sheet_id),
         asks=_route_typing(view) if can_appraise(view) else "",
     )
 
 
-def _name_pending_step(view: AppraisalView, t: Translator) -> Status | None:
+def _name_pending_step(view: AppraisalDetails, t: Translator) -> Status | None:
     if not view.submitted:
         return Status(t("Returned for correction"), "waiting")
     return Status(t("Needs resending"), "bad") if view.changed_since_told else None
 
 
-def _route_typing(view: AppraisalView) -> str:
+def _route_typing(view: AppraisalDetails) -> str:
     """Return where typed text goes: bare points are for a sheet's only item."""
     sheet_id = view.sheet.status.sheet_id
     if len(view.items) != 1:
@@ -122,7 +122,7 @@ def _route_typing(view: AppraisalView) -> str:
     return pack("appraisal.typed", sheet_id, only.state.number, only.version)
 
 
-def lay_out_appraisal(view: AppraisalView, t: Translator, *body: object) -> Layout:
+def lay_out_appraisal(view: AppraisalDetails, t: Translator, *body: object) -> Layout:
     """Return a sheet's heading for its appraiser, above the lines of `body`."""
     status = view.sheet.status
     return Layout(
@@ -133,15 +133,15 @@ def lay_out_appraisal(view: AppraisalView, t: Translator, *body: object) -> Layo
     )
 
 
-def can_appraise(view: AppraisalView) -> bool:
+def can_appraise(view: AppraisalDetails) -> bool:
     """Return whether the sheet is submitted and its period is in appraisal."""
     return view.submitted and view.sheet.status.period.stage is Stage.APPRAISAL
 
 
-def _list_notable_items(view: AppraisalView, t: Translator) -> tuple[Entry, ...]:
+def _list_notable_items(view: AppraisalDetails, t: Translator) -> tuple[Entry, ...]:
     """List the changed items, then the doubtful ones that wait; an outside body gets all."""
     doubtful = [
-        x for x in view.marked(AppraisalMark.WAITING) if view.from_outside or _is_doubtful(x)
+        x for x in view.list_marked(AppraisalMark.WAITING) if view.from_outside or _is_doubtful(x)
     ]
     heading = "" if view.from_outside else t("Below full marks, or without evidence")
     entries: list[Entry] = []
@@ -201,7 +201,7 @@ def explain_typing(items: Iterable[AppraisedItem], t: Translator) -> str:
     return explain_quick_entry(t, item.label, write_fewer_points(item.state.item, item.declared, t))
 
 
-def describe_acceptance(view: AppraisalView, t: Translator) -> Markup:
+def describe_acceptance(view: AppraisalDetails, t: Translator) -> Markup:
     """Word the notice that a sheet is accepted, from its state before the acceptance."""
     unit = view.sheet.status.unit_name
     if view.from_outside:
@@ -222,7 +222,7 @@ def warn_unreachable(t: Translator) -> Markup:
     return t("Nobody in this unit receives messages here. Please tell them the result yourself.")
 
 
-def _describe_delivery(view: AppraisalView, t: Translator) -> Markup:
+def _describe_delivery(view: AppraisalDetails, t: Translator) -> Markup:
     if not view.submitted:
         return t(
             "The sheet has been returned for correction. You can appraise it once it is "
@@ -252,7 +252,7 @@ def _describe_delivery(view: AppraisalView, t: Translator) -> Markup:
     )
 
 
-def _name_amended_items(view: AppraisalView, t: Translator) -> Markup | str:
+def _name_amended_items(view: AppraisalDetails, t: Translator) -> Markup | str:
     codes = [item.label for item in view.items.values() if item.is_amended]
     if not codes or not can_appraise(view) or view.sheet.status.period.of_periods:
         return ""
@@ -262,7 +262,7 @@ def _name_amended_items(view: AppraisalView, t: Translator) -> Markup | str:
     )
 
 
-def _describe_awaited(view: AppraisalView, t: Translator) -> Markup | str:
+def _describe_awaited(view: AppraisalDetails, t: Translator) -> Markup | str:
     """Name the items that wait for an outside body, and say how to go on without it."""
     items = view.awaited if can_appraise(view) else ()
     if not items:
@@ -277,9 +277,9 @@ def _describe_awaited(view: AppraisalView, t: Translator) -> Markup | str:
     )
 
 
-def _count_appraised(view: AppraisalView, part: str) -> ProgressBar:
-    total = len(view.sheet.in_part(part))
-    return ProgressBar(total - len(view.marked(AppraisalMark.WAITING, part)), total)
+def _count_appraised(view: AppraisalDetails, part: str) -> ProgressBar:
+    total = len(view.sheet.list_in_part(part))
+    return ProgressBar(total - len(view.list_marked(AppraisalMark.WAITING, part)), total)
 
 
 def format_points(item: AppraisedItem, t: Translator) -> Markup:
@@ -312,12 +312,12 @@ def format_declared_points(item: AppraisedItem, t: Translator) -> Markup:
 
 
 def _offer_next_step(
-    view: AppraisalView, others: Sequence[int], number: int, t: Translator
+    view: AppraisalDetails, others: Sequence[int], number: int, t: Translator
 ) -> Button | None:
     if not can_appraise(view):
         return None
     sheet_id = view.sheet.status.sheet_id
-    waiting = len(view.to_agree())
+    waiting = len(view.list_agreeable())
     if waiting:
         label = (
             t("✅ Accept and continue (%(left)s left)", left=len(others))
@@ -329,7 +329,7 @@ def _offer_next_step(
             "appraisal.accept",
             sheet_id,
             waiting,
-            to_hundredths(view.sheet.points),
+            convert_to_hundredths(view.sheet.points),
             style="primary",
             number=number,
         )
@@ -350,7 +350,7 @@ def offer_agreeing_with_rest(sheet_id: int, part: int, waiting: int, t: Translat
     return button(label, "appraisal.rest", sheet_id, part, waiting, style="primary")
 
 
-def _list_part_buttons(view: AppraisalView, t: Translator) -> Rows:
+def _list_part_buttons(view: AppraisalDetails, t: Translator) -> Rows:
     sheet_id = view.sheet.status.sheet_id
     buttons = [
         make_sheet_part_button(
@@ -361,7 +361,7 @@ def _list_part_buttons(view: AppraisalView, t: Translator) -> Rows:
     return split_into_rows(buttons, 3)
 
 
-def _list_links(view: AppraisalView, *, may_run: bool, t: Translator) -> Rows:
+def _list_links(view: AppraisalDetails, *, may_run: bool, t: Translator) -> Rows:
     status = view.sheet.status
     links = offer_files(view.sheet, t)
     if may_run and can_appraise(view):
@@ -372,13 +372,13 @@ def _list_links(view: AppraisalView, *, may_run: bool, t: Translator) -> Rows:
     return (*set_button_role("link", links), back)
 
 
-def render_appraisal_part(view: AppraisalView, number: int, page: int, t: Translator) -> Screen:
+def render_appraisal_part(view: AppraisalDetails, number: int, page: int, t: Translator) -> Screen:
     """Show one page of a part's items with their declared and recognised points."""
     status = view.sheet.status
     part = view.sheet.loaded.table.parts[number]
-    part_items = [view.items[state.item.code] for state in view.sheet.in_part(part.code)]
+    part_items = [view.items[state.item.code] for state in view.sheet.list_in_part(part.code)]
     items = select_page(part_items, page, PART_SHOWN, "appraisal.sheet", status.sheet_id, number)
-    waiting = len(view.marked(AppraisalMark.WAITING, part.code))
+    waiting = len(view.list_marked(AppraisalMark.WAITING, part.code))
     layout = Layout(
         format_with_code(part, t),
         context=status.unit_name,
@@ -397,12 +397,12 @@ def render_appraisal_part(view: AppraisalView, number: int, page: int, t: Transl
             make_back_row(t, "appraisal.sheet", status.sheet_id, label=t("📋 Sheet")),
         ),
         route=items.route,
-        topic=sheet_topic(status.sheet_id),
+        topic=make_sheet_topic(status.sheet_id),
         asks=pack("appraisal.typed", status.sheet_id, 0, 0, first) if can_appraise(view) else "",
     )
 
 
-def make_item_route_args(view: AppraisalView, item: AppraisedItem) -> tuple[int, int]:
+def make_item_route_args(view: AppraisalDetails, item: AppraisedItem) -> tuple[int, int]:
     """Return the sheet's id and the item's number, as the arguments of a button."""
     return view.sheet.status.sheet_id, item.state.number
 
@@ -414,7 +414,7 @@ def make_mark_status(item: AppraisedItem, t: Translator) -> Status | None:
     return Status(t("corrected")) if item.mark is AppraisalMark.CHANGED else None
 
 
-def _list_item(view: AppraisalView, item: AppraisedItem, t: Translator) -> Entry:
+def _list_item(view: AppraisalDetails, item: AppraisedItem, t: Translator) -> Entry:
     """Return an item's row in its part, under the number by which it is typed."""
     entry = describe_item(name_row(view.sheet.loaded, item.state.item, t), item, t)
     return replace(entry, to=pack("appraisal.item", *make_item_route_args(view, item)))
@@ -439,7 +439,7 @@ def describe_item(name: str, item: AppraisedItem, t: Translator) -> Entry:
     )
 
 
-def _offer_neighbours(view: AppraisalView, number: int, t: Translator) -> tuple[Button, ...]:
+def _offer_neighbours(view: AppraisalDetails, number: int, t: Translator) -> tuple[Button, ...]:
     sheet_id = view.sheet.status.sheet_id
     routes = [
         (to_plain_text(t("Part %(code)s", code=part.code)), pack("appraisal.sheet", sheet_id, at))

@@ -57,8 +57,8 @@ from handlers.screen import (
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.settings import Layer
 from models.scoring.queries.appraisal import (
+    AppraisalDetails,
     AppraisalMark,
-    AppraisalView,
     AppraisedItem,
     ItemExchange,
 )
@@ -66,7 +66,7 @@ from models.scoring.queries.sheets.evidence import Piece, Uses
 from models.scoring.queries.sheets.sheet import ItemChange
 from models.scoring.rules.answer_outcomes import Outcome, compute_gain
 from models.scoring.rules.typed_points import Ruling
-from models.shared.topic_names import sheet_topic
+from models.shared.topic_names import make_sheet_topic
 
 JUST_SAVED = "just_saved"
 """The key under which proposed points keep the other item for which they may be meant."""
@@ -77,7 +77,7 @@ _ITEM_ARGUMENTS = 3
 
 
 def render_item(
-    view: AppraisalView,
+    view: AppraisalDetails,
     appraised: AppraisedItem,
     pieces: Sequence[Piece],
     uses: Uses,
@@ -117,7 +117,7 @@ def render_item(
         layout,
         _list_buttons(view, appraised, t),
         route=pack("appraisal.item", *args),
-        topic=sheet_topic(args[0]),
+        topic=make_sheet_topic(args[0]),
         asks=pack("appraisal.typed", *args, appraised.version) if can_appraise(view) else "",
     )
 
@@ -157,7 +157,7 @@ def _explain_changing(item: AppraisedItem, t: Translator) -> Markup:
     )
 
 
-def _list_buttons(view: AppraisalView, item: AppraisedItem, t: Translator) -> Rows:
+def _list_buttons(view: AppraisalDetails, item: AppraisedItem, t: Translator) -> Rows:
     args = make_item_route_args(view, item)
     links = [button(t("🕘 History"), "appraisal.history", *args)]
     if can_appraise(view):
@@ -171,7 +171,7 @@ def _list_buttons(view: AppraisalView, item: AppraisedItem, t: Translator) -> Ro
 
 
 def _list_decisions(
-    view: AppraisalView, item: AppraisedItem, t: Translator
+    view: AppraisalDetails, item: AppraisedItem, t: Translator
 ) -> list[tuple[Button, ...]]:
     rows: list[tuple[Button, ...]] = []
     if waiting := item.waiting_explanation:
@@ -195,11 +195,11 @@ def _list_decisions(
 
 
 def _offer_neighbours(
-    view: AppraisalView, item: AppraisedItem, t: Translator
+    view: AppraisalDetails, item: AppraisedItem, t: Translator
 ) -> tuple[Button, ...]:
     sheet_id, number = make_item_route_args(view, item)
     part = [other.code for other in view.sheet.loaded.table.parts].index(item.state.part)
-    page = find_page_number(item.state, view.sheet.in_part(item.state.part), PART_SHOWN)
+    page = find_page_number(item.state, view.sheet.list_in_part(item.state.part), PART_SHOWN)
     numbers = [other.state.number for other in view.items.values()]
     return list_neighbour_buttons(
         [("", pack("appraisal.item", sheet_id, position)) for position in numbers],
@@ -209,7 +209,7 @@ def _offer_neighbours(
 
 
 def propose_points(
-    view: AppraisalView,
+    view: AppraisalDetails,
     item: AppraisedItem,
     ruling: Ruling,
     version: int,
@@ -239,14 +239,14 @@ def propose_points(
         lay_out_proposal(lay_out_appraised_item(view, item, t), entries, question, t),
         ((save,), back) if is_complete else (back,),
         route=pack("appraisal.why", *args),
-        topic=sheet_topic(args[0]),
+        topic=make_sheet_topic(args[0]),
         asks=pack("appraisal.because", *args),
         kept=store_ruling(ruling),
     )
 
 
 def offer_as_correction(
-    proposal: Screen, view: AppraisalView, saved: AppraisedItem, t: Translator
+    proposal: Screen, view: AppraisalDetails, saved: AppraisedItem, t: Translator
 ) -> Screen:
     """Add to proposed points the button that gives them to the item just saved instead."""
     label = t("It is for %(code)s, just saved", code=saved.label)
@@ -266,7 +266,7 @@ def offer_as_reason(screen: Screen, text: str, t: Translator) -> Screen:
 
 
 def render_history(
-    view: AppraisalView, appraised: AppraisedItem, changes: Sequence[ItemChange], t: Translator
+    view: AppraisalDetails, appraised: AppraisedItem, changes: Sequence[ItemChange], t: Translator
 ) -> Screen:
     """Show who changed the recognised points, when, from what to what, and why."""
     args = make_item_route_args(view, appraised)
@@ -281,7 +281,9 @@ def render_history(
         section=t("Appraising"),
     )
     rows = (make_back_row(t, "appraisal.item", *args),)
-    return compose(layout, rows, route=pack("appraisal.history", *args), topic=sheet_topic(args[0]))
+    return compose(
+        layout, rows, route=pack("appraisal.history", *args), topic=make_sheet_topic(args[0])
+    )
 
 
 def _list_change(item: AppraisedItem, change: ItemChange, t: Translator) -> Entry:
@@ -307,7 +309,7 @@ def _format_value(item: AppraisedItem, answer: Answer | None, points: str, t: Tr
 # -- questions and explanations -------------------------------------------------------------------
 
 
-def ask_question(view: AppraisalView, appraised: AppraisedItem, t: Translator) -> Screen:
+def ask_question(view: AppraisalDetails, appraised: AppraisedItem, t: Translator) -> Screen:
     """Ask the appraiser to type a question to the unit."""
     args = make_item_route_args(view, appraised)
     layout = replace(
@@ -320,13 +322,13 @@ def ask_question(view: AppraisalView, appraised: AppraisedItem, t: Translator) -
         layout,
         (make_back_row(t, "appraisal.item", *args),),
         route=pack("appraisal.question", *args),
-        topic=sheet_topic(args[0]),
+        topic=make_sheet_topic(args[0]),
         asks=pack("appraisal.asked", *args),
     )
 
 
 def render_explanation(
-    view: AppraisalView, appraised: AppraisedItem, exchange: ItemExchange, t: Translator
+    view: AppraisalDetails, appraised: AppraisedItem, exchange: ItemExchange, t: Translator
 ) -> Screen:
     """Show a unit's explanation; the appraiser types other points or keeps the old ones."""
     answerable = exchange.waits and can_appraise(view)
@@ -363,13 +365,13 @@ def render_explanation(
         layout,
         rows,
         route=pack("appraisal.exchange", exchange.exchange_id),
-        topic=sheet_topic(view.sheet.status.sheet_id),
+        topic=make_sheet_topic(view.sheet.status.sheet_id),
         asks=pack("appraisal.conceded", exchange.exchange_id) if answerable else "",
     )
 
 
 def ask_reason_to_keep(
-    view: AppraisalView, appraised: AppraisedItem, exchange: ItemExchange, t: Translator
+    view: AppraisalDetails, appraised: AppraisedItem, exchange: ItemExchange, t: Translator
 ) -> Screen:
     """Ask why the recognised points stay despite the unit's explanation."""
     layout = replace(
@@ -382,7 +384,7 @@ def ask_reason_to_keep(
         layout,
         (make_back_row(t, "appraisal.exchange", exchange.exchange_id),),
         route=pack("appraisal.keep", exchange.exchange_id),
-        topic=sheet_topic(view.sheet.status.sheet_id),
+        topic=make_sheet_topic(view.sheet.status.sheet_id),
         asks=pack("appraisal.kept", exchange.exchange_id),
     )
 
@@ -402,7 +404,7 @@ def name_verdict(item: AppraisedItem, ruling: Ruling, outcome: Outcome, t: Trans
 
 
 def confirm_answer(
-    view: AppraisalView,
+    view: AppraisalDetails,
     item: AppraisedItem,
     explanation: ItemExchange,
     ruling: Ruling,
@@ -439,7 +441,7 @@ def confirm_answer(
         layout,
         (back,) if question else ((send,), back),
         route=pack("appraisal.granting", exchange_id),
-        topic=sheet_topic(view.sheet.status.sheet_id),
+        topic=make_sheet_topic(view.sheet.status.sheet_id),
         asks=pack("appraisal.granted", exchange_id),
         kept=store_ruling(ruling),
     )

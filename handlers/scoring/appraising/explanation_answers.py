@@ -19,7 +19,7 @@ from handlers.turn import Turn
 from handlers.unsaved_input import describe_kept_text
 from models.scoring.actions import explanations as act
 from models.scoring.queries.appraisal import (
-    AppraisalView,
+    AppraisalDetails,
     AppraisedItem,
     ItemExchange,
 )
@@ -57,7 +57,7 @@ def confirm_answer(turn: Turn, exchange_id: int) -> Screen:
 
 
 def _render_answer(
-    turn: Turn, exchange: tuple[AppraisalView, AppraisedItem, ItemExchange], ruling: Ruling
+    turn: Turn, exchange: tuple[AppraisalDetails, AppraisedItem, ItemExchange], ruling: Ruling
 ) -> Screen:
     appraisal, _, explanation = exchange
     if not explanation.waits or not can_appraise(appraisal):

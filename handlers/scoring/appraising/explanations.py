@@ -17,7 +17,7 @@ from handlers.turn import Turn
 from handlers.unsaved_input import describe_kept_text
 from models.scoring.actions import explanations as act
 from models.scoring.queries.appraisal import (
-    AppraisalView,
+    AppraisalDetails,
     AppraisedItem,
     ItemExchange,
     load_exchange_with_item,
@@ -25,10 +25,10 @@ from models.scoring.queries.appraisal import (
 )
 from models.scoring.rules.captions import shorten_caption
 from models.scoring.rules.stages import Stage
-from models.shared.text import many_lines, says_something
+from models.shared.text import clean_lines, says_something
 
 
-def _load_appraisal(turn: Turn, sheet_id: int) -> AppraisalView:
+def _load_appraisal(turn: Turn, sheet_id: int) -> AppraisalDetails:
     """Return the appraisal of a sheet of the reader's own unit."""
     return load_own_appraisal(turn.session, turn.me, sheet_id, turn.now)
 
@@ -43,13 +43,13 @@ def show_result(turn: Turn, sheet_id: int, page: PageNumber = 0) -> Screen:
 def show_item(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Show the appraisal of one item, and ask for an explanation if one can be given."""
     appraisal = _load_appraisal(turn, sheet_id)
-    return view.render_item(appraisal, appraisal.by_number(number), turn.now, turn.t)
+    return view.render_item(appraisal, appraisal.get_by_number(number), turn.now, turn.t)
 
 
 @on.text("explaining.typed", kind=OwnDraft("said"))
 def read_explanation(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Read the typed explanation back; the next button sends it."""
-    return _preview_explanation(turn, sheet_id, number, many_lines(turn.text))
+    return _preview_explanation(turn, sheet_id, number, clean_lines(turn.text))
 
 
 @on.show("explaining.sure", holds=describe_kept_text("said"))
@@ -60,7 +60,7 @@ def confirm_explanation(turn: Turn, sheet_id: int, number: int) -> Screen:
 
 def _preview_explanation(turn: Turn, sheet_id: int, number: int, text: str) -> Screen:
     appraisal = _load_appraisal(turn, sheet_id)
-    item = appraisal.by_number(number)
+    item = appraisal.get_by_number(number)
     if not text or not view.is_item_open_for_explanation(appraisal, item, turn.now):
         return view.render_item(appraisal, item, turn.now, turn.t)
     return view.confirm_explanation(appraisal, item, text, turn.t)
@@ -93,7 +93,7 @@ def attach_to_explanation(
         notice = confirm_received(load_sheet(turn, sheet_id).loaded.items[code], turn.t)
         return _preview_explanation(turn, sheet_id, shown, draft).with_notice(notice)
 
-    text = draft or (many_lines(caption) if says_something(caption) else "")
+    text = draft or (clean_lines(caption) if says_something(caption) else "")
     screen = _preview_explanation(turn, sheet_id, number, text)
     return screen.with_notice(_say_added(turn, evidence.name))
 
@@ -133,7 +133,7 @@ def accept_result(turn: Turn, sheet_id: int) -> Screen:
 
 def _load_exchange(
     turn: Turn, exchange_id: int
-) -> tuple[AppraisalView, AppraisedItem, ItemExchange]:
+) -> tuple[AppraisalDetails, AppraisedItem, ItemExchange]:
     return load_exchange_with_item(turn.session, load_own_appraisal, turn.me, exchange_id, turn.now)
 
 

@@ -44,15 +44,15 @@ from handlers.screen import (
     to_plain_text,
 )
 from models.scoring.queries.appraisal import (
+    AppraisalDetails,
     AppraisalMark,
-    AppraisalView,
     AppraisedItem,
     ItemExchange,
 )
 from models.scoring.queries.period import PeriodState
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import ExchangeKind
-from models.shared.topic_names import sheet_topic
+from models.shared.topic_names import make_sheet_topic
 
 # -- questions and explanations, as both sides read them ------------------------------------------
 
@@ -113,24 +113,26 @@ def _format_answer(
 # -- the unit's screens ---------------------------------------------------------------------------
 
 
-def is_explanation_period_open(view: AppraisalView, now: datetime) -> bool:
+def is_explanation_period_open(view: AppraisalDetails, now: datetime) -> bool:
     """Return whether the unit has its result and still has time to explain."""
     until = view.explain_until
     in_stage = view.sheet.status.period.stage is Stage.APPRAISAL
     return in_stage and view.told_at is not None and until is not None and now <= until
 
 
-def is_item_open_for_explanation(view: AppraisalView, item: AppraisedItem, now: datetime) -> bool:
+def is_item_open_for_explanation(
+    view: AppraisalDetails, item: AppraisedItem, now: datetime
+) -> bool:
     """Return whether there is time to explain this item, and it is changed and unexplained."""
     differs = item.mark is AppraisalMark.CHANGED
     return (
         is_explanation_period_open(view, now)
         and differs
-        and not item.of_kind(ExchangeKind.EXPLANATION)
+        and not item.list_exchanges(ExchangeKind.EXPLANATION)
     )
 
 
-def render_result(view: AppraisalView, now: datetime, t: Translator, page: int = 0) -> Screen:
+def render_result(view: AppraisalDetails, now: datetime, t: Translator, page: int = 0) -> Screen:
     """List the items that were changed or asked about, with the reasons for the changes."""
     sheet_id = view.sheet.status.sheet_id
     listed = select_page(_list_notable_items(view), page, PER_PAGE, "explaining.show", sheet_id)
@@ -144,10 +146,10 @@ def render_result(view: AppraisalView, now: datetime, t: Translator, page: int =
         make_home_row(t),
     )
     layout = replace(_lay_out_result(view, now, t), entries=entries)
-    return compose(layout, rows, route=listed.route, topic=sheet_topic(sheet_id))
+    return compose(layout, rows, route=listed.route, topic=make_sheet_topic(sheet_id))
 
 
-def _link_item(view: AppraisalView, item: AppraisedItem, now: datetime, t: Translator) -> Entry:
+def _link_item(view: AppraisalDetails, item: AppraisedItem, now: datetime, t: Translator) -> Entry:
     entry = replace(
         list_appraised_item(item, t, REASON_SHOWN),
         status=_make_item_status(item, t),
@@ -160,7 +162,7 @@ def _link_item(view: AppraisalView, item: AppraisedItem, now: datetime, t: Trans
     )
 
 
-def _lay_out_result(view: AppraisalView, now: datetime, t: Translator) -> Layout:
+def _lay_out_result(view: AppraisalDetails, now: datetime, t: Translator) -> Layout:
     layout = lay_out_sheet_news(t("Appraisal result"), view.sheet.status, t)
     if view.told_at is None or view.explain_until is None:
         return replace(layout, body=t("The appraisal result has not been sent yet."))
@@ -192,14 +194,14 @@ def _lay_out_result(view: AppraisalView, now: datetime, t: Translator) -> Layout
     )
 
 
-def _has_explained(view: AppraisalView) -> bool:
-    return any(item.of_kind(ExchangeKind.EXPLANATION) for item in view.items.values())
+def _has_explained(view: AppraisalDetails) -> bool:
+    return any(item.list_exchanges(ExchangeKind.EXPLANATION) for item in view.items.values())
 
 
 def _make_item_status(item: AppraisedItem, t: Translator) -> Status | None:
-    if any(question.waits for question in item.of_kind(ExchangeKind.QUESTION)):
+    if any(question.waits for question in item.list_exchanges(ExchangeKind.QUESTION)):
         return Status(t("has a question"), "waiting")
-    explained = item.of_kind(ExchangeKind.EXPLANATION)
+    explained = item.list_exchanges(ExchangeKind.EXPLANATION)
     if not explained:
         return None
     if explained[-1].waits:
@@ -207,22 +209,22 @@ def _make_item_status(item: AppraisedItem, t: Translator) -> Status | None:
     return Status(t("explanation answered"))
 
 
-def _list_notable_items(view: AppraisalView) -> list[AppraisedItem]:
+def _list_notable_items(view: AppraisalDetails) -> list[AppraisedItem]:
     """Return the items that were changed, asked about or explained."""
     return [
         item for item in view.items.values() if item.mark is AppraisalMark.CHANGED or item.exchanges
     ]
 
 
-def _offer_first_question(view: AppraisalView, t: Translator) -> Rows:
-    if not (questions := view.waiting(ExchangeKind.QUESTION)):
+def _offer_first_question(view: AppraisalDetails, t: Translator) -> Rows:
+    if not (questions := view.list_waiting(ExchangeKind.QUESTION)):
         return ()
     item = cite_item(view.sheet.loaded.table.get_label(questions[0].code), t)
     label = t("❓ Answer the question on %(code)s", code=item)
     return ((button(label, "explaining.question", questions[0].exchange_id, style="primary"),),)
 
 
-def _offer_agreement(view: AppraisalView, t: Translator) -> Rows:
+def _offer_agreement(view: AppraisalDetails, t: Translator) -> Rows:
     in_stage = view.sheet.status.period.stage is Stage.APPRAISAL
     explained = _has_explained(view)
     if not in_stage or not view.is_sent or view.accepted or explained or not view.differing:
@@ -231,7 +233,7 @@ def _offer_agreement(view: AppraisalView, t: Translator) -> Rows:
     return ((button(label, "explaining.accept", view.sheet.status.sheet_id),),)
 
 
-def _lead_to_score_table(view: AppraisalView, t: Translator, route: str, *args: int) -> Rows:
+def _lead_to_score_table(view: AppraisalDetails, t: Translator, route: str, *args: int) -> Rows:
     """Lead to where the unit can object, once objections have replaced explanations."""
     if view.sheet.status.period.stage is not Stage.REVIEW:
         return ()
@@ -239,7 +241,7 @@ def _lead_to_score_table(view: AppraisalView, t: Translator, route: str, *args: 
 
 
 def render_item(
-    view: AppraisalView, appraised: AppraisedItem, now: datetime, t: Translator
+    view: AppraisalDetails, appraised: AppraisedItem, now: datetime, t: Translator
 ) -> Screen:
     """Show an item's appraisal; a typed text or a file begins the unit's explanation."""
     args = make_item_route_args(view, appraised)
@@ -266,7 +268,7 @@ def render_item(
         layout = replace(layout, footnote=ended)
     answers = [
         (button(t("❓ Answer the question"), "explaining.question", question.exchange_id),)
-        for question in appraised.of_kind(ExchangeKind.QUESTION)
+        for question in appraised.list_exchanges(ExchangeKind.QUESTION)
         if question.waits
     ]
     return compose(
@@ -278,13 +280,15 @@ def render_item(
             make_back_row(t, "explaining.show", view.sheet.status.sheet_id),
         ),
         route=pack("explaining.item", *args),
-        topic=sheet_topic(args[0]),
+        topic=make_sheet_topic(args[0]),
         asks=pack("explaining.typed", *args) if is_explainable else "",
         takes=pack("explaining.take", *args) if is_explainable or appraised.waits else "",
     )
 
 
-def lay_out_appraised_item(view: AppraisalView, appraised: AppraisedItem, t: Translator) -> Layout:
+def lay_out_appraised_item(
+    view: AppraisalDetails, appraised: AppraisedItem, t: Translator
+) -> Layout:
     """Return an item's heading, for its unit and for its appraiser."""
     item = appraised.state.item
     status = view.sheet.status
@@ -307,7 +311,7 @@ def _count_evidence(item: AppraisedItem, t: Translator) -> Entry:
 
 
 def confirm_explanation(
-    view: AppraisalView, appraised: AppraisedItem, text: str, t: Translator
+    view: AppraisalDetails, appraised: AppraisedItem, text: str, t: Translator
 ) -> Screen:
     """Read the explanation back before it is sent."""
     args = make_item_route_args(view, appraised)
@@ -328,7 +332,7 @@ def confirm_explanation(
         layout,
         rows,
         route=pack("explaining.sure", *args),
-        topic=sheet_topic(args[0]),
+        topic=make_sheet_topic(args[0]),
         asks=pack("explaining.typed", *args),
         takes=pack("explaining.take", *args),
         kept={"said": text},
@@ -336,7 +340,7 @@ def confirm_explanation(
 
 
 def render_question(
-    view: AppraisalView, appraised: AppraisedItem, exchange: ItemExchange, t: Translator
+    view: AppraisalDetails, appraised: AppraisedItem, exchange: ItemExchange, t: Translator
 ) -> Screen:
     """Show the appraiser's question, and ask for the answer while it waits."""
     layout = replace(
@@ -355,7 +359,7 @@ def render_question(
         layout,
         (make_back_row(t, "explaining.show", view.sheet.status.sheet_id),),
         route=pack("explaining.question", exchange.exchange_id),
-        topic=sheet_topic(view.sheet.status.sheet_id),
+        topic=make_sheet_topic(view.sheet.status.sheet_id),
         asks=pack("explaining.replied", exchange.exchange_id) if exchange.waits else "",
         takes=pack("explaining.enclose", exchange.exchange_id) if exchange.waits else "",
     )
@@ -371,7 +375,7 @@ def render_appointed_letter(period: PeriodState, t: Translator) -> Screen:
     return compose(layout, ((start,),), duty=f"appraisal:{period.period_id}")
 
 
-def render_result_letter(view: AppraisalView, now: datetime, t: Translator) -> Screen:
+def render_result_letter(view: AppraisalDetails, now: datetime, t: Translator) -> Screen:
     """Tell a unit what its appraisal has changed, and until when it may explain."""
     changed = view.differing
     title = (
@@ -393,7 +397,7 @@ def render_result_letter(view: AppraisalView, now: datetime, t: Translator) -> S
 
 
 def render_question_letter(
-    view: AppraisalView, appraised: AppraisedItem, exchange: ItemExchange, t: Translator
+    view: AppraisalDetails, appraised: AppraisedItem, exchange: ItemExchange, t: Translator
 ) -> Screen:
     """Bring the appraiser's question to the unit."""
     answer = button(
@@ -405,7 +409,7 @@ def render_question_letter(
 
 
 def render_reply_letter(
-    view: AppraisalView, appraised: AppraisedItem, exchange: ItemExchange, t: Translator
+    view: AppraisalDetails, appraised: AppraisedItem, exchange: ItemExchange, t: Translator
 ) -> Screen:
     """Bring the unit's answer to the appraiser who asked."""
     look = button(
@@ -419,7 +423,7 @@ def render_reply_letter(
     return compose(layout, ((look,),))
 
 
-def render_explained_letter(view: AppraisalView, waiting: int, t: Translator) -> Screen:
+def render_explained_letter(view: AppraisalDetails, waiting: int, t: Translator) -> Screen:
     """Tell the appraiser how many of a unit's explanations wait."""
     status = view.sheet.status
     title = t.n(
@@ -435,7 +439,7 @@ def render_explained_letter(view: AppraisalView, waiting: int, t: Translator) ->
 
 
 def render_answer_letter(
-    view: AppraisalView, appraised: AppraisedItem, exchange: ItemExchange, t: Translator
+    view: AppraisalDetails, appraised: AppraisedItem, exchange: ItemExchange, t: Translator
 ) -> Screen:
     """Tell the unit how its explanation was answered, and the points that count now."""
     points = Entry(t("Current points"), format_recognised_points(appraised, t).striptags())
@@ -446,7 +450,7 @@ def render_answer_letter(
 
 
 def _lay_out_exchange(
-    title: str, view: AppraisalView, item: AppraisedItem, exchange: ItemExchange, t: Translator
+    title: str, view: AppraisalDetails, item: AppraisedItem, exchange: ItemExchange, t: Translator
 ) -> Layout:
     body = format_exchange(exchange, t, item=item)
     layout = lay_out_sheet_news(title, view.sheet.status, t, body=body)

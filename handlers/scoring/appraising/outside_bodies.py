@@ -13,13 +13,13 @@ from handlers.turn import Turn
 from models.people.access import Seat
 from models.people.actions import outside_bodies as people_act
 from models.people.actions.mandates import add_speaker
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.people.tables import Role
 from models.scoring import access
 from models.scoring.actions import outside_bodies as act
 from models.scoring.queries.appraisal_overview import AppraisalOverview, load_appraisal_overview
-from models.scoring.queries.outside_bodies import Outside, load_outside_bodies
-from models.scoring.queries.progress_board import latest_period
+from models.scoring.queries.outside_bodies import OutsideScoring, load_outside_bodies
+from models.scoring.queries.progress_board import find_latest_period
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period
 from models.scoring.visibility import build_reader, list_outside_body_items
@@ -29,7 +29,7 @@ CODES_AT_MOST = 60
 """Of the codes in one message, only this many are read."""
 
 
-def _load_bodies(turn: Turn, cluster_id: int, year: int) -> Outside:
+def _load_bodies(turn: Turn, cluster_id: int, year: int) -> OutsideScoring:
     return load_outside_bodies(turn.session, turn.me, cluster_id, year, turn.now)
 
 
@@ -37,7 +37,7 @@ def _load_bodies(turn: Turn, cluster_id: int, year: int) -> Outside:
 def list_outside_bodies(turn: Turn, cluster_id: int, year: int | None = None) -> Screen:
     """List a year's outside bodies; by default in the year of the period under way."""
     if year is None:
-        period = latest_period(turn.session, cluster_id)
+        period = find_latest_period(turn.session, cluster_id)
         year = (
             period.year
             if period and period.stage is not Stage.PUBLISHED
@@ -123,9 +123,9 @@ def _load_overview(turn: Turn, period: Period) -> AppraisalOverview:
 
 def show_outside_scorer_home(turn: Turn, seat: Seat) -> Screen:
     """Show the home screen of a person of an outside body: what there is to score."""
-    period = latest_period(turn.session, seat.cluster_id)
+    period = find_latest_period(turn.session, seat.cluster_id)
     unit_id = seat.unit_id or 0
-    body_name, _ = unit_names(turn.session, [unit_id], turn.today)[unit_id]
+    body_name, _ = map_unit_names(turn.session, [unit_id], turn.today)[unit_id]
     state = None
     if period is not None and list_outside_body_items(turn.session, turn.me, period):
         state = _load_overview(turn, period)
@@ -135,7 +135,9 @@ def show_outside_scorer_home(turn: Turn, seat: Seat) -> Screen:
 @on.letter("charged", calls=True)
 def write_charged_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a body's people that sheets wait for their scores, while any do."""
-    state = _load_overview(turn, access.appraised_period(turn.session, turn.me, params["period"]))
+    state = _load_overview(
+        turn, access.load_appraised_period(turn.session, turn.me, params["period"])
+    )
     if state.period.stage is not Stage.APPRAISAL or not state.to_accept:
         return None
     return view.render_charged_letter(state, turn.t)

@@ -29,14 +29,14 @@ from handlers.screen import (
     join_lines,
     to_plain_text,
 )
-from models.criteria.rules.parts import items_under
+from models.criteria.rules.parts import collect_item_codes
 from models.criteria.rules.table import Group
 from models.people.access import Actor, Seat
 from models.people.queries.members import Speaker
 from models.scoring.queries.appraisal_overview import AppraisalOverview
-from models.scoring.queries.outside_bodies import BodySummary, Outside
+from models.scoring.queries.outside_bodies import BodySummary, OutsideScoring
 from models.scoring.rules.stages import Stage
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 
 CODES_SHOWN = 100
 
@@ -52,7 +52,7 @@ def list_codes_below(group: Group) -> Iterator[str]:
 # -- the head -------------------------------------------------------------------------------------
 
 
-def render_outside_bodies(state: Outside, t: Translator) -> Screen:
+def render_outside_bodies(state: OutsideScoring, t: Translator) -> Screen:
     """List the outside bodies with their parts; a typed name adds one."""
     args = (state.cluster_id, state.year)
     joined = Status(t("has joined"), "good")
@@ -84,23 +84,23 @@ def render_outside_bodies(state: Outside, t: Translator) -> Screen:
         layout,
         (make_back_row(t, "people.show", state.cluster_id, label=t("👥 Units and people")),),
         route=pack("outside.show", *args),
-        topic=cluster_topic(state.cluster_id),
+        topic=make_cluster_topic(state.cluster_id),
         asks="" if state.loaded is None else pack("outside.named", *args),
     )
 
 
-def _format_codes(state: Outside, codes: tuple[str, ...], t: Translator) -> Markup:
+def _format_codes(state: OutsideScoring, codes: tuple[str, ...], t: Translator) -> Markup:
     if not codes:
         return t("no part yet")
     labels = map(state.loaded.table.get_label, codes) if state.loaded else codes
     return Markup("{}").format(to_plain_text(", ".join(labels), CODES_SHOWN))
 
 
-def render_outside_body(state: Outside, here: BodySummary, t: Translator) -> Screen:
+def render_outside_body(state: OutsideScoring, here: BodySummary, t: Translator) -> Screen:
     """Show a body with its people, and let the head tick or type the parts that it scores."""
     args = (state.cluster_id, state.year, here.unit_id)
     table = state.loaded.table if state.loaded else None
-    item_count = len(items_under(table, here.codes)) if table else 0
+    item_count = len(collect_item_codes(table, here.codes)) if table else 0
     parts = [
         Entry(
             to_plain_text(format_with_code(part, t), CODES_SHOWN),
@@ -133,7 +133,7 @@ def render_outside_body(state: Outside, here: BodySummary, t: Translator) -> Scr
         layout,
         rows,
         route=pack("outside.body", *args),
-        topic=cluster_topic(state.cluster_id),
+        topic=make_cluster_topic(state.cluster_id),
         asks=pack("outside.typed", *args) if table else "",
     )
 
@@ -144,7 +144,7 @@ def _list_person(person: Speaker, body: BodySummary, t: Translator) -> Entry:
     return Entry(person.name, status=status, to=pack("people.person", person.mandate_id))
 
 
-def confirm_unassigning_body(state: Outside, here: BodySummary, t: Translator) -> Screen:
+def confirm_unassigning_body(state: OutsideScoring, here: BodySummary, t: Translator) -> Screen:
     """Ask before a body's part is taken away."""
     args = (state.cluster_id, state.year, here.unit_id)
     text = t(
@@ -178,7 +178,7 @@ def render_outside_scorer_home(
         button(t("Help"), "help.show", role="menu"),
     )
     rows = (*_list_steps(state, t), menu)
-    return compose(layout, rows, route="home.show", topic=cluster_topic(seat.cluster_id))
+    return compose(layout, rows, route="home.show", topic=make_cluster_topic(seat.cluster_id))
 
 
 def _describe_work(state: AppraisalOverview | None, t: Translator) -> Markup:

@@ -3,26 +3,28 @@
 from handlers.scoring.wording.item_view import format_answer
 from handlers.screen import to_plain_text
 from handlers.turn import Turn
-from models.criteria.rules.answers import Answer, from_json
+from models.criteria.rules.answers import Answer, deserialize_answer
 from models.scoring.actions.appraisal import parse_recognition
-from models.scoring.queries.appraisal import AppraisalView, AppraisedItem
+from models.scoring.queries.appraisal import AppraisalDetails, AppraisedItem
 from models.scoring.queries.appraised_total import preview_result_points
 
 _RESULT_LENGTH = 120
 
 
-def read_back_value(turn: Turn, appraisal: AppraisalView, item: AppraisedItem, typed: str) -> str:
+def read_back_value(
+    turn: Turn, appraisal: AppraisalDetails, item: AppraisedItem, typed: str
+) -> str:
     """Return typed points as they are, and a typed result with its unit and its points."""
     if not (typed and item.computed):
         return typed
 
     given = parse_recognition(item, typed).answer
-    result = item.state.answer if given is None else from_json(given)
+    result = item.state.answer if given is None else deserialize_answer(given)
     return typed if result is None else describe_result(turn, appraisal, item, result)
 
 
 def describe_result(
-    turn: Turn, appraisal: AppraisalView, item: AppraisedItem, result: Answer
+    turn: Turn, appraisal: AppraisalDetails, item: AppraisedItem, result: Answer
 ) -> str:
     """Word a result with its unit and the points that it would give, as plain text."""
     t = turn.t

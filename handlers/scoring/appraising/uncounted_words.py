@@ -6,12 +6,14 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.screen import NO_WORDS
-from models.scoring.queries.appraisal import AppraisalView, AppraisedItem
+from models.scoring.queries.appraisal import AppraisalDetails, AppraisedItem
 
 _CODES_NAMED = 6
 
 
-def warn_of_uncounted(view: AppraisalView, items: Iterable[AppraisedItem], t: Translator) -> Markup:
+def warn_of_uncounted(
+    view: AppraisalDetails, items: Iterable[AppraisedItem], t: Translator
+) -> Markup:
     """Name those of the items whose appraisal changes no total; say nothing if all count."""
     codes = [item.label for item in items if item.code in view.uncounted.codes]
     if not codes:

@@ -33,32 +33,37 @@ from handlers.scoring.rulings.typed_points_view import (
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.unsaved_input import UnsavedInput, Work
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.scoring import access
 from models.scoring.access import require_own_cross_task
 from models.scoring.actions import cross_scores as act
 from models.scoring.queries.cross_round import find_round
-from models.scoring.queries.cross_scores import CrossItem, TaskView, my_tasks, task_view
-from models.scoring.rules.appraiser_replies import Order, only_agrees, parse_appraisal_command
+from models.scoring.queries.cross_scores import (
+    CrossItem,
+    TaskDetails,
+    list_own_tasks,
+    load_task_details,
+)
+from models.scoring.rules.appraiser_replies import Order, is_only_agreement, parse_appraisal_command
 from models.scoring.rules.clauses import drop_agreement_with_rest
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_points, find_just_saved
 from models.scoring.tables import Period
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import UnknownButton
-from models.shared.text import many_lines
+from models.shared.text import clean_lines
 
 
-def _load_task(turn: Turn, task_id: int) -> TaskView:
+def _load_task(turn: Turn, task_id: int) -> TaskDetails:
     """Return a task, only to the unit that is to score it."""
     opened = require_own_cross_task(turn.session, turn.me, task_id, turn.today)
-    return task_view(turn.session, opened, turn.now, turn.today)
+    return load_task_details(turn.session, opened, turn.now, turn.today)
 
 
 @on.show("cross.mine")
 def list_cross_scoring_tasks(turn: Turn, period_id: int) -> Screen:
     """List the sheets that the reader's unit is assigned to cross-score."""
-    period = access.period_for(turn.session, turn.me, period_id)
-    tasks = my_tasks(turn.session, turn.me, period, turn.now, turn.today)
+    period = access.load_period(turn.session, turn.me, period_id)
+    tasks = list_own_tasks(turn.session, turn.me, period, turn.now, turn.today)
     return view.render_cross_scoring_tasks(period.id, tasks, turn.t)
 
 
@@ -71,7 +76,7 @@ def show_cross_scoring_task(
     if part is None or not task.readable:
         return view.render_cross_scoring_task(task, turn.t)
     parts = task.loaded.table.parts
-    if not 0 <= part < len(parts) or not task.in_part(parts[part].code):
+    if not 0 <= part < len(parts) or not task.list_in_part(parts[part].code):
         raise UnknownButton
     return view.render_cross_scoring_part(task, part, page, turn.t)
 
@@ -82,7 +87,7 @@ def show_item(turn: Turn, task_id: int, number: int) -> Screen:
     task = _load_task(turn, task_id)
     if not task.readable:
         return view.render_cross_scoring_task(task, turn.t)
-    return view.render_item(task, task.by_number(number), turn.t)
+    return view.render_item(task, task.get_by_number(number), turn.t)
 
 
 @on.act("cross.agree")
@@ -118,39 +123,39 @@ def read_typed_points(
     subject = subjects[-1]
     if subject.number != number or version is None:
         turn = replace(turn, kept={})
-        version = task.by_key(str(subject.number)).version
+        version = task.get_by_key(str(subject.number)).version
     return _propose_points(turn, task, subject, version)
 
 
-def _describe_judged_item(task: TaskView, item: CrossItem) -> JudgedItem:
+def _describe_judged_item(task: TaskDetails, item: CrossItem) -> JudgedItem:
     points = item.given.points if item.given and item.done else item.declared
     return JudgedItem(task.loaded.table, item.state.item, points, item.declared)
 
 
-def _describe_sheet(task: TaskView) -> ScoredSheet:
+def _describe_sheet(task: TaskDetails) -> ScoredSheet:
     def needs_comment(number: int, typed: str) -> bool:
-        item = task.by_number(number)
+        item = task.get_by_number(number)
         return item.needs_comment(act.parse_cross_points(item, typed))
 
     return ScoredSheet(
         routes="cross",
         key=task.task_id,
         unit_name=task.unit_name,
-        judge=lambda n: _describe_judged_item(task, task.by_key(str(n))),
-        get_version=lambda n: task.by_number(n).version,
+        judge=lambda n: _describe_judged_item(task, task.get_by_key(str(n))),
+        get_version=lambda n: task.get_by_number(n).version,
         needs_reason=needs_comment,
     )
 
 
-def _lead_to_confirmation(turn: Turn, task: TaskView, order: Order) -> Screen:
+def _lead_to_confirmation(turn: Turn, task: TaskDetails, order: Order) -> Screen:
     if not task.missing:
         return point_to_main_button(view.render_cross_scoring_task(task, turn.t), turn.t)
     screen = view.confirm_accept_remaining_items(task, turn.t)
     return screen.with_notice(say_items_wait(turn.t)) if order is Order.SEND else screen
 
 
-def _find_just_saved(turn: Turn, task: TaskView, shown: int | None) -> int | None:
-    if shown and task.by_number(shown).done:
+def _find_just_saved(turn: Turn, task: TaskDetails, shown: int | None) -> int | None:
+    if shown and task.get_by_number(shown).done:
         return None  # she has opened it again, so a correction is about this one
     saved_at = {
         item.state.number: item.given.at
@@ -160,10 +165,10 @@ def _find_just_saved(turn: Turn, task: TaskView, shown: int | None) -> int | Non
     return find_just_saved(saved_at, shown, turn.now)
 
 
-def _propose_points(turn: Turn, task: TaskView, subject: Subject, version: int) -> Screen:
-    item = task.by_number(subject.number)
+def _propose_points(turn: Turn, task: TaskDetails, subject: Subject, version: int) -> Screen:
+    item = task.get_by_number(subject.number)
     ruling = load_ruling(turn)
-    if not subject.text or (not ruling.value and only_agrees(subject.text)):
+    if not subject.text or (not ruling.value and is_only_agreement(subject.text)):
         screen = view.render_item(task, item, turn.t)
         return point_to_main_button(screen, turn.t) if subject.text else screen
     judged = _describe_judged_item(task, item)
@@ -177,13 +182,13 @@ def _propose_points(turn: Turn, task: TaskView, subject: Subject, version: int) 
 
 
 def _render_proposal(
-    turn: Turn, task: TaskView, item: CrossItem, ruling: Ruling, version: int
+    turn: Turn, task: TaskDetails, item: CrossItem, ruling: Ruling, version: int
 ) -> Screen:
     is_far = item.needs_comment(act.parse_cross_points(item, ruling.value))
     ruling = (
         check_reason(ruling)
         if is_far
-        else replace(ruling, reason=ruling.reason and many_lines(ruling.reason))
+        else replace(ruling, reason=ruling.reason and clean_lines(ruling.reason))
     )
     return view.propose_points(task, item, ruling, version, turn.t, needs_comment=is_far)
 
@@ -208,7 +213,7 @@ def show_proposed_points(
         return show_item(turn, task_id, number)
     if not (rulings := load_rulings(turn, number, version)).is_single:
         return propose_rulings(_describe_sheet(task), rulings, turn.t)
-    return _render_proposal(turn, task, task.by_number(number), ruling, version)
+    return _render_proposal(turn, task, task.get_by_number(number), ruling, version)
 
 
 @on.act("cross.save")
@@ -216,7 +221,7 @@ def save_proposed_points(
     turn: Turn, task_id: int, number: int, version: int, checksum: str
 ) -> Screen:
     """Save the points and the comment on screen, and go on to the next item."""
-    _load_task(turn, task_id).by_number(number)
+    _load_task(turn, task_id).get_by_number(number)
     rulings = load_confirmed_rulings(turn, number, version, checksum)
     codes = [
         act.give_points(
@@ -283,10 +288,10 @@ def withdraw_scores(turn: Turn, task_id: int) -> Screen:
     return show_cross_scoring_task(turn, task_id).with_notice(notice)
 
 
-def _load_pending_tasks(turn: Turn, period_id: int) -> tuple[Period, tuple[TaskView, ...]]:
+def _load_pending_tasks(turn: Turn, period_id: int) -> tuple[Period, tuple[TaskDetails, ...]]:
     """Return the period, and the unit's tasks in it that are open and not submitted."""
-    period = access.period_for(turn.session, turn.me, period_id)
-    tasks = my_tasks(turn.session, turn.me, period, turn.now, turn.today)
+    period = access.load_period(turn.session, turn.me, period_id)
+    tasks = list_own_tasks(turn.session, turn.me, period, turn.now, turn.today)
     return period, tuple(task for task in tasks if task.is_open and task.submitted_at is None)
 
 
@@ -317,13 +322,15 @@ def write_moved_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
 @on.letter("cross-closed")
 def write_closed_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Announce that the round is closed."""
-    period = access.period_for(turn.session, turn.me, params["period"])
+    period = access.load_period(turn.session, turn.me, params["period"])
     return letters.render_closed_letter(read_period_state(turn, period), turn.t)
 
 
 @on.letter("cross-ended")
 def write_ended_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a unit that a conflict of interest has ended one of its tasks."""
-    period = access.period_for(turn.session, turn.me, params["period"])
-    name, _ = unit_names(turn.session, [params["unit"]], local_date(turn.now))[params["unit"]]
+    period = access.load_period(turn.session, turn.me, params["period"])
+    name, _ = map_unit_names(turn.session, [params["unit"]], get_local_date(turn.now))[
+        params["unit"]
+    ]
     return letters.render_ended_letter(read_period_state(turn, period), name, turn.t)

@@ -15,12 +15,12 @@ from handlers.screen import (
     button,
     compose,
 )
-from models.scoring.queries.cross_scores import TaskView
+from models.scoring.queries.cross_scores import TaskDetails
 from models.scoring.queries.period import PeriodState
 
 
 def _lead_to_tasks(
-    title: Markup, tasks: Sequence[TaskView], due: Markup, t: Translator, footnote: str = ""
+    title: Markup, tasks: Sequence[TaskDetails], due: Markup, t: Translator, footnote: str = ""
 ) -> Screen:
     """Return a letter that lists the units to score, and offers the only task or the list."""
     first = tasks[0]
@@ -34,20 +34,20 @@ def _lead_to_tasks(
     return compose(layout, ((start,),))
 
 
-def render_opened_letter(tasks: Sequence[TaskView], t: Translator) -> Screen:
+def render_opened_letter(tasks: Sequence[TaskDetails], t: Translator) -> Screen:
     """Tell a unit whom it is to score, and until when."""
     due = format_deadline(tasks[0].due_at, tasks[0].now, t)
     footnote = t("Scores are not shown to other units until the score table is opened.")
     return _lead_to_tasks(t("The unit is assigned to cross-score"), tasks, due, t, footnote)
 
 
-def render_reminder(tasks: Sequence[TaskView], now: datetime, t: Translator) -> Screen:
+def render_reminder(tasks: Sequence[TaskDetails], now: datetime, t: Translator) -> Screen:
     """Remind a unit of the cross-scores that it has not submitted."""
     title = t("Reminder: the unit has not submitted its cross-scores")
     return _lead_to_tasks(title, tasks, format_deadline(tasks[0].due_at, now, t), t)
 
 
-def render_moved_letter(tasks: Sequence[TaskView], t: Translator) -> Screen:
+def render_moved_letter(tasks: Sequence[TaskDetails], t: Translator) -> Screen:
     """Tell a unit the round's new deadline."""
     due = format_deadline(tasks[0].due_at, tasks[0].now, t)
     return _lead_to_tasks(t("The deadline of cross-scoring has changed"), tasks, due, t)

@@ -56,7 +56,7 @@ def render_part_cross_scores(
     """Show one page of a part's items with their cross-scores and the outlying ones."""
     part = parts[place]
     items = select_page(
-        results.in_part(part.code), page, SHOWN, "cross.results", results.sheet_id, place
+        results.list_in_part(part.code), page, SHOWN, "cross.results", results.sheet_id, place
     )
     layout = Layout(
         format_with_code(part, t),
@@ -140,9 +140,9 @@ def render_peer_scores(results: SheetResults, result: ItemResult, t: Translator)
         entries=tuple(_list_score(score, result, t) for score in result.scores),
         section=t("Results of cross-scoring"),
     )
-    parts = [part for part in results.loaded.table.parts if results.in_part(part.code)]
+    parts = [part for part in results.loaded.table.parts if results.list_in_part(part.code)]
     position = [part.code for part in parts].index(result.part)
-    page = find_page_number(result, results.in_part(result.part), SHOWN)
+    page = find_page_number(result, results.list_in_part(result.part), SHOWN)
     args = (results.sheet_id, result.number)
     appraise = button(t("⚖️ Go to the item"), "appraisal.item", *args)
     rows = (

@@ -38,7 +38,7 @@ DAYS = (5, 3, 7, 10)
 
 
 def _load_period(turn: Turn, period_id: int) -> Period:
-    return access.period_for(turn.session, turn.me, period_id, Right.RUN)
+    return access.load_period(turn.session, turn.me, period_id, Right.RUN)
 
 
 def _list_deadlines(turn: Turn, period: Period) -> list[datetime]:

@@ -42,16 +42,16 @@ from handlers.screen import (
 )
 from handlers.shortening import cut_middle
 from models.criteria.rules.table import Group
-from models.scoring.queries.cross_scores import Crossing, CrossItem, TaskView
+from models.scoring.queries.cross_scores import Crossing, CrossItem, TaskDetails
 from models.scoring.rules.typed_points import Ruling
 from models.shared.points import round_points
-from models.shared.topic_names import cross_task_topic
+from models.shared.topic_names import make_cross_task_topic
 
 NAMED = 12
 """At most this many unscored items are named in the confirmation."""
 
 
-def _lay_out_task(task: TaskView, t: Translator) -> Layout:
+def _lay_out_task(task: TaskDetails, t: Translator) -> Layout:
     context = join_with_dots(
         t("Cross-scoring · %(period)s", period=period_of(task.period, t)),
         t("Scored by %(unit)s", unit=task.rater_name),
@@ -60,7 +60,7 @@ def _lay_out_task(task: TaskView, t: Translator) -> Layout:
     return Layout(task.unit_name, context=context, section=t("Cross-scoring"))
 
 
-def render_cross_scoring_task(task: TaskView, t: Translator) -> Screen:
+def render_cross_scoring_task(task: TaskDetails, t: Translator) -> Screen:
     """Show a task's overview: its progress, its parts and the next step."""
     layout = replace(
         _lay_out_task(task, t),
@@ -79,18 +79,18 @@ def render_cross_scoring_task(task: TaskView, t: Translator) -> Screen:
         layout,
         (*_offer_next_step(task, t), (others,), make_home_row(t)),
         route=pack("cross.task", task.task_id),
-        topic=cross_task_topic(task.task_id),
+        topic=make_cross_task_topic(task.task_id),
         asks=pack("cross.typed", task.task_id) if task.editable else "",
     )
 
 
-def _offer_quick_entry(task: TaskView, t: Translator) -> Details | None:
+def _offer_quick_entry(task: TaskDetails, t: Translator) -> Details | None:
     hint = explain_quick_entry(t, next(iter(task.items), ""), "0")
     return Details(t("Quick entry"), hint) if task.editable else None
 
 
-def _list_part(task: TaskView, part: Group, t: Translator) -> Entry:
-    items = task.in_part(part.code)
+def _list_part(task: TaskDetails, part: Group, t: Translator) -> Entry:
+    items = task.list_in_part(part.code)
     return Entry(
         f"{part.code}. {part_name(part, task.loaded.table, t)}",
         f"{sum(item.done for item in items)}/{len(items)}",
@@ -99,7 +99,7 @@ def _list_part(task: TaskView, part: Group, t: Translator) -> Entry:
     )
 
 
-def _warn_of_changed_items(task: TaskView, t: Translator) -> tuple[Entry, ...]:
+def _warn_of_changed_items(task: TaskDetails, t: Translator) -> tuple[Entry, ...]:
     """Return the row that leads to the first item which the unit changed after it was scored."""
     stale = [item for item in task.items.values() if item.stale]
     if not stale:
@@ -115,7 +115,7 @@ def _warn_of_changed_items(task: TaskView, t: Translator) -> tuple[Entry, ...]:
     return list_warnings(label, action=t("Score again"), to=to)
 
 
-def _describe_state(task: TaskView, t: Translator) -> Markup:
+def _describe_state(task: TaskDetails, t: Translator) -> Markup:
     """Give the receipt, and any reason why items cannot be scored."""
     return join_lines(
         format_receipt(task, t),
@@ -125,7 +125,7 @@ def _describe_state(task: TaskView, t: Translator) -> Markup:
     )
 
 
-def format_receipt(task: TaskView, t: Translator) -> Markup:
+def format_receipt(task: TaskDetails, t: Translator) -> Markup:
     """Format the receipt for submitted cross-scores; empty before they are submitted."""
     if task.submitted_at is None:
         return Markup("")
@@ -141,16 +141,16 @@ def format_receipt(task: TaskView, t: Translator) -> Markup:
     )
 
 
-def _list_parts(task: TaskView) -> list[Group]:
-    return [part for part in task.loaded.table.parts if task.in_part(part.code)]
+def _list_parts(task: TaskDetails) -> list[Group]:
+    return [part for part in task.loaded.table.parts if task.list_in_part(part.code)]
 
 
-def _find_position(task: TaskView, part: Group) -> int:
+def _find_position(task: TaskDetails, part: Group) -> int:
     """Return the part's position in the whole table, by which buttons name it."""
     return [other.code for other in task.loaded.table.parts].index(part.code)
 
 
-def _offer_next_step(task: TaskView, t: Translator) -> Rows:
+def _offer_next_step(task: TaskDetails, t: Translator) -> Rows:
     if task.submitted_at is not None:
         if not task.is_open:
             return ()
@@ -168,7 +168,7 @@ def _offer_next_step(task: TaskView, t: Translator) -> Rows:
     return ((resume,), (offer_rest_as_declared(task, t),))
 
 
-def offer_rest_as_declared(task: TaskView, t: Translator) -> Button:
+def offer_rest_as_declared(task: TaskDetails, t: Translator) -> Button:
     """Offer to give the declared points to all unscored items; a confirmation follows."""
     label = t.n(
         "✅ As declared: %(count)s item left",
@@ -178,11 +178,11 @@ def offer_rest_as_declared(task: TaskView, t: Translator) -> Button:
     return button(label, "cross.sure", task.task_id)
 
 
-def render_cross_scoring_part(task: TaskView, number: int, page: int, t: Translator) -> Screen:
+def render_cross_scoring_part(task: TaskDetails, number: int, page: int, t: Translator) -> Screen:
     """Show one page of a part's items with the declared points and the rater's own."""
     part = task.loaded.table.parts[number]
     items = select_page(
-        task.in_part(part.code), page, PART_SHOWN, "cross.task", task.task_id, number
+        task.list_in_part(part.code), page, PART_SHOWN, "cross.task", task.task_id, number
     )
     layout = Layout(
         format_with_code(part, t),
@@ -199,12 +199,12 @@ def render_cross_scoring_part(task: TaskView, number: int, page: int, t: Transla
         layout,
         (*links, make_back_row(t, "cross.task", task.task_id, label=t("🔎 The whole"))),
         route=items.route,
-        topic=cross_task_topic(task.task_id),
+        topic=make_cross_task_topic(task.task_id),
         asks=asks,
     )
 
 
-def _list_item(task: TaskView, item: CrossItem, t: Translator) -> Entry:
+def _list_item(task: TaskDetails, item: CrossItem, t: Translator) -> Entry:
     """Return an item's row, under the number by which it is typed."""
     state = item.state
     pieces = item.state.proof.pieces
@@ -227,7 +227,7 @@ def format_points(item: CrossItem, t: Translator) -> Markup:
     return t("%(declared)s → <b>%(recognised)s</b>", declared=declared, recognised=given)
 
 
-def _offer_neighbours(task: TaskView, part: Group, t: Translator) -> tuple[Button, ...]:
+def _offer_neighbours(task: TaskDetails, part: Group, t: Translator) -> tuple[Button, ...]:
     parts = _list_parts(task)
     routes = [
         (
@@ -239,7 +239,7 @@ def _offer_neighbours(task: TaskView, part: Group, t: Translator) -> tuple[Butto
     return list_neighbour_buttons(routes, parts.index(part))
 
 
-def confirm_accept_remaining_items(task: TaskView, t: Translator) -> Screen:
+def confirm_accept_remaining_items(task: TaskDetails, t: Translator) -> Screen:
     """Ask before the declared points are given to all unscored items."""
     waiting = len(task.missing)
     layout = replace(
@@ -259,14 +259,14 @@ def confirm_accept_remaining_items(task: TaskView, t: Translator) -> Screen:
         layout,
         ((confirm,), make_back_row(t, "cross.task", task.task_id)),
         route=pack("cross.sure", task.task_id),
-        topic=cross_task_topic(task.task_id),
+        topic=make_cross_task_topic(task.task_id),
     )
 
 
 # -- one item -------------------------------------------------------------------------------------
 
 
-def render_item(task: TaskView, cross_item: CrossItem, t: Translator) -> Screen:
+def render_item(task: TaskDetails, cross_item: CrossItem, t: Translator) -> Screen:
     """Show an item; the rater gives it the declared points or types others."""
     args = (task.task_id, cross_item.state.number)
     layout = replace(
@@ -293,13 +293,13 @@ def render_item(task: TaskView, cross_item: CrossItem, t: Translator) -> Screen:
         layout,
         _list_item_buttons(task, cross_item, t),
         route=pack("cross.item", *args),
-        topic=cross_task_topic(task.task_id),
+        topic=make_cross_task_topic(task.task_id),
         asks=pack("cross.typed", *args, cross_item.version) if task.editable else "",
         kept={"task": task.task_id},  # the way back from the evidence
     )
 
 
-def _lay_out_item(task: TaskView, scored: CrossItem, t: Translator) -> Layout:
+def _lay_out_item(task: TaskDetails, scored: CrossItem, t: Translator) -> Layout:
     item = scored.state.item
     position = t(
         "Part %(part)s · item %(number)s of %(all)s · at most %(max)s points",
@@ -325,7 +325,7 @@ def _list_score(item: CrossItem, t: Translator) -> tuple[Entry, ...]:
     return (Entry(t("Cross-score"), points, note=note), *list_warnings(stale))
 
 
-def _list_item_buttons(task: TaskView, item: CrossItem, t: Translator) -> Rows:
+def _list_item_buttons(task: TaskDetails, item: CrossItem, t: Translator) -> Rows:
     rows: list[tuple[Button, ...]] = []
     is_as_declared = item.done and item.given is not None and item.given.points == item.declared
     if task.editable and not is_as_declared:
@@ -346,10 +346,10 @@ def _list_item_buttons(task: TaskView, item: CrossItem, t: Translator) -> Rows:
     )
 
 
-def _offer_neighbour_items(task: TaskView, item: CrossItem, t: Translator) -> tuple[Button, ...]:
+def _offer_neighbour_items(task: TaskDetails, item: CrossItem, t: Translator) -> tuple[Button, ...]:
     numbers = [other.state.number for other in task.items.values()]
     part = [other.code for other in task.loaded.table.parts].index(item.state.part)
-    page = find_page_number(item, task.in_part(item.state.part), PART_SHOWN)
+    page = find_page_number(item, task.list_in_part(item.state.part), PART_SHOWN)
     return list_neighbour_buttons(
         [("", pack("cross.item", task.task_id, number)) for number in numbers],
         numbers.index(item.state.number),
@@ -358,7 +358,7 @@ def _offer_neighbour_items(task: TaskView, item: CrossItem, t: Translator) -> tu
 
 
 def propose_points(
-    task: TaskView,
+    task: TaskDetails,
     item: CrossItem,
     ruling: Ruling,
     version: int,
@@ -381,7 +381,7 @@ def propose_points(
         lay_out_proposal(_lay_out_item(task, item, t), entries, question, t),
         ((save,), back) if is_complete else (back,),
         route=pack("cross.why", *args),
-        topic=cross_task_topic(task.task_id),
+        topic=make_cross_task_topic(task.task_id),
         asks=pack("cross.because", *args),
         kept=store_ruling(ruling),
     )
@@ -415,7 +415,7 @@ def list_menu_rows(state: Crossing, *, appraises: bool, t: Translator) -> list[t
     return rows
 
 
-def _offer_task(task: TaskView, t: Translator) -> Button:
+def _offer_task(task: TaskDetails, t: Translator) -> Button:
     label = t(
         "🔎 Cross-scoring: %(unit)s (%(done)s/%(all)s)",
         unit=cut_middle(task.short_name, STANDING),
@@ -426,14 +426,14 @@ def _offer_task(task: TaskView, t: Translator) -> Button:
     return button(label, "cross.task", task.task_id, style=style)
 
 
-def _make_task_status(task: TaskView, t: Translator) -> Status:
+def _make_task_status(task: TaskDetails, t: Translator) -> Status:
     if task.submitted_at:
         return Status(t("submitted"), "good")
     return Status(t("%(done)s/%(all)s items", done=task.done, all=len(task.items)), "waiting")
 
 
 def render_cross_scoring_tasks(
-    period_id: int, tasks: tuple[TaskView, ...], t: Translator
+    period_id: int, tasks: tuple[TaskDetails, ...], t: Translator
 ) -> Screen:
     """List all tasks that are assigned to the reader's unit."""
     layout = Layout(

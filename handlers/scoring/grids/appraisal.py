@@ -34,9 +34,9 @@ from handlers.screen import button, join_lines
 from models.criteria.rules.table import CriteriaTable, Item
 from models.scoring import access
 from models.scoring.actions import appraisal as act
-from models.scoring.queries.appraisal import AppraisalView, AppraisedItem, appraisal_view
+from models.scoring.queries.appraisal import AppraisalDetails, AppraisedItem, load_appraisal_details
 from models.scoring.queries.appraised_total import sum_appraised
-from models.scoring.queries.sheets.evidence import cross_duplicates
+from models.scoring.queries.sheets.evidence import find_cross_duplicates
 from models.scoring.rules.column_headings import names_appraisals
 from models.scoring.rules.stages import read_verdict
 from models.scoring.visibility import build_reader
@@ -58,11 +58,11 @@ class AppraisalGrid(SheetGrid):
         )
 
     @cached_property
-    def view(self) -> AppraisalView:
+    def view(self) -> AppraisalDetails:
         """The items that the reader appraises."""
         turn = self.turn
         reader = build_reader(turn.session, turn.me, self.found.period, turn.today)
-        return appraisal_view(turn.session, self.found, reader, turn.now)
+        return load_appraisal_details(turn.session, self.found, reader, turn.now)
 
     @cached_property
     def desk(self) -> act.AppraisalDesk:
@@ -170,7 +170,7 @@ class AppraisalGrid(SheetGrid):
             access.load_sheet_for_evidence(turn.session, turn.me, self.subject_id, turn.today)
             links.append(button(t("Download evidence"), "evidence.of", *args))
             if not self.view.from_outside:
-                uses = cross_duplicates(turn.session, turn.me, self.found, turn.today)
+                uses = find_cross_duplicates(turn.session, turn.me, self.found, turn.today)
         return self.show_evidence(sheet, item, text, uses, links)
 
     def write(self, edit: Edit, values: Mapping[str, str]) -> None:

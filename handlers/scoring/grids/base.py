@@ -21,13 +21,13 @@ from handlers.turn import Turn
 from models.criteria.refusals import TableChanged
 from models.criteria.rules.table import CriteriaTable, Group, Item, walk_tree
 from models.scoring.access import OpenSheet
-from models.scoring.queries.sheet_deadlines import sheet_closes_at, sheet_due
+from models.scoring.queries.sheet_deadlines import compute_sheet_closing, get_sheet_deadline
 from models.scoring.queries.sheets.evidence import Uses, list_evidence_pieces
 from models.scoring.queries.sheets.revision import find_last_change
-from models.scoring.queries.sheets.sheet import ItemState, SheetView, sheet_status
+from models.scoring.queries.sheets.sheet import ItemState, SheetDetails, load_sheet_status
 from models.scoring.rules.evidence import get_link_host
 from models.shared.refusals import Refusal
-from models.shared.topic_names import sheet_topic
+from models.shared.topic_names import make_sheet_topic
 
 _stamp_cached = lru_cache(maxsize=5000)(make_change_digest)
 
@@ -57,19 +57,19 @@ class SheetGrid(Grid):
         return {make_key(node): node for node in walk_tree(self.table.parts)}
 
     def read_revision(self) -> str:
-        status = sheet_status(self.found, self.turn.now)
+        status = load_sheet_status(self.found, self.turn.now)
         last = find_last_change(self.turn.session, self.subject_id)
         timing = status.editable, status.period.stage, status.due_at, status.late_days
         return make_change_digest(last, timing, self.found.targets)
 
     @classmethod
     def list_topics(cls, _turn: Turn, subject_id: int) -> set[str]:
-        return {sheet_topic(subject_id)}
+        return {make_sheet_topic(subject_id)}
 
     def list_deadlines(self) -> Iterable[datetime]:
         sheet = self.found.sheet
         period = self.found.period
-        return sheet_due(sheet, period), sheet_closes_at(sheet, period)
+        return get_sheet_deadline(sheet, period), compute_sheet_closing(sheet, period)
 
     def list_keys(self) -> Iterable[str]:
         return self.nodes
@@ -123,7 +123,7 @@ class SheetGrid(Grid):
         return self.t.n("%(count)s attachment", "%(count)s attachments", count) if count else ""
 
     def show_evidence(
-        self, view: SheetView, item: Item, text: str, uses: Uses, links: Sequence[Button]
+        self, view: SheetDetails, item: Item, text: str, uses: Uses, links: Sequence[Button]
     ) -> RowDetail:
         """Return `text` with the item's evidence, and warnings about what is used elsewhere."""
         t = self.t

@@ -24,7 +24,7 @@ from models.criteria.rules.table import CriteriaTable, Item
 from models.scoring.queries.sheets.sheet import load_sheet_table
 from models.scoring.rules.totals_only import WHOLE, list_scorable
 from models.shared.refusals import Refusal
-from models.shared.text import many_lines
+from models.shared.text import clean_lines
 from models.shared.topic_versions import draft_topic
 
 TOTAL_KEY = "total"
@@ -121,7 +121,7 @@ class ProxyGrid(SheetGrid):
             draft.answers.pop(item.code, None)
             draft.totals.pop(item.code, None)
         if note := values.get("note"):
-            draft.notes[item.code] = many_lines(note, NOTE_LIMIT)
+            draft.notes[item.code] = clean_lines(note, NOTE_LIMIT)
         else:
             draft.notes.pop(item.code, None)
 

@@ -68,7 +68,12 @@ from models.scoring.actions.sheets import evidence, midyear, parts
 from models.scoring.actions.sheets import sheet as act
 from models.scoring.queries.sheets.claims import find_claim, find_latest_batch, list_claims
 from models.scoring.queries.sheets.evidence import find_reused_evidence
-from models.scoring.queries.sheets.sheet import ItemState, SheetRows, SheetView, sheet_view
+from models.scoring.queries.sheets.sheet import (
+    ItemState,
+    SheetDetails,
+    SheetRows,
+    load_sheet_details,
+)
 from models.scoring.tables import SheetState
 from models.shared.refusals import Refusal, UnknownButton
 
@@ -86,19 +91,21 @@ class OwnGrid(SheetGrid):
         self._pressed: set[str] = set()
         if lock:  # in the order in which attaching and handing in take their locks
             access.hold_period(turn.session, self.subject_id)
-        self.found = access.own_sheet(turn.session, turn.me, self.subject_id, turn.today, lock=lock)
+        self.found = access.load_own_sheet(
+            turn.session, turn.me, self.subject_id, turn.today, lock=lock
+        )
 
     @cached_property
-    def view(self) -> SheetView:
+    def view(self) -> SheetDetails:
         """The sheet with all its items."""
         return self._load_view()
 
-    def _load_view(self, rows: SheetRows | None = None) -> SheetView:
+    def _load_view(self, rows: SheetRows | None = None) -> SheetDetails:
         turn = self.turn
         opened = self.found
         # Otherwise a viewer only adds the search for a change to undo, which no grid offers.
         viewer = turn.me.person_id if opened.is_being_replaced else None
-        return sheet_view(turn.session, opened, turn.now, viewer, rows=rows)
+        return load_sheet_details(turn.session, opened, turn.now, viewer, rows=rows)
 
     @cached_property
     def desk(self) -> act.LockedSheet:
@@ -333,7 +340,7 @@ class OwnGrid(SheetGrid):
         try:
             text = combine_cells_into_answer(state.item, self._edit_cells(state, edits))
         except Refusal as refusal:
-            return unescape_text(refusal.said(self.t))
+            return unescape_text(refusal.describe(self.t))
         return unescape_text(describe_reading(self.view, state, text, self.t)) if text else ""
 
     def finish_writing(self) -> None:
@@ -393,7 +400,7 @@ def _can_read(item: Item, text: str, target: Decimal | None) -> bool:
 _PAYLOAD = re.compile(r"([a-z]+)((?:-[0-9]{1,9})+)")
 
 
-def _list_presses(view: SheetView, state: ItemState, t: Translator) -> Iterator[Press]:
+def _list_presses(view: SheetDetails, state: ItemState, t: Translator) -> Iterator[Press]:
     """Yield an item's buttons. Those of a whole part stand at its last item, below all claims."""
     code = state.item.code
     if state.answer is None and code in view.midyear:
@@ -403,7 +410,7 @@ def _list_presses(view: SheetView, state: ItemState, t: Translator) -> Iterator[
     part = next(part for part in view.loaded.table.parts if part.code == state.part)
     if code != part.items[-1].code:
         return
-    states = view.in_part(part.code)
+    states = view.list_in_part(part.code)
     if claims := list_claims(view, states):
         label = name_confirmation(claims, t, is_whole=len(claims) == len(states))
         stamps = (claim.stamp for claim in claims)

@@ -15,8 +15,8 @@ from handlers.scoring.papers.score_table_words import format_maximum_points
 from handlers.scoring.papers.sheet_picture import describe_state, list_submission_details
 from handlers.scoring.wording.item_view import format_answer
 from models.criteria.rules.table import Group, Item, walk_tree
-from models.scoring.queries.sheets.sheet import ItemState, SheetView
-from models.shared.dates import local_date
+from models.scoring.queries.sheets.sheet import ItemState, SheetDetails
+from models.shared.dates import get_local_date
 from models.shared.points import ZERO
 
 NONE = "–"
@@ -25,20 +25,20 @@ MAX_NOTE_WORD_LENGTH = 13
 
 
 def build_sheet_pdf(
-    view: SheetView, t: Translator, now: datetime, head: Letterhead | None = None
+    view: SheetDetails, t: Translator, now: datetime, head: Letterhead | None = None
 ) -> bytes:
     """Build the sheet as an A4 PDF. Without `head`, the letterhead names only the unit."""
     return typeset_pdf("sheet_paper.typ", build_sheet_paper_data(view, t, now, head), now)
 
 
 def build_sheet_paper_data(
-    view: SheetView, t: Translator, now: datetime, head: Letterhead | None = None
+    view: SheetDetails, t: Translator, now: datetime, head: Letterhead | None = None
 ) -> Data:
     """Return the contents of the sheet's paper as text, for its template."""
     issuing = head or Letterhead(view.status.unit_name)
     # Nobody has recorded when a unit signed the sheet that somebody else entered for it.
     if view.receipt and issuing.dated is None and not view.status.proxy:
-        issuing = replace(issuing, dated=local_date(view.receipt.at))
+        issuing = replace(issuing, dated=get_local_date(view.receipt.at))
     period = unescape_text(period_of(view.status.period, t))
     return {
         "lang": t.locale,
@@ -65,13 +65,13 @@ def build_sheet_paper_data(
     }
 
 
-def _describe_edition(view: SheetView, t: Translator, now: datetime) -> str:
+def _describe_edition(view: SheetDetails, t: Translator, now: datetime) -> str:
     """Say when the paper was drawn up, and the sheet's state at that time."""
     drawn = unescape_text(t("drawn up at %(when)s", when=t.moment(now)))
     return f"{describe_state(view, t)} · {drawn}"
 
 
-def _list_introduction(view: SheetView, t: Translator) -> list[Data]:
+def _list_introduction(view: SheetDetails, t: Translator) -> list[Data]:
     table = view.loaded.table
     lines: list[Data] = [
         {"label": t("Unit"), "words": view.status.unit_name},
@@ -83,7 +83,7 @@ def _list_introduction(view: SheetView, t: Translator) -> list[Data]:
     return lines
 
 
-def _list_part_rows(view: SheetView, part: Group, t: Translator) -> Iterator[Data]:
+def _list_part_rows(view: SheetDetails, part: Group, t: Translator) -> Iterator[Data]:
     points = t.points(view.totals.by_part[part.code])
     yield _build_heading("part", part, points, t)
     if part.code in view.items:  # only its total is known
@@ -106,7 +106,7 @@ def _build_heading(kind: str, node: Group, points: str, t: Translator) -> Data:
     }
 
 
-def _build_item_row(view: SheetView, state: ItemState, t: Translator) -> Data:
+def _build_item_row(view: SheetDetails, state: ItemState, t: Translator) -> Data:
     item = state.item
     working = view.totals.workings[item.code]
     pending = unescape_text(t("calculated later"))
@@ -140,7 +140,7 @@ def _format_result(state: ItemState, t: Translator) -> str:
     return unescape_text(Markup("; ").join(phrases))
 
 
-def _list_totals(view: SheetView, t: Translator) -> list[Data]:
+def _list_totals(view: SheetDetails, t: Translator) -> list[Data]:
     totals = view.totals
     rows: list[Data] = []
     if totals.rescaled_base != totals.base:
@@ -158,7 +158,7 @@ def _list_totals(view: SheetView, t: Translator) -> list[Data]:
     return [*rows, {"name": t("TOTAL"), "points": t.points(view.points)}]
 
 
-def _list_notes(view: SheetView, t: Translator) -> list[str]:
+def _list_notes(view: SheetDetails, t: Translator) -> list[str]:
     if not view.totals.pending:
         return []
     sentence = t.n(

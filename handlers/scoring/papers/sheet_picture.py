@@ -11,7 +11,7 @@ from handlers.formatting import format_standard_points, period_of
 from handlers.i18n import Translator
 from handlers.scoring.wording.proxy_words import describe_proxy
 from models.criteria.rules.table import Group, Item
-from models.scoring.queries.sheets.sheet import SheetView
+from models.scoring.queries.sheets.sheet import SheetDetails
 from models.scoring.tables import SheetState
 from models.shared.points import ZERO
 
@@ -20,12 +20,12 @@ MAX_CODES_SHOWN = 8
 PERCENT = 100
 
 
-def render_sheet_picture(view: SheetView, t: Translator, now: datetime) -> bytes:
+def render_sheet_picture(view: SheetDetails, t: Translator, now: datetime) -> bytes:
     """Draw a summary of the sheet as a PNG, 1080 pixels wide."""
     return typeset_png("sheet_picture.typ", build_sheet_picture_data(view, t, now))
 
 
-def build_sheet_picture_data(view: SheetView, t: Translator, now: datetime) -> Data:
+def build_sheet_picture_data(view: SheetDetails, t: Translator, now: datetime) -> Data:
     """Return the contents of the sheet's picture as text, for its template."""
     status = view.status
     return {
@@ -42,7 +42,7 @@ def build_sheet_picture_data(view: SheetView, t: Translator, now: datetime) -> D
     }
 
 
-def describe_state(view: SheetView, t: Translator) -> str:
+def describe_state(view: SheetDetails, t: Translator) -> str:
     """Say that the sheet is submitted, or else how many of its items are answered."""
     status = view.status
     if status.state == SheetState.SUBMITTED:
@@ -52,7 +52,7 @@ def describe_state(view: SheetView, t: Translator) -> str:
     )
 
 
-def list_submission_details(view: SheetView, t: Translator) -> list[str]:
+def list_submission_details(view: SheetDetails, t: Translator) -> list[str]:
     """List the receipt of a submitted sheet, or else its deadline, and any days of lateness."""
     status = view.status
     receipt = view.receipt
@@ -71,7 +71,7 @@ def list_submission_details(view: SheetView, t: Translator) -> list[str]:
     return list(map(unescape_text, lines))
 
 
-def _build_part(view: SheetView, part: Group, t: Translator) -> Data:
+def _build_part(view: SheetDetails, part: Group, t: Translator) -> Data:
     table = view.loaded.table
     is_extra = part in (table.bonus, table.deductions)
     sign = "+" if part is table.bonus else "−"
@@ -87,7 +87,7 @@ def _build_part(view: SheetView, part: Group, t: Translator) -> Data:
     }
 
 
-def _build_group_row(view: SheetView, node: Group | Item, t: Translator) -> Data:
+def _build_group_row(view: SheetDetails, node: Group | Item, t: Translator) -> Data:
     points = _sum_points(view, node)
     return {
         "name": f"{node.label}. {t.pick(node.name_vi, node.name_en)}",
@@ -97,14 +97,14 @@ def _build_group_row(view: SheetView, node: Group | Item, t: Translator) -> Data
     }
 
 
-def _sum_points(view: SheetView, node: Group | Item) -> Decimal:
+def _sum_points(view: SheetDetails, node: Group | Item) -> Decimal:
     workings = view.totals.workings
     if isinstance(node, Item):
         return workings[node.code].points or ZERO
     return view.totals.sum_group(node)
 
 
-def _describe_missing(view: SheetView, part: Group, t: Translator) -> str:
+def _describe_missing(view: SheetDetails, part: Group, t: Translator) -> str:
     codes = [item.label for item in part.items if item.code in view.totals.missing]
     if not codes:
         return ""

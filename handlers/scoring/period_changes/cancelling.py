@@ -9,7 +9,7 @@ from handlers.scoring.period_state import read_own_status, read_period_state
 from handlers.scoring.periods.progress_board import show_board
 from handlers.screen import Screen
 from handlers.turn import Turn
-from models.people.access import Right, row_for
+from models.people.access import Right, load_row
 from models.scoring import access
 from models.scoring.actions import cancelling as act
 from models.scoring.actions.period_helpers import require_running
@@ -21,14 +21,14 @@ from models.scoring.tables import Period, SheetState
 @on.show("period.manage")
 def show_period_options(turn: Turn, period_id: int) -> Screen:
     """List what the head can change about the period at its stage."""
-    period = access.period_for(turn.session, turn.me, period_id, Right.MANAGE)
+    period = access.load_period(turn.session, turn.me, period_id, Right.MANAGE)
     return view.list_period_options(read_period_state(turn, period), turn.t)
 
 
 @on.show("period.cancel")
 def confirm_cancelling(turn: Turn, period_id: int) -> Screen:
     """Show what units have entered before the period is cancelled."""
-    period = access.period_for(turn.session, turn.me, period_id, Right.MANAGE)
+    period = access.load_period(turn.session, turn.me, period_id, Right.MANAGE)
     require_running(period)
     return view.confirm_cancelling(
         load_board(turn.session, period, turn.me, turn.now, turn.today), turn.t
@@ -38,7 +38,7 @@ def confirm_cancelling(turn: Turn, period_id: int) -> Screen:
 @on.act("period.cancelled")
 def cancel_period(turn: Turn, period_id: int) -> Screen:
     """Cancel the period, and offer to open the right one."""
-    period = access.period_for(turn.session, turn.me, period_id, Right.MANAGE)
+    period = access.load_period(turn.session, turn.me, period_id, Right.MANAGE)
     act.cancel_period(turn.session, turn.me, period_id, turn.now)
     return view.render_cancelled_period(read_period_state(turn, period), turn.t)
 
@@ -62,7 +62,7 @@ def undo_sheet_return(turn: Turn, sheet_id: int) -> Screen:
 @on.letter("period-cancelled")
 def write_cancelled_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Say that a period is cancelled, unless it has been restored."""
-    period = row_for(turn.session, turn.me, Period, params["period"])
+    period = load_row(turn.session, turn.me, Period, params["period"])
     if period.stage is not Stage.CANCELLED:
         return None
     return view.render_cancelled_letter(read_period_state(turn, period), turn.t)
@@ -71,7 +71,7 @@ def write_cancelled_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | No
 @on.letter("period-restored")
 def write_restored_letter(turn: Turn, params: Mapping[str, Any]) -> Screen:
     """Say that a cancelled period is back."""
-    period = access.period_for(turn.session, turn.me, params["period"])
+    period = access.load_period(turn.session, turn.me, params["period"])
     return view.render_restored_letter(read_period_state(turn, period), turn.t)
 
 

@@ -17,7 +17,7 @@ from models.scoring.queries.period import PeriodState
 from models.scoring.queries.progress_board import Board, BoardStatus
 from models.scoring.queries.sheets.sheet import SheetStatus
 from models.scoring.queries.time_limits import STAGES_OF
-from models.shared.topic_names import board_topic
+from models.shared.topic_names import make_board_topic
 
 
 def list_period_options(period: PeriodState, t: Translator) -> Screen:
@@ -79,7 +79,7 @@ def confirm_cancelling(state: Board, t: Translator) -> Screen:
         make_back_row(t, "board.show", period_id, label=t("◀️ Back")),
     )
     route = pack("period.cancel", period_id)
-    return compose(layout, rows, route=route, topic=board_topic(period_id))
+    return compose(layout, rows, route=route, topic=make_board_topic(period_id))
 
 
 def render_cancelled_period(period: PeriodState, t: Translator) -> Screen:

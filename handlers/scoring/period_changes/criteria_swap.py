@@ -20,7 +20,7 @@ from models.criteria.actions import adopt_draft
 from models.criteria.queries import load_editable, require_version
 from models.criteria.tables import CriteriaSet
 from models.people.access import Right
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.scoring import access
 from models.scoring.actions.criteria_swap import swap_table
 from models.scoring.queries.criteria_swap import find_period_for_draft, plan_swap
@@ -55,7 +55,7 @@ def preview_planned_swap(
 
     `set_id` is a draft to be adopted with it, or 0. `same` holds the head's answers.
     """
-    period = access.period_for(turn.session, turn.me, period_id, Right.RUN)
+    period = access.load_period(turn.session, turn.me, period_id, Right.RUN)
     draft = require_version(turn.session, turn.me, set_id) if set_id else None
     if draft and find_period_for_draft(turn.session, draft) is not period:
         return preview_draft(turn, set_id)
@@ -66,7 +66,9 @@ def preview_planned_swap(
     swap = view.ShownSwap(state, plan, set_id, same)
     if same == view.UNASKED and swap.loses_by_rewording:
         return view.ask_about_rewordings(swap, page, turn.t)
-    names = unit_names(turn.session, [sheet.unit_id for sheet in plan.sheets.values()], turn.today)
+    names = map_unit_names(
+        turn.session, [sheet.unit_id for sheet in plan.sheets.values()], turn.today
+    )
     short_names = {unit_id: short for unit_id, (_, short) in names.items()}
     doubts = _list_doubts(turn, draft) if draft else []
     return view.preview_criteria_table_swap(
@@ -87,7 +89,7 @@ def ask_about_rewording(
     turn: Turn, period_id: int, set_id: int, same: str, position: int
 ) -> Screen:
     """Ask about one reworded item; `same` holds the answers about those before it."""
-    period = access.period_for(turn.session, turn.me, period_id, Right.RUN)
+    period = access.load_period(turn.session, turn.me, period_id, Right.RUN)
     draft = require_version(turn.session, turn.me, set_id) if set_id else None
     plan = plan_swap(turn.session, period, draft)
     if plan is None or not 0 <= position < len(plan.rewordings):

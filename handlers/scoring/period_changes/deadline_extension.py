@@ -14,14 +14,14 @@ from handlers.scoring.schedule import cap_deadlines_to_schedule, warn_of_date
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.unsaved_input import UnsavedInput, describe_text
-from models.people.access import Right, may
+from models.people.access import Right, holds_right
 from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions import deadline_extension as act
-from models.scoring.queries.sheets.sheet import sheet_status
+from models.scoring.queries.sheets.sheet import load_sheet_status
 from models.scoring.tables import SheetState
 from models.shared.dates import end_of_working_day
-from models.shared.text import checked_reason
+from models.shared.text import require_reason
 from models.year.rules.review_deadlines import Milestone
 
 OFFERED_DAYS = (1, 3, 5)
@@ -29,12 +29,12 @@ OFFERED_DAYS = (1, 3, 5)
 
 
 def _show_request(turn: Turn, sheet_id: int, reason: str) -> Screen:
-    opened = access.own_sheet(turn.session, turn.me, sheet_id, turn.today)
+    opened = access.load_own_sheet(turn.session, turn.me, sheet_id, turn.today)
     act.require_extendable(opened)
     # The head needs nobody's consent.
-    if may(turn.me, opened.period.cluster_id, Right.RUN, opened.period.year):
+    if holds_right(turn.me, opened.period.cluster_id, Right.RUN, opened.period.year):
         return ask_date(turn, sheet_id)
-    status = sheet_status(opened, turn.now)
+    status = load_sheet_status(opened, turn.now)
     if opened.sheet.time_asked_why:
         return view.render_pending_extension_request(
             status, opened.sheet.time_asked_why, turn.now, turn.t
@@ -59,7 +59,7 @@ def _read_reason(turn: Turn, sheet_id: int) -> str:
 @on.text("extension.ask", kind=ForOthers(draft=_read_reason))
 def preview_extension_request(turn: Turn, sheet_id: int) -> Screen:
     """Read a typed request back before it is sent."""
-    return _show_request(turn, sheet_id, checked_reason(turn.text))
+    return _show_request(turn, sheet_id, require_reason(turn.text))
 
 
 @on.act("extension.send")
@@ -80,7 +80,7 @@ def _open_sheet(turn: Turn, sheet_id: int) -> OpenSheet:
 def ask_date(turn: Turn, sheet_id: int) -> Screen:
     """Ask the head until when one unit may hand in."""
     opened = _open_sheet(turn, sheet_id)
-    status = sheet_status(opened, turn.now)
+    status = load_sheet_status(opened, turn.now)
     usual = [end_of_working_day(max(turn.now, status.due_at), days) for days in OFFERED_DAYS]
     offers = [
         at
@@ -94,7 +94,7 @@ def _preview_grant(turn: Turn, sheet_id: int, due_at: datetime, reason: str) -> 
     opened = _open_sheet(turn, sheet_id)
     act.require_later(opened, due_at, turn.now)
     warning = warn_of_date(turn, opened.period, Milestone.LATE, due_at)
-    status = sheet_status(opened, turn.now)
+    status = load_sheet_status(opened, turn.now)
     reason = reason or opened.sheet.time_asked_why
     return view.confirm_deadline_extension(status, due_at, reason, warning, turn.t)
 
@@ -102,7 +102,7 @@ def _preview_grant(turn: Turn, sheet_id: int, due_at: datetime, reason: str) -> 
 @on.text("extension.date", kind=ForOthers(claims=is_only_time))
 def read_extension_deadline(turn: Turn, sheet_id: int) -> Screen:
     """Read a typed deadline."""
-    present = sheet_status(_open_sheet(turn, sheet_id), turn.now).due_at
+    present = load_sheet_status(_open_sheet(turn, sheet_id), turn.now).due_at
     return _preview_grant(turn, sheet_id, parse_extension(turn.text, present, turn.written), "")
 
 
@@ -115,7 +115,7 @@ def confirm_deadline_extension(turn: Turn, sheet_id: int, due_at: datetime) -> S
 @on.text("extension.confirm", kind=ForOthers(draft=_read_reason))
 def read_extension_reason(turn: Turn, sheet_id: int, due_at: datetime) -> Screen:
     """Read the head's reason."""
-    return _preview_grant(turn, sheet_id, due_at, checked_reason(turn.text))
+    return _preview_grant(turn, sheet_id, due_at, require_reason(turn.text))
 
 
 @on.act("extension.grant")
@@ -145,7 +145,7 @@ def write_request_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None
     reason = opened.sheet.time_asked_why
     if not reason:
         return None
-    return view.render_extension_request_letter(sheet_status(opened, turn.now), reason, turn.t)
+    return view.render_extension_request_letter(load_sheet_status(opened, turn.now), reason, turn.t)
 
 
 @on.letter("time-granted", "time-declined")

@@ -21,7 +21,7 @@ from handlers.screen import (
     split_into_rows,
 )
 from models.scoring.queries.sheets.sheet import SheetStatus
-from models.shared.topic_names import sheet_topic
+from models.shared.topic_names import make_sheet_topic
 
 
 def make_reason_draft_key(sheet_id: int) -> str:
@@ -68,7 +68,7 @@ def render_pending_extension_request(
         kind="success",
     )
     route = pack("sheet.show", status.sheet_id)
-    topic = sheet_topic(status.sheet_id)
+    topic = make_sheet_topic(status.sheet_id)
     return compose(layout, (_offer_sheet(status, t), make_home_row(t)), route=route, topic=topic)
 
 

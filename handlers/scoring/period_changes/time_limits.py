@@ -41,7 +41,7 @@ def _read_timer(name: str) -> Timer:
 
 
 def _ask_or_confirm_end(turn: Turn, period_id: int, name: str, until: datetime | None) -> Screen:
-    period = access.period_to_finish(turn.session, turn.me, period_id)
+    period = access.load_period_to_finish(turn.session, turn.me, period_id)
     timer = _read_timer(name)
     state = read_period_state(turn, period)
     limits = list_limits(turn.session, period, timer, turn.now)
@@ -84,7 +84,7 @@ def set_new_time_limit(turn: Turn, period_id: int, name: str, until: datetime) -
 @on.act("timer.end", returns_to="vote")
 def end_time_limit_now(turn: Turn, period_id: int, name: str) -> Screen:
     """End the time at once, and show the step that it held up."""
-    period = access.period_to_finish(turn.session, turn.me, period_id)
+    period = access.load_period_to_finish(turn.session, turn.me, period_id)
     stage = period.stage
     end_timer(turn.session, turn.me, period_id, _read_timer(name), turn.now)
     if stage is Stage.SCORING and can_skip_appraisal(turn.session, period, turn.now):
@@ -99,7 +99,7 @@ def end_time_limit_now(turn: Turn, period_id: int, name: str) -> Screen:
 @on.letter("timer-set")
 def write_timer_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a unit of the new limit, unless something has overtaken it."""
-    period = access.period_for(turn.session, turn.me, params["period"])
+    period = access.load_period(turn.session, turn.me, params["period"])
     timer = Timer(params["timer"])
     until = datetime.fromisoformat(params["until"])
     cut_short = until > turn.now and period.stage not in STAGES_OF[timer]

@@ -32,7 +32,7 @@ from models.criteria.rules.comparison import Comparison, compare_tables
 from models.criteria.rules.editing.settings import move_to_year
 from models.criteria.tables import CriteriaSet, SetState
 from models.people import access
-from models.people.access import Right, may
+from models.people.access import Right, holds_right
 from models.people.refusals import NotYourCluster
 from models.people.tables import Cluster
 from models.scoring.tables import Period
@@ -47,7 +47,7 @@ def _load_version(turn: Turn, set_id: int) -> CriteriaSet:
     if version is None:
         raise NotYourCluster
     if version.state == SetState.DRAFT and not version.put_to_vote_at:
-        access.require(turn.me, version.cluster_id, Right.RUN)
+        access.require_right(turn.me, version.cluster_id, Right.RUN)
     elif set_id not in _list_kept_versions(turn, version.cluster_id):
         access.seat_in(turn.me, version.cluster_id)
     return version
@@ -87,7 +87,9 @@ def _show_named_year(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Show the year's adopted table; without one, the head gets the screen that makes it."""
     if version := find_current(turn.session, cluster_id, year):
         return _render_part(turn, version, 0, 0)
-    if may(turn.me, cluster_id, Right.RUN) and year in list_editable_years(turn, cluster_id):
+    if holds_right(turn.me, cluster_id, Right.RUN) and year in list_editable_years(
+        turn, cluster_id
+    ):
         return show_criteria_table(turn, cluster_id, year)
     raise NoCriteria(year)
 
@@ -102,7 +104,7 @@ def _render_part(turn: Turn, version: CriteriaSet, part: int, page: int) -> Scre
     table = get_cached_table(turn.session, version.id, version.content_hash).table
     if not 0 <= part < len(table.parts):
         raise UnknownButton
-    is_head = may(turn.me, version.cluster_id, Right.RUN)
+    is_head = holds_right(turn.me, version.cluster_id, Right.RUN)
     return view.render_part(
         summarize_version(turn.session, version), table, part, page, turn.t, runs=is_head
     )

@@ -23,7 +23,7 @@ from models.criteria.queries import Outline
 from models.criteria.rules.table import CriteriaTable, Item
 from models.criteria.rules.terms import UNCAPPED
 from models.criteria.tables import SetState
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 
 PER_PAGE = 6
 ROOM = 2800
@@ -81,7 +81,7 @@ def render_part(
     )
     takes = pack("criteria.take", state.cluster_id, state.year) if runs else ""
     return compose(
-        layout, rows, route=listed.route, topic=cluster_topic(state.cluster_id), takes=takes
+        layout, rows, route=listed.route, topic=make_cluster_topic(state.cluster_id), takes=takes
     )
 
 

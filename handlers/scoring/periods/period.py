@@ -24,30 +24,30 @@ from models.criteria.actions import store_draft
 from models.criteria.queries import find_current, get_cached_table
 from models.criteria.refusals import NoCriteria
 from models.criteria.rules.editing.settings import move_to_year
-from models.criteria.rules.points import closes_at
+from models.criteria.rules.points import compute_end_of_grace
 from models.meetings.actions.review_deadlines import move_review_deadline
 from models.people import access
 from models.people.access import Right
 from models.people.queries.members import (
     list_review_speakers,
-    unit_names,
+    map_unit_names,
 )
 from models.scoring import access as scoring_access
 from models.scoring.actions import derived_periods
 from models.scoring.actions import period as act
 from models.scoring.queries.derived_periods import PeriodParts, load_source_periods
-from models.scoring.queries.period import PeriodState, find_cancelled, periods_in
+from models.scoring.queries.period import PeriodState, find_cancelled, list_table_periods
 from models.scoring.queries.period_units import PlannedPeriod, list_period_units
 from models.scoring.queries.progress_board import (
     find_sheet_id,
     list_cluster_periods,
-    opened_codes,
+    load_opened_codes,
 )
 from models.scoring.queries.sheet_deadlines import (
-    accepted_until,
+    compute_late_limit,
+    compute_sheet_closing,
     find_late_terms,
-    sheet_closes_at,
-    sheet_due,
+    get_sheet_deadline,
 )
 from models.scoring.refusals import PeriodExists, PeriodNotInTable
 from models.scoring.tables import REVIEWS, Period, PeriodCode, Sheet
@@ -57,7 +57,7 @@ from models.shared.points import ZERO
 from models.shared.refusals import DateInPast, UnknownButton
 from models.shared.years import YearKind
 from models.year.actions.review_stages import keep_stages_derived
-from models.year.queries.calendar import planned_due
+from models.year.queries.calendar import find_planned_deadline
 from models.year.queries.current_review import find_closing_year
 from models.year.queries.review_deadlines import load_current_schedule, load_schedule
 from models.year.queries.working_years import find_working_year
@@ -74,11 +74,11 @@ STILL_TIMELY = timedelta(days=45)
 def ask_period(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
     """Ask which period to open; a quarter or a month is offered once it has begun."""
     finishes = access.get_year_to_finish(turn.me, cluster_id)
-    access.require(turn.me, cluster_id, Right.OPEN_SCORING, finishes)
+    access.require_right(turn.me, cluster_id, Right.OPEN_SCORING, finishes)
     offered = {
         year: codes
         for year, codes in _map_openable(turn, cluster_id).items()
-        if access.may(turn.me, cluster_id, Right.OPEN_SCORING, year)
+        if access.holds_right(turn.me, cluster_id, Right.OPEN_SCORING, year)
     }
     proposed = _propose_period(turn, cluster_id, offered)
     return view.ask_period(cluster_id, offered, page, turn.t, proposed)
@@ -125,7 +125,7 @@ def _propose_period(
 def _list_openable(turn: Turn, cluster_id: int, year: int) -> list[PeriodCode]:
     """Return the periods of a year that can be opened now, the next week first."""
     periods = _list_period_codes(turn, cluster_id, year)
-    opened = opened_codes(turn.session, cluster_id, year)
+    opened = load_opened_codes(turn.session, cluster_id, year)
     weeks = [code for code in periods if code.is_week]
     reached = max((number for number, code in enumerate(weeks, 1) if code in opened), default=0)
     year_kind = turn.year_kind(cluster_id)
@@ -147,7 +147,7 @@ def _list_period_codes(turn: Turn, cluster_id: int, year: int) -> Sequence[Perio
     if criteria is None:
         return REVIEWS
     table = get_cached_table(turn.session, criteria.id, criteria.content_hash).table
-    return periods_in(table, turn.year_kind(cluster_id))
+    return list_table_periods(table, turn.year_kind(cluster_id))
 
 
 @on.show("period.all")
@@ -168,21 +168,21 @@ def list_periods(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
 @on.show("period.due", takes_reply="date")
 def ask_deadline(turn: Turn, cluster_id: int, year: int, code: PeriodCode) -> Screen:
     """Ask for the deadline, unless the year lacks criteria or the period adds up shorter ones."""
-    access.require(turn.me, cluster_id, Right.OPEN_SCORING, year)
-    is_head = access.may(turn.me, cluster_id, Right.MANAGE, year)
+    access.require_right(turn.me, cluster_id, Right.OPEN_SCORING, year)
+    is_head = access.holds_right(turn.me, cluster_id, Right.MANAGE, year)
     if find_standing_table(turn.session, cluster_id, year) is None:
         if not is_head:
             raise NoCriteria(year)
         return view.prompt_for_missing_criteria(cluster_id, year, code, turn.t)
     parts = load_source_periods(turn.session, cluster_id, year, code)
     if parts is not None:
-        access.require(turn.me, cluster_id, Right.RUN, year)
+        access.require_right(turn.me, cluster_id, Right.RUN, year)
         return _render_parts(turn, cluster_id, year, code, parts)
     if code not in _list_period_codes(turn, cluster_id, year):
         raise PeriodNotInTable
     durations = OFFERED_FOR_A_WEEK if code.is_week else OFFERED_DAYS
     usual = [end_of_day(turn.today + timedelta(days=days)) for days in durations]
-    planned = planned_due(turn.session, cluster_id, year, code, turn.now)
+    planned = find_planned_deadline(turn.session, cluster_id, year, code, turn.now)
     schedule = load_schedule(turn.session, cluster_id, year, code)
     offers = [
         at
@@ -199,7 +199,7 @@ def _render_parts(
     """Show the periods that would be added up, and the units that have not submitted in them."""
     planned = PlannedPeriod(cluster_id=cluster_id, year=year, code=code, due_at=turn.now)
     units = list_period_units(turn.session, planned, turn.today)
-    names = unit_names(turn.session, units, turn.today)
+    names = map_unit_names(turn.session, units, turn.today)
     short_names = {unit_id: names[unit_id][1] for unit_id in units}
     warnings = view.warn_of_unsubmitted(parts, short_names, year, turn.t)
     warnings += view.warn_of_corrected(parts, short_names, year, turn.t)
@@ -209,7 +209,7 @@ def _render_parts(
 @on.act("period.sample")
 def draft_sample_table(turn: Turn, cluster_id: int, year: int, code: PeriodCode) -> Screen:
     """Make the sample the draft of a year without a criteria table, for the head to adopt."""
-    access.require(turn.me, cluster_id, Right.RUN)
+    access.require_right(turn.me, cluster_id, Right.RUN)
     if turn.read_sample_table is None or year not in list_editable_years(turn, cluster_id):
         raise UnknownButton
     if find_current(turn.session, cluster_id, year) is not None:
@@ -232,7 +232,7 @@ def add_up_periods(
 @on.text("period.due", kind=ForOthers())
 def read_deadline(turn: Turn, cluster_id: int, year: int, code: PeriodCode) -> Screen:
     """Preview the period with the typed deadline."""
-    access.require(turn.me, cluster_id, Right.OPEN_SCORING, year)
+    access.require_right(turn.me, cluster_id, Right.OPEN_SCORING, year)
     return preview_period(turn, cluster_id, year, code, parse_deadline(turn.text, turn.written))
 
 
@@ -246,26 +246,26 @@ def preview_period(
     grace_days: int | None = None,
 ) -> Screen:
     """Show the terms of the period to be opened, and how many units will be told."""
-    access.require(turn.me, cluster_id, Right.OPEN_SCORING, year)
+    access.require_right(turn.me, cluster_id, Right.OPEN_SCORING, year)
     if grace_days is None:
         grace_days = _propose_grace_days(turn, cluster_id, year, code, due_at)
     else:
         _check_grace_days(grace_days)
     parts = load_source_periods(turn.session, cluster_id, year, code)
     if parts is not None:
-        access.require(turn.me, cluster_id, Right.RUN, year)
+        access.require_right(turn.me, cluster_id, Right.RUN, year)
         return _render_parts(turn, cluster_id, year, code, parts)
     if due_at <= turn.now:
         raise DateInPast(due_at)
-    if code.value in opened_codes(turn.session, cluster_id, year):
+    if code.value in load_opened_codes(turn.session, cluster_id, year):
         raise PeriodExists
     criteria = find_standing_table(turn.session, cluster_id, year)
     if criteria is None:
         raise NoCriteria(year)
-    per_day, cap = act.late_terms(turn.session, cluster_id, criteria.year)
+    per_day, cap = act.get_late_terms(turn.session, cluster_id, criteria.year)
     planned = PlannedPeriod(cluster_id=cluster_id, year=year, code=code, due_at=due_at)
     units = list_period_units(turn.session, planned, turn.today)
-    names = unit_names(turn.session, units, turn.today)
+    names = map_unit_names(turn.session, units, turn.today)
     people = list_review_speakers(turn.session, cluster_id, turn.today)
     told = {x.person_id for x in people if x.reachable and x.unit_id in (None, *units)}
     joined = {person.unit_id for person in people if person.joined}
@@ -277,7 +277,7 @@ def preview_period(
         year=year,
         code=code,
         due_at=due_at,
-        closes_at=closes_at(due_at, grace_days),
+        closes_at=compute_end_of_grace(due_at, grace_days),
         grace_days=grace_days,
         late_per_day=per_day,
         late_cap=cap,
@@ -285,7 +285,7 @@ def preview_period(
         units=len(units),
         people=len(told),
         missing=tuple(names[unit_id][1] for unit_id in units if unit_id not in joined),
-        is_head=access.may(turn.me, cluster_id, Right.MANAGE, year),
+        is_head=access.holds_right(turn.me, cluster_id, Right.MANAGE, year),
         items=len(table.standard_codes),
         points=sum((part.max for part in table.sections), ZERO),
         unreached=len({*units} - reached),
@@ -323,7 +323,7 @@ def open_period(
     turn: Turn, cluster_id: int, year: int, code: PeriodCode, due_at: datetime, grace_days: int
 ) -> Screen:
     """Open the period. A second press opens no second one."""
-    access.require(turn.me, cluster_id, Right.OPEN_SCORING, year)
+    access.require_right(turn.me, cluster_id, Right.OPEN_SCORING, year)
     _check_grace_days(grace_days)
     if abs(year - turn.this_year(cluster_id)) <= 1:
         keep_last_table(turn.session, cluster_id, year, turn.now)
@@ -339,7 +339,7 @@ def open_period(
 
 def _load_period(turn: Turn, period_id: int, right: Right | None = Right.RUN) -> PeriodState:
     return read_period_state(
-        turn, scoring_access.period_for(turn.session, turn.me, period_id, right)
+        turn, scoring_access.load_period(turn.session, turn.me, period_id, right)
     )
 
 
@@ -359,8 +359,8 @@ def read_new_deadline(turn: Turn, period_id: int) -> Screen:
 @on.show("period.sure")
 def confirm_new_deadline(turn: Turn, period_id: int, due_at: datetime) -> Screen:
     """Ask before the deadline is moved, with a warning if it does not fit the conference."""
-    period = scoring_access.period_for(turn.session, turn.me, period_id, Right.RUN)
-    late_until = accepted_until(due_at, *find_late_terms(period, due_at))
+    period = scoring_access.load_period(turn.session, turn.me, period_id, Right.RUN)
+    late_until = compute_late_limit(due_at, *find_late_terms(period, due_at))
     warning = _warn_of_deadline(turn, period, due_at, late_until)
     return view.confirm_deadline_change(
         read_period_state(turn, period), due_at, late_until, warning, turn.t
@@ -385,7 +385,7 @@ def _adapt_to_reader(turn: Turn, period: PeriodState) -> tuple[PeriodState, int 
 
     Of several sheets it is the one that is due first.
     """
-    seats = turn.me.for_period(period.period_id).seats
+    seats = turn.me.add_period_seats(period.period_id).seats
     units = (seat.unit_id for seat in seats if seat.cluster_id == period.cluster_id)
     sheet_ids = (
         find_sheet_id(turn.session, period.period_id, unit_id) for unit_id in units if unit_id
@@ -395,8 +395,10 @@ def _adapt_to_reader(turn: Turn, period: PeriodState) -> tuple[PeriodState, int 
         return period, None
 
     row = turn.session.get_one(Period, period.period_id)
-    sheet = min(sheets, key=lambda sheet: sheet_due(sheet, row))
-    own = replace(period, due_at=sheet_due(sheet, row), closes_at=sheet_closes_at(sheet, row))
+    sheet = min(sheets, key=lambda sheet: get_sheet_deadline(sheet, row))
+    own = replace(
+        period, due_at=get_sheet_deadline(sheet, row), closes_at=compute_sheet_closing(sheet, row)
+    )
     return own, sheet.id
 
 

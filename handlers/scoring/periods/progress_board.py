@@ -32,12 +32,12 @@ from models.scoring.queries.progress_board import (
     load_board,
 )
 from models.scoring.queries.returned_sheets import can_undo_return
-from models.scoring.queries.sheets.sheet import SheetView, sheet_status, sheet_view
+from models.scoring.queries.sheets.sheet import SheetDetails, load_sheet_details, load_sheet_status
 from models.scoring.tables import Period, SheetState
 from models.scoring.visibility import build_reader
 from models.shared.dates import end_of_day
 from models.shared.duties import make_duty_key
-from models.shared.text import checked_reason
+from models.shared.text import require_reason
 from models.voting.queries.score_table_votes import awaits_new_vote
 from models.year.rules.review_deadlines import Milestone
 
@@ -46,13 +46,13 @@ RETURN_DAYS = (3, 5, 7, 14)
 
 
 def _load_board(turn: Turn, period_id: int) -> Board:
-    period = access.period_for(turn.session, turn.me, period_id)
+    period = access.load_period(turn.session, turn.me, period_id)
     return load_board(turn.session, period, turn.me, turn.now, turn.today)
 
 
 def show_board(turn: Turn, period_id: int, page: int = 0) -> Screen:
     """Show a page of a period's progress board; a wide page shows all units as a table."""
-    period = access.period_for(turn.session, turn.me, period_id)
+    period = access.load_period(turn.session, turn.me, period_id)
     board = load_board(turn.session, period, turn.me, turn.now, turn.today)
     state = replace(board, awaits_new_vote=awaits_new_vote(turn.session, period))
     unit_id = find_own_unit(turn, period.cluster_id, period.id)
@@ -84,7 +84,7 @@ def show_progress(turn: Turn, period_id: int, page: PageNumber = 0) -> Screen:
 @on.show("board.unit")
 def show_unit(turn: Turn, sheet_id: int) -> Screen:
     """Show one unit's progress and representatives, and what the reader can do for it."""
-    opened = access.readable_sheet(turn.session, turn.me, sheet_id, turn.today)
+    opened = access.load_readable_sheet(turn.session, turn.me, sheet_id, turn.today)
     sheet = opened.sheet
     period = opened.period
     state = _load_board(turn, sheet.period_id)
@@ -98,7 +98,7 @@ def show_unit(turn: Turn, sheet_id: int) -> Screen:
 
 
 def _warn_of_missing_papers(
-    turn: Turn, opened: access.OpenSheet, sheet: SheetView | None = None
+    turn: Turn, opened: access.OpenSheet, sheet: SheetDetails | None = None
 ) -> tuple[Entry, ...]:
     """Repeat the receipt's warning of missing papers to a reader who may see the sheet's files."""
     if opened.sheet.state != SheetState.SUBMITTED:
@@ -106,15 +106,15 @@ def _warn_of_missing_papers(
     reader = build_reader(turn.session, turn.me, opened.period, turn.today)
     if not reader.sees_evidence(opened.sheet):
         return ()
-    sheet = sheet or sheet_view(turn.session, opened, turn.now)
+    sheet = sheet or load_sheet_details(turn.session, opened, turn.now)
     return warn_of_papers(sheet, list_papers(turn.session, sheet, turn.today), turn.t)
 
 
 @on.show("board.sheet")
 def show_sheet(turn: Turn, sheet_id: int, page: PageNumber) -> Screen:
     """Show one page of a unit's sheet, to be read only."""
-    opened = access.readable_sheet(turn.session, turn.me, sheet_id, turn.today)
-    sheet = sheet_view(turn.session, opened, turn.now)
+    opened = access.load_readable_sheet(turn.session, turn.me, sheet_id, turn.today)
+    sheet = load_sheet_details(turn.session, opened, turn.now)
     reader = build_reader(turn.session, turn.me, opened.period, turn.today)
     proven = reader.sees_evidence(opened.sheet)
     warnings = _warn_of_missing_papers(turn, opened, sheet)
@@ -138,9 +138,9 @@ def remind_units(turn: Turn, period_id: int, sheet_id: int) -> Screen:
     return screen.with_notice(notice)
 
 
-def _load_sheet_to_return(turn: Turn, sheet_id: int) -> SheetView:
+def _load_sheet_to_return(turn: Turn, sheet_id: int) -> SheetDetails:
     opened = access.load_sheet_for_head(turn.session, turn.me, sheet_id, turn.today)
-    return sheet_view(turn.session, opened, turn.now)
+    return load_sheet_details(turn.session, opened, turn.now)
 
 
 @on.show("board.return")
@@ -152,7 +152,7 @@ def ask_return_reason(turn: Turn, sheet_id: int) -> Screen:
 @on.text("board.reason", kind=ForOthers(draft="why"))
 def read_return_reason(turn: Turn, sheet_id: int) -> Screen:
     """Read the typed reason back, and offer deadlines for the correction."""
-    return _preview_return(turn, sheet_id, checked_reason(turn.text))
+    return _preview_return(turn, sheet_id, require_reason(turn.text))
 
 
 @on.show("board.reasoned", holds=describe_kept_text("why"))
@@ -189,8 +189,8 @@ def return_sheet_for_correction(turn: Turn, sheet_id: int, due_at: datetime) -> 
 @on.letter("reminder", daytime=True)
 def write_reminder_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Remind a unit of its sheet, while that is still to be submitted."""
-    opened = access.own_sheet(turn.session, turn.me, params["sheet"], turn.today)
-    status = sheet_status(opened, turn.now)
+    opened = access.load_own_sheet(turn.session, turn.me, params["sheet"], turn.today)
+    status = load_sheet_status(opened, turn.now)
     if not status.editable:
         return None
     period = status.period

@@ -36,11 +36,11 @@ from handlers.screen import (
 )
 from models.people.queries.members import Speaker
 from models.scoring.queries.progress_board import Board, BoardStatus, UnitRow
-from models.scoring.queries.sheets.sheet import ItemState, SheetStatus, SheetView
+from models.scoring.queries.sheets.sheet import ItemState, SheetDetails, SheetStatus
 from models.scoring.rules.periods import is_time_to_remind
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import SheetState
-from models.shared.topic_names import board_topic, sheet_topic
+from models.shared.topic_names import make_board_topic, make_sheet_topic
 
 MARKS = {
     BoardStatus.SUBMITTED: "✅",
@@ -74,7 +74,7 @@ def render_board(
         )
     )
     rows = (*listed.turning, *actions, make_home_row(t))
-    return compose(layout, rows, route=listed.route, topic=board_topic(period.period_id))
+    return compose(layout, rows, route=listed.route, topic=make_board_topic(period.period_id))
 
 
 def tabulate_board(state: Board, t: Translator, own_unit_id: int | None = None) -> WideTable:
@@ -249,7 +249,7 @@ def render_unit(
         route=pack("board.unit", row.sheet_id),
         asks=pack("proxy.typed", row.sheet_id) if row.may_enter else "",
         takes=pack("proxy.take", row.sheet_id) if row.may_enter else "",
-        topic=board_topic(state.period.period_id),
+        topic=make_board_topic(state.period.period_id),
     )
 
 
@@ -300,7 +300,7 @@ def _list_decisions(row: UnitRow, t: Translator, *, undoable: bool) -> list[Butt
 
 
 def render_sheet(
-    view: SheetView,
+    view: SheetDetails,
     page: int,
     t: Translator,
     *,
@@ -330,10 +330,10 @@ def render_sheet(
         (make_secondary_button("📄 PDF", "sheet.paper", status.sheet_id),),
         make_back_row(t, "board.unit", status.sheet_id),
     )
-    return compose(layout, rows, route=listed.route, topic=sheet_topic(status.sheet_id))
+    return compose(layout, rows, route=listed.route, topic=make_sheet_topic(status.sheet_id))
 
 
-def _list_item(view: SheetView, state: ItemState, t: Translator, *, proven: bool) -> Entry:
+def _list_item(view: SheetDetails, state: ItemState, t: Translator, *, proven: bool) -> Entry:
     """Return an item's row, which opens its evidence if there is some that the reader may see."""
     item = state.item
     pieces = state.proof.pieces if proven else 0

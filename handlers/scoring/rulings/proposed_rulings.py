@@ -18,7 +18,7 @@ from handlers.scoring.rulings.typed_points_view import lay_out_proposal, store_r
 from handlers.screen import Screen, button, compose, to_plain_text
 from handlers.turn import Turn
 from handlers.unsaved_input import UnsavedInput, Work
-from models.scoring.rules.appraiser_replies import names_points, only_agrees, only_keeps
+from models.scoring.rules.appraiser_replies import is_only_agreement, is_only_keeping, names_points
 from models.scoring.rules.clauses import split_off_rejection
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_points
 from models.shared.leftovers import refuse_leftovers
@@ -126,7 +126,7 @@ def join_rulings(
     for number, text, *_ in subjects:
         judged = sheet.judge(number)
         if number not in rows and not names_points(text):
-            if not (text and (only_keeps(text) or only_agrees(text))):
+            if not (text and (is_only_keeping(text) or is_only_agreement(text))):
                 unused.append(to_plain_text(f"{judged.item.label} {text}"))
             continue
         row = rows.pop(number, ProposedRuling(Ruling(), sheet.get_version(number)))

@@ -9,7 +9,7 @@ from typing import NamedTuple
 from handlers.field_kinds import ForOthers
 from handlers.scoring.sheets.loading import find_meant_item
 from handlers.turn import Turn
-from models.criteria.queries import Loaded
+from models.criteria.queries import LoadedCriteria
 from models.criteria.rules.item_names import list_rival_items
 from models.criteria.rules.numbering import spell_as_code
 from models.criteria.rules.sentence_answers.answers import read_worded_answer
@@ -17,8 +17,8 @@ from models.scoring.refusals import ItemUnclear, UnknownItem
 from models.scoring.rules.appraiser_replies import (
     ends_by_keeping,
     is_confirmation,
+    is_only_keeping,
     names_points,
-    only_keeps,
     parse_appraisal_command,
     restores_points,
     returns_points,
@@ -40,7 +40,7 @@ from models.scoring.rules.typed_points import (
     read_whole_clause,
 )
 from models.shared.refusals import StaleCard
-from models.shared.text import checked_reason
+from models.shared.text import require_reason
 
 TYPED_AT_MOST = 3000
 _KEY = re.compile(r"(?:^|(?<=[\n;])|(?<=[0-9,;] )) *(\w+(?:\.\w+)*) ?=")
@@ -58,7 +58,7 @@ class Subject(NamedTuple):
 
 
 def _decides_points(text: str) -> bool:
-    is_kept = only_keeps(text) or ends_by_keeping(text) or restores_points(text)
+    is_kept = is_only_keeping(text) or ends_by_keeping(text) or restores_points(text)
     return is_kept or names_points(split_off_address(text).rest)
 
 
@@ -93,7 +93,7 @@ def load_confirmed_ruling(turn: Turn, stamp: str) -> Ruling:
 
 def list_subjects(
     turn: Turn,
-    loaded: Loaded,
+    loaded: LoadedCriteria,
     shown: int | None,
     just_saved: int | None,
     judge: Callable[[int], JudgedItem],
@@ -107,7 +107,9 @@ def list_subjects(
     """
     if listed and (row := find_meant_item(loaded, turn.text.strip(" ."), listed)):
         return [Subject(loaded.number_of[row.code], "")]
-    part = loaded.table.part_of(item.code) if (item := loaded.item_by_number(listed)) else None
+    part = (
+        loaded.table.get_part(item.code) if (item := loaded.find_item_by_number(listed)) else None
+    )
     if part and len(part.items) == 1:
         shown = listed
     lines = turn.text.splitlines() if turn.parse_pairs(TYPED_AT_MOST) else [turn.text]
@@ -123,7 +125,7 @@ def list_subjects(
     ]
 
 
-def _name_keyed_item(loaded: Loaded, beside: int, match: re.Match[str]) -> str:
+def _name_keyed_item(loaded: LoadedCriteria, beside: int, match: re.Match[str]) -> str:
     """Reword `3=` as a clause that begins with the item's whole code. Raises UnknownItem."""
     key = match[1]
     if item := find_meant_item(loaded, key, beside):
@@ -135,7 +137,7 @@ def _name_keyed_item(loaded: Loaded, beside: int, match: re.Match[str]) -> str:
 
 def _read_subjects(
     turn: Turn,
-    loaded: Loaded,
+    loaded: LoadedCriteria,
     shown: int | None,
     just_saved: int | None,
     judge: Callable[[int], JudgedItem],
@@ -155,7 +157,7 @@ def _read_subjects(
     # An item that has lost no points cannot get any back, so another is meant.
     is_returned = shown and not is_proposing and returns_points(turn.text)
     shown = None if shown and is_returned and judge(shown).is_as_declared else shown
-    on_screen = loaded.item_by_number(shown or 0)
+    on_screen = loaded.find_item_by_number(shown or 0)
     clauses = read_clauses(turn.text, loaded, shown=on_screen, has_value=has_points, beside=beside)
     if len(clauses) > 1 and not (clauses[0].items or clauses[0].code or decides_points(clauses[0])):
         del clauses[0]  # a remark on the whole sheet
@@ -198,7 +200,7 @@ def _read_subjects(
 
 
 def _reassign_result(
-    loaded: Loaded, clause: Clause, has_points: Callable[[Clause], bool]
+    loaded: LoadedCriteria, clause: Clause, has_points: Callable[[Clause], bool]
 ) -> Clause:
     """Take a result from the item on screen if it is told in the words of another."""
     rivals = list_rival_items(clause.value, clause.items[0], loaded.table.items)
@@ -215,7 +217,7 @@ def _reassign_result(
 
 
 def _make_subject(
-    loaded: Loaded, clause: Clause, judge: Callable[[int], JudgedItem], *, corrects: bool
+    loaded: LoadedCriteria, clause: Clause, judge: Callable[[int], JudgedItem], *, corrects: bool
 ) -> Subject:
     if len(clause.items) > 1:
         raise ItemUnclear(clause.name or clause.code, ", ".join(x.label for x in clause.items))
@@ -249,4 +251,4 @@ def read_own_part(turn: Turn, judged: JudgedItem) -> str:
 
 def check_reason(ruling: Ruling) -> Ruling:
     """Return the ruling with its reason cleaned. Raises ReasonNeeded, TextTooLong."""
-    return replace(ruling, reason=ruling.reason and checked_reason(ruling.reason))
+    return replace(ruling, reason=ruling.reason and require_reason(ruling.reason))

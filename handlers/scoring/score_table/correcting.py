@@ -25,7 +25,7 @@ from handlers.turn import Turn
 from handlers.unsaved_input import describe_kept_text
 from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.table import Item
-from models.honours.queries.proposed import voted_honours
+from models.honours.queries.proposed import load_voted_honours
 from models.people.access import Actor, load_actor
 from models.people.queries.consent import is_first_of_two
 from models.people.queries.seats import name_person
@@ -38,13 +38,13 @@ from models.scoring.queries.score_table.changes import list_favoured_units
 from models.scoring.queries.score_table.ranking import Objection, find_objection
 from models.scoring.queries.score_table.reopening import (
     find_consent_request,
+    find_waiting_reopening,
     has_confirmed,
     list_awaited_confirmers,
     list_joined_confirmers,
     may_confirm,
     may_correct_alone,
     needs_two_confirmations,
-    waiting_reopening,
 )
 from models.scoring.queries.score_table.scores import TableRow
 from models.scoring.refusals import PointsNeeded, ReopeningWaits, WrongStage
@@ -75,16 +75,16 @@ def load_editable_item(
     turn: Turn, sheet_id: int, number: int
 ) -> tuple[OpenSheet, TableRow, JudgedItem]:
     """Return a sheet, its row and an item: to the head, or under review to its appraiser."""
-    opened = access.any_sheet(turn.session, turn.me, sheet_id, turn.today)
+    opened = access.load_any_sheet(turn.session, turn.me, sheet_id, turn.today)
     period = opened.period
     if period.stage.is_fixed:
-        access.period_to_finish(turn.session, turn.me, period.id)
+        access.load_period_to_finish(turn.session, turn.me, period.id)
     elif not leads_period(turn, period):
-        access.appraised_sheet(turn.session, turn.me, sheet_id, turn.today)
+        access.load_appraised_sheet(turn.session, turn.me, sheet_id, turn.today)
     if not period.stage.is_open:
         raise WrongStage(period.stage)
     state, row = load_unit_scores(turn, opened)
-    table = state.table_for(row)
+    table = state.get_table(row)
     item = get_numbered_item(state, row, number)
     return opened, row, JudgedItem(table, item, row.items[item.code].final)
 
@@ -117,7 +117,7 @@ def weigh_change(
         ),
         needs_vote=approval is not TableApproval.NONE,
         has_honours=is_year_end
-        and any(voted_honours(session, period.cluster_id, period.year).proposed.values()),
+        and any(load_voted_honours(session, period.cluster_id, period.year).proposed.values()),
         is_sent=is_year_end
         and find_dossier_sent_day(session, period.cluster_id, period.year) is not None,
         is_alone=may_correct_alone(session, asker, period.cluster_id, period.year),
@@ -149,7 +149,7 @@ def weigh_proposal(turn: Turn, objection: Objection) -> view.ChangeEffect | None
     """Work out what a waiting objection's points would do; None without possible new points."""
     if objection.typed and objection.waits:
         with suppress(Refusal):  # its sheet or its item may have been changed since
-            opened = access.any_sheet(turn.session, turn.me, objection.sheet_id, turn.today)
+            opened = access.load_any_sheet(turn.session, turn.me, objection.sheet_id, turn.today)
             review.check_proposed_points(turn.session, opened, objection.code, objection.typed)
             return weigh_change(turn, opened, objection.code, read_proposal(objection), turn.me)
     return None
@@ -169,7 +169,7 @@ def load_pressed_ruling(
 
 
 def _show_waiting_request(turn: Turn, period: Period) -> Screen | None:
-    request = waiting_reopening(turn.session, period.id)
+    request = find_waiting_reopening(turn.session, period.id)
     if request is None:
         return None
     if not request.sheet_id:
@@ -307,7 +307,7 @@ def send_correction_request(
     )
     period = opened.period
     t = turn.t
-    request = waiting_reopening(turn.session, period.id)
+    request = find_waiting_reopening(turn.session, period.id)
     if request and may_confirm(turn.session, turn.me, period, request, turn.today):
         return confirm_requested_correction(turn, period.id, request.id)
     return show_table(turn, period.id).with_notice(t("📨 The request has been sent."))
@@ -315,7 +315,7 @@ def send_correction_request(
 
 def preview_correction_effect(turn: Turn, request: Reopening) -> view.ChangeEffect:
     """Work out what a waiting request for a correction would do."""
-    opened = access.any_sheet(turn.session, turn.me, request.sheet_id or 0, turn.today)
+    opened = access.load_any_sheet(turn.session, turn.me, request.sheet_id or 0, turn.today)
     asker = load_actor(turn.session, request.by, turn.today)
     change = weigh_change(turn, opened, request.code, Ruling(request.typed, request.why), asker)
     consent = find_consent_request(turn.session, opened.period, request)
@@ -342,7 +342,7 @@ def show_request(turn: Turn, period: Period, request: Reopening) -> Screen:
 @on.act("agreeing.confirm", coded=True)
 def confirm_requested_correction(turn: Turn, period_id: int, request_id: int) -> Screen:
     """Confirm the correction as the second office; a second press gets the same receipt."""
-    period = access.period_for(turn.session, turn.me, period_id)
+    period = access.load_period(turn.session, turn.me, period_id)
     if not has_confirmed(turn.session, turn.me, period, request_id, turn.today):
         confirm_correction(turn.session, turn.me, period_id, request_id, turn.now)
     notice = turn.t("✅ The points have been corrected, and all units are being notified.")
@@ -358,7 +358,7 @@ def confirm_requested_correction(turn: Turn, period_id: int, request_id: int) ->
 def write_correction_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a member which points were corrected, why, and who confirmed it."""
     request = turn.session.get_one(Reopening, int(params["request"]))
-    opened = access.any_sheet(turn.session, turn.me, request.sheet_id or 0, turn.today)
+    opened = access.load_any_sheet(turn.session, turn.me, request.sheet_id or 0, turn.today)
     if opened.period.stage is Stage.REVIEW:  # reopened since, which has its own letter
         return None
     is_confirmed = request.confirmed_by or params.get("by_operator")

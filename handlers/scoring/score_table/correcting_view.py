@@ -27,7 +27,7 @@ from models.scoring.queries.score_table.changes import ListedChange
 from models.scoring.queries.score_table.scores import ScoreTable, TableRow
 from models.scoring.rules.typed_points import Ruling
 from models.scoring.tables import Reopening
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 from models.voting.rules.motion import MotionKind
 
 OTHERS_SHOWN = 4
@@ -361,7 +361,7 @@ def ask_second_office(change: ChangeEffect, request_id: int, t: Translator) -> S
         t,
         other_rows=((button(t("I do not agree"), "agreeing.declining", period_id),),),
         route=pack("agreeing.second", period_id),
-        topic=cluster_topic(change.before.period.cluster_id),
+        topic=make_cluster_topic(change.before.period.cluster_id),
     )
 
 

@@ -15,8 +15,8 @@ from models.shared.refusals import UnknownButton
 
 def _load_unit(turn: Turn, sheet_id: int) -> tuple[ScoreTable, TableRow]:
     """Return the score table and the sheet's row, only to the head of its period."""
-    opened = access.any_sheet(turn.session, turn.me, sheet_id, turn.today)
-    access.period_to_finish(turn.session, turn.me, opened.sheet.period_id)
+    opened = access.load_any_sheet(turn.session, turn.me, sheet_id, turn.today)
+    access.load_period_to_finish(turn.session, turn.me, opened.sheet.period_id)
     return load_unit_scores(turn, opened)
 
 

@@ -28,7 +28,7 @@ from models.people.refusals import NotYourCluster
 from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions.score_table import review as act
-from models.scoring.queries.score_table.ranking import Objection, find_objection, objections_in
+from models.scoring.queries.score_table.ranking import Objection, find_objection, load_objections
 from models.scoring.queries.score_table.scores import TableRow
 from models.scoring.queries.sheets.sheet import load_sheet_table
 from models.scoring.refusals import PointsNeeded
@@ -37,8 +37,8 @@ from models.scoring.rules.appraiser_replies import asks_for_vote, strip_own_requ
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_answer
 from models.scoring.visibility import build_reader
 from models.shared.refusals import Refusal
-from models.shared.text import checked_reason
-from models.shared.topic_names import cluster_topic
+from models.shared.text import require_reason
+from models.shared.topic_names import make_cluster_topic
 from models.voting.actions.conferences.scoring_session import propose_change
 from models.voting.actions.score_table_votes import apply_approval
 from models.voting.queries.score_table_votes import count_objections_to_approved_table
@@ -46,7 +46,7 @@ from models.voting.queries.score_table_votes import count_objections_to_approved
 
 def _load_item(turn: Turn, sheet_id: int, number: int) -> tuple[TableRow, Item]:
     """Return a unit's row and its item counted from 1, if the reader may see its appraisal."""
-    opened = access.readable_sheet(turn.session, turn.me, sheet_id, turn.today, Layer.STANDING)
+    opened = access.load_readable_sheet(turn.session, turn.me, sheet_id, turn.today, Layer.STANDING)
     state, row = load_unit_scores(turn, opened)
     return row, get_numbered_item(state, row, number)
 
@@ -62,8 +62,8 @@ def ask_objection(turn: Turn, sheet_id: int, number: int) -> Screen:
 def read_back_objection(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Read the typed objection back; the next button sends it."""
     _, item = _load_item(turn, sheet_id, number)
-    opened = access.any_sheet(turn.session, turn.me, sheet_id, turn.today)
-    text = checked_reason(turn.text)
+    opened = access.load_any_sheet(turn.session, turn.me, sheet_id, turn.today)
+    text = require_reason(turn.text)
     typed = ""
     with suppress(Refusal):  # a figure that cannot be the item's points stays a part of the text
         judged = _load_judged_item(turn, opened, item.code)
@@ -81,7 +81,7 @@ def confirm_objection(turn: Turn, sheet_id: int, number: int) -> Screen:
     text = turn.kept_text("said")
     typed = turn.kept_text("typed")
     if typed and isinstance(item.rule, Compared):
-        opened = access.any_sheet(turn.session, turn.me, sheet_id, turn.today)
+        opened = access.load_any_sheet(turn.session, turn.me, sheet_id, turn.today)
         change = weigh_change(turn, opened, item.code, Ruling(typed, text), turn.me)
         typed_result = describe_new_result(change, turn.t)
         return view.confirm_objection(row, item, number, text, turn.t, typed, typed_result)
@@ -95,20 +95,20 @@ def send_objection(turn: Turn, sheet_id: int, number: int) -> Screen:
     text = turn.kept_text("said")
     typed = turn.kept_text("typed")
     propose_change(turn.session, turn.me, sheet_id, item.code, typed, text, turn.now)
-    period = access.any_sheet(turn.session, turn.me, sheet_id, turn.today).period
+    period = access.load_any_sheet(turn.session, turn.me, sheet_id, turn.today).period
     notice = turn.t("📨 Your objection has been received. You will get the reply by message.")
     return _render_list(turn, period.id).with_notice(notice)
 
 
 def _render_list(turn: Turn, period_id: int, page: int = 0) -> Screen:
-    objections = objections_in(turn.session, period_id, turn.today)
+    objections = load_objections(turn.session, period_id, turn.today)
     return view.render_objections(period_id, objections, turn.t, page)
 
 
 @on.show("objections.objections")
 def list_objections(turn: Turn, period_id: int, page: PageNumber = 0) -> Screen:
     """List a period's objections, to every member once the table is open."""
-    period = access.period_for(turn.session, turn.me, period_id)
+    period = access.load_period(turn.session, turn.me, period_id)
     if not period.stage.is_open:
         raise NotYourCluster
     return _render_list(turn, period_id, page)
@@ -119,7 +119,7 @@ def _load_objection(turn: Turn, exchange_id: int) -> tuple[Objection, OpenSheet]
     objection = find_objection(turn.session, exchange_id, turn.today)
     if objection is None:
         raise NotYourCluster
-    opened = access.readable_sheet(
+    opened = access.load_readable_sheet(
         turn.session, turn.me, objection.sheet_id, turn.today, Layer.STANDING
     )
     return objection, opened
@@ -131,7 +131,7 @@ def show_objection(turn: Turn, exchange_id: int) -> Screen:
     objection, opened = _load_objection(turn, exchange_id)
     state, row = load_unit_scores(turn, opened)
     t = turn.t
-    item = state.table_for(row).item(objection.code)
+    item = state.get_table(row).item(objection.code)
     points = join_with_dots(
         *(
             t(
@@ -149,7 +149,7 @@ def show_objection(turn: Turn, exchange_id: int) -> Screen:
     screen = view.render_objection(
         objection, item, points, t, answers=may_answer, runs=is_head, change=change
     )
-    return replace(screen, topic=cluster_topic(opened.period.cluster_id))
+    return replace(screen, topic=make_cluster_topic(opened.period.cluster_id))
 
 
 def _load_disputed_item(turn: Turn, exchange_id: int) -> tuple[Objection, JudgedItem]:
@@ -159,7 +159,7 @@ def _load_disputed_item(turn: Turn, exchange_id: int) -> tuple[Objection, Judged
 
 def _load_judged_item(turn: Turn, opened: OpenSheet, code: str) -> JudgedItem:
     state, row = load_unit_scores(turn, opened)
-    table = state.table_for(row)
+    table = state.get_table(row)
     return JudgedItem(table, table.item(code), row.items[code].final)
 
 
@@ -205,7 +205,7 @@ def _render_answer(turn: Turn, objection: Objection, item: Item, ruling: Ruling)
     ruling, outcome = _weigh_answer(turn, objection.exchange_id, ruling)
     change = None
     if ruling.value and ruling.reason:
-        opened = access.any_sheet(turn.session, turn.me, objection.sheet_id, turn.today)
+        opened = access.load_any_sheet(turn.session, turn.me, objection.sheet_id, turn.today)
         change = weigh_change(turn, opened, item.code, ruling, turn.me)
     screen = view.confirm_answer(objection, item, ruling, outcome, turn.t, change)
     return screen if ruling.value else add_entries(screen, _warn_of_lock(turn, objection))
@@ -213,7 +213,7 @@ def _render_answer(turn: Turn, objection: Objection, item: Item, ruling: Ruling)
 
 def _warn_of_lock(turn: Turn, objection: Objection) -> tuple[Entry, ...]:
     """Say that declining an objection locks the table, if a passed vote waits only for that."""
-    period = access.period_for(turn.session, turn.me, objection.period_id)
+    period = access.load_period(turn.session, turn.me, objection.period_id)
     is_last = objection.waits and count_objections_to_approved_table(turn.session, period) == 1
     return list_warnings(
         is_last and turn.t("The units have approved the table, so this answer locks it.")
@@ -255,7 +255,7 @@ def write_objection_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | No
 @on.letter("points-agreed")
 def write_points_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a unit that the review has changed its points for an item."""
-    opened = access.own_sheet(turn.session, turn.me, int(params["sheet"]), turn.today)
+    opened = access.load_own_sheet(turn.session, turn.me, int(params["sheet"]), turn.today)
     loaded = load_sheet_table(turn.session, opened)
     item = loaded.items.get(str(params["code"]))
     if item is None:  # the entry on the unit's behalf has been corrected since

@@ -38,9 +38,9 @@ from handlers.turn import Turn
 from models.criteria.rules.items import parse_given_points
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Item
-from models.honours.queries.proposed import Voted, voted_honours
+from models.honours.queries.proposed import VotedHonours, load_voted_honours
 from models.honours.rules.honour_plan import merge_honours
-from models.people.access import Right, has_right, may, may_in_review
+from models.people.access import Right, has_right, holds_right, may_in_review
 from models.people.refusals import NotForYou
 from models.scoring import access
 from models.scoring.queries.period import find_period
@@ -48,17 +48,17 @@ from models.scoring.queries.score_table.agreed_day import find_table_day
 from models.scoring.queries.score_table.ranking import (
     NOTHING_CHANGED,
     Changed,
-    score_table,
-    waiting_objections,
+    count_waiting_objections,
+    load_score_table,
 )
 from models.scoring.queries.score_table.reopening import (
+    find_waiting_reopening,
     list_awaited_confirmers,
     list_corrections,
-    waiting_reopening,
 )
 from models.scoring.queries.score_table.scores import ScoreTable, TableRow
 from models.scoring.queries.sheets.evidence import count_evidence
-from models.scoring.queries.sheets.sheet import list_item_history, sheet_view
+from models.scoring.queries.sheets.sheet import list_item_history, load_sheet_details
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
 from models.scoring.visibility import Reader, build_reader
@@ -78,7 +78,7 @@ def _build_table(
     turn: Turn,
     period: Period,
     changed: Changed = NOTHING_CHANGED,
-    voted: Voted | None = None,
+    voted: VotedHonours | None = None,
     named_on: date | None = None,
 ) -> ScoreTable:
     """Build the table for offices and observers from the appraisal on, for members once open."""
@@ -87,7 +87,7 @@ def _build_table(
     if period.stage is Stage.SCORING or not (sees_points or period.stage.is_open):
         raise NotForYou
     day = named_on or find_table_day(turn.session, period, turn.today)
-    state = score_table(turn.session, period, reader, turn.now, day, changed)
+    state = load_score_table(turn.session, period, reader, turn.now, day, changed)
     if period.stage.is_open and not changed:
         state = replace(
             state,
@@ -103,7 +103,7 @@ def _build_table(
         return replace(state, rows=tuple(rows))
     if not period.stage.is_fixed or period.code is not PeriodCode.YEAR_END:
         return state
-    voted = voted or voted_honours(turn.session, period.cluster_id, period.year)
+    voted = voted or load_voted_honours(turn.session, period.cluster_id, period.year)
     return apply_run_offs(turn.session, _apply_votes(state, voted))
 
 
@@ -113,14 +113,14 @@ def read_table(turn: Turn, period: Period) -> ScoreTable:
 
 
 def find_agreed_table(
-    turn: Turn, cluster_id: int, year: int, code: PeriodCode, voted: Voted | None = None
+    turn: Turn, cluster_id: int, year: int, code: PeriodCode, voted: VotedHonours | None = None
 ) -> ScoreTable | None:
     """Return the table for papers that quote it, with the honours `voted`; None until agreed."""
     period = find_period(turn.session, cluster_id, year, code)
     if period is None or not period.stage.is_fixed:
         return None
     # A paper states what was proposed, never what the ranks would only suggest.
-    voted = voted or replace(voted_honours(turn.session, cluster_id, year), complete=True)
+    voted = voted or replace(load_voted_honours(turn.session, cluster_id, year), complete=True)
     # Units bear today's names, as in the paper around the table.
     table = _build_table(turn, period, voted=voted, named_on=turn.today)
     if period.version == 1:
@@ -128,7 +128,7 @@ def find_agreed_table(
     return replace(table, corrections=list_corrections(turn.session, period.id))
 
 
-def _apply_votes(state: ScoreTable, voted: Voted) -> ScoreTable:
+def _apply_votes(state: ScoreTable, voted: VotedHonours) -> ScoreTable:
     """Let the votes, not the ranks, say who is proposed for each honour that was voted on."""
     honours = merge_honours(state.table.honours, voted.honours)
     if honours != state.table.honours:
@@ -159,7 +159,7 @@ def _apply_votes(state: ScoreTable, voted: Voted) -> ScoreTable:
 @on.show("ranking.show")
 def show_table(turn: Turn, period_id: int, page: PageNumber = 0) -> Screen:
     """Show a period's score table, with the reader's next steps."""
-    period = access.period_for(turn.session, turn.me, period_id)
+    period = access.load_period(turn.session, turn.me, period_id)
     state = read_table(turn, period)
     t = turn.t
     is_head = leads_period(turn, period)
@@ -196,7 +196,7 @@ def _offer_due_vote(turn: Turn, period: Period, state: ScoreTable) -> Button | N
 
 def _warn_of_own_request(turn: Turn, period: Period) -> tuple[Entry, ...]:
     """Say for whom the reader's request to change the table waits, as long as it does."""
-    request = waiting_reopening(turn.session, period.id)
+    request = find_waiting_reopening(turn.session, period.id)
     t = turn.t
     if request is None or not request.sheet_id or request.by != turn.me.person_id:
         return ()
@@ -218,7 +218,7 @@ def _find_own_row(turn: Turn, state: ScoreTable) -> TableRow | None:
 @on.show("ranking.own")
 def show_own_result(turn: Turn, period_id: int) -> Screen:
     """Show the result of the reader's unit; the whole table to a reader without one."""
-    state = read_table(turn, access.period_for(turn.session, turn.me, period_id))
+    state = read_table(turn, access.load_period(turn.session, turn.me, period_id))
     row = _find_own_row(turn, state)
     return _render_unit(turn, state, row, 0) if row else show_table(turn, period_id)
 
@@ -236,7 +236,7 @@ def _is_early(turn: Turn, period: Period) -> bool:
 
 def _load_unit(turn: Turn, sheet_id: int) -> tuple[ScoreTable, TableRow, Reader]:
     """Return the table of a sheet's period, that sheet's row, and the reader's rights."""
-    opened = access.any_sheet(turn.session, turn.me, sheet_id, turn.today)
+    opened = access.load_any_sheet(turn.session, turn.me, sheet_id, turn.today)
     reader = build_reader(turn.session, turn.me, opened.period, turn.today)
     state = read_table(turn, opened.period)
     row = next(row for row in state.rows if row.sheet_id == opened.sheet.id)
@@ -277,7 +277,7 @@ def _list_unit_actions(turn: Turn, state: ScoreTable, row: TableRow) -> Rows:
     actions = []
     if not state.stage.is_fixed:
         actions.append(button(turn.t("⛔ Eligibility"), "agreeing.grounds", row.sheet_id))
-    if may(turn.me, cluster_id, Right.RESPELL):
+    if holds_right(turn.me, cluster_id, Right.RESPELL):
         actions.append(offer_unit_correction(cluster_id, row.unit_id, turn.t))
     return split_into_rows(actions, 1)
 
@@ -328,7 +328,7 @@ def list_other_items(turn: Turn, sheet_id: int, page: PageNumber = 0) -> Screen:
 
 def get_numbered_item(state: ScoreTable, row: TableRow, number: int) -> Item:
     """Return a unit's item, counted from 1. Raises UnknownButton."""
-    items = state.table_for(row).items
+    items = state.get_table(row).items
     if not 0 < number <= len(items):
         raise UnknownButton
     return items[number - 1]
@@ -341,7 +341,7 @@ def show_item(turn: Turn, sheet_id: int, number: int) -> Screen:
     item = get_numbered_item(state, row, number)
     actions = _list_item_actions(turn, state, sheet_id, number, reader)
     declared = _format_answer(turn, sheet_id, item, reader)
-    waiting = waiting_objections(turn.session, sheet_id, item.code) if actions else 0
+    waiting = count_waiting_objections(turn.session, sheet_id, item.code) if actions else 0
     return unit_result_view.render_item(
         state, row, item, number, declared, waiting, actions, turn.t
     )
@@ -349,10 +349,12 @@ def show_item(turn: Turn, sheet_id: int, number: int) -> Screen:
 
 def _format_answer(turn: Turn, sheet_id: int, item: Item, reader: Reader) -> Markup:
     """Format the unit's own answer; empty if the reader may not see it."""
-    opened = access.any_sheet(turn.session, turn.me, sheet_id, turn.today)
+    opened = access.load_any_sheet(turn.session, turn.me, sheet_id, turn.today)
     if not reader.sees(opened.sheet, Layer.SELF):
         return Markup("")
-    return format_stated_answer(sheet_view(turn.session, opened, turn.now).items[item.code], turn.t)
+    return format_stated_answer(
+        load_sheet_details(turn.session, opened, turn.now).items[item.code], turn.t
+    )
 
 
 def _list_item_actions(
@@ -360,7 +362,7 @@ def _list_item_actions(
 ) -> Rows:
     """Offer what the reader may do: object, record points, try points, see evidence and history."""
     t = turn.t
-    opened = access.any_sheet(turn.session, turn.me, sheet_id, turn.today)
+    opened = access.load_any_sheet(turn.session, turn.me, sheet_id, turn.today)
     rows: list[tuple[Button, ...]] = []
     if _may_object(turn, state):
         rows.append(
@@ -385,7 +387,7 @@ def show_history(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Show every change of an item's numbers, in the layers that the reader may see."""
     state, row, reader = _load_unit(turn, sheet_id)
     item = get_numbered_item(state, row, number)
-    opened = access.any_sheet(turn.session, turn.me, sheet_id, turn.today)
+    opened = access.load_any_sheet(turn.session, turn.me, sheet_id, turn.today)
     layers = frozenset(layer for layer in Layer if reader.sees(opened.sheet, layer))
     if opened.entry:  # the unit's own changes are those of a draft that it never handed in
         layers -= {Layer.SELF}
@@ -406,7 +408,7 @@ def _name_file(turn: Turn, state: ScoreTable, suffix: str, page_mark: str = "") 
 @on.show("ranking.picture", needs="file")
 def export_pictures(turn: Turn, period_id: int) -> Screen:
     """Send the table as a picture for phones; a long one as several."""
-    state = read_table(turn, access.period_for(turn.session, turn.me, period_id))
+    state = read_table(turn, access.load_period(turn.session, turn.me, period_id))
     files = [
         File(
             _name_file(turn, state, "png", f"-{page + 1}"),
@@ -421,7 +423,7 @@ def export_pictures(turn: Turn, period_id: int) -> Screen:
 @on.show("ranking.pdf", needs="file")
 def export_pdf(turn: Turn, period_id: int) -> Screen:
     """Send the table for printing: a summary, and an annex for each part."""
-    period = access.period_for(turn.session, turn.me, period_id)
+    period = access.load_period(turn.session, turn.me, period_id)
     state = read_table(turn, period)
     day = find_table_day(turn.session, period, turn.today)
     head = load_letterhead(turn.session, period.cluster_id, day, year=period.year)
@@ -438,7 +440,7 @@ def make_table_file(turn: Turn, state: ScoreTable, head: Letterhead) -> File:
 @on.show("ranking.excel", needs="file")
 def export_workbook(turn: Turn, period_id: int) -> Screen:
     """Send the table as an Excel workbook with its formulas."""
-    state = read_table(turn, access.period_for(turn.session, turn.me, period_id))
+    state = read_table(turn, access.load_period(turn.session, turn.me, period_id))
     make = partial(build_score_workbook, state, turn.t, turn.now)
     return show_table(turn, period_id).with_files(File(_name_file(turn, state, "xlsx"), make=make))
 
@@ -466,7 +468,7 @@ def show_what_if(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Show what the typed points would change in the table; nothing is saved."""
     state, row, item = _load_trial_item(turn, sheet_id, number)
     points = parse_given_points(item, turn.text)
-    opened = access.any_sheet(turn.session, turn.me, sheet_id, turn.today)
+    opened = access.load_any_sheet(turn.session, turn.me, sheet_id, turn.today)
     trial = _build_table(turn, opened.period, {(sheet_id, item.code): points})
     premise = turn.t(
         "%(unit)s has %(points)s points for %(code)s",

@@ -15,18 +15,18 @@ from handlers.scoring.score_table.stage_changes import list_review_deadlines, lo
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.unsaved_input import describe_kept_text
-from models.people.access import Right, may
+from models.people.access import Right, holds_right
 from models.people.tables import Person
 from models.scoring import access
 from models.scoring.actions import stage_changes
 from models.scoring.queries.score_table.reopening import (
+    find_waiting_reopening,
     may_confirm,
     require_say_in_request,
-    waiting_reopening,
 )
 from models.scoring.rules.stages import TableApproval
 from models.scoring.tables import Period, PeriodCode
-from models.shared.text import checked_reason
+from models.shared.text import require_reason
 from models.voting.queries.score_table_votes import find_approval
 from models.year.queries.half_years import find_dossier_sent_day
 
@@ -34,7 +34,7 @@ from models.year.queries.half_years import find_dossier_sent_day
 @on.show("agreeing.reopen")
 def ask_reason(turn: Turn, period_id: int) -> Screen:
     """Ask the head why the table is to be reopened."""
-    period = access.period_to_finish(turn.session, turn.me, period_id)
+    period = access.load_period_to_finish(turn.session, turn.me, period_id)
     screen = view.ask_reopening_reason(load_period_state(turn, period), turn.t)
     return _warn_of_reopening(turn, period, screen)
 
@@ -42,7 +42,7 @@ def ask_reason(turn: Turn, period_id: int) -> Screen:
 @on.text("agreeing.reason", kind=ForOthers(draft="why"))
 def read_back_reopening_reason(turn: Turn, period_id: int) -> Screen:
     """Read the typed reason back; the next button sends the request."""
-    return _preview_request(turn, period_id, checked_reason(turn.text))
+    return _preview_request(turn, period_id, require_reason(turn.text))
 
 
 @on.show("agreeing.reasoned", holds=describe_kept_text("why"))
@@ -52,7 +52,7 @@ def confirm_request(turn: Turn, period_id: int) -> Screen:
 
 
 def _preview_request(turn: Turn, period_id: int, reason: str) -> Screen:
-    period = access.period_to_finish(turn.session, turn.me, period_id)
+    period = access.load_period_to_finish(turn.session, turn.me, period_id)
     screen = view.confirm_reopening(load_period_state(turn, period), reason, turn.t)
     return _warn_of_reopening(turn, period, screen)
 
@@ -85,10 +85,10 @@ def send_request(turn: Turn, period_id: int) -> Screen:
 @on.show("agreeing.second")
 def ask_second_office(turn: Turn, period_id: int) -> Screen:
     """Show the waiting request for a decision; the score table if none waits."""
-    period = access.period_for(turn.session, turn.me, period_id)
-    if not may(turn.me, period.cluster_id, Right.SEE_BOARD, period.year):
+    period = access.load_period(turn.session, turn.me, period_id)
+    if not holds_right(turn.me, period.cluster_id, Right.SEE_BOARD, period.year):
         require_say_in_request(turn.session, turn.me, period, turn.today)
-    request = waiting_reopening(turn.session, period.id)
+    request = find_waiting_reopening(turn.session, period.id)
     if request is None:
         return show_table(turn, period_id)
     if request.sheet_id:
@@ -112,8 +112,8 @@ def reopen_table(turn: Turn, period_id: int, until: datetime) -> Screen:
 @on.show("agreeing.declining")
 def confirm_declining(turn: Turn, period_id: int) -> Screen:
     """Ask before a second office refuses the waiting request."""
-    period = access.period_for(turn.session, turn.me, period_id)
-    request = waiting_reopening(turn.session, period.id)
+    period = access.load_period(turn.session, turn.me, period_id)
+    request = find_waiting_reopening(turn.session, period.id)
     if request is None or not may_confirm(turn.session, turn.me, period, request, turn.today):
         return ask_second_office(turn, period_id)
     return view.confirm_declining(load_period_state(turn, period), request.why, turn.t)
@@ -129,8 +129,8 @@ def decline_reopening_request(turn: Turn, period_id: int) -> Screen:
 @on.letter("reopening", calls=True)
 def write_request_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Announce a request while it waits, and ask the other offices to decide it."""
-    period = access.period_for(turn.session, turn.me, int(params["period"]))
-    request = waiting_reopening(turn.session, period.id)
+    period = access.load_period(turn.session, turn.me, int(params["period"]))
+    request = find_waiting_reopening(turn.session, period.id)
     if request is None:
         return None
     decides = may_confirm(turn.session, turn.me, period, request, turn.today)
@@ -147,7 +147,7 @@ def write_request_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None
 @on.letter("reopening-declined")
 def write_declined_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell the head that the table stays as agreed, unless another request has reopened it."""
-    period = access.period_for(turn.session, turn.me, int(params["period"]))
+    period = access.load_period(turn.session, turn.me, int(params["period"]))
     if not (period.stage.is_fixed or params.get("is_change")):
         return None
     name = turn.session.get_one(Person, int(params["by"])).name

@@ -147,7 +147,7 @@ def tabulate_items(table: ScoreTable, row: TableRow, t: Translator) -> WideTable
     """Return a unit's items with the points of each layer and the reason, without any evidence."""
     columns = (t("Item"), *_name_layers(row, t), t("Points"), t("Reason"))
     rows = []
-    for item in table.table_for(row).items:
+    for item in table.get_table(row).items:
         scores = row.items[item.code]
         points = (_format_cell(scores.layers.get(layer), t) for layer in _LAYERS)
         counted = to_plain_text(format_counted(row, item, t))
@@ -184,7 +184,7 @@ def render_items(
     """
     route = "agreeing.correct" if may_correct else "ranking.item"
     purpose = [1] if for_vote else []
-    items = table.table_for(row).items
+    items = table.get_table(row).items
     entries = []
     for number, item in enumerate(items, 1):
         is_assigned = not row.items[item.code].not_assigned

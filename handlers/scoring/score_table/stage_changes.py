@@ -37,15 +37,15 @@ from models.people import access as people_access
 from models.people.access import Right, may_in_review
 from models.people.queries.consent import needs_second_office
 from models.record.queries import read_checkpoint
-from models.reminders.queries import own_duties
+from models.reminders.queries import load_own_duties
 from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions import stage_changes
 from models.scoring.actions.score_table.self_scores import publish_self_scores
-from models.scoring.queries.period import PeriodState, period_state
+from models.scoring.queries.period import PeriodState, build_period_state
 from models.scoring.queries.progress_board import load_board, owes_sheet
 from models.scoring.queries.score_table.published import find_agreed_result
-from models.scoring.queries.score_table.ranking import objections_in, score_table
+from models.scoring.queries.score_table.ranking import load_objections, load_score_table
 from models.scoring.queries.score_table.reopening import was_published_again
 from models.scoring.queries.score_table.scores import ScoreTable, TableRow
 from models.scoring.queries.score_table.self_scores import (
@@ -84,15 +84,15 @@ REVIEW_DAYS = (3, 1, 5)
 
 def load_period_state(turn: Turn, period: Period) -> PeriodState:
     """Return the present state of a period of one of the reader's clusters."""
-    me = turn.me.for_period(period.id)
+    me = turn.me.add_period_seats(period.id)
     cluster = people_access.load_own_cluster(turn.session, me, period.cluster_id)
-    return period_state(period, cluster.name, turn.now)
+    return build_period_state(period, cluster.name, turn.now)
 
 
 def load_scores(turn: Turn, period: Period) -> ScoreTable:
     """Return the period's score table with the layers that the reader may see."""
     reader = build_reader(turn.session, turn.me, period, turn.today)
-    return score_table(turn.session, period, reader, turn.now, turn.today)
+    return load_score_table(turn.session, period, reader, turn.now, turn.today)
 
 
 def load_unit_scores(turn: Turn, opened: OpenSheet) -> tuple[ScoreTable, TableRow]:
@@ -112,7 +112,7 @@ def list_review_deadlines(turn: Turn, period: Period) -> list[datetime]:
 @on.show("agreeing.close")
 def confirm_closing(turn: Turn, period_id: int, is_for_table: bool = False) -> Screen:
     """Ask before self-scoring is closed; if units still have time, offer to end it."""
-    period = access.period_to_finish(turn.session, turn.me, period_id)
+    period = access.load_period_to_finish(turn.session, turn.me, period_id)
     progress = load_board(turn.session, period, turn.me, turn.now, turn.today)
     if progress.awaited:
         limits = list_limits(turn.session, period, Timer.SHEETS, turn.now)
@@ -155,7 +155,7 @@ def close_without_appraisal(turn: Turn, period_id: int) -> Screen:
 @on.show("agreeing.next")
 def confirm_next_step(turn: Turn, period_id: int) -> Screen:
     """Ask before the table is opened, locked or published, whichever comes next."""
-    period = access.period_to_finish(turn.session, turn.me, period_id)
+    period = access.load_period_to_finish(turn.session, turn.me, period_id)
     if period.stage is Stage.APPRAISAL:
         return offer_proxy_sheet_entry(turn, period, _confirm_opening(turn, period, None))
     pending = find_pending_vote(turn, period)
@@ -166,7 +166,7 @@ def confirm_next_step(turn: Turn, period_id: int) -> Screen:
     access.require_head_or_vote(turn.me, period, is_approved=is_approved)
     state = replace(load_scores(turn, period), approval=find_approval(turn.session, period))
     if period.stage is Stage.REVIEW:
-        objections = objections_in(turn.session, period.id, turn.today)
+        objections = load_objections(turn.session, period.id, turn.today)
         waiting = sum(objection.waits for objection in objections)
         question = offer_proxy_sheet_entry(
             turn, period, view.confirm_locking(state, waiting, turn.now, turn.t)
@@ -250,14 +250,16 @@ def list_unappraised(state: ScoreTable) -> tuple[str, ...]:
 @on.text("agreeing.until", kind=ForOthers())
 def read_review_deadline(turn: Turn, period_id: int) -> Screen:
     """Read a typed end of objections; the next button opens the table."""
-    period = access.period_to_finish(turn.session, turn.me, period_id)
+    period = access.load_period_to_finish(turn.session, turn.me, period_id)
     return _confirm_opening(turn, period, parse_deadline(turn.text, turn.written))
 
 
 @on.show("agreeing.until")
 def confirm_review_deadline(turn: Turn, period_id: int, until: datetime) -> Screen:
     """Show a typed end of objections again."""
-    return _confirm_opening(turn, access.period_to_finish(turn.session, turn.me, period_id), until)
+    return _confirm_opening(
+        turn, access.load_period_to_finish(turn.session, turn.me, period_id), until
+    )
 
 
 @on.act("agreeing.opened")
@@ -271,7 +273,7 @@ def open_scores_for_objections(turn: Turn, period_id: int, until: datetime) -> S
 @on.act("agreeing.agreed")
 def lock_score_table(turn: Turn, period_id: int) -> Screen:
     """Lock the score table as agreed."""
-    period = access.period_to_finish(turn.session, turn.me, period_id, lock=True)
+    period = access.load_period_to_finish(turn.session, turn.me, period_id, lock=True)
     refuse_during_vote(turn.session, period)
     is_approved = is_table_approved(turn.session, period)
     stage_changes.lock_agreed_table(
@@ -299,14 +301,14 @@ def write_stage_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
 
     The end of self-scoring alerts only those who must appraise, or who have missed it.
     """
-    period = access.period_for(turn.session, turn.me, int(params["period"]))
+    period = access.load_period(turn.session, turn.me, int(params["period"]))
     reached_stage, render = STEPS[str(params["step"])]
     if period.stage is not reached_stage or not _is_latest_step(period, params):
         return None
     if params["step"] == "opened-table" and has_ballot_on_table(turn.session, turn.me, period):
         return None  # the ballot shows the ranking, and says until when she can object
     state = load_period_state(turn, period)
-    own = people_access.list_own_unit_ids(turn.me.for_period(period.id), period.cluster_id)
+    own = people_access.list_own_unit_ids(turn.me.add_period_seats(period.id), period.cluster_id)
     letter = render(state, turn.t)
     if params["step"] == "opened-table":
         until_count = takes_objections_until_count(turn.session, period, turn.now)
@@ -323,7 +325,7 @@ def write_stage_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
         return add_entries(letter, list_warnings(summarize_approval(approval, turn.t)))
     if reached_stage is not Stage.APPRAISAL:
         return letter
-    for duty in own_duties(turn.session, turn.me, turn.now):
+    for duty in load_own_duties(turn.session, turn.me, turn.now):
         if duty.thing == f"appraisal:{period.id}":
             return view.render_appraisal_call(state, duty, turn.t)
     announces_appraisal = "without_appraisal" not in params

@@ -29,7 +29,7 @@ from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.queries.time_limits import Timer, UnitLimit
 from models.scoring.rules.stages import Stage, TableApproval
 from models.shared.duties import Duty
-from models.shared.topic_names import board_topic, cluster_topic
+from models.shared.topic_names import make_board_topic, make_cluster_topic
 
 Obstacle = tuple[Markup, Button]
 """Why the table cannot be opened yet, and the way to change that."""
@@ -153,7 +153,7 @@ def render_obstacles(period: PeriodState, obstacles: Sequence[Obstacle], t: Tran
         make_back_row(t, "ranking.show", period_id, 0),
     )
     return compose(
-        layout, rows, route=pack("agreeing.next", period_id), topic=board_topic(period_id)
+        layout, rows, route=pack("agreeing.next", period_id), topic=make_board_topic(period_id)
     )
 
 
@@ -289,7 +289,7 @@ def render_awaited_vote(period: PeriodState, pending: PendingVote, t: Translator
         make_back_row(t, "ranking.show", period.period_id, 0),
     )
     route = pack("agreeing.next", period.period_id)
-    return compose(layout, rows, route=route, topic=cluster_topic(period.cluster_id))
+    return compose(layout, rows, route=route, topic=make_cluster_topic(period.cluster_id))
 
 
 def render_letter_with_table_link(

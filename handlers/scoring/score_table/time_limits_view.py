@@ -24,7 +24,7 @@ from handlers.screen import (
 from models.scoring.queries.period import PeriodState
 from models.scoring.queries.time_limits import Timer, UnitLimit
 from models.scoring.rules.stages import Stage
-from models.shared.topic_names import board_topic
+from models.shared.topic_names import make_board_topic
 
 NAMES_AT_MOST = 1200
 """Characters of one list of units."""
@@ -104,7 +104,7 @@ def ask_new_time_limit(
     back = make_back_row(t, "board.show", period.period_id, label=t("◀️ Not yet"))
     route = pack("timer.show", *args)
     rows = (end, back) if can_end else (back,)
-    return compose(layout, rows, route=route, topic=board_topic(period.period_id), asks=route)
+    return compose(layout, rows, route=route, topic=make_board_topic(period.period_id), asks=route)
 
 
 def confirm_new_time_limit(

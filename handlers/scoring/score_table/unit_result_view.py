@@ -64,7 +64,7 @@ def list_item_changes(state: ScoreTable, row: TableRow) -> list[ItemChange]:
         declared = scores.layers.get(Layer.SELF, ZERO)
         counted = later[-1] if scores.final is None else scores.final
         if counted != declared:
-            item = state.table_for(row).item(code)
+            item = state.get_table(row).item(code)
             changes.append(ItemChange(item, number, declared, counted, scores))
     return changes
 
@@ -93,7 +93,7 @@ def render_unit(
     period_id = state.period.period_id
     listed = select_page(changes, page, CHANGES_PER_PAGE, "ranking.unit", row.sheet_id)
     changed = [
-        _list_change(change, state.table_for(row), row, t, may_object=may_object)
+        _list_change(change, state.get_table(row), row, t, may_object=may_object)
         for change in listed.rows
     ]
     if changed:
@@ -185,7 +185,7 @@ def _list_change(
 def _name_other_items(
     state: ScoreTable, row: TableRow, changes: Sequence[ItemChange], t: Translator
 ) -> Markup:
-    count = len(state.table_for(row).standard_codes - {change.item.code for change in changes})
+    count = len(state.get_table(row).standard_codes - {change.item.code for change in changes})
     if not count or Layer.SELF not in row.layers:
         return t("Other items") if changes else t("Points by item")
     return t.n("%(count)s item unchanged", "%(count)s items unchanged", count)
@@ -234,7 +234,7 @@ def _compare_ranks(before: int | None, now: int | None, t: Translator) -> Status
 
 def _list_other_items(state: ScoreTable, row: TableRow) -> list[tuple[int, Item]]:
     changed = {change.number for change in list_item_changes(state, row)}
-    items = enumerate(state.table_for(row).items, 1)
+    items = enumerate(state.get_table(row).items, 1)
     return [(number, item) for number, item in items if number not in changed]
 
 

@@ -131,7 +131,7 @@ def sum_column(table: ScoreTable, row: TableRow, column: Column) -> Scored:
         frozenset[str](),
     )
     sums = sum_points(
-        table.table_for(row), points, not_assigned=unassigned, optional_parts=optional
+        table.get_table(row), points, not_assigned=unassigned, optional_parts=optional
     )
     return Scored(points, unassigned, sums)
 

@@ -54,14 +54,14 @@ from handlers.formatting import period_of
 from handlers.i18n import Translator
 from handlers.scoring.sheet_workbook.formulas import Formulas
 from handlers.scoring.wording.proxy_words import describe_proxy
-from models.criteria.rules.answers import NOTE_LIMIT, to_json
+from models.criteria.rules.answers import NOTE_LIMIT, serialize_answer
 from models.criteria.rules.kinds.rule import Compared
 from models.scoring.queries.sheets.sheet import (
-    SheetView,
+    SheetDetails,
     compute_automatic_values,
     has_lateness_deduction,
 )
-from models.shared.dates import to_local_time
+from models.shared.dates import convert_to_local
 from models.shared.points import ZERO
 from models.shared.years import YearKind
 
@@ -153,13 +153,13 @@ def add_validation(page: "Worksheet", block: ItemBlock, t: Translator) -> None:
 # -- book -----------------------------------------------------------------------------------------
 
 
-def name_sheet_workbook(view: SheetView, year_kind: YearKind) -> str:
+def name_sheet_workbook(view: SheetDetails, year_kind: YearKind) -> str:
     """Return the file name of the sheet's workbook."""
     period = name_period_in_file(view.status.period, year_kind)
     return build_file_name("bang-tu-cham-diem", view.status.unit_name, period, "xlsx")
 
 
-def build_sheet_workbook(view: SheetView, t: Translator, now: datetime) -> bytes:
+def build_sheet_workbook(view: SheetDetails, t: Translator, now: datetime) -> bytes:
     """Build the workbook with the answers so far. The same view and time give the same bytes."""
     content = BytesIO()
     options = {
@@ -171,7 +171,7 @@ def build_sheet_workbook(view: SheetView, t: Translator, now: datetime) -> bytes
     from xlsxwriter import Workbook  # late, to keep start-up short
 
     with Workbook(content, options) as book:
-        made_at = to_local_time(now).replace(tzinfo=None)
+        made_at = convert_to_local(now).replace(tzinfo=None)
         book.set_properties({"title": _format_title(t), "created": made_at})
         book.set_custom_property("thidua_stamp", compute_sheet_stamp(view))
         _SheetWriter(book, view, t).draw()
@@ -185,7 +185,7 @@ def _format_title(t: Translator) -> str:
 class _SheetWriter:
     """Writes one sheet into a workbook."""
 
-    def __init__(self, book: "Workbook", view: SheetView, t: Translator) -> None:
+    def __init__(self, book: "Workbook", view: SheetDetails, t: Translator) -> None:
         self.view = view
         self.t = t
         self.layout = lay_out_sheet(view)
@@ -399,7 +399,7 @@ class _SheetWriter:
                 self.marks.write_number(f"D{row}", float(item.tiers[row - first].points))
         for row, (code, state) in enumerate(self.view.items.items(), start=1):
             before = snapshot_item(state)
-            answer = "" if before.answer is None else json.dumps(to_json(before.answer))
+            answer = "" if before.answer is None else json.dumps(serialize_answer(before.answer))
             for column, text in zip(
                 BEFORE, (code, answer, before.note, before.target), strict=True
             ):
@@ -408,6 +408,6 @@ class _SheetWriter:
         self.marks.very_hidden()
 
 
-def count_automatic_violations(view: SheetView, source: str) -> int:
+def count_automatic_violations(view: SheetDetails, source: str) -> int:
     """Return how many violations the system has counted from this source, such as days late."""
     return compute_automatic_values(view.status.late_days).get(source, 0)

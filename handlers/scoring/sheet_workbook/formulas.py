@@ -33,7 +33,7 @@ from handlers.i18n import Translator
 from models.criteria.rules.points import counts_in_full
 from models.criteria.rules.table import Group, Item
 from models.scoring.queries.sheets.evidence import find_items_lacking_evidence
-from models.scoring.queries.sheets.sheet import SheetView
+from models.scoring.queries.sheets.sheet import SheetDetails
 from models.shared.points import ZERO
 
 Cached = float | str
@@ -44,7 +44,7 @@ Cached = float | str
 class Formulas:
     """Builds the formulas of one sheet, and their current values."""
 
-    view: SheetView
+    view: SheetDetails
     layout: SheetLayout
     t: Translator
 

@@ -42,7 +42,7 @@ from models.criteria.rules.answers import (
     Answer,
     says_not_assigned,
 )
-from models.scoring.queries.sheets.sheet import SheetView
+from models.scoring.queries.sheets.sheet import SheetDetails
 from models.scoring.refusals import (
     CellEmpty,
     MarkedAndAnswered,
@@ -95,7 +95,7 @@ class Filled:
     """A computed number of a changed item had more than two decimals."""
 
 
-def compare_workbook(book: OpenedWorkbook, view: SheetView) -> Filled:
+def compare_workbook(book: OpenedWorkbook, view: SheetDetails) -> Filled:
     """Return what an opened workbook would change in the sheet.
 
     Only what was changed in the file counts; what was changed in the sheet meanwhile stays.

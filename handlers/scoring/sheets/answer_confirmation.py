@@ -30,7 +30,7 @@ from models.criteria.rules.sentence_answers.answers import (
     read_worded_answer,
     split_off_remark,
 )
-from models.scoring.queries.sheets.sheet import ItemState, SheetView
+from models.scoring.queries.sheets.sheet import ItemState, SheetDetails
 from models.scoring.rules.clauses import Clause, list_unused, read_grounds
 from models.shared.leftovers import refuse_leftovers
 
@@ -91,7 +91,7 @@ def _keep_answers(state: ItemState, figures: list[str]) -> list[str]:
     ][:_CHOICES]
 
 
-def _offer_figures(turn: Turn, sheet: SheetView, state: ItemState, figures: list[str]) -> Screen:
+def _offer_figures(turn: Turn, sheet: SheetDetails, state: ItemState, figures: list[str]) -> Screen:
     answers = {figure: parse_answer(state.item, figure, state.target) for figure in figures}
     screen = render_item(turn, sheet, state.item.code)
     return answer_confirmation_view.offer_figures(screen, sheet, state, answers, turn.t)
@@ -111,7 +111,9 @@ def ask_before_saving(turn: Turn, sheet_id: int, key: str, text: str) -> Screen 
     return _propose_typed_answer(turn, sheet, state, text, text)
 
 
-def _propose_readings(turn: Turn, sheet: SheetView, state: ItemState, text: str) -> Screen | None:
+def _propose_readings(
+    turn: Turn, sheet: SheetDetails, state: ItemState, text: str
+) -> Screen | None:
     """Offer what a number may stand for; None if it is plainly the result that was asked for."""
     readings = list_readings(state.item, text, state.target, is_asked=True)
     if readings == [text] or not sheet.status.editable:
@@ -124,7 +126,7 @@ def _propose_readings(turn: Turn, sheet: SheetView, state: ItemState, text: str)
 
 
 def _propose_typed_answer(
-    turn: Turn, sheet: SheetView, state: ItemState, text: str, figures: str
+    turn: Turn, sheet: SheetDetails, state: ItemState, text: str, figures: str
 ) -> Screen:
     """Propose the figures of a text that was typed at the item, and keep a remark beside them."""
     reading = read_worded_answer(state.item, text)
@@ -160,7 +162,7 @@ def propose_answer(
 
 
 def _propose_answer(
-    turn: Turn, sheet: SheetView, state: ItemState, text: str, *, is_doubtful: bool
+    turn: Turn, sheet: SheetDetails, state: ItemState, text: str, *, is_doubtful: bool
 ) -> Screen:
     """Ask whether the answer that a text holds is to be saved."""
     answer = parse_answer(state.item, text, state.target)
@@ -186,7 +188,7 @@ def confirm_doubtful_answer(turn: Turn, sheet_id: int, number: int, text: str, s
     return answer_confirmation_view.confirm_doubtful_answer(sheet, code, text, doubt, seen, turn.t)
 
 
-def find_doubts(sheet: SheetView, pairs: Sequence[tuple[str, str]]) -> dict[str, Doubt]:
+def find_doubts(sheet: SheetDetails, pairs: Sequence[tuple[str, str]]) -> dict[str, Doubt]:
     """Return the implausible ones of these (number or code, text) answers, by item code."""
     return {
         item.code: doubt

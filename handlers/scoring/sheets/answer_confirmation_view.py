@@ -34,9 +34,9 @@ from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.partial_answers import write_answer
 from models.criteria.rules.plausibility import Doubt
 from models.criteria.rules.terms import UNCAPPED
-from models.scoring.queries.sheets.sheet import ItemState, SheetView, explain_item_points
+from models.scoring.queries.sheets.sheet import ItemState, SheetDetails, explain_item_points
 from models.scoring.tables import PeriodCode
-from models.shared.topic_names import sheet_topic
+from models.shared.topic_names import make_sheet_topic
 
 TO_EDIT = (0, 1)
 """The last arguments of a `sheet.item` button with which somebody chooses to change the answer."""
@@ -46,7 +46,7 @@ OR = "|"
 """Separates the figures in the route of a choice among several."""
 
 
-def confirm_answer(view: SheetView, code: str, t: Translator) -> Markup:
+def confirm_answer(view: SheetDetails, code: str, t: Translator) -> Markup:
     """Confirm the answer as it was read, with its points and, if they may surprise, why."""
     item = view.items[code].item
     answer = view.items[code].answer
@@ -78,7 +78,7 @@ def confirm_answer(view: SheetView, code: str, t: Translator) -> Markup:
     return Markup("✓ {}: {}").format(item.label, result)
 
 
-def offer_follow_ups(view: SheetView, code: str, t: Translator, *, by_page: bool) -> Rows:
+def offer_follow_ups(view: SheetDetails, code: str, t: Translator, *, by_page: bool) -> Rows:
     """Offer to change or prove the item just answered.
 
     A chat shows these buttons far from the confirmation, so there they name the item.
@@ -92,7 +92,7 @@ def offer_follow_ups(view: SheetView, code: str, t: Translator, *, by_page: bool
 
 def propose_answer(
     screen: Screen,
-    view: SheetView,
+    view: SheetDetails,
     state: ItemState,
     answer: Answer,
     t: Translator,
@@ -150,7 +150,7 @@ def propose_answer(
     )
 
 
-def _name_period(view: SheetView, t: Translator) -> Markup:
+def _name_period(view: SheetDetails, t: Translator) -> Markup:
     """Name the time that a sheet's results are of, as it stands inside a sentence."""
     period = view.status.period
     if period.code is PeriodCode.YEAR_END:
@@ -165,7 +165,7 @@ def make_remark_key(number: int | str) -> str:
 
 
 def describe_typed_answer(
-    view: SheetView, state: ItemState, answer: Answer, t: Translator
+    view: SheetDetails, state: ItemState, answer: Answer, t: Translator
 ) -> Markup:
     """Format an unsaved answer with the points that the item would have once it is saved."""
     saved = keep_counts(state.answer, answer)
@@ -173,7 +173,11 @@ def describe_typed_answer(
 
 
 def offer_figures(
-    screen: Screen, view: SheetView, state: ItemState, answers: Mapping[str, Answer], t: Translator
+    screen: Screen,
+    view: SheetDetails,
+    state: ItemState,
+    answers: Mapping[str, Answer],
+    t: Translator,
 ) -> Screen:
     """Ask in place of an item's `screen` which of a sentence's figures is its answer."""
     item = state.item
@@ -200,7 +204,9 @@ def offer_figures(
     return replace(_cover_item(screen, view, state, question, rows, t), route=route)
 
 
-def _lay_out_unsaved(view: SheetView, state: ItemState, question: Markup, t: Translator) -> Layout:
+def _lay_out_unsaved(
+    view: SheetDetails, state: ItemState, question: Markup, t: Translator
+) -> Layout:
     return replace(
         lay_out_item(view, state, t),
         kind="question",
@@ -212,7 +218,12 @@ def _lay_out_unsaved(view: SheetView, state: ItemState, question: Markup, t: Tra
 
 
 def _cover_item(
-    screen: Screen, view: SheetView, state: ItemState, question: Markup, rows: Rows, t: Translator
+    screen: Screen,
+    view: SheetDetails,
+    state: ItemState,
+    question: Markup,
+    rows: Rows,
+    t: Translator,
 ) -> Screen:
     layout = _lay_out_unsaved(view, state, question, t)
     rows = (*rows, offer_way_back(view, state, t))
@@ -220,7 +231,7 @@ def _cover_item(
 
 
 def confirm_doubtful_answer(
-    view: SheetView, code: str, typed: str, doubt: Doubt, expected_version: int, t: Translator
+    view: SheetDetails, code: str, typed: str, doubt: Doubt, expected_version: int, t: Translator
 ) -> Screen:
     """Ask whether an implausible answer was meant; it was typed on `expected_version`."""
     state = view.items[code]
@@ -245,7 +256,7 @@ def confirm_doubtful_answer(
             (make_secondary_button(t("Answer again"), "sheet.item", *item_args, *TO_EDIT),),
         ),
         route=pack("sheet.doubt", *item_args, expected_version),
-        topic=sheet_topic(view.status.sheet_id),
+        topic=make_sheet_topic(view.status.sheet_id),
         asks=pack("sheet.typed", *item_args, expected_version),
         takes=pack("evidence.take", *item_args, state.number, expected_version),
         kept={make_doubt_key(*item_args): typed},

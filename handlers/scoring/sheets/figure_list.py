@@ -25,11 +25,11 @@ from models.criteria.rules.items import parse_answer
 from models.criteria.rules.partial_answers import is_answer
 from models.criteria.rules.readings import list_readings
 from models.scoring.actions.sheets.sheet import lock_sheet_for_editing
-from models.scoring.queries.sheets.sheet import ItemState, SheetView
+from models.scoring.queries.sheets.sheet import ItemState, SheetDetails
 from models.shared.refusals import Refusal
 
 
-def find_listed_page(sheet: SheetView, listed: int) -> PartPage | None:
+def find_listed_page(sheet: SheetDetails, listed: int) -> PartPage | None:
     """Return the list on screen, which begins with item `listed`; with 0, the sheet's only list."""
     if listed:
         page = find_page(sheet, get_item_code(sheet, listed))
@@ -63,11 +63,13 @@ def propose_figure_list(turn: Turn, sheet_id: int, figures: Sequence[str], liste
                 figure=figure,
                 item=number,
             )
-            return render_step(turn, sheet, page).with_notice(join_lines(misfit, refusal.said(t)))
+            return render_step(turn, sheet, page).with_notice(
+                join_lines(misfit, refusal.describe(t))
+            )
     return propose_answers(sheet, ProposedAnswers(readings), t) or render_step(turn, sheet, page)
 
 
-def explain_naming_items(turn: Turn, sheet: SheetView, listed: int) -> Screen:
+def explain_naming_items(turn: Turn, sheet: SheetDetails, listed: int) -> Screen:
     """Answer figures that cannot be matched to items with an example, above the same screen."""
     if not listed:
         return show_sheet(turn, sheet.status.sheet_id).with_notice(explain_lines(sheet, turn.t))
@@ -90,7 +92,7 @@ def list_valid_readings(state: ItemState, figure: str) -> list[str]:
 
 
 def _explain_count(
-    sheet: SheetView, states: Sequence[ItemState], count: int, t: Translator
+    sheet: SheetDetails, states: Sequence[ItemState], count: int, t: Translator
 ) -> Markup:
     mismatch = t.n(
         "⚠️ Nothing was saved: you sent %(figures)s figures, and this list has %(count)s item.",

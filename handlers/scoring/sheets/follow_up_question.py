@@ -8,10 +8,10 @@ from handlers.scoring.sheets.unsaved_answers import describe_answer
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.criteria.rules.partial_answers import read_lone_amount, read_lone_count
-from models.scoring.queries.sheets.sheet import ItemState, SheetView
+from models.scoring.queries.sheets.sheet import ItemState, SheetDetails
 
 
-def _load_item(turn: Turn, sheet_id: int, number: int) -> tuple[SheetView, ItemState]:
+def _load_item(turn: Turn, sheet_id: int, number: int) -> tuple[SheetDetails, ItemState]:
     sheet = load_sheet(turn, sheet_id)
     return sheet, sheet.items[get_item_code(sheet, number)]
 

@@ -18,14 +18,14 @@ from handlers.screen import Button, Screen, button, compose
 from models.criteria.rules.answers import PERCENT, Answer
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.partial_answers import write_amount, write_with_counts
-from models.scoring.queries.sheets.sheet import ItemState, SheetView
-from models.shared.topic_names import sheet_topic
+from models.scoring.queries.sheets.sheet import ItemState, SheetDetails
+from models.shared.topic_names import make_sheet_topic
 
 QUICK_COUNTS = (1, 2, 3)
 
 
 def _lay_out_question(
-    view: SheetView, state: ItemState, body: str, question: str, t: Translator
+    view: SheetDetails, state: ItemState, body: str, question: str, t: Translator
 ) -> Layout:
     return replace(
         lay_out_item(view, state, t, body),
@@ -37,7 +37,7 @@ def _lay_out_question(
 
 
 def ask_target(
-    view: SheetView, state: ItemState, result: str, t: Translator, known: KnownTarget | None
+    view: SheetDetails, state: ItemState, result: str, t: Translator, known: KnownTarget | None
 ) -> Screen:
     """Ask against which target `result` was reached; nothing is saved before the reply."""
     item = state.item
@@ -63,13 +63,13 @@ def ask_target(
         replace(layout, placeholder=t("Type the target")),
         (*set_button_role("choice", [choices]), make_back_row(t, "sheet.item", *args)),
         route=pack("sheet.target", *args, result),
-        topic=sheet_topic(view.status.sheet_id),
+        topic=make_sheet_topic(view.status.sheet_id),
         asks=pack("sheet.typed", *args, state.version, 0, result),
         takes=pack("evidence.take", *args, 0, 0, result),
     )
 
 
-def ask_count(view: SheetView, state: ItemState, position: int, t: Translator) -> Screen:
+def ask_count(view: SheetDetails, state: ItemState, position: int, t: Translator) -> Screen:
     """Ask how often the deduction at `position`, counted from 1, applies to the stored result."""
     item = state.item
     args = (view.status.sheet_id, state.number)
@@ -92,13 +92,13 @@ def ask_count(view: SheetView, state: ItemState, position: int, t: Translator) -
             make_back_row(t, "sheet.show", view.status.sheet_id, label=t("📋 Sheet")),
         ),
         route=pack("sheet.faults", *args, position),
-        topic=sheet_topic(view.status.sheet_id),
+        topic=make_sheet_topic(view.status.sheet_id),
         asks=pack("sheet.typed", *args, state.version, position),
         takes=pack("evidence.take", *args),
     )
 
 
-def ask_which_fault(view: SheetView, state: ItemState, times: int, t: Translator) -> Screen:
+def ask_which_fault(view: SheetDetails, state: ItemState, times: int, t: Translator) -> Screen:
     """Ask which of the item's violations a typed count is for."""
     item = state.item
     args = (view.status.sheet_id, state.number)
@@ -112,7 +112,7 @@ def ask_which_fault(view: SheetView, state: ItemState, times: int, t: Translator
         _lay_out_question(view, state, "", question, t),
         (*set_button_role("choice", choices), make_back_row(t, "sheet.item", *args)),
         route=pack("sheet.which", *args, times),
-        topic=sheet_topic(view.status.sheet_id),
+        topic=make_sheet_topic(view.status.sheet_id),
         asks=pack("sheet.typed", *args, state.version),
         takes=pack("evidence.take", *args),
     )

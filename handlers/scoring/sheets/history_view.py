@@ -18,13 +18,13 @@ from handlers.screen import (
 )
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Item
-from models.scoring.queries.sheets.sheet import ItemChange, SheetView
+from models.scoring.queries.sheets.sheet import ItemChange, SheetDetails
 from models.shared import audit_verbs
-from models.shared.topic_names import sheet_topic
+from models.shared.topic_names import make_sheet_topic
 
 
 def render_history(
-    view: SheetView, code: str, changes: tuple[ItemChange, ...], t: Translator
+    view: SheetDetails, code: str, changes: tuple[ItemChange, ...], t: Translator
 ) -> Screen:
     """List who changed an item of the unit's own sheet, when, and from what to what."""
     state = view.items[code]
@@ -33,7 +33,7 @@ def render_history(
         _lay_out_history(state.item, "", changes, t),
         (make_back_row(t, "sheet.item", sheet_id, state.number),),
         route=pack("sheet.history", sheet_id, state.number),
-        topic=sheet_topic(sheet_id),
+        topic=make_sheet_topic(sheet_id),
     )
 
 

@@ -17,7 +17,7 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 from models.pledges.queries.goal_items import GoalOffer, offer_for
 from models.scoring.actions.sheets import sheet as act
-from models.scoring.queries.sheets.sheet import ItemState, SheetView, list_item_history
+from models.scoring.queries.sheets.sheet import ItemState, SheetDetails, list_item_history
 
 
 @on.show("sheet.item", about={"item"})
@@ -38,7 +38,7 @@ def show_item(
 
 def render_item(
     turn: Turn,
-    sheet: SheetView,
+    sheet: SheetDetails,
     code: str,
     answered: int = 0,
     *,
@@ -61,7 +61,7 @@ def render_item(
     return add_rule_repair(screen, turn, sheet, sheet.items[code])
 
 
-def find_goal_offer(turn: Turn, sheet: SheetView, code: str) -> GoalOffer | None:
+def find_goal_offer(turn: Turn, sheet: SheetDetails, code: str) -> GoalOffer | None:
     """Return what the year's goals or good practices can contribute to an item."""
     status = sheet.status
     state = sheet.items[code]
@@ -71,7 +71,7 @@ def find_goal_offer(turn: Turn, sheet: SheetView, code: str) -> GoalOffer | None
     return offer_for(turn.session, turn.me, key, state.item, state.target, turn.now)
 
 
-def find_known_target_of(turn: Turn, sheet: SheetView, state: ItemState) -> KnownTarget | None:
+def find_known_target_of(turn: Turn, sheet: SheetDetails, state: ItemState) -> KnownTarget | None:
     """Return the target that the unit has stated for an item before, here or elsewhere."""
     return find_known_target(sheet, state, find_goal_offer(turn, sheet, state.item.code), turn.t)
 

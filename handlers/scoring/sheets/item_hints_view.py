@@ -12,7 +12,7 @@ from handlers.scoring.wording.item_view import format_answer
 from handlers.screen import NO_WORDS, Rows, button, to_plain_text
 from models.criteria.rules.partial_answers import lacks_target
 from models.pledges.queries.goal_items import GoalOffer
-from models.scoring.queries.sheets.sheet import ItemState, SheetView
+from models.scoring.queries.sheets.sheet import ItemState, SheetDetails
 
 NOTE_LENGTH = 120
 
@@ -25,7 +25,7 @@ class KnownTarget(NamedTuple):
 
 
 def find_known_target(
-    view: SheetView, state: ItemState, goal: GoalOffer | None, t: Translator
+    view: SheetDetails, state: ItemState, goal: GoalOffer | None, t: Translator
 ) -> KnownTarget | None:
     """Return the target to fill in where the unit has to state one, if it has done so before."""
     if not lacks_target(state.item, state.target):
@@ -46,7 +46,7 @@ def describe_known_target(state: ItemState, known: KnownTarget, t: Translator) -
     return join_with_dots(t("Unit's target: %(target)s", target=value), known.source)
 
 
-def describe_midyear(view: SheetView, state: ItemState, t: Translator) -> Markup:
+def describe_midyear(view: SheetDetails, state: ItemState, t: Translator) -> Markup:
     """Give the mid-year entry for as long as anything of it is offered."""
     midyear = view.midyear.get(state.item.code)
     if midyear is None or not (state.answer is None or lacks_attachments(view, state)):
@@ -59,7 +59,7 @@ def describe_midyear(view: SheetView, state: ItemState, t: Translator) -> Markup
     )
 
 
-def lacks_attachments(view: SheetView, state: ItemState) -> bool:
+def lacks_attachments(view: SheetDetails, state: ItemState) -> bool:
     """Say whether the item had a note or evidence at mid-year, and has none now."""
     midyear = view.midyear.get(state.item.code)
     if midyear is None:
@@ -67,7 +67,7 @@ def lacks_attachments(view: SheetView, state: ItemState) -> bool:
     return bool((midyear.note and not state.note) or (midyear.pieces and not state.proof.pieces))
 
 
-def offer_midyear(view: SheetView, state: ItemState, t: Translator) -> Rows:
+def offer_midyear(view: SheetDetails, state: ItemState, t: Translator) -> Rows:
     """Offer the whole mid-year entry; once the item has an answer, only its note and evidence."""
     args = (view.status.sheet_id, state.number)
     if state.answer is None and state.item.code in view.midyear:

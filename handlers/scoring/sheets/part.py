@@ -33,11 +33,11 @@ from handlers.turn import Turn
 from handlers.unsaved_input import Work
 from models.scoring.actions.sheets import parts as act
 from models.scoring.queries.sheets.claims import identify_batch, list_claims
-from models.scoring.queries.sheets.sheet import SheetView
+from models.scoring.queries.sheets.sheet import SheetDetails
 from models.shared.refusals import UnknownButton
 
 
-def render_step(turn: Turn, sheet: SheetView, step: Step, answered: int = 0) -> Screen:
+def render_step(turn: Turn, sheet: SheetDetails, step: Step, answered: int = 0) -> Screen:
     """Render a step; `answered` is the number of the item that was answered just before."""
     if isinstance(step, PartPage):
         return view.render_part(sheet, *step, turn.t, by_zalo=turn.by_zalo, now=turn.now)
@@ -84,7 +84,7 @@ def show_part(turn: Turn, sheet_id: int, part_index: int, page: PageNumber = 0) 
     return render_step(turn, sheet, _check_place(sheet, part_index, page))
 
 
-def _check_place(sheet: SheetView, part_index: int, page: int) -> PartPage:
+def _check_place(sheet: SheetDetails, part_index: int, page: int) -> PartPage:
     table = sheet.loaded.table
     if not 0 <= part_index < len(table.parts):
         raise UnknownButton
@@ -124,7 +124,7 @@ def confirm_rest(
     return add_follow_ups(screen, ((undo,),)).with_notice(notice)
 
 
-def _confirm_batch(sheet: SheetView, parts: Sequence[str], t: Translator) -> Markup:
+def _confirm_batch(sheet: SheetDetails, parts: Sequence[str], t: Translator) -> Markup:
     """Say how many items were confirmed; `parts` has the code of each one's part."""
     if has_one_part(sheet):
         return t.n("✓ %(count)s item confirmed.", "✓ %(count)s items confirmed.", len(parts))

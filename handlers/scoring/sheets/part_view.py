@@ -64,8 +64,8 @@ from models.scoring.queries.sheets.claims import (
     identify_batch,
     list_claims,
 )
-from models.scoring.queries.sheets.sheet import ItemState, SheetView
-from models.shared.topic_names import sheet_topic
+from models.scoring.queries.sheets.sheet import ItemState, SheetDetails
+from models.shared.topic_names import make_sheet_topic
 
 NAMES_IN_ZALO = 600
 """Characters that the names share in Zalo, where a longer message would lose its last rows."""
@@ -76,7 +76,7 @@ NAME_ON_BUTTON = 32
 
 
 def render_part(
-    view: SheetView,
+    view: SheetDetails,
     number: int,
     page: int,
     t: Translator,
@@ -127,13 +127,13 @@ def render_part(
         layout,
         (*rows, make_back_row(t, "sheet.show", status.sheet_id, label=back)),
         route=listed.route,
-        topic=sheet_topic(status.sheet_id),
+        topic=make_sheet_topic(status.sheet_id),
         asks=asks,
         takes=pack_file_route(view, number, None) if status.editable else "",
     )
 
 
-def _lay_out_part(view: SheetView, number: int, t: Translator, *, has_claims: bool) -> Layout:
+def _lay_out_part(view: SheetDetails, number: int, t: Translator, *, has_claims: bool) -> Layout:
     sections = view.loaded.table.sections
     return Layout(
         format_with_code(sections[number], t),
@@ -149,7 +149,7 @@ def _lay_out_part(view: SheetView, number: int, t: Translator, *, has_claims: bo
     )
 
 
-def _name_sheet(layout: Layout, view: SheetView, now: datetime | None, t: Translator) -> Layout:
+def _name_sheet(layout: Layout, view: SheetDetails, now: datetime | None, t: Translator) -> Layout:
     """Add the period, the unit and the deadline. They replace the heading of an only part."""
     status = view.status
     name = join_with_dots(period_of(status.period, t), status.unit_name)
@@ -161,7 +161,7 @@ def _name_sheet(layout: Layout, view: SheetView, now: datetime | None, t: Transl
 
 
 def _explain_ways(
-    view: SheetView, states: Sequence[ItemState], t: Translator, *, by_zalo: bool
+    view: SheetDetails, states: Sequence[ItemState], t: Translator, *, by_zalo: bool
 ) -> Markup:
     """Say how a list is filled in. Zalo, whose lists have a question, says it only at first."""
     is_needed = view.status.editable and not (by_zalo and view.status.answered)
@@ -171,7 +171,7 @@ def _explain_ways(
     )
 
 
-def _number_confirmation(view: SheetView, place: PartPage) -> int:
+def _number_confirmation(view: SheetDetails, place: PartPage) -> int:
     """Return the number that tells a list's ĐẠT HẾT from the one before; the first has none."""
     return 0 if place == PartPage(0) else number_page(view, place)
 
@@ -197,7 +197,7 @@ def _lay_out_part_in_zalo(
 
 
 def _offer_part_steps(
-    view: SheetView,
+    view: SheetDetails,
     place: PartPage,
     listed: Page[ItemState],
     claims: Sequence[Claim],
@@ -229,7 +229,7 @@ def _offer_part_steps(
     return ((replace(main, style="primary"),), *set_button_role("link", (links, undo, *elsewhere)))
 
 
-def offer_undoing_batch(view: SheetView, batch: int, t: Translator) -> Button:
+def offer_undoing_batch(view: SheetDetails, batch: int, t: Translator) -> Button:
     """Return the button that takes a confirmation back, and says so."""
     count = sum(state.batch == batch for state in view.items.values())
     label = t("Undo the %(count)s confirmed items", count=count)
@@ -249,7 +249,7 @@ def name_confirmation(claims: Sequence[Claim], t: Translator, *, is_whole: bool)
     )
 
 
-def offer_step(view: SheetView, step: Step, t: Translator) -> Button:
+def offer_step(view: SheetDetails, step: Step, t: Translator) -> Button:
     """Return a button that names the step to which it leads."""
     if step is None:
         label = t("📤 Check and submit")
@@ -269,7 +269,7 @@ def offer_step(view: SheetView, step: Step, t: Translator) -> Button:
     return Button(to_plain_text(label), pack_step(view, step))
 
 
-def _offer_adjacent_parts(view: SheetView, number: int, t: Translator) -> tuple[Button, ...]:
+def _offer_adjacent_parts(view: SheetDetails, number: int, t: Translator) -> tuple[Button, ...]:
     table = view.loaded.table
     links = [
         (to_plain_text(t("Part %(code)s", code=part.code)), pack_step(view, PartPage(index)))
@@ -279,7 +279,7 @@ def _offer_adjacent_parts(view: SheetView, number: int, t: Translator) -> tuple[
 
 
 def _ask_for_extras(
-    view: SheetView, listed: Page[ItemState], t: Translator, *, by_zalo: bool
+    view: SheetDetails, listed: Page[ItemState], t: Translator, *, by_zalo: bool
 ) -> tuple[Layout, Rows]:
     """Ask for bonuses and penalties at once; "none" is offered below the last of them."""
     table = view.loaded.table
@@ -309,7 +309,7 @@ def _ask_for_extras(
 
 
 def _list_rows(
-    view: SheetView,
+    view: SheetDetails,
     states: Sequence[ItemState],
     claims: Sequence[Claim],
     t: Translator,
@@ -354,7 +354,7 @@ def _list_rows(
 
 
 def _find_headings(
-    view: SheetView, states: Sequence[ItemState], t: Translator
+    view: SheetDetails, states: Sequence[ItemState], t: Translator
 ) -> Mapping[str, str]:
     """Name the group that begins at an item, by the item's code: a row may mean nothing alone."""
     table = view.loaded.table
@@ -381,7 +381,7 @@ def _pair_with_parents(group: Group) -> Iterator[tuple[Group, Item]]:
             yield group, child
 
 
-def _falls_short(view: SheetView, state: ItemState) -> bool:
+def _falls_short(view: SheetDetails, state: ItemState) -> bool:
     if state.item.code not in view.loaded.table.standard_codes or state.answer is None:
         return False
     return (
@@ -390,7 +390,7 @@ def _falls_short(view: SheetView, state: ItemState) -> bool:
 
 
 def _describe_row(
-    view: SheetView, state: ItemState, claim: Claim | None, t: Translator
+    view: SheetDetails, state: ItemState, claim: Claim | None, t: Translator
 ) -> tuple[str, Markup]:
     """Return the points that an item has or would claim, and the words that go with them."""
     item = state.item
@@ -418,7 +418,7 @@ def _describe_row(
     return value, join_with_dots(not is_self_evident and format_answer(item, answer, t), midyear)
 
 
-def _describe_open_item(view: SheetView, state: ItemState, t: Translator) -> Markup:
+def _describe_open_item(view: SheetDetails, state: ItemState, t: Translator) -> Markup:
     highest = t("up to %(points)s", points=format_highest_points(state.item, t))
     is_needed = state.item.code in view.loaded.table.standard_codes
     mark = t("left for later") if state.item.code in view.postponed else t("no answer")
@@ -428,7 +428,7 @@ def _describe_open_item(view: SheetView, state: ItemState, t: Translator) -> Mar
 
 
 def _recall_midyear(
-    view: SheetView, state: ItemState, t: Translator, unless: Answer | None = None
+    view: SheetDetails, state: ItemState, t: Translator, unless: Answer | None = None
 ) -> Markup:
     midyear = view.midyear.get(state.item.code)
     if midyear is None or midyear.answer == unless:

@@ -21,7 +21,7 @@ from models.criteria.rules.items import compute_item_points, parse_answer
 from models.criteria.rules.partial_answers import is_answer
 from models.criteria.rules.readings import Meaning
 from models.scoring.queries.sheets.claims import identify_batch, list_claims
-from models.scoring.queries.sheets.sheet import ItemState, SheetView, compute_automatic_values
+from models.scoring.queries.sheets.sheet import ItemState, SheetDetails, compute_automatic_values
 
 _NAMES_LENGTH = 600
 """Characters that the rows' names share, so that the list fits a message in Zalo."""
@@ -51,7 +51,7 @@ def is_proposed_list(route: str) -> bool:
     return route.startswith("sheet.again:") and unpack(route)[1][1:2] == ("1",)
 
 
-def propose_answers(view: SheetView, proposed: ProposedAnswers, t: Translator) -> Screen | None:
+def propose_answers(view: SheetDetails, proposed: ProposedAnswers, t: Translator) -> Screen | None:
     """Read the answers back with their points; None if the sheet can take none of them."""
     sheet_id = view.status.sheet_id
     answers = dict[str, list[Answer]]()
@@ -97,7 +97,7 @@ def _count_met_items(count: int, t: Translator) -> Markup:
     return t.n("%(count)s other item: full marks", "%(count)s other items: full marks", count)
 
 
-def _compute_points(view: SheetView, state: ItemState, answer: Answer) -> Decimal | None:
+def _compute_points(view: SheetDetails, state: ItemState, answer: Answer) -> Decimal | None:
     """Return an answer's points; None if they are not known yet, or wait for evidence."""
     if answer.not_assigned or (state.item.evidence_required and not state.proof.handed_in):
         return None
@@ -107,7 +107,7 @@ def _compute_points(view: SheetView, state: ItemState, answer: Answer) -> Decima
     ).points
 
 
-def _sum_up_part(view: SheetView, answers: Mapping[str, list[Answer]], t: Translator) -> str:
+def _sum_up_part(view: SheetDetails, answers: Mapping[str, list[Answer]], t: Translator) -> str:
     """Name the part with its total, if the answers are the whole of it and simply add up."""
     points = [_compute_points(view, view.items[code], x[0]) for code, x in answers.items()]
     for part in view.loaded.table.sections:
@@ -121,7 +121,7 @@ def _sum_up_part(view: SheetView, answers: Mapping[str, list[Answer]], t: Transl
 
 
 def _make_row(
-    view: SheetView, state: ItemState, name: str, readings: Sequence[Answer], t: Translator
+    view: SheetDetails, state: ItemState, name: str, readings: Sequence[Answer], t: Translator
 ) -> Entry:
     item = state.item
     answer = readings[0]

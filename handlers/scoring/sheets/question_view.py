@@ -63,9 +63,9 @@ from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.table import Item
 from models.pledges.queries.goal_items import GoalOffer
 from models.scoring.queries.sheets.claims import find_claim
-from models.scoring.queries.sheets.sheet import ItemState, SheetView, explain_item_points
+from models.scoring.queries.sheets.sheet import ItemState, SheetDetails, explain_item_points
 from models.scoring.rules.stages import Stage
-from models.shared.topic_names import sheet_topic
+from models.shared.topic_names import make_sheet_topic
 
 GUARDED = ("0", "", "1")
 """The last arguments of `sheet.typed` where a saved answer is not replaced unasked."""
@@ -76,7 +76,7 @@ PRACTICES_LIMIT = 200
 
 
 def ask_item(
-    view: SheetView,
+    view: SheetDetails,
     code: str,
     t: Translator,
     answered: int,
@@ -98,7 +98,7 @@ def ask_item(
     status = view.status
     kind = get_kind_view(state.item)
     item_args = (status.sheet_id, state.number)
-    previous = view.loaded.item_by_number(answered)
+    previous = view.loaded.find_item_by_number(answered)
     rules = join_lines(
         explain_scoring(state, t),
         status.editable and (by_page or is_edit) and explain_stating_points(state.item, t),
@@ -174,7 +174,7 @@ def ask_item(
         fields=fields,
         fills=pack("sheet.entered", *item_args) if fields else "",
         route=pack("sheet.item", *item_args, *origin),
-        topic=sheet_topic(status.sheet_id),
+        topic=make_sheet_topic(status.sheet_id),
         asks=pack("sheet.typed", *item_args, state.version, *guard) if status.editable else "",
         takes=takes,
     )
@@ -226,7 +226,7 @@ def _pose_question(state: ItemState, t: Translator, *, by_zalo: bool) -> tuple[M
 
 
 def _offer_choices(
-    view: SheetView,
+    view: SheetDetails,
     state: ItemState,
     offers: Offers,
     goal: GoalOffer | None,
@@ -273,7 +273,7 @@ def _name_author(state: ItemState, t: Translator) -> Markup:
     )
 
 
-def describe_present_answer(view: SheetView, state: ItemState, t: Translator) -> Markup:
+def describe_present_answer(view: SheetDetails, state: ItemState, t: Translator) -> Markup:
     """Describe an item's saved answer with its calculation; nothing if it has none."""
     if state.answer is None:
         return NO_WORDS
@@ -283,7 +283,9 @@ def describe_present_answer(view: SheetView, state: ItemState, t: Translator) ->
     return saved + " " + calculation if calculation else saved
 
 
-def _offer_goal(view: SheetView, state: ItemState, goal: GoalOffer | None, t: Translator) -> Rows:
+def _offer_goal(
+    view: SheetDetails, state: ItemState, goal: GoalOffer | None, t: Translator
+) -> Rows:
     """Offer to copy the goal's result or the count of practices, or to report one first."""
     if goal is None:
         return ()
@@ -333,7 +335,9 @@ def _get_stated_number(answer: Answer | None) -> Decimal | int | None:
     return next((value for value in values if value is not None), None)
 
 
-def _offer_answer(view: SheetView, state: ItemState, offer: SuggestedAnswer, listed: int) -> Button:
+def _offer_answer(
+    view: SheetDetails, state: ItemState, offer: SuggestedAnswer, listed: int
+) -> Button:
     label = Markup("{}{}").format("● " if offer.chosen else "", offer.label)
     args = (view.status.sheet_id, state.number, offer.typed, state.version)
     if offer.stays:
@@ -343,7 +347,7 @@ def _offer_answer(view: SheetView, state: ItemState, offer: SuggestedAnswer, lis
     )
 
 
-def _offer_links(view: SheetView, state: ItemState, t: Translator) -> Rows:
+def _offer_links(view: SheetDetails, state: ItemState, t: Translator) -> Rows:
     sheet_id = view.status.sheet_id
     code = state.item.code
     count = state.proof.pieces
@@ -374,7 +378,7 @@ def _offer_links(view: SheetView, state: ItemState, t: Translator) -> Rows:
     return set_button_role("link", (rare, (*usual, onward)))
 
 
-def _offer_next(view: SheetView, state: ItemState, t: Translator) -> Button:
+def _offer_next(view: SheetDetails, state: ItemState, t: Translator) -> Button:
     """Skip to the next unanswered item; from an answered or optional one, go on in order."""
     sheet_id = view.status.sheet_id
     code = state.item.code
@@ -395,12 +399,12 @@ def _offer_next(view: SheetView, state: ItemState, t: Translator) -> Button:
     return button(t("Finished"), "sheet.check", sheet_id)
 
 
-def offer_next_unanswered(view: SheetView, code: str, label: str) -> Button:
+def offer_next_unanswered(view: SheetDetails, code: str, label: str) -> Button:
     """Return a button to the next open item or list, or towards the check if none is left."""
     return Button(to_plain_text(label), pack_step(view, find_step_after_item(view, code)))
 
 
-def offer_way_back(view: SheetView, state: ItemState, t: Translator) -> tuple[Button]:
+def offer_way_back(view: SheetDetails, state: ItemState, t: Translator) -> tuple[Button]:
     """Make the row that leads back to the item's page of its part."""
     label = "◀️ " + t("Part %(code)s", code=state.part)
     return make_back_row(

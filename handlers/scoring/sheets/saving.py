@@ -26,7 +26,7 @@ from models.criteria.rules.plausibility import is_implausible
 from models.pledges.actions import goal_items
 from models.scoring.actions.sheets import midyear
 from models.scoring.actions.sheets import sheet as act
-from models.scoring.queries.sheets.sheet import ItemState, SheetView, my_sheet
+from models.scoring.queries.sheets.sheet import ItemState, SheetDetails, load_own_sheet_details
 from models.shared.refusals import StaleCard
 
 
@@ -68,7 +68,7 @@ def save_plus_minus_count(
 ) -> Screen:
     """Save a count that a plus or minus button carries, and stay on the item."""
     saved = save_answer(turn, sheet_id, str(number), answer, expected_version)
-    sheet = my_sheet(turn.session, turn.me, sheet_id, turn.now, saved.rows)
+    sheet = load_own_sheet_details(turn.session, turn.me, sheet_id, turn.now, saved.rows)
     return render_item(turn, sheet, get_item_code(sheet, number))
 
 
@@ -136,14 +136,16 @@ def save_count(
 
 def save_answer(
     turn: Turn, sheet_id: int, key: str, text: str, expected_version: int | None
-) -> act.Saved:
+) -> act.SavedAnswer:
     """Save an answer to the item with this number or code; `expected_version` is on screen."""
     return act.record_answer(turn.session, turn.me, sheet_id, key, text, expected_version, turn.now)
 
 
-def confirm_and_advance(turn: Turn, sheet_id: int, saved: act.Saved, next_fault: int = 0) -> Screen:
+def confirm_and_advance(
+    turn: Turn, sheet_id: int, saved: act.SavedAnswer, next_fault: int = 0
+) -> Screen:
     """Confirm the answer and go on; after a correction, go back to where it was begun."""
-    sheet = my_sheet(turn.session, turn.me, sheet_id, turn.now, saved.rows)
+    sheet = load_own_sheet_details(turn.session, turn.me, sheet_id, turn.now, saved.rows)
     state = sheet.items[saved.code]
     confirmation = answer_confirmation_view.confirm_answer(sheet, saved.code, turn.t)
 
@@ -167,7 +169,7 @@ def confirm_and_advance(turn: Turn, sheet_id: int, saved: act.Saved, next_fault:
     return add_follow_ups(screen, follow_ups).with_notice(confirmation)
 
 
-def _find_step_after(sheet: SheetView, saved: act.Saved) -> Step:
+def _find_step_after(sheet: SheetDetails, saved: act.SavedAnswer) -> Step:
     """Return the next open step, or the screen from which a correction must have been opened.
 
     The latest answer is corrected from the step that followed it, an implausible one from the

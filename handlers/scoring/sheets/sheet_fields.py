@@ -10,7 +10,7 @@ from handlers.i18n import Translator
 from handlers.scoring.sheets.cells import combine_cells_into_answer, edit_cells, make_cells
 from handlers.scoring.wording.item_view import list_form_fields
 from handlers.screen import InputField, to_plain_text
-from models.scoring.queries.sheets.sheet import ItemState, SheetView
+from models.scoring.queries.sheets.sheet import ItemState, SheetDetails
 from models.shared.refusals import Refusal
 
 _FURTHER_KEY = re.compile(r"([0-9]+)\.(target|count[0-9]+)")
@@ -18,7 +18,7 @@ MAX_REASON_LENGTH = 200
 """Characters of the sentence that says why an answer was refused."""
 
 
-def list_fields(view: SheetView, t: Translator) -> tuple[InputField, ...]:
+def list_fields(view: SheetDetails, t: Translator) -> tuple[InputField, ...]:
     """Return each item's field, followed by those for its target and its further counts."""
     states = {str(state.number): state for state in view.items.values()}
     fields = []
@@ -40,7 +40,7 @@ def _list_further_fields(state: ItemState, t: Translator) -> Iterator[InputField
         yield InputField(key, f"{item.label} · {to_plain_text(title)}", hint, cell.value)
 
 
-def write_lines(view: SheetView, filled: Mapping[str, str], t: Translator) -> str:
+def write_lines(view: SheetDetails, filled: Mapping[str, str], t: Translator) -> str:
     """Return the filled fields as lines such as `3=8`, one for each item."""
     typed = {key: " ".join(text.split()) for key, text in filled.items() if text.strip()}
     further: dict[str, dict[str, str]] = {}
@@ -70,7 +70,7 @@ def mark_refused_fields(
 ) -> tuple[InputField, ...]:
     """Put each refused value back into its field, with the reason beside it."""
     errors: dict[str, dict[str, Any]] = {
-        key: {"value": text, "wrong": to_plain_text(refusal.said(t), MAX_REASON_LENGTH)}
+        key: {"value": text, "wrong": to_plain_text(refusal.describe(t), MAX_REASON_LENGTH)}
         for key, text, refusal in refused
     }
     return tuple(replace(field, **errors.get(field.key, {})) for field in fields)

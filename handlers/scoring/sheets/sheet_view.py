@@ -48,14 +48,14 @@ from models.criteria.rules.plausibility import Doubt
 from models.criteria.rules.table import Group
 from models.reports.queries.papers import SheetPaper
 from models.scoring.queries.appraisal_overview import AppraisalSummary
-from models.scoring.queries.sheets.sheet import Loss, SheetView
+from models.scoring.queries.sheets.sheet import Loss, SheetDetails
 from models.scoring.rules.totals_only import WHOLE
 from models.scoring.tables import SheetState
-from models.shared.topic_names import sheet_topic
+from models.shared.topic_names import make_sheet_topic
 
 
 def render_sheet(
-    view: SheetView,
+    view: SheetDetails,
     now: datetime,
     t: Translator,
     told: AppraisalSummary | None = None,
@@ -92,7 +92,7 @@ def render_sheet(
             make_home_row(t),
         ),
         route=pack("sheet.show", status.sheet_id),
-        topic=sheet_topic(status.sheet_id),
+        topic=make_sheet_topic(status.sheet_id),
         asks=pack("sheet.typed", status.sheet_id) if status.editable else "",
         takes=pack("workbook.take", status.sheet_id) if status.editable and takes_tables else "",
         grid=pack("grid.sheet", status.sheet_id),
@@ -101,7 +101,7 @@ def render_sheet(
 
 
 def _lay_out_overview(
-    view: SheetView, now: datetime, t: Translator, *, takes_tables: bool
+    view: SheetDetails, now: datetime, t: Translator, *, takes_tables: bool
 ) -> Layout:
     status = view.status
     return replace(
@@ -122,7 +122,7 @@ def _lay_out_overview(
     )
 
 
-def list_parts(view: SheetView, t: Translator) -> Screen:
+def list_parts(view: SheetDetails, t: Translator) -> Screen:
     """List the sheet's parts with their points; each row opens its items."""
     sheet_id = view.status.sheet_id
     layout = replace(
@@ -136,11 +136,11 @@ def list_parts(view: SheetView, t: Translator) -> Screen:
         layout,
         (make_back_row(t, back, sheet_id, label=t("◀️ Back")),),
         route=pack("sheet.parts", sheet_id),
-        topic=sheet_topic(sheet_id),
+        topic=make_sheet_topic(sheet_id),
     )
 
 
-def _list_part_entries(view: SheetView, t: Translator) -> tuple[Entry, ...]:
+def _list_part_entries(view: SheetDetails, t: Translator) -> tuple[Entry, ...]:
     return tuple(
         replace(
             make_part_entry(view, part, t),
@@ -150,7 +150,7 @@ def _list_part_entries(view: SheetView, t: Translator) -> tuple[Entry, ...]:
     )
 
 
-def make_part_entry(view: SheetView, part: Group, t: Translator) -> Entry:
+def make_part_entry(view: SheetDetails, part: Group, t: Translator) -> Entry:
     """Return a part as a row with its points, and how many of its items are answered."""
     table = view.loaded.table
     points = t.points(view.totals.by_part[part.code])
@@ -160,7 +160,7 @@ def make_part_entry(view: SheetView, part: Group, t: Translator) -> Entry:
         value = sign + points if view.totals.by_part[part.code] else points
     else:
         value = f"{points}/{format_standard_points(part, t)}"
-        items = view.in_part(part.code)
+        items = view.list_in_part(part.code)
         if part.code not in view.items:
             missing = sum(state.item.code in view.totals.missing for state in items)
             note = t("%(done)s/%(all)s items", done=len(items) - missing, all=len(items))
@@ -169,7 +169,7 @@ def make_part_entry(view: SheetView, part: Group, t: Translator) -> Entry:
     return Entry(name if part.code == WHOLE else f"{short}. {name}", value, note=note, short=short)
 
 
-def render_collapsed_part_points(view: SheetView, t: Translator) -> Details | None:
+def render_collapsed_part_points(view: SheetDetails, t: Translator) -> Details | None:
     """Fold the points of each part; None where only a total is known."""
     parts = [
         summarize_part(view, part, t) for part in view.loaded.table.parts if part.code != WHOLE
@@ -177,7 +177,7 @@ def render_collapsed_part_points(view: SheetView, t: Translator) -> Details | No
     return Details(t("By part"), join_lines(*parts)) if parts else None
 
 
-def _describe_draft(view: SheetView, t: Translator) -> Markup:
+def _describe_draft(view: SheetDetails, t: Translator) -> Markup:
     status = view.status
     return join_lines(
         status.replaces
@@ -195,9 +195,9 @@ def _describe_draft(view: SheetView, t: Translator) -> Markup:
     )
 
 
-def summarize_part(view: SheetView, part: Group, t: Translator) -> Markup:
+def summarize_part(view: SheetDetails, part: Group, t: Translator) -> Markup:
     """Summarize a part in one line: how many of its items are answered, and its points."""
-    items = view.in_part(part.code)
+    items = view.list_in_part(part.code)
     done = sum(item.complete for item in items)
     points = t.points(view.totals.by_part[part.code])
     name = part_name(part, view.loaded.table, t)
@@ -225,7 +225,7 @@ def summarize_part(view: SheetView, part: Group, t: Translator) -> Markup:
     )
 
 
-def _offer_main_steps(view: SheetView, t: Translator, *, is_uncorrected: bool) -> Rows:
+def _offer_main_steps(view: SheetDetails, t: Translator, *, is_uncorrected: bool) -> Rows:
     status = view.status
     if not status.editable:
         return ()
@@ -238,7 +238,7 @@ def _offer_main_steps(view: SheetView, t: Translator, *, is_uncorrected: bool) -
     return ((replace(offer_step(view, find_first_step(view), t), style="primary"),), (check,))
 
 
-def _offer_proxy_steps(view: SheetView, t: Translator) -> Rows:
+def _offer_proxy_steps(view: SheetDetails, t: Translator) -> Rows:
     """Offer to confirm or replace a sheet that was entered on the unit's behalf."""
     status = view.status
     proxy = view.status.proxy
@@ -260,13 +260,13 @@ def _offer_proxy_steps(view: SheetView, t: Translator) -> Rows:
     return split_into_rows(buttons, 1)
 
 
-def _offer_attaching(view: SheetView, t: Translator) -> Rows:
+def _offer_attaching(view: SheetDetails, t: Translator) -> Rows:
     if view.files or view.receipt is None or view.status.period.stage.is_fixed:
         return offer_files(view, t)
     return ((offer_signed_copy(view, t),),)
 
 
-def _offer_extension(view: SheetView, now: datetime, t: Translator) -> Rows:
+def _offer_extension(view: SheetDetails, now: datetime, t: Translator) -> Rows:
     """Offer to ask for more time, from a week before the deadline on."""
     status = view.status
     if not can_ask_for_time(view) or status.due_at - now > timedelta(weeks=1):
@@ -274,7 +274,7 @@ def _offer_extension(view: SheetView, now: datetime, t: Translator) -> Rows:
     return ((button(t("⏳ Ask for more time"), "extension.ask", status.sheet_id),),)
 
 
-def _offer_goals(view: SheetView, unreported: int, t: Translator) -> Rows:
+def _offer_goals(view: SheetDetails, unreported: int, t: Translator) -> Rows:
     if not unreported:
         return ()
     period = view.status.period
@@ -282,7 +282,9 @@ def _offer_goals(view: SheetView, unreported: int, t: Translator) -> Rows:
     return ((button(label, "goal.list", period.cluster_id, period.year, view.status.unit_id),),)
 
 
-def _offer_secondary(view: SheetView, now: datetime, missing_papers: Rows, t: Translator) -> Rows:
+def _offer_secondary(
+    view: SheetDetails, now: datetime, missing_papers: Rows, t: Translator
+) -> Rows:
     """Offer files and withdrawing; on a receipt, first the buttons for the `missing` papers."""
     sheet_id = view.status.sheet_id
     asked = {paper.to for row in missing_papers for paper in row}
@@ -307,7 +309,7 @@ def _offer_secondary(view: SheetView, now: datetime, missing_papers: Rows, t: Tr
     )
 
 
-def list_downloads(view: SheetView, t: Translator) -> Screen:
+def list_downloads(view: SheetDetails, t: Translator) -> Screen:
     """Offer the sheet in each format, and the criteria table."""
     status = view.status
     sheet_id = view.status.sheet_id
@@ -325,7 +327,7 @@ def list_downloads(view: SheetView, t: Translator) -> Screen:
         ),
         route=pack("sheet.downloads", sheet_id),
         takes=pack("workbook.take", sheet_id) if status.editable else "",
-        topic=sheet_topic(sheet_id),
+        topic=make_sheet_topic(sheet_id),
     )
 
 
@@ -333,7 +335,7 @@ LOSSES_SHOWN = 60
 
 
 def confirm_doubtful_answers(
-    view: SheetView, lost: Sequence[Loss], doubts: Mapping[str, Doubt], typed: str, t: Translator
+    view: SheetDetails, lost: Sequence[Loss], doubts: Mapping[str, Doubt], typed: str, t: Translator
 ) -> Screen:
     """Read back typed lines that are implausible or would take points from answered items."""
     sheet_id = view.status.sheet_id
@@ -366,7 +368,7 @@ def confirm_doubtful_answers(
     )
 
 
-def ask_note(view: SheetView, code: str, t: Translator) -> Screen:
+def ask_note(view: SheetDetails, code: str, t: Translator) -> Screen:
     """Ask for an item's note, and offer to remove the one it has."""
     state = view.items[code]
     sheet_id = view.status.sheet_id
@@ -387,7 +389,7 @@ def ask_note(view: SheetView, code: str, t: Translator) -> Screen:
         layout,
         ((remove,), back) if state.note else (back,),
         route=pack("sheet.note", sheet_id, state.number),
-        topic=sheet_topic(sheet_id),
+        topic=make_sheet_topic(sheet_id),
         asks=pack("sheet.noted", sheet_id, state.number),
         takes=takes,
     )

@@ -30,7 +30,7 @@ from models.criteria.refusals import AnswerNotRead, TargetNeeded
 from models.criteria.rules import partial_answers
 from models.criteria.rules.kinds import MEASURED
 from models.criteria.rules.sentence_answers.answers import is_bare_answer, write_example
-from models.scoring.access import own_sheet
+from models.scoring.access import load_own_sheet
 from models.scoring.actions.sheets import sheet as act
 from models.scoring.queries.sheets.sheet import load_sheet_table
 from models.scoring.refusals import UnknownItem
@@ -48,7 +48,7 @@ def _is_bare_answer(turn: Turn, sheet_id: int, key: str = "") -> bool:
     worded = [pair for pair in lines or [(key, turn.text)] if not _FIGURES.fullmatch(pair[1])]
     if not worded:
         return True
-    opened = own_sheet(turn.session, turn.me, sheet_id, turn.today)
+    opened = load_own_sheet(turn.session, turn.me, sheet_id, turn.today)
     table = load_sheet_table(turn.session, opened, draft=True)
     if not lines:
         item = table.find(key)

@@ -10,14 +10,14 @@ from models.criteria.rules.answers import PERCENT
 from models.criteria.rules.kinds import MEASURED
 from models.criteria.rules.partial_answers import is_answer
 from models.criteria.rules.terms import UNCAPPED
-from models.scoring.queries.sheets.sheet import ItemState, SheetView
+from models.scoring.queries.sheets.sheet import ItemState, SheetDetails
 
 _ITEMS_SHOWN = 2
 _SMALL_ITEM = 5
 
 
 def suggest_typing(
-    view: SheetView, states: Sequence[ItemState], t: Translator, *, has_buttons: bool
+    view: SheetDetails, states: Sequence[ItemState], t: Translator, *, has_buttons: bool
 ) -> Markup:
     """Say how the open ones of these items are answered; nothing if all have an answer."""
     unanswered = [state for state in states if not state.complete]
@@ -32,7 +32,7 @@ def suggest_typing(
     return t("Send your answers, such as %(example)s, or choose an item.", example=example)
 
 
-def write_example(view: SheetView, states: Sequence[ItemState], t: Translator) -> str:
+def write_example(view: SheetDetails, states: Sequence[ItemState], t: Translator) -> str:
     """Return a line such as `1=49 3=95%` that answers the first of these items that allow one."""
     values = ((state, _choose_value(state, t)) for state in states)
     pairs = [

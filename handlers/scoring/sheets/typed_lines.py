@@ -37,7 +37,7 @@ from models.criteria.rules import partial_answers
 from models.criteria.rules.answers import IN_POINTS
 from models.criteria.rules.readings import Meaning, list_readings
 from models.scoring.actions.sheets import sheet as act
-from models.scoring.queries.sheets.sheet import ItemState, SheetView
+from models.scoring.queries.sheets.sheet import ItemState, SheetDetails
 from models.scoring.refusals import AnswerIncomplete, TargetFieldEmpty, UnknownItem
 from models.shared.refusals import Refusal
 
@@ -79,7 +79,9 @@ def save_typed_lines(
     return _read_and_save(turn, sheet_id, "\n".join(lines))
 
 
-def _read_lines(turn: Turn, sheet: SheetView, lines: str, *, is_form: bool) -> dict[str, list[str]]:
+def _read_lines(
+    turn: Turn, sheet: SheetDetails, lines: str, *, is_form: bool
+) -> dict[str, list[str]]:
     """Return the readings of each line by its key. A form's choices are no typed numbers."""
     readings = {}
     for key, text in replace(turn, text=lines).parse_pairs(MAX_TYPED_LENGTH):
@@ -94,7 +96,7 @@ def _read_lines(turn: Turn, sheet: SheetView, lines: str, *, is_form: bool) -> d
 
 
 def ask_what_numbers_mean(
-    turn: Turn, sheet: SheetView, lines: str, *, is_form: bool = False
+    turn: Turn, sheet: SheetDetails, lines: str, *, is_form: bool = False
 ) -> Screen | None:
     """Ask once whether the lines' numbers are results or points; None if that changes nothing."""
     ambiguous = [
@@ -204,7 +206,7 @@ def save_lines(
         turn.t(
             "⚠️ Not saved: “%(line)s”. %(why)s",
             line=to_plain_text(f"{labels.get(key, key)}={text.removesuffix(IN_POINTS)}"),
-            why=refusal.said(turn.t),
+            why=refusal.describe(turn.t),
         )
         for key, text, refusal in refused[:ERRORS_SHOWN]
     )
@@ -221,7 +223,7 @@ def save_lines(
 
 
 def _show_step_after(
-    turn: Turn, sheet: SheetView, saved: Sequence[ItemState], *, is_whole: bool
+    turn: Turn, sheet: SheetDetails, saved: Sequence[ItemState], *, is_whole: bool
 ) -> Screen | None:
     """Show what follows the saved items; None for the overview. `is_whole`: none was refused.
 
@@ -241,7 +243,7 @@ def _show_step_after(
     return None
 
 
-def _is_plain_points(sheet: SheetView, state: ItemState) -> bool:
+def _is_plain_points(sheet: SheetDetails, state: ItemState) -> bool:
     """Say whether an item has just the points that were typed, so that it needs no receipt."""
     is_standard = state.item.code in sheet.loaded.table.standard_codes
     return is_standard and state.item.is_given and not state.unproven
@@ -266,7 +268,7 @@ def _point_to_questions(
     return reworded
 
 
-def _list_receipts(sheet: SheetView, saved: Sequence[ItemState], t: Translator) -> list[Markup]:
+def _list_receipts(sheet: SheetDetails, saved: Sequence[ItemState], t: Translator) -> list[Markup]:
     """Give the points of the saved answers; of a long list, first those that fall short."""
     states = sorted(saved, key=lambda state: state.number)
     more = len(states) - COUNTS_SHOWN

@@ -16,14 +16,14 @@ from models.criteria.refusals import CountsNeeded, TargetNeeded
 from models.criteria.rules.items import parse_answer
 from models.criteria.rules.readings import Meaning
 from models.criteria.rules.sentence_answers.answers import write_example
-from models.scoring.queries.sheets.sheet import ItemState, SheetView
+from models.scoring.queries.sheets.sheet import ItemState, SheetDetails
 from models.shared.refusals import Refusal
 
 LINES_SHOWN = 6
 
 
 def ask_meaning(
-    view: SheetView, lines: Sequence[tuple[ItemState, Sequence[str]]], t: Translator
+    view: SheetDetails, lines: Sequence[tuple[ItemState, Sequence[str]]], t: Translator
 ) -> Screen:
     """Show both readings of each line, and offer one choice for them all."""
     sheet_id = view.status.sheet_id
@@ -60,18 +60,18 @@ def ask_meaning(
     )
 
 
-def describe_reading(view: SheetView, state: ItemState, reading: str, t: Translator) -> Markup:
+def describe_reading(view: SheetDetails, state: ItemState, reading: str, t: Translator) -> Markup:
     """Give a reading with its points, or the reason why it has none."""
     try:
         answer = parse_answer(state.item, reading, state.target)
     except (TargetNeeded, CountsNeeded):
         return t("%(answer)s, which needs another figure", answer=reading)
     except Refusal as refusal:
-        return Markup("⚠️ {}").format(refusal.said(t))
+        return Markup("⚠️ {}").format(refusal.describe(t))
     return describe_typed_answer(view, state, answer, t)
 
 
-def explain_lines(view: SheetView, t: Translator) -> Markup:
+def explain_lines(view: SheetDetails, t: Translator) -> Markup:
     """Answer figures that name no item with an example that does."""
     first = next(iter(view.items.values()))
     return t(

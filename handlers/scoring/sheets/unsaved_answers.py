@@ -8,7 +8,7 @@ from handlers.scoring.sheets.loading import load_sheet
 from handlers.screen import to_plain_text
 from handlers.turn import Turn
 from handlers.unsaved_input import FILE_PART, UnsavedInput, Work
-from models.scoring.queries.sheets.sheet import SheetView
+from models.scoring.queries.sheets.sheet import SheetDetails
 
 
 def describe_answer(turn: Turn, sheet_id: int, number: int) -> UnsavedInput | None:
@@ -35,7 +35,7 @@ def describe_lines(turn: Turn, sheet_id: int) -> UnsavedInput | None:
     return unsaved and replace(unsaved, drop_parts=drop_parts)
 
 
-def _describe_items(turn: Turn, sheet: SheetView, keys: Iterable[str]) -> UnsavedInput | None:
+def _describe_items(turn: Turn, sheet: SheetDetails, keys: Iterable[str]) -> UnsavedInput | None:
     sheet_id = sheet.status.sheet_id
     states = {item.code: sheet.items[item.code] for item in map(sheet.loaded.find, keys) if item}
     if not (states and sheet.status.editable):

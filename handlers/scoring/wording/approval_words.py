@@ -11,7 +11,7 @@ def make_stage_status(stage: Stage, t: Translator, *, awaits_new_vote: bool) -> 
     """Name a period's stage. A locked table is not called agreed while it awaits a new vote."""
     if awaits_new_vote:
         return Status(t("Awaiting a new vote"), "waiting")
-    return Status(stage.said(t), "good" if stage.is_fixed else "waiting")
+    return Status(stage.describe(t), "good" if stage.is_fixed else "waiting")
 
 
 def describe_approval(approval: TableApproval, version: int, t: Translator) -> Markup:

@@ -18,9 +18,9 @@ from models.criteria.rules.items import compute_item_points
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.kinds.rule import Compared, Working
 from models.criteria.rules.table import Item
-from models.scoring.queries.sheet_deadlines import item_due
-from models.scoring.queries.sheets.sheet import ItemState, SheetView, compute_automatic_values
-from models.scoring.rules.evidence import asked_types
+from models.scoring.queries.sheet_deadlines import find_item_deadline
+from models.scoring.queries.sheets.sheet import ItemState, SheetDetails, compute_automatic_values
+from models.scoring.rules.evidence import list_asked_types
 from models.shared.points import ZERO, round_points
 
 # -- answer ---------------------------------------------------------------------------------------
@@ -201,7 +201,7 @@ CHOICE_KINDS = ("tiered", "binary")
 """The kinds of rules whose answer is chosen from a list."""
 
 
-def list_form_fields(view: SheetView, t: Translator) -> tuple[InputField, ...]:
+def list_form_fields(view: SheetDetails, t: Translator) -> tuple[InputField, ...]:
     """Return a form field for every item, with its question, stored answer and choices."""
     form_fields = []
     for state in sorted(view.items.values(), key=lambda item_state: item_state.number):
@@ -229,7 +229,7 @@ def list_form_fields(view: SheetView, t: Translator) -> tuple[InputField, ...]:
     return tuple(form_fields)
 
 
-def lay_out_item(view: SheetView, state: ItemState, t: Translator, *body: object) -> Layout:
+def lay_out_item(view: SheetDetails, state: ItemState, t: Translator, *body: object) -> Layout:
     """Return an item's heading for a structured screen, above the lines of `body`."""
     item = state.item
     return Layout(
@@ -246,9 +246,9 @@ def name_file_target(state: ItemState, t: Translator) -> Markup:
     return t("Evidence for %(code)s: %(name)s", code=cite_item(state.item.label, t), name=name)
 
 
-def _qualify_item(view: SheetView, state: ItemState, t: Translator) -> Markup:
+def _qualify_item(view: SheetDetails, state: ItemState, t: Translator) -> Markup:
     opened_at = view.status.period.opened_at
-    due = item_due(state.item, opened_at) if opened_at else None
+    due = find_item_deadline(state.item, opened_at) if opened_at else None
     return join_lines(
         format_who_entered_sheet(view.status.proxy, t),
         due and t("⏰ This item's own deadline: %(when)s", when=t.moment(due)),
@@ -297,9 +297,9 @@ def mark_confirmed_together(state: ItemState, t: Translator) -> Markup:
     return t("confirmed with its part") if state.batch else NO_WORDS
 
 
-def name_required_evidence(view: SheetView, state: ItemState, t: Translator) -> Markup:
+def name_required_evidence(view: SheetDetails, state: ItemState, t: Translator) -> Markup:
     """Name the documents that the criteria table requires for the item; empty if there are none."""
-    required = asked_types(view.loaded.table, state.item)
+    required = list_asked_types(view.loaded.table, state.item)
     if not required:
         return Markup("")
     kinds = [
@@ -317,7 +317,7 @@ def warn_no_evidence(state: ItemState, t: Translator) -> Markup:
     return t("This item scores no points until you add evidence.")
 
 
-def explain_late_evidence(view: SheetView, code: str, t: Translator) -> Markup:
+def explain_late_evidence(view: SheetDetails, code: str, t: Translator) -> Markup:
     """Say that the item still accepts evidence although the sheet is closed; otherwise empty."""
     if view.status.editable or not view.takes_evidence(code):
         return NO_WORDS

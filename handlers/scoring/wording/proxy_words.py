@@ -5,7 +5,7 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.screen import NO_WORDS, Rows, button, join_lines
 from models.criteria.rules.table import CriteriaTable
-from models.scoring.queries.sheets.sheet import SheetView
+from models.scoring.queries.sheets.sheet import SheetDetails
 from models.scoring.rules.proxy import Proxy
 from models.scoring.rules.totals_only import list_partial_totals
 
@@ -53,7 +53,7 @@ def describe_proxy(
     return text + " " + t("Totals were entered in place of items.")
 
 
-def describe_entry_on_behalf(view: SheetView, t: Translator) -> Markup:
+def describe_entry_on_behalf(view: SheetDetails, t: Translator) -> Markup:
     """Say that the sheet was entered on its unit's behalf, and how its evidence is checked."""
     if view.status.proxy is None:
         return NO_WORDS
@@ -67,7 +67,7 @@ def describe_entry_on_behalf(view: SheetView, t: Translator) -> Markup:
     )
 
 
-def offer_files(view: SheetView, t: Translator) -> Rows:
+def offer_files(view: SheetDetails, t: Translator) -> Rows:
     """Offer a reader of the sheet its original or signed copy, if one is attached."""
     if not view.files:
         return ()

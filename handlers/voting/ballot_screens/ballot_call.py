@@ -54,7 +54,7 @@ def _render_answered_call(turn: Turn, state: BallotState) -> Screen:
     subject = view.describe_subject(state, state.mine[0].unit_id, t)
     layout = replace(view.describe_motion(state, t), body=subject)
     card = turn.session.get(Card, turn.chat_id)
-    shows_ballot = card is not None and card.topic == view.make_ballot_topic(state)
+    shows_ballot = card is not None and card.topic == view.get_ballot_topic(state)
     if shows_ballot and all(line.has_own_vote for line in state.mine):
         return compose(layout, ((button(t("See your vote"), "ballot.show", state.motion_id),),))
 

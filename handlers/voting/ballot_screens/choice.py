@@ -24,7 +24,7 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.ballot_screens import choice_view as view
 from handlers.voting.ballot_screens.vote_list_and_receipt_view import (
-    make_ballot_topic,
+    get_ballot_topic,
     render_public_ballot,
 )
 from models.voting.ballot_sealing import KeyLost, StoreAway
@@ -34,7 +34,7 @@ from models.voting.queries.ballot import (
     Vote,
     list_ballots_beside,
     list_joint_votes,
-    votes_to_cast,
+    list_votes_to_cast,
 )
 from models.voting.refusals import BallotUnavailable, StaleBallot
 from models.voting.rules.motion import Method, is_single_choice
@@ -82,7 +82,7 @@ class BallotPaper:
         if not state.is_secret_honour:
             return [(state, self.line)]
         states = list_ballots_beside(turn.session, turn.me, state.motion_id, turn.now)
-        return list_joint_votes(votes_to_cast(states, turn.now), state, self.line)
+        return list_joint_votes(list_votes_to_cast(states, turn.now), state, self.line)
 
     @property
     def _seal(self) -> str:
@@ -192,7 +192,7 @@ class BallotPaper:
             public = render_public_ballot(state, self.line, turn.t)
             screen = replace(public, secret_version=(self._seal, screen))
         asks = pack("ballot.said", *args) if state.method is Method.COMMENT else ""
-        topic = make_ballot_topic(state)
+        topic = get_ballot_topic(state)
         kept = self._encode_uncast(uncast, chosen)
         return replace(screen, route=pack(name, *args), asks=asks, topic=topic, kept=kept)
 

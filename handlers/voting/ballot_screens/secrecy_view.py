@@ -9,8 +9,8 @@ from handlers.screen import (
     compose,
 )
 from handlers.voting.ballot_screens.vote_list_and_receipt_view import (
+    get_ballot_topic,
     list_secondary_ballot_buttons,
-    make_ballot_topic,
 )
 from models.voting.queries.ballot import BallotState
 
@@ -31,7 +31,7 @@ def explain_secrecy(
         Layout(t("Secret ballot"), body=promise, entries=entries),
         ((back,), *list_secondary_ballot_buttons(state, t)),
         route=pack("ballot.about", state.motion_id, unit_id),
-        topic=make_ballot_topic(state),
+        topic=get_ballot_topic(state),
     )
 
 

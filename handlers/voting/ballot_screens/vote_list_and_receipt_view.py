@@ -37,7 +37,7 @@ from handlers.voting.wording.motion_words import (
 from handlers.voting.wording.round_words import describe_last_round
 from handlers.voting.wording.score_words import describe_ranking, describe_voted_points
 from models.scoring.tables import Sheet
-from models.shared.topic_names import ballot_topic
+from models.shared.topic_names import make_ballot_topic
 from models.voting.queries.ballot import BallotState, RollLine, Vote, list_joint_votes
 from models.voting.rules.motion import ABSTAIN, NO, YES, BallotReceipt, Method, VotingForm
 from models.voting.tables import MotionState
@@ -50,9 +50,9 @@ NAMES_LENGTH = 2400
 _CITED_LENGTH = 120
 
 
-def make_ballot_topic(state: BallotState) -> str:
+def get_ballot_topic(state: BallotState) -> str:
     """Return the topic that is invalidated when the vote is opened, extended or ended."""
-    return ballot_topic(state.motion_id)
+    return make_ballot_topic(state.motion_id)
 
 
 def describe_motion(state: BallotState, t: Translator) -> Layout:
@@ -208,7 +208,7 @@ def _compose_motion(
 ) -> Screen:
     route = pack("ballot.show", state.motion_id, *((line.unit_id,) if line else ()))
     rows += list_secondary_ballot_buttons(state, t, line)
-    return compose(layout, rows, route=route, topic=make_ballot_topic(state))
+    return compose(layout, rows, route=route, topic=get_ballot_topic(state))
 
 
 def render_receipt(

@@ -56,19 +56,19 @@ from models.people.access import Right
 from models.reminders.duties.ballots import make_duty_subject
 from models.shared.duties import make_duty_key
 from models.shared.refusals import Refusal, UnknownButton
-from models.shared.text import many_lines
+from models.shared.text import clean_lines
 from models.voting.actions import casting as act
 from models.voting.queries.ballot import (
     BallotState,
     RollLine,
-    ballot_state,
     list_ballots_beside,
-    session_ballots,
-    votes_to_cast,
+    list_votes_to_cast,
+    load_ballot,
+    load_session_ballots,
 )
 from models.voting.queries.latecomers import list_latecomers
-from models.voting.queries.motion import check_casting, may_in_vote, motion_for
-from models.voting.queries.results import result_for
+from models.voting.queries.motion import check_casting, load_motion, may_in_vote
+from models.voting.queries.results import load_result
 from models.voting.queries.voters import find_opening_notes
 from models.voting.queries.waiting_work import find_waiting_work
 from models.voting.refusals import NotAnElector, PaperOnly
@@ -84,8 +84,8 @@ def list_ballots(turn: Turn, session_id: int, page: PageNumber | None = None) ->
 
     A single named vote that awaits her comes at once, unless the route names a page of the list.
     """
-    review, states = session_ballots(turn.session, turn.me, session_id, turn.now)
-    votes = votes_to_cast(states, turn.now)
+    review, states = load_session_ballots(turn.session, turn.me, session_id, turn.now)
+    votes = list_votes_to_cast(states, turn.now)
     running = [state for state in states if state.takes(turn.now)]
     # A secret ballot keeps its own button, at which a new browser is asked for the PIN.
     goes_to_vote = page is None and any(not (state.secret or line.voted) for state, line in votes)
@@ -130,7 +130,7 @@ def send_document(turn: Turn, motion_id: int, unit_id: int | None = None) -> Scr
 
 
 def _load_ballot(turn: Turn, motion_id: int) -> BallotState:
-    return ballot_state(turn.session, turn.me, motion_id, turn.now)
+    return load_ballot(turn.session, turn.me, motion_id, turn.now)
 
 
 def _describe_result(turn: Turn, state: BallotState) -> Markup:
@@ -141,13 +141,13 @@ def _describe_result(turn: Turn, state: BallotState) -> Markup:
     is_beside_letter = state.mine and not (turn.user_id or turn.by_page or turn.by_zalo)
     if state.state is MotionState.OPEN or is_beside_letter:
         return Markup()
-    return state_result(result_for(turn.session, turn.me, state.motion_id), turn.t)
+    return state_result(load_result(turn.session, turn.me, state.motion_id), turn.t)
 
 
 def _explain_no_vote(turn: Turn, state: BallotState) -> list[Markup]:
     """Say why the reader has no vote to cast on this motion, in a sentence for each unit."""
     if state.form is VotingForm.PAPER:
-        return [PaperOnly().said(turn.t)]
+        return [PaperOnly().describe(turn.t)]
 
     seats = [seat for seat in turn.me.seats if seat.cluster_id == state.cluster_id]
     if not any(seat.unit_id for seat in seats):
@@ -157,11 +157,11 @@ def _explain_no_vote(turn: Turn, state: BallotState) -> list[Markup]:
         if latecomer.person_id == turn.me.person_id and latecomer.motion_id == state.motion_id:
             return [advise_latecomer(latecomer, turn.t)]
     if not state.lines:
-        return [NotAnElector().said(turn.t)]
+        return [NotAnElector().describe(turn.t)]
 
     refusals = [_find_refusal(turn, state, line.unit_id) for line in state.lines]
     hands = [_describe_hand(turn, state, line) for line in state.lines if line.by_hand]
-    return [*hands, *(refusal.said(turn.t) for refusal in refusals if refusal)]
+    return [*hands, *(refusal.describe(turn.t) for refusal in refusals if refusal)]
 
 
 def _find_refusal(turn: Turn, state: BallotState, unit_id: int) -> Refusal | None:
@@ -205,7 +205,7 @@ def _render_receipt(
     button is recognised.
     """
     state = _get_ballot(states, motion_id)
-    votes = votes_to_cast(states, turn.now)
+    votes = list_votes_to_cast(states, turn.now)
     line = state.line(unit_id)
     reason = load_reason(turn, motion_id, unit_id)
     remark = reason.text and say_reason_is_unsent(turn.t)
@@ -297,9 +297,9 @@ def cast_tapped_choice(turn: Turn, motion_id: int, unit_id: int, token: str) -> 
 
     states = _cast_marks(turn, states, unit_id, {motion_id: _to_marks(choice)})
 
-    motion = motion_for(turn.session, turn.me, motion_id)
+    motion = load_motion(turn.session, turn.me, motion_id)
     is_head = may_in_vote(turn.session, turn.me, motion, Right.RUN)
-    if is_head and len(votes_to_cast(states, turn.now)) == 1:
+    if is_head and len(list_votes_to_cast(states, turn.now)) == 1:
         return _show_turnout(turn, state, _get_ballot(states, motion_id).line(unit_id))
     # A reason that the screen holds was given for the vote that this one replaces.
     receipt = _render_receipt(replace(turn, kept={}), states, motion_id, unit_id)
@@ -336,7 +336,7 @@ def _cast_marks(
         fingerprint = act.cast_vote(
             turn.session, turn.me, motion_id, unit_id, marks, turn.now, turn.rng, informed=True
         )
-        ballots[motion_id] = ballots[motion_id].once_cast(unit_id, fingerprint, marks)
+        ballots[motion_id] = ballots[motion_id].mark_cast(unit_id, fingerprint, marks)
     return tuple(ballots.values())
 
 
@@ -390,7 +390,7 @@ def rank_option(turn: Turn, motion_id: int, unit_id: int, token: str) -> Screen:
 def read_back_typed_opinion(turn: Turn, motion_id: int, unit_id: int) -> Screen:
     """Read the typed opinion back; nothing is cast yet."""
     paper = _load_paper(turn, motion_id, unit_id, Method.COMMENT)
-    return _read_back(paper, Uncast(said=many_lines(turn.text)))
+    return _read_back(paper, Uncast(said=clean_lines(turn.text)))
 
 
 @on.show("ballot.sure")
@@ -436,7 +436,7 @@ def cast_vote(turn: Turn, motion_id: int, unit_id: int, token: str) -> Screen:
 
 def _load_opening(turn: Turn, params: Mapping[str, Any]) -> tuple[str, list[BallotState]]:
     """Return the session's title, and the motions that were opened together."""
-    review, states = session_ballots(turn.session, turn.me, params["agenda"], turn.now)
+    review, states = load_session_ballots(turn.session, turn.me, params["agenda"], turn.now)
     return review.title, [state for state in states if state.opening == params["opening"]]
 
 
@@ -444,7 +444,7 @@ def _load_opening(turn: Turn, params: Mapping[str, Any]) -> tuple[str, list[Ball
 def write_opening_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Announce opened votes, unless they are over or the reader has cast them all."""
     title, states = _load_opening(turn, params)
-    if all(line.voted for _, line in votes_to_cast(states, turn.now)):
+    if all(line.voted for _, line in list_votes_to_cast(states, turn.now)):
         return None
     letter = _render_letter(turn, title, states, params)
     return replace(letter, silent="notify_within" in params)
@@ -453,8 +453,8 @@ def write_opening_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None
 def _render_letter(
     turn: Turn, title: str, states: Sequence[BallotState], params: Mapping[str, Any]
 ) -> Screen:
-    states = [state for state in states if votes_to_cast([state], turn.now)]
-    votes = votes_to_cast(states, turn.now)
+    states = [state for state in states if list_votes_to_cast([state], turn.now)]
+    votes = list_votes_to_cast(states, turn.now)
     session_id = params["agenda"]
     subject = make_duty_subject(session_id, params["opening"])
     tells = {
@@ -479,7 +479,7 @@ def update_opening_letter(
 ) -> Screen:
     """Rewrite the sent announcement with the present state of the reader's votes."""
     title, states = _load_opening(turn, params)
-    if votes_to_cast(states, turn.now):
+    if list_votes_to_cast(states, turn.now):
         return _render_letter(turn, title, states, params)
     if len(states) == 1:
         return render_ended_call(states[0], turn.t)

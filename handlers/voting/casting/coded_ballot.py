@@ -14,7 +14,7 @@ from handlers.voting.ballot_screens.vote_list_and_receipt_view import (
     format_ballot_choice,
 )
 from handlers.voting.casting.dissent import UnsentReason, list_dissent_offers, say_reason_is_unsent
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.people.refusals import NoSuchChoice
 from models.shared.vocabulary import is_acknowledgement
 from models.voting.actions.casting import cast_vote, flag_doubted_vote
@@ -48,7 +48,7 @@ class CodedBallot:
     def load_unit_names(self) -> tuple[str, str]:
         """Load the name and the short name of the voter's unit."""
         unit_id = self.line.unit_id
-        return unit_names(self.turn.session, [unit_id], self.turn.today)[unit_id]
+        return map_unit_names(self.turn.session, [unit_id], self.turn.today)[unit_id]
 
     def read_numbers(self, numbers: Sequence[int]) -> list[str]:
         """Return the choices that have these numbers. Raises NoSuchChoice."""

@@ -9,7 +9,7 @@ from handlers.screen import Screen, button, compose, to_plain_text
 from handlers.turn import Turn
 from models.shared.refusals import UnknownButton
 from models.voting.queries.criteria_changes import find_voted_changes
-from models.voting.queries.motion import motion_for
+from models.voting.queries.motion import load_motion
 
 _CHANGES_SHOWN = 5
 _LONGEST_LINE = 600
@@ -20,7 +20,7 @@ _LONGEST_LINE = 600
 def show_criteria_changes(turn: Turn, motion_id: int, page: int = 0) -> Screen:
     """List a page of all changes that a vote is about, and lead to the whole table."""
     t = turn.t
-    motion = motion_for(turn.session, turn.me, motion_id)
+    motion = load_motion(turn.session, turn.me, motion_id)
     changes = find_voted_changes(turn.session, motion.subject)
     if changes is None:
         raise UnknownButton

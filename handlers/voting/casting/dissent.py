@@ -12,12 +12,12 @@ from handlers.formatting import office_name
 from handlers.i18n import Translator
 from handlers.screen import Rows, Screen, button
 from handlers.turn import Turn
-from models.people.access import Right, may, seat_in
+from models.people.access import Right, holds_right, seat_in
 from models.people.tables import Office
 from models.scoring.tables import Period
 from models.voting.queries.ballot import BallotState, RollLine
 from models.voting.queries.conferences.scoring_session import may_object
-from models.voting.queries.motion import motion_for
+from models.voting.queries.motion import load_motion
 from models.voting.queries.score_table_votes import find_voted_period
 from models.voting.rules.motion import NO, Method
 
@@ -55,7 +55,7 @@ def say_reason_is_unsent(t: Translator) -> Markup:
 def list_dissent_offers(turn: Turn, state: BallotState, line: RollLine, reason: str) -> Rows:
     """Offer the objection after a no to the score table, and sending the reason to the head."""
     is_no = state.method is Method.APPROVE and line.marks == (NO,)
-    if state.secret or not (is_no or reason) or may(turn.me, state.cluster_id, Right.RUN):
+    if state.secret or not (is_no or reason) or holds_right(turn.me, state.cluster_id, Right.RUN):
         return ()
 
     t = turn.t
@@ -76,5 +76,5 @@ def name_sending_reason(turn: Turn, state: BallotState) -> Markup:
 
 def find_period_to_object_to(turn: Turn, state: BallotState) -> Period | None:
     """Return the period whose table is voted on, if the reader can still object to its points."""
-    period = find_voted_period(turn.session, motion_for(turn.session, turn.me, state.motion_id))
+    period = find_voted_period(turn.session, load_motion(turn.session, turn.me, state.motion_id))
     return period if period and may_object(turn.session, turn.me, period, turn.now) else None

@@ -19,9 +19,9 @@ from handlers.voting.wording.hands_words import map_answers_to_labels
 from handlers.voting.wording.motion_words import format_title, join_unit_names
 from handlers.voting.wording.unit_numbers import decode_numbers, encode_numbers, number_voting_units
 from models.shared.refusals import UnknownButton
-from models.shared.topic_names import turnout_topic
+from models.shared.topic_names import make_turnout_topic
 from models.voting.actions.show_of_hands import enter_hand
-from models.voting.queries.open_votes import OnRoll, VoteProgress, opened_together
+from models.voting.queries.open_votes import OnRoll, VoteProgress, load_opening_progress
 from models.voting.queries.show_of_hands import ShowOfHands, load_show_of_hands
 from models.voting.rules.motion import ABSTAIN, NO, YES, Method, VotingForm
 
@@ -60,7 +60,7 @@ def complete_hands(state: ShowOfHands, named: Hands) -> dict[int, str]:
 
 def list_item_ids(turn: Turn, vote: VoteProgress) -> list[int]:
     """List the running votes that were opened with this one, as the chair's screen numbers them."""
-    votes = opened_together(turn.session, vote.session_id, vote.opening, turn.now)
+    votes = load_opening_progress(turn.session, vote.session_id, vote.opening, turn.now)
     return [item.motion_id for item in votes if item.is_open and item.form is not VotingForm.PAPER]
 
 
@@ -132,7 +132,7 @@ def read_divided_hands_back(turn: Turn, motion_id: int, in_favour: str, against:
         layout,
         tuple(filter(None, rows)),
         route=pack("hands.divided", motion_id, in_favour, against),
-        topic=turnout_topic(motion_id),
+        topic=make_turnout_topic(motion_id),
         is_dialog=True,
     )
 

@@ -30,7 +30,7 @@ from handlers.voting.wording.motion_words import (
     make_choice_button,
 )
 from handlers.voting.wording.unit_numbers import decode_numbers, number_voting_units
-from models.shared.topic_names import turnout_topic
+from models.shared.topic_names import make_turnout_topic
 from models.voting.queries.open_votes import OnRoll
 from models.voting.queries.show_of_hands import ShowOfHands
 from models.voting.rules.motion import NO, YES
@@ -177,7 +177,7 @@ def render_hands(
         (back,),
     )
     route = pack("hands.show", motion_id, answer)
-    return compose(layout, rows, route=route, asks=asks, topic=turnout_topic(motion_id))
+    return compose(layout, rows, route=route, asks=asks, topic=make_turnout_topic(motion_id))
 
 
 def read_hands_back(
@@ -205,7 +205,7 @@ def read_hands_back(
         route=pack("hands.show", *args, typed),
         asks=pack("hands.typed", *args),
         kept={"hands": typed},  # so that a remark leaves the read-back in place
-        topic=turnout_topic(progress.motion_id),
+        topic=make_turnout_topic(progress.motion_id),
     )
 
 

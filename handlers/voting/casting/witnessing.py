@@ -19,19 +19,19 @@ from handlers.voting.result_screens.write_up_news import show_write_up
 from handlers.voting.wording.hands_words import NO_OPTION, list_reservations
 from handlers.voting.wording.motion_words import format_title
 from models.people.access import Right, list_own_unit_ids
-from models.people.queries.members import member_units
+from models.people.queries.members import list_member_units
 from models.voting.actions import witnessing as act
 from models.voting.actions.corrections.denied_hands import may_deny
 from models.voting.actions.show_of_hands import TELL_AFTER
 from models.voting.queries.motion import (
     list_session_motions,
+    load_motion,
+    load_session,
     may_in_session,
-    motion_for,
-    session_for,
 )
 from models.voting.queries.open_votes import list_open_vote_progress, list_reachable_pending_voters
 from models.voting.queries.provisional_results import list_dependents
-from models.voting.queries.results import result_for
+from models.voting.queries.results import load_result
 from models.voting.queries.show_of_hands import OwnHand, list_own_hands
 from models.voting.queries.witnessing import (
     NOTICE,
@@ -47,8 +47,8 @@ from models.voting.tables import Motion, MotionState
 
 
 def _load_reader(turn: Turn, session_id: int) -> view.WitnessReader:
-    cluster_id = session_for(turn.session, turn.me, session_id).cluster_id
-    units = member_units(turn.session, cluster_id, turn.today)
+    cluster_id = load_session(turn.session, turn.me, session_id).cluster_id
+    units = list_member_units(turn.session, cluster_id, turn.today)
     names = {unit.unit_id: unit.short_name for unit in units}
     own = list_own_unit_ids(turn.me, cluster_id)
     is_written_up = find_written_up_meeting(turn.session, session_id) is not None
@@ -85,7 +85,7 @@ def show_hands_to_witness(turn: Turn, session_id: int) -> Screen:
 
 
 def _is_head(turn: Turn, session_id: int) -> bool:
-    review = session_for(turn.session, turn.me, session_id)
+    review = load_session(turn.session, turn.me, session_id)
     return may_in_session(turn.me, review, Right.RUN)
 
 
@@ -122,7 +122,7 @@ def finalize_without_witness(turn: Turn, session_id: int, step: str = "") -> Scr
 def _show_step(turn: Turn, session_id: int, step: str) -> Screen | None:
     """Return the step of the chair's screen that a button stood on, if it stood on one."""
     meeting_id = get_meeting_to_return_to(turn)
-    meeting_id = meeting_id or session_for(turn.session, turn.me, session_id).meeting_id
+    meeting_id = meeting_id or load_session(turn.session, turn.me, session_id).meeting_id
     if not (step and meeting_id):
         return None
     return replace(show_step(turn, meeting_id, step), unasked=True)
@@ -144,7 +144,7 @@ def attest_hand_lists(turn: Turn, session_id: int, checksum: str) -> Screen:
 
 def _show_changed(turn: Turn, session_id: int) -> Screen:
     """Answer a press on lists that have changed, or that another witness was quicker to confirm."""
-    notice = HandsChanged().said(turn.t)
+    notice = HandsChanged().describe(turn.t)
     if not list_hand_lists(turn.session, session_id, turn.now):
         notice = turn.t("There is nothing left for you to confirm.")
     return replace(show_hands_to_witness(turn, session_id), unasked=True).with_notice(notice)
@@ -254,7 +254,7 @@ def confirm_dispute(
     turn: Turn, motion_id: int, unit_id: int, answer: str = NO_OPTION, page: PageNumber = 0
 ) -> Screen:
     """Ask before a dispute goes into the record."""
-    motion = motion_for(turn.session, turn.me, motion_id)
+    motion = load_motion(turn.session, turn.me, motion_id)
     reader = _load_reader(turn, motion.session_id)
     hands = _list_own_hands(turn, reader, MotionState.CLOSED)
     hand = next(
@@ -279,7 +279,7 @@ def dispute_counted_hand(
     """Record that the unit did not vote as its hand was counted, and how it says it voted."""
     real_answer = "" if answer == NO_OPTION else answer
     act.dispute_hand(turn.session, turn.me, motion_id, unit_id, turn.now, real_answer)
-    motion = motion_for(turn.session, turn.me, motion_id)
+    motion = load_motion(turn.session, turn.me, motion_id)
     if motion.state is MotionState.VOID:
         return _show_after_denial(turn, motion.session_id, motion_id)
     notice = turn.t("✅ Your objection is in the record, and will be in the minutes.")
@@ -367,5 +367,5 @@ def update_counted_hands(turn: Turn, params: Mapping[str, Any], _told: object) -
 @on.letter("hand-disputed")
 def write_hand_dispute_notice(turn: Turn, params: Mapping[str, Any]) -> Screen:
     """Tell those who ran a vote that a unit disputes its hand."""
-    result = result_for(turn.session, turn.me, params["motion"])
+    result = load_result(turn.session, turn.me, params["motion"])
     return view.render_dispute_notice(result, list_reservations(result, turn.t), turn.t)

@@ -34,7 +34,7 @@ from handlers.voting.result_screens.provisional_results_view import (
 )
 from handlers.voting.wording.hands_words import NO_OPTION, map_answers_to_labels
 from handlers.voting.wording.motion_words import extend_letter, format_title, shorten_title
-from models.shared.topic_names import group_topic
+from models.shared.topic_names import make_group_topic
 from models.voting.queries.results import Result
 from models.voting.queries.show_of_hands import OwnHand, list_other_answers
 from models.voting.queries.witnessing import HandList, hash_hand_lists
@@ -77,7 +77,7 @@ def _compose_screen(
     layout = replace(layout, section=layout.section or t("Named vote"))
     rows = (*rows, make_home_row(t))
     # This topic changes with every vote, hand and count of the cluster.
-    topic = group_topic(reader.cluster_id)
+    topic = make_group_topic(reader.cluster_id)
     return compose(layout, rows, route=pack(route, reader.session_id), topic=topic)
 
 

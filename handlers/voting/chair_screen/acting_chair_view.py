@@ -10,7 +10,7 @@ from handlers.voting.chair_screen.panel import Panel, StepContext
 from models.meetings.queries.begun_meeting import can_undo_start
 from models.meetings.queries.chair import is_chair_vacant
 from models.meetings.tables import Meeting, is_after_last_day
-from models.people.access import Right, may, seat_in
+from models.people.access import Right, holds_right, seat_in
 from models.people.tables import Office
 
 
@@ -28,7 +28,7 @@ def offer_takeover(turn: Turn, meeting: Meeting) -> Button | None:
     is_acting = meeting.acting_unit_id is not None and meeting.closed_at is None
     if not is_acting or is_after_last_day(meeting, turn.now):
         return None
-    if not may(turn.me, meeting.cluster_id, Right.MANAGE, meeting.year):
+    if not holds_right(turn.me, meeting.cluster_id, Right.MANAGE, meeting.year):
         return None
     return button(turn.t("I am here, take over the chair"), "chair.resume", meeting.id)
 

@@ -16,7 +16,7 @@ from handlers.turn import Turn
 from handlers.voting.chair_screen.panel import Panel, StepContext
 from handlers.year.layout_parts import make_rows
 from models.meetings.queries.chair import Attendee
-from models.meetings.queries.meeting import may_in_meeting, meeting_for
+from models.meetings.queries.meeting import load_meeting, may_in_meeting
 from models.meetings.tables import Meeting, Reply
 from models.people.access import Right
 from models.record.rules import hash_value
@@ -57,7 +57,7 @@ def ask_who_chaired(turn: Turn, meeting_id: int, is_ending: bool = False) -> Scr
     `is_ending`: she has come from the closing step, to which the answer leads back.
     """
     t = turn.t
-    meeting = meeting_for(turn.session, turn.me, meeting_id, Right.PREPARE)
+    meeting = load_meeting(turn.session, turn.me, meeting_id, Right.PREPARE)
     asks = _find_naming_route(turn, meeting, is_ending=is_ending)
     layout = Layout(
         _word_question(turn, meeting),
@@ -137,7 +137,7 @@ def require_known_chair(context: StepContext, panel: Panel) -> Panel:
 
 def offer_naming_chair(turn: Turn, screen: Screen, meeting_id: int) -> Screen:
     """Lead from a screen with a meeting's papers to the question, if they lack their chair."""
-    meeting = meeting_for(turn.session, turn.me, meeting_id)
+    meeting = load_meeting(turn.session, turn.me, meeting_id)
     if not (has_roll(meeting) and may_in_meeting(turn.me, meeting, Right.PREPARE)):
         return screen
     if load_meeting_signers(turn.session, meeting).chair != NOBODY:

@@ -47,14 +47,14 @@ from handlers.voting.opening_preview.opening_warnings import list_voter_warnings
 from handlers.voting.result_screens.write_up_news import show_write_up
 from handlers.voting.wording.motion_words import as_links, format_vote_number, shorten_title
 from handlers.voting.wording.step_words import name_step
-from models.meetings.queries.meeting import meeting_for
+from models.meetings.queries.meeting import load_meeting
 from models.meetings.queries.past_meeting import identify_occasion
 from models.meetings.refusals import MeetingCancelled
 from models.meetings.tables import MeetingKind, is_after_last_day, is_written_up
-from models.people.access import Right, may
+from models.people.access import Right, holds_right
 from models.people.queries.consent import list_waiting
 from models.people.rules.consent import ConsentKind
-from models.shared.topic_names import group_topic
+from models.shared.topic_names import make_group_topic
 from models.voting.queries.conferences.absent_voters import list_absent_voters
 from models.voting.queries.conferences.conference import (
     Step,
@@ -90,7 +90,7 @@ _HANDOVERS_SHOWN = 2
 
 def load_meeting_step(turn: Turn, meeting_id: int, kind: str = "") -> StepContext:
     """Read a step of a meeting that the reader may follow; without such a step, the current one."""
-    meeting = meeting_for(turn.session, turn.me, meeting_id, Right.SEE_BOARD)
+    meeting = load_meeting(turn.session, turn.me, meeting_id, Right.SEE_BOARD)
     if meeting.cancelled_at is not None:
         raise MeetingCancelled
     conference = load_conference(turn.session, meeting, turn.now, has_page=bool(turn.page))
@@ -101,7 +101,7 @@ def lock_meeting_and_load_step(
     turn: Turn, meeting_id: int, kind: str, fingerprint: str, right: Right
 ) -> StepContext | None:
     """Lock a meeting and read a step; None if it no longer stands as a button showed it."""
-    meeting_for(turn.session, turn.me, meeting_id, right, lock=True)
+    load_meeting(turn.session, turn.me, meeting_id, right, lock=True)
     context = load_meeting_step(turn, meeting_id, kind)
     is_same = (kind, fingerprint) == (context.step.kind, context.conference.fingerprint)
     return context if is_same else None
@@ -166,7 +166,7 @@ def _offer_next_criteria(context: StepContext) -> Button | None:
         return None
     label = turn.t("Criteria table %(year)s", year=meeting.year + 1)
     link = button(label, "criteria.show", meeting.cluster_id, meeting.year + 1)
-    return link if may(turn.me, meeting.cluster_id, Right.RUN) else None
+    return link if holds_right(turn.me, meeting.cluster_id, Right.RUN) else None
 
 
 def render_conference_step(context: StepContext) -> Screen:
@@ -347,7 +347,9 @@ def _compose(context: StepContext, layout: Layout, rows: Rows, route: str) -> Sc
     turn = context.turn
     conference = context.conference
     layout = replace(layout, section=turn.t("Chair the meeting"))
-    screen = compose(layout, rows, route=route, topic=group_topic(conference.meeting.cluster_id))
+    screen = compose(
+        layout, rows, route=route, topic=make_group_topic(conference.meeting.cluster_id)
+    )
     return set_meeting_to_return_to(turn, screen, conference.meeting_id)
 
 

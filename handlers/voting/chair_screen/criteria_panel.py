@@ -17,8 +17,8 @@ from handlers.voting.chair_screen.voting_method import offer_voting_methods
 from models.consultation.actions.consulted_table import ensure_table
 from models.consultation.queries import ConsultationState, find_consultation
 from models.consultation.rules.consultation import ConsultedKind
-from models.criteria.queries import find_previous_adopted_table, newest_version
-from models.meetings.queries.meeting import meeting_for
+from models.criteria.queries import find_newest_version, find_previous_adopted_table
+from models.meetings.queries.meeting import load_meeting
 from models.people.access import Right
 from models.voting.queries.criteria_changes import compare_versions, find_voted_changes
 from models.voting.queries.voted_criteria import find_base_version
@@ -51,10 +51,10 @@ def render_criteria_step_panel(context: StepContext) -> Panel:
 @on.act("chair.criteria")
 def edit_criteria(turn: Turn, meeting_id: int) -> Screen:
     """Open next year's table in the row editor; it begins as a copy of the last one."""
-    meeting = meeting_for(turn.session, turn.me, meeting_id, Right.RUN, lock=True)
+    meeting = load_meeting(turn.session, turn.me, meeting_id, Right.RUN, lock=True)
     key = meeting.cluster_id, meeting.year + 1
     ensure_table(turn.session, turn.me, *key, turn.now)
-    version = newest_version(turn.session, *key)
+    version = find_newest_version(turn.session, *key)
     return show_row_list(turn, version.id) if version else show_criteria_table(turn, *key)
 
 
@@ -68,7 +68,7 @@ def _describe_table(context: StepContext) -> str:
         counted = [motion for motion in context.step.motions if motion.result]
         changes = find_voted_changes(session, counted[-1].subject) if counted else None
         return summarize_criteria_changes(changes, t) if changes else ""
-    if version := newest_version(session, *key):
+    if version := find_newest_version(session, *key):
         changes = compare_versions(version, find_base_version(session, version))
         return summarize_criteria_changes(changes, t)
     earlier = find_previous_adopted_table(session, *key)

@@ -16,8 +16,8 @@ from handlers.voting.wording.motion_words import make_choice_button
 from models.elections.queries.election import OFFICE_OF, Election, load_election
 from models.elections.queries.handover import load_outlook
 from models.elections.queries.succession import find_named_term
-from models.people.access import Right, may
-from models.people.queries.members import MemberUnit, member_units, unit_names
+from models.people.access import Right, holds_right
+from models.people.queries.members import MemberUnit, list_member_units, map_unit_names
 from models.people.tables import Office
 from models.voting.queries.conferences.conference import find_won_elections
 from models.voting.rules.motion import MotionKind
@@ -41,7 +41,7 @@ def _add_named_head(context: StepContext, panel: Panel) -> Panel:
     term = find_named_term(turn.session, cluster.id, year)
     if term is None:
         return panel
-    _, name = unit_names(turn.session, [term.unit_id], turn.today)[term.unit_id]
+    _, name = map_unit_names(turn.session, [term.unit_id], turn.today)[term.unit_id]
     label = Markup("{}: {}").format(office_name(Office.HEAD, cluster.kind, t), name)
     entries = (Entry(label, note=t("without an election")), *panel.layout.entries)
     links = panel.links
@@ -54,7 +54,7 @@ def _offer_naming(context: StepContext, kind: MotionKind) -> Button | None:
     """Return the head's way to record a successor who follows by rotation or assignment."""
     turn = context.turn
     key = (context.conference.cluster.id, context.conference.meeting.year)
-    if kind is not MotionKind.HEAD or not may(turn.me, key[0], Right.RUN):
+    if kind is not MotionKind.HEAD or not holds_right(turn.me, key[0], Right.RUN):
         return None
     if not load_outlook(turn.session, *key, turn.now).takes_successor:
         return None
@@ -82,7 +82,7 @@ def find_office_to_nominate(context: StepContext) -> MotionKind | None:
 def list_eligible(context: StepContext) -> list[MemberUnit]:
     """List the units that can stand in the step's next election."""
     turn = context.turn
-    units = member_units(turn.session, context.conference.cluster.id, turn.today)
+    units = list_member_units(turn.session, context.conference.cluster.id, turn.today)
     return context.next_votes.list_eligible(units)
 
 

@@ -14,7 +14,7 @@ from handlers.voting.wording.step_words import name_step
 from models.consultation.queries import find_consultation
 from models.consultation.rules.consultation import ConsultedKind
 from models.meetings.queries.meeting import may_in_meeting
-from models.people.access import Right, may
+from models.people.access import Right, holds_right
 from models.voting.queries.conferences.conference import Conference, Step
 from models.voting.queries.conferences.conference_plan import NextVotes, plan_votes
 from models.voting.queries.decision_obstacles import Obstacle, find_obstacle, list_running_votes
@@ -138,7 +138,7 @@ class StepContext:
 
     def is_left_to_successor(self, step: Step) -> bool:
         """Tell whether the reader chairs as the outgoing head, and the step is not hers to run."""
-        is_outgoing = self.may(Right.MANAGE) and not may(
+        is_outgoing = self.may(Right.MANAGE) and not holds_right(
             self.turn.me, self.conference.cluster.id, Right.MANAGE
         )
         return is_outgoing and step.kind in (StepKind.ELECTION, StepKind.CRITERIA)

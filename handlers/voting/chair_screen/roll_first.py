@@ -23,7 +23,7 @@ from models.voting.queries.due_decisions import (
 )
 from models.voting.queries.opening import Opening, load_voting_rules
 from models.voting.rules.conference import StepKind
-from models.voting.rules.motion import VotingForm, read_terms, usual_terms
+from models.voting.rules.motion import VotingForm, build_usual_terms, read_terms
 from models.voting.tables import Motion
 
 _KEY = "after_roll"
@@ -74,7 +74,7 @@ def _has_usual_rules(turn: Turn, motion: Motion, year: int) -> bool:
     """Say whether a motion is a named vote with the majority and quorum of the cluster's rules."""
     terms = read_terms(motion.terms)
     ballot = load_voting_rules(turn.session, motion.cluster_id, year)
-    usual = usual_terms(motion.kind, ballot, terms.source)
+    usual = build_usual_terms(motion.kind, ballot, terms.source)
     is_same = terms.thresholds == usual.thresholds and terms.quorum == usual.quorum
     return is_same and motion.form is VotingForm.OPEN
 

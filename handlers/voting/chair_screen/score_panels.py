@@ -33,7 +33,7 @@ from handlers.voting.due_decisions.table_view import explain_presenting
 from models.people.access import Right, list_own_unit_ids
 from models.scoring.queries.progress_board import load_board
 from models.scoring.queries.score_table.changes import ListedChange, map_earlier_points
-from models.scoring.queries.score_table.ranking import Objection, objections_in
+from models.scoring.queries.score_table.ranking import Objection, load_objections
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period
@@ -84,7 +84,7 @@ def render_scores_panel(context: StepContext) -> Panel:
         look = button(t("See the request"), "agreeing.second", period.id)
         panel = Panel(layout, look, (table_link,))
     elif context.obstacle is Obstacle.OBJECTIONS:
-        objections = objections_in(turn.session, period.id, turn.today)
+        objections = load_objections(turn.session, period.id, turn.today)
         waiting = [objection for objection in objections if objection.waits]
         panel = _render_objections(context, waiting, layout, table_link)
     else:

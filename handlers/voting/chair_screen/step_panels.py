@@ -30,13 +30,13 @@ from models.people.tables import Office
 from models.pledges.actions.agreement import SIGNERS
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import PeriodCode
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.queries.conferences.conference import Step, find_awaited_vote, find_last_vacancy
 from models.voting.queries.conferences.programme import find_review
 from models.voting.queries.motion import has_roll
 from models.voting.rules.conference import StepKind, StepProgress
 from models.voting.rules.voting_method import Manner
-from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar import load_year_calendar
 from models.year.rules.steps import YearStep, find_unordered
 
 
@@ -119,7 +119,7 @@ def _render_unstarted(context: StepContext) -> Panel:
         footnote=t("Starting now moves the meeting forward, and asks the units to check in."),
     )
     start = context.offer_act(t("Start the meeting now"), "chair.start")
-    if meeting.called_at and local_date(meeting.starts_at) > context.turn.today:
+    if meeting.called_at and get_local_date(meeting.starts_at) > context.turn.today:
         return Panel(layout, None, (start,))  # the units have been invited for another day
     return Panel(layout, start)
 
@@ -301,7 +301,7 @@ def _offer_conference(context: StepContext) -> Button | None:
     turn = context.turn
     t = context.turn.t
     meeting = context.conference.meeting
-    calendar = year_calendar(turn.session, meeting.cluster_id, meeting.year, turn.now)
+    calendar = load_year_calendar(turn.session, meeting.cluster_id, meeting.year, turn.now)
     conference = calendar.state(YearStep.YEAR_REVIEW)
     if conference.at < turn.now or not (calendar.planned_at and find_unordered(calendar.plan)):
         return None

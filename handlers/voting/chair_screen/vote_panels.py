@@ -56,7 +56,7 @@ from handlers.voting.wording.unit_numbers import ask_for_exceptions, number_voti
 from models.elections.queries.election import OFFICE_OF
 from models.people.access import Right
 from models.voting.actions.open_votes import is_reminded_lately
-from models.voting.queries.ballot import ballot_state
+from models.voting.queries.ballot import load_ballot
 from models.voting.queries.conferences.conference import Step
 from models.voting.queries.conferences.conference_plan import find_remote_tie
 from models.voting.queries.conferences.hall_screen import list_last_ended
@@ -65,7 +65,7 @@ from models.voting.queries.due_decisions import Decision
 from models.voting.queries.last_call import add_last_call
 from models.voting.queries.open_votes import VoteBoard, load_vote_board
 from models.voting.queries.results import Result, load_motion_results
-from models.voting.queries.tellers import TELLERS, paper_counts
+from models.voting.queries.tellers import TELLERS, load_paper_counts
 from models.voting.rules.conference import StepKind, StepProgress, classify_motion
 from models.voting.rules.motion import VotingForm, read_options
 from models.voting.rules.tally import read_count
@@ -259,7 +259,7 @@ def _add_vote_actions(
     if is_short_of_votes(board):
         layout = replace(layout, status=Status(t("Too few votes"), "bad"))
     if actions[0].to.startswith("ballot.show:") and not turn.by_zalo:  # which asks it by itself
-        ballot = ballot_state(turn.session, turn.me, vote.motion_id, turn.now)
+        ballot = load_ballot(turn.session, turn.me, vote.motion_id, turn.now)
         if fits_other_message(ballot):
             layout = replace(layout, question=ask_for_own_choice(turn, ballot))
             links = (*actions[1:-1], cancel, actions[-1])
@@ -336,7 +336,7 @@ def _list_vote_actions(context: StepContext, board: VoteBoard) -> Iterator[Butto
 def _render_paper_count(context: StepContext, motions: Sequence[Motion]) -> Panel:
     turn = context.turn
     t = context.turn.t
-    counts = [paper_counts(turn.session, turn.me, motion.id, turn.now) for motion in motions]
+    counts = [load_paper_counts(turn.session, turn.me, motion.id, turn.now) for motion in motions]
     waiting = [state for state in counts if not state.agreed]
     done = len(counts) - len(waiting)
     layout = Layout(

@@ -14,7 +14,7 @@ from handlers.voting.chair_screen.acting_chair_view import name_offices
 from handlers.voting.chair_screen.chair_question import asks_for_signer, identify_attendee
 from handlers.voting.chair_screen.chair_view import show_chair_screen
 from handlers.voting.conference.chair import show_closing_step
-from models.meetings.queries.meeting import meeting_for
+from models.meetings.queries.meeting import load_meeting
 from models.people.access import Right, reload_rights
 from models.shared.name_parsing import strip_name_courtesies
 from models.shared.refusals import UnknownButton
@@ -26,7 +26,7 @@ from models.voting.queries.signers import find_signing_unit, list_possible_chair
 @on.act("chair.name", light=True)
 def record_chair(turn: Turn, meeting_id: int, key: str, is_ending: bool = False) -> Screen:
     """Note who has chaired the meeting, and go back to where that was asked."""
-    meeting = meeting_for(turn.session, turn.me, meeting_id, Right.PREPARE)
+    meeting = load_meeting(turn.session, turn.me, meeting_id, Right.PREPARE)
     candidates = {identify_attendee(x): x for x in list_possible_chairs(turn.session, meeting)}
     chair = candidates.get(key)
     if chair is None:
@@ -76,7 +76,7 @@ def take_over_chair(turn: Turn, meeting_id: int) -> Screen:
 def write_deputy_chairs_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell the head that the deputy has begun the meeting, unless she has taken over since."""
     t = turn.t
-    meeting = meeting_for(turn.session, turn.me, params["meeting"], Right.MANAGE)
+    meeting = load_meeting(turn.session, turn.me, params["meeting"], Right.MANAGE)
     if meeting.acting_unit_id is None:
         return None
 
@@ -94,7 +94,7 @@ def write_deputy_chairs_letter(turn: Turn, params: Mapping[str, Any]) -> Screen 
 @on.letter("chair-taken-back")
 def write_head_chairs_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell the deputy that the head has taken the chair over."""
-    meeting = meeting_for(turn.session, turn.me, params["meeting"])
+    meeting = load_meeting(turn.session, turn.me, params["meeting"])
     offices = name_offices(turn, meeting.cluster_id)
     body = turn.t("The %(head)s has taken over the chair.", **offices)
     attendance = button(turn.t("Attendance list"), "rollcall.show", meeting.id, role="link")

@@ -31,9 +31,9 @@ from handlers.voting.wording.step_words import lay_out_count, name_step
 from models.criteria.rules.items import parse_given_points
 from models.criteria.rules.kinds.rule import Compared
 from models.scoring.queries.score_table.changes import map_earlier_points
-from models.scoring.queries.score_table.ranking import Objection, objections_in
+from models.scoring.queries.score_table.ranking import Objection, load_objections
 from models.scoring.queries.score_table.scores import ScoreTable
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import Refusal
 from models.voting.queries.conferences.attendees import count_absent_units
 from models.voting.queries.conferences.conference import Conference, Step
@@ -191,7 +191,7 @@ def _render_ranking(
     layout = Layout(title, status=status, entries=entries)
     if conference.current.kind is not StepKind.TABLE:
         return Slide(layout)
-    objections = objections_in(session, table.period.period_id, local_date(now))
+    objections = load_objections(session, table.period.period_id, get_local_date(now))
     objection = next((objection for objection in objections if objection.waits), None)
     fresh = _select_fresh(list_last_ended(conference), now)
     results = load_motion_results(session, fresh) if fresh else ()
@@ -219,7 +219,7 @@ def _describe_objection(objection: Objection, table: ScoreTable, t: Translator) 
     said = read_proposal(objection).reason if objection.typed else objection.said
     row = next((row for row in table.rows if row.sheet_id == objection.sheet_id), None)
     if row and objection.code in row.items:
-        item = name_item(table.table_for(row).item(objection.code), t, 50)
+        item = name_item(table.get_table(row).item(objection.code), t, 50)
         final = row.items[objection.code].final
         points = "" if final is None else t.points(final)
     disputed_points = (
@@ -301,7 +301,7 @@ def _tabulate_effect(
     old = next((x for x in table.rows if x.sheet_id == change.sheet_id), None) if table else None
     if table is None or old is None or change.code not in old.items:
         return None
-    item = table.table_for(old).item(change.code)
+    item = table.get_table(old).item(change.code)
     if isinstance(item.rule, Compared):
         return None
     with suppress(Refusal):  # its sheet may have been replaced since

@@ -18,7 +18,12 @@ from handlers.voting.chair_screen.chair_question import offer_naming_chair
 from handlers.voting.papers.later_corrections import find_closing_table
 from handlers.voting.papers.meeting_decisions_view import render_decisions
 from handlers.voting.papers.meeting_minutes_paper import build_minutes_paper as minutes_paper
-from models.dossier.queries.dossier import DossierState, dossier_state, dossiers_sent, read_details
+from models.dossier.queries.dossier import (
+    DossierState,
+    list_sent_dossiers,
+    load_dossier_state,
+    read_details,
+)
 from models.dossier.queries.dossier_facts import list_differences
 from models.dossier.rules.dossier import PaperKind
 from models.meetings.queries.rollcall import Roll, load_roll_call
@@ -26,7 +31,7 @@ from models.meetings.tables import REVIEWED, MeetingKind
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.voting.queries.minutes import Minutes, load_minutes
 from models.voting.rules.conference import StepKind
-from models.year.queries.half_years import Half
+from models.year.queries.half_years import HalfYear
 
 
 @on.show("rollcall.minutes", needs="file")
@@ -100,7 +105,7 @@ def _drop_conference_decisions(
 ) -> tuple[Minutes, ScoreTable | None]:
     """Leave out the points or honours that a preparatory meeting has left to the conference."""
     roll = minutes.roll
-    review = Half(roll.cluster_id, roll.year, table.period.code)
+    review = HalfYear(roll.cluster_id, roll.year, table.period.code)
     held = {step.kind for step in minutes.proceedings.steps}
     if StepKind.HONOURS in held or not read_details(turn.session, review, turn.now).preparatory_id:
         return minutes, table
@@ -118,9 +123,9 @@ def find_minutes_sent_on(dossier: DossierState) -> date | None:
 
 def _find_correction_dates(turn: Turn, state: Roll) -> tuple[date | None, date | None]:
     """Return when these minutes were corrected, and when the ones that they correct were sent."""
-    if not dossiers_sent(turn.session, state.cluster_id, [state.year]):
+    if not list_sent_dossiers(turn.session, state.cluster_id, [state.year]):
         return None, None
-    dossier = dossier_state(turn.session, turn.me, state.cluster_id, state.year, turn.now)
+    dossier = load_dossier_state(turn.session, turn.me, state.cluster_id, state.year, turn.now)
     sent_on = find_minutes_sent_on(dossier)
     editions = dossier.sent_editions
     if sent_on is None or state.meeting_id not in dossier.paper(PaperKind.MINUTES).refs:

@@ -16,7 +16,7 @@ from handlers.voting.chair_screen.election_panel import (
     list_eligible,
 )
 from handlers.voting.conference.chair import draft_next_votes
-from models.meetings.queries.meeting import meeting_for
+from models.meetings.queries.meeting import load_meeting
 from models.people.access import Right
 from models.people.tables import Office
 from models.shared.refusals import UnknownButton
@@ -38,7 +38,7 @@ def nominate_unit(
     turn: Turn, meeting_id: int, office: str, unit_id: int, stands: bool, lists_all: bool = False
 ) -> Screen:
     """Put a unit on the next ballot for an office, or take it off."""
-    meeting_for(turn.session, turn.me, meeting_id, Right.RUN, lock=True)
+    load_meeting(turn.session, turn.me, meeting_id, Right.RUN, lock=True)
     context = load_meeting_step(turn, meeting_id)
     if context.step.kind is not StepKind.ELECTION or find_office_to_nominate(context) != office:
         return show_moved_on(turn, meeting_id)

@@ -12,7 +12,7 @@ from handlers.voting.chair_screen.unfinished_steps import describe_unfinished_st
 from models.meetings.actions.rollcall import get_right_to_reopen, resume_meeting
 from models.meetings.refusals import ReopeningTooLate
 from models.meetings.tables import can_reopen, is_after_last_day
-from models.people.access import reload_rights, require
+from models.people.access import reload_rights, require_right
 from models.voting.rules.conference import StepProgress
 from models.year.queries.half_years import find_dossier_sent_day
 
@@ -23,7 +23,9 @@ def preview_reopening(turn: Turn, meeting_id: int) -> Screen:
     conference = load_meeting_step(turn, meeting_id).conference
     t = turn.t
     meeting = conference.meeting
-    require(turn.me, meeting.cluster_id, get_right_to_reopen(turn.me, meeting_id), meeting.year)
+    require_right(
+        turn.me, meeting.cluster_id, get_right_to_reopen(turn.me, meeting_id), meeting.year
+    )
     if meeting.closed_at is None:
         return show_chair_screen(turn, meeting_id)
     if not can_reopen(meeting, turn.now):

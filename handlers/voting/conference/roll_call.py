@@ -17,7 +17,7 @@ from handlers.voting.wording.unit_numbers import (
     number_invited_units,
 )
 from models.meetings.actions.start_now import mark_units_present
-from models.meetings.queries.meeting import meeting_for
+from models.meetings.queries.meeting import load_meeting
 from models.people.access import Right
 
 
@@ -25,7 +25,7 @@ from models.people.access import Right
 def read_attendance_back(turn: Turn, meeting_id: int, absent: str) -> Screen:
     """Say who would be present if only these units are absent. A recorded arrival stays."""
     t = turn.t
-    if meeting_for(turn.session, turn.me, meeting_id, Right.REMIND).closed_at:
+    if load_meeting(turn.session, turn.me, meeting_id, Right.REMIND).closed_at:
         return show_chair_screen(turn, meeting_id)
 
     conference = load_meeting_step(turn, meeting_id).conference

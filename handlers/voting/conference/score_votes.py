@@ -37,7 +37,7 @@ from models.voting.queries.due_decisions import (
     find_meeting_without_roll,
     load_period_review,
 )
-from models.voting.queries.motion import motion_for
+from models.voting.queries.motion import load_motion
 from models.voting.queries.score_table_votes import find_open_vote_on_scores, is_table_changed
 from models.voting.rules.closing_time import choose_closing_time
 from models.voting.rules.conference import StepKind
@@ -111,7 +111,7 @@ def change_points_and_restart_vote(
     opened, _, _ = load_editable_item(turn, sheet_id, number)
     vote = find_open_vote_on_scores(turn.session, opened.period)
     if vote:
-        motion_for(turn.session, turn.me, vote.id, Right.RUN, lock=True)  # first, as a count does
+        load_motion(turn.session, turn.me, vote.id, Right.RUN, lock=True)  # first, as a count does
     table = record_change(turn, sheet_id, number, exchange_id, is_as_proposed, stamp)
 
     review = load_period_review(turn.session, opened.period, turn.now)

@@ -36,11 +36,11 @@ from handlers.voting.wording.correction_words import describe_corrections, state
 from handlers.voting.wording.motion_words import as_links, shorten_title
 from handlers.voting.wording.results_words import abbreviate_outcome, describe_outcome
 from models.honours.queries.honour_plan import PlanRow
-from models.meetings.queries.meeting import meeting_for
+from models.meetings.queries.meeting import load_meeting
 from models.meetings.tables import Meeting
 from models.people.access import Right
 from models.shared.refusals import UnknownButton
-from models.shared.text import checked_reason
+from models.shared.text import require_reason
 from models.voting.actions.corrections.revoting import (
     declare_revote,
     draft_revote,
@@ -49,8 +49,8 @@ from models.voting.actions.corrections.revoting import (
 from models.voting.actions.open_votes import WHY_AT_MOST
 from models.voting.queries.corrections import can_vote_again, list_revotes
 from models.voting.queries.due_decisions import find_roll_before_vote
-from models.voting.queries.motion import motion_for
-from models.voting.queries.results import load_motion_results, result_for
+from models.voting.queries.motion import load_motion
+from models.voting.queries.results import load_motion_results, load_result
 from models.voting.refusals import NotRepeatable, StillOpen
 from models.voting.rules.closing_time import choose_closing_time
 from models.voting.rules.motion import VotingForm
@@ -62,7 +62,7 @@ _TITLE_SHOWN = 120
 
 
 def _load_vote(turn: Turn, motion_id: int) -> EarlierVote:
-    motion = motion_for(turn.session, turn.me, motion_id, Right.RUN)
+    motion = load_motion(turn.session, turn.me, motion_id, Right.RUN)
     if not can_vote_again(turn.session, motion):
         raise NotRepeatable
     if any(revote.state is MotionState.OPEN for revote in list_revotes(turn.session, motion)):
@@ -82,7 +82,7 @@ def ask_vote(turn: Turn, meeting_id: int, kind: str, page: PageNumber = 0) -> Sc
     """Ask which of a step's votes is to be held again."""
     context = load_meeting_step(turn, meeting_id, kind)
     t = turn.t
-    meeting_for(turn.session, turn.me, meeting_id, Right.RUN)
+    load_meeting(turn.session, turn.me, meeting_id, Right.RUN)
     motions = [x for x in list_repeatable_votes(context.step) if can_vote_again(turn.session, x)]
     if not motions:
         raise NotRepeatable
@@ -239,7 +239,7 @@ def preview_remote_revote(turn: Turn, motion_id: int, name: str, choice: str = "
 def take_typed_reason(turn: Turn, motion_id: int, name: str = "count", choice: str = "") -> Screen:
     """Show the new vote with the typed reason."""
     vote = _load_vote(turn, motion_id)
-    reason = checked_reason(" ".join(turn.text.split()), WHY_AT_MOST)
+    reason = require_reason(" ".join(turn.text.split()), WHY_AT_MOST)
     return _render_preview(vote, _read_mistake(name), choice, reason)
 
 
@@ -357,7 +357,7 @@ def ask_draft_reason(turn: Turn, motion_id: int) -> Screen:
 def take_draft_reason(turn: Turn, motion_id: int) -> Screen:
     """Make the draft a new vote with the typed reason, and show what would be opened."""
     declare_revote(turn.session, turn.me, motion_id, turn.text, turn.now)
-    draft = motion_for(turn.session, turn.me, motion_id)
+    draft = load_motion(turn.session, turn.me, motion_id)
     preview = preview_drafts(turn, draft.session_id, only=motion_id)
     return preview.with_notice(state_reason(draft.replaces_why, turn.t))
 
@@ -365,7 +365,7 @@ def take_draft_reason(turn: Turn, motion_id: int) -> Screen:
 @on.letter("election-replaced", daytime=True)
 def write_replaced_election_letter(turn: Turn, params: Mapping[str, Any]) -> Screen:
     """Tell the unit that was elected first that a new election has replaced that result."""
-    result = result_for(turn.session, turn.me, params["motion"])
+    result = load_result(turn.session, turn.me, params["motion"])
     t = turn.t
     body = describe_corrections(result, t)[-1]
     layout = Layout(

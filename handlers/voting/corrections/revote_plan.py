@@ -29,7 +29,7 @@ from models.voting.queries.opening import list_members
 from models.voting.queries.results import Result
 from models.voting.rules.closing_time import choose_closing_time
 from models.voting.rules.motion import MotionKind, read_options
-from models.voting.rules.usual_motions import Member, MotionDraft, unit_option
+from models.voting.rules.usual_motions import Member, MotionDraft, make_unit_option
 from models.voting.tables import Motion
 from models.year.queries.half_years import find_dossier_sent_day
 
@@ -72,7 +72,11 @@ class EarlierVote:
     def winners(self) -> str:
         """The names of the units that it elected or proposed."""
         unit = self.result.unit
-        return unit.name if unit else self.turn.t.joined(self.result.by_name(self.result.elected))
+        return (
+            unit.name
+            if unit
+            else self.turn.t.joined(self.result.list_full_names(self.result.elected))
+        )
 
     @property
     def cluster(self) -> Cluster:
@@ -158,7 +162,7 @@ def plan_question(vote: EarlierVote, mistake: Mistake, choice: str) -> NewQuesti
 def _plan_election(vote: EarlierVote, same: NewQuestion, choice: str) -> NewQuestion:
     earlier = {option.unit_id for option in same.options}
     options = tuple(
-        unit_option(member.unit_id, member.name)
+        make_unit_option(member.unit_id, member.name)
         for member in list_nominees(vote)
         if choice == str(member.unit_id)
         or (choice == ALL_UNITS and not member.head)

@@ -29,7 +29,7 @@ from models.voting.tables import MotionState
 @on.act("agreeing.revote")
 def put_score_table_on_agenda(turn: Turn, period_id: int) -> Screen:
     """Put the present version on the agenda of the last vote, and offer the head to open it."""
-    period = access.period_for(turn.session, turn.me, period_id, Right.PREPARE)
+    period = access.load_period(turn.session, turn.me, period_id, Right.PREPARE)
     approval = find_approval(turn.session, period)
     if not approval.needs_vote:
         raise StaleCard
@@ -55,7 +55,7 @@ def put_score_table_on_agenda(turn: Turn, period_id: int) -> Screen:
 @on.letter("table-changed", calls=True)
 def write_table_changed_notice(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a member that the table is no longer the one that was voted on."""
-    period = access.period_for(turn.session, turn.me, params["period"])
+    period = access.load_period(turn.session, turn.me, params["period"])
     t = turn.t
     approval = find_approval(turn.session, period)
     if approval is not TableApproval.OUTDATED:

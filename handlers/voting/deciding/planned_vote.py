@@ -14,9 +14,9 @@ from handlers.turn import Turn
 from handlers.voting.opening_preview.ordered_terms import OrderedTerms, get_ordered_terms
 from handlers.voting.wording.motion_words import format_title, make_cluster_wording
 from models.criteria.rules.settings import BallotRules
-from models.people.queries.members import MemberUnit, member_units
+from models.people.queries.members import MemberUnit, list_member_units
 from models.record.rules import hash_value
-from models.scoring.queries.progress_board import sheets_in
+from models.scoring.queries.progress_board import list_sheets
 from models.scoring.tables import Period, SheetState
 from models.voting.queries.conferences.conference import Conference, load_conference
 from models.voting.queries.conferences.conference_plan import NextVotes, fit_to_hall, plan_decision
@@ -86,7 +86,7 @@ class PlannedVote:
     @cached_property
     def units(self) -> Sequence[MemberUnit]:
         """The units that are entitled to vote."""
-        return member_units(self.turn.session, self.review.cluster.id, self.turn.today)
+        return list_member_units(self.turn.session, self.review.cluster.id, self.turn.today)
 
     @property
     def manners(self) -> list[Manner]:
@@ -274,7 +274,7 @@ def hash_table_state(session: Session, period: Period) -> str:
     """Return a short hash that changes with a table's version, or with the sheets that it has."""
     sheets = sorted(
         f"{sheet.id} {sheet.points} {sheet.appraised_at}"
-        for sheet in sheets_in(session, period)
+        for sheet in list_sheets(session, period)
         if sheet.state == SheetState.SUBMITTED
     )
     return hash_value([period.version, sheets])[:8]

@@ -24,7 +24,7 @@ from models.voting.queries.published_terms import list_elections_to_record
 def confirm_publishing(turn: Turn, period_id: int) -> Screen:
     """Ask before the result is published, and name the terms that are recorded with it."""
     t = turn.t
-    period = access.period_to_finish(turn.session, turn.me, period_id)
+    period = access.load_period_to_finish(turn.session, turn.me, period_id)
     if period.stage is not Stage.LOCKED:
         return show_table(turn, period_id)
 
@@ -54,7 +54,7 @@ def _list_unrecorded_winners(turn: Turn, period: Period) -> list[Election]:
 @on.act("decide.publish", "agreeing.published")
 def publish_result(turn: Turn, period_id: int) -> Screen:
     """Publish the result, and record the elected terms. A second press changes nothing."""
-    period = access.period_to_finish(turn.session, turn.me, period_id, lock=True)
+    period = access.load_period_to_finish(turn.session, turn.me, period_id, lock=True)
     if period.stage is not Stage.PUBLISHED:
         refuse_during_vote(turn.session, period)
         publish_table(turn.session, turn.me, period_id, turn.now)

@@ -40,7 +40,7 @@ from handlers.voting.outcome.results import show_result
 from handlers.voting.wording.motion_words import make_cluster_wording
 from handlers.voting.wording.step_words import name_table_change
 from models.honours.queries.honour_plan import load_plan
-from models.people.access import Right, get_chaired_year, require
+from models.people.access import Right, get_chaired_year, require_right
 from models.people.refusals import ConsentNeeded
 from models.scoring.actions.stage_changes import close_and_open_table
 from models.scoring.tables import PeriodCode
@@ -63,16 +63,18 @@ from models.voting.queries.opening import load_opening
 from models.voting.refusals import NoAgreedTable
 from models.voting.rules.voting_method import Manner
 from models.voting.tables import Motion
-from models.year.queries.half_years import Half
+from models.year.queries.half_years import HalfYear
 
 
 def _with_plan(
-    turn: Turn, key: Half, decision: Decision, serve: Callable[[PlannedVote], Screen]
+    turn: Turn, key: HalfYear, decision: Decision, serve: Callable[[PlannedVote], Screen]
 ) -> Screen:
     """Serve a decision's plan; if it cannot be voted on now, show what comes first instead."""
     is_election = decision is Decision.ELECTION
     year = get_chaired_year(turn.me, key.cluster_id) if is_election else key.year
-    require(turn.me.as_chair_of_review(key.year, key.code), key.cluster_id, Right.RUN, year)
+    require_right(
+        turn.me.grant_review_chair_rights(key.year, key.code), key.cluster_id, Right.RUN, year
+    )
     review = load_review(turn.session, key, turn.now)
     if not is_decision_open(turn.session, review, decision):
         notice = turn.t("That needs no vote any more.")
@@ -146,7 +148,7 @@ def show_decision(
             return _complete_plan(plan)
         return _read_back(plan)
 
-    return _with_plan(turn, Half(cluster_id, year, code), decision, show)
+    return _with_plan(turn, HalfYear(cluster_id, year, code), decision, show)
 
 
 @on.show("decide.honours")
@@ -177,7 +179,7 @@ def ask_nominees(
     def ask(plan: PlannedVote) -> Screen:
         return view.ask_nominees(plan) if plan.takes_nominees else _read_back(plan)
 
-    return _with_plan(turn, Half(cluster_id, year, code), decision, ask)
+    return _with_plan(turn, HalfYear(cluster_id, year, code), decision, ask)
 
 
 @on.show("decide.nominate")
@@ -191,11 +193,13 @@ def change_nominee(
     stands: bool,
 ) -> Screen:
     """Put a unit on the planned ballot, or take it off."""
-    return nominate_units(turn, Half(cluster_id, year, code), decision, [unit_id], stands=stands)
+    return nominate_units(
+        turn, HalfYear(cluster_id, year, code), decision, [unit_id], stands=stands
+    )
 
 
 def nominate_units(
-    turn: Turn, key: Half, decision: Decision, unit_ids: Sequence[int], *, stands: bool
+    turn: Turn, key: HalfYear, decision: Decision, unit_ids: Sequence[int], *, stands: bool
 ) -> Screen:
     """Put units on the planned ballot or take them off, and read the election back."""
 
@@ -213,7 +217,7 @@ def ask_method(
     turn: Turn, cluster_id: int, year: int, code: PeriodCode, decision: Decision
 ) -> Screen:
     """Ask whether the units vote by hands, on phones or on paper."""
-    return _with_plan(turn, Half(cluster_id, year, code), decision, view.ask_method)
+    return _with_plan(turn, HalfYear(cluster_id, year, code), decision, view.ask_method)
 
 
 @on.show("decide.manner")
@@ -221,7 +225,7 @@ def choose_method(
     turn: Turn, cluster_id: int, year: int, code: PeriodCode, decision: Decision, manner: Manner
 ) -> Screen:
     """Read a decision back as a vote in this manner."""
-    key = Half(cluster_id, year, code)
+    key = HalfYear(cluster_id, year, code)
     return _with_plan(turn, key, decision, lambda plan: _read_back(plan.choose(manner=manner)))
 
 
@@ -230,7 +234,7 @@ def ask_deadline(
     turn: Turn, cluster_id: int, year: int, code: PeriodCode, decision: Decision
 ) -> Screen:
     """Ask until when the vote is open."""
-    return _with_plan(turn, Half(cluster_id, year, code), decision, view.ask_deadline)
+    return _with_plan(turn, HalfYear(cluster_id, year, code), decision, view.ask_deadline)
 
 
 @on.show("decide.until")
@@ -243,7 +247,7 @@ def choose_deadline(
         check_closing_time(until, turn.now)
         return _read_back(plan.choose(until=encode_moment(until)))
 
-    return _with_plan(turn, Half(cluster_id, year, code), decision, set_deadline)
+    return _with_plan(turn, HalfYear(cluster_id, year, code), decision, set_deadline)
 
 
 @on.text("decide.typed", kind=OwnDraft())
@@ -275,7 +279,7 @@ def open_decision(
             return _read_back(plan).with_notice(say_changed_meanwhile(turn.t))
         return open_planned_vote(plan, is_warned=is_warned)
 
-    return _with_plan(turn, Half(cluster_id, year, code), decision, open_if_unchanged)
+    return _with_plan(turn, HalfYear(cluster_id, year, code), decision, open_if_unchanged)
 
 
 def _warn_of_shortage(plan: PlannedVote) -> Screen | None:

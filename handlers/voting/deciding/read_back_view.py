@@ -53,7 +53,7 @@ from models.scoring.tables import Period
 from models.voting.queries.due_decisions import Decision, ReviewState, list_vacant_offices
 from models.voting.queries.electorate import preview_electorate
 from models.voting.queries.opening import MotionToOpen, Opening
-from models.voting.queries.results import result_for
+from models.voting.queries.results import load_result
 from models.voting.queries.score_table_votes import find_open_vote_on_scores
 from models.voting.rules.closing_time import choose_closing_time
 from models.voting.rules.motion import Method, VotingForm
@@ -175,7 +175,7 @@ def _lay_out_honours(plan: PlannedVote) -> tuple[Layout, list[Button]]:
 def _lay_out_election(plan: PlannedVote) -> tuple[Layout, list[Button]]:
     t = plan.turn.t
     if any(motion.state is MotionState.CLOSED for motion in plan.votes.again):
-        result = result_for(plan.turn.session, plan.turn.me, plan.votes.again[0].id)
+        result = load_result(plan.turn.session, plan.turn.me, plan.votes.again[0].id)
         return Layout(plan.titles[0], body=describe_sequel(result, t)), []
 
     names = join_short_names([unit.short_name for unit in plan.nominees], t)

@@ -85,14 +85,14 @@ def _read_change_back(turn: Turn, change: OrderedChange) -> Screen:
     try:
         screen = preview_ruling(turn, change.sheet_id, change.number, ruling, for_vote=True)
     except Refusal as refusal:  # which must not undo the presenting of the table
-        return ask_item(turn, change.sheet_id).with_notice(refusal.said(turn.t))
+        return ask_item(turn, change.sheet_id).with_notice(refusal.describe(turn.t))
     return replace(screen, unasked=True)
 
 
 @on.act("decide.present", word=Word.PRESENT)
 def present_scores(turn: Turn, period_id: int, stamp: str) -> Screen:
     """Open the table that was read back, and ask for the unit. A second press only asks."""
-    period = access.period_to_finish(turn.session, turn.me, period_id, lock=True)
+    period = access.load_period_to_finish(turn.session, turn.me, period_id, lock=True)
     review = load_period_review(turn.session, period, turn.now)
     if not period.stage.is_open and hash_table_state(turn.session, period) != stamp:
         return ask_unit(turn, review, period).with_notice(say_changed_meanwhile(turn.t))

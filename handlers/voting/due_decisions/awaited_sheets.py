@@ -12,8 +12,8 @@ from handlers.screen import Button, button
 from handlers.turn import Turn
 from handlers.voting.wording.motion_words import join_short_names
 from models.people.access import list_own_unit_ids
-from models.scoring.queries.progress_board import load_board, sheets_in
-from models.scoring.queries.sheet_deadlines import sheet_due
+from models.scoring.queries.progress_board import list_sheets, load_board
+from models.scoring.queries.sheet_deadlines import get_sheet_deadline
 from models.scoring.queries.time_limits import Timer, list_limits
 from models.scoring.tables import Period
 
@@ -27,10 +27,10 @@ class _Deadline(NamedTuple):
 
 def name_awaited_sheets(turn: Turn, period: Period) -> Markup:
     """Name the units that still have time, each with its own deadline, the earliest first."""
-    sheets = {sheet.unit_id: sheet for sheet in sheets_in(turn.session, period)}
+    sheets = {sheet.unit_id: sheet for sheet in list_sheets(turn.session, period)}
     names: dict[_Deadline, list[str]] = {}
     for limit in list_limits(turn.session, period, Timer.SHEETS, turn.now):
-        due_at = sheet_due(sheets[limit.unit_id], period)
+        due_at = get_sheet_deadline(sheets[limit.unit_id], period)
         is_late = turn.now > due_at
         deadline = _Deadline(limit.until if is_late else due_at, is_late)
         names.setdefault(deadline, []).append(limit.short_name)

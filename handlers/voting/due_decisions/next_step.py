@@ -16,7 +16,7 @@ from models.people.access import (
     Right,
     get_chaired_year,
     get_led_year,
-    may,
+    holds_right,
     may_in_review,
 )
 from models.scoring.rules.stages import Stage
@@ -54,13 +54,15 @@ def list_own_decisions(turn: Turn, review: ReviewState) -> list[Decision]:
 def _may_open(turn: Turn, review: ReviewState, decision: Decision) -> bool:
     is_election = decision is Decision.ELECTION
     year = get_chaired_year(turn.me, review.cluster.id) if is_election else review.year
-    chair = turn.me.as_chair_of_review(review.year, review.code)
-    return may(chair, review.cluster.id, Right.RUN, year)
+    chair = turn.me.grant_review_chair_rights(review.year, review.code)
+    return holds_right(chair, review.cluster.id, Right.RUN, year)
 
 
 def has_own_decisions(turn: Turn, cluster_id: int) -> bool:
     """Say whether the list of decisions has a line that the reader may open."""
-    if not may(turn.me.as_chair(), cluster_id, Right.RUN, get_led_year(turn.me, cluster_id)):
+    if not holds_right(
+        turn.me.grant_chair_rights(), cluster_id, Right.RUN, get_led_year(turn.me, cluster_id)
+    ):
         return False
     review = find_review_to_decide(turn.session, cluster_id, turn.now)
     if review and list_own_decisions(turn, review):
@@ -74,7 +76,7 @@ def offer_next_step(turn: Turn, review: ReviewState) -> Button | None:
     There is none while that decision is being voted on, and at a meeting, whose chair's screen
     leads on by itself.
     """
-    if review.meeting or not may(turn.me, review.cluster.id, Right.RUN, review.year):
+    if review.meeting or not holds_right(turn.me, review.cluster.id, Right.RUN, review.year):
         return None
 
     motions = list_motions(turn.session, cluster_id=review.cluster.id, year=review.year)

@@ -7,9 +7,9 @@ from handlers.layout import Entry
 from handlers.route import pack
 from handlers.turn import Turn
 from handlers.voting.wording.step_words import name_step
-from models.criteria.queries import find_current, newest_version
+from models.criteria.queries import find_current, find_newest_version
 from models.meetings.queries.meeting import may_in_meeting
-from models.people.access import Right, may
+from models.people.access import Right, holds_right
 from models.scoring.tables import PeriodCode
 from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.conferences.conference import Conference, Step, load_conference
@@ -45,7 +45,7 @@ def _has_own_vote(turn: Turn, conference: Conference, step: Step) -> bool:
     """Say whether a step has criteria or a prepared motion that the reader may put to the vote."""
     cluster_id = conference.cluster.id
     if step.kind is StepKind.CRITERIA:
-        return step.state is not StepProgress.DONE and may(turn.me, cluster_id, Right.RUN)
+        return step.state is not StepProgress.DONE and holds_right(turn.me, cluster_id, Right.RUN)
     if step.kind is not StepKind.OTHER:
         return False
 
@@ -61,8 +61,10 @@ def _list_drafted_criteria(turn: Turn, review: ReviewState | None) -> list[Entry
 
     cluster_id = review.cluster.id
     year = review.year + 1
-    if not may(turn.me, cluster_id, Right.RUN) or find_current(turn.session, cluster_id, year):
+    if not holds_right(turn.me, cluster_id, Right.RUN) or find_current(
+        turn.session, cluster_id, year
+    ):
         return []
-    draft = newest_version(turn.session, cluster_id, year)
+    draft = find_newest_version(turn.session, cluster_id, year)
     name = turn.t("Criteria table %(year)s", year=year)
     return [Entry(name, to=pack("criteria.preview", draft.id))] if draft else []

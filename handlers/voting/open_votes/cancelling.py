@@ -17,13 +17,13 @@ from handlers.voting.wording.motion_words import as_links, format_title
 from models.people.access import Right
 from models.people.queries.consent import needs_second_office
 from models.shared.refusals import ReasonNeeded, UnknownButton
-from models.shared.text import checked_reason
+from models.shared.text import require_reason
 from models.voting.actions.corrections.cancelling import cancel_votes
 from models.voting.actions.open_votes import WHY_AT_MOST
 from models.voting.actions.opening import repeat_motion
 from models.voting.queries.corrections import is_outcome_foreseeable
 from models.voting.queries.latecomers import list_latecomers
-from models.voting.queries.motion import list_session_motions, motion_for
+from models.voting.queries.motion import list_session_motions, load_motion
 from models.voting.queries.open_votes import load_vote_board
 from models.voting.rules.motion import MotionKind
 from models.voting.tables import Motion, MotionState
@@ -31,7 +31,7 @@ from models.voting.tables import Motion, MotionState
 
 def _find_open_vote(turn: Turn, motion_id: int) -> Motion | None:
     """Return the vote, or None unless it is open. Refuse anybody but the head."""
-    motion = motion_for(turn.session, turn.me, motion_id, Right.RUN)
+    motion = load_motion(turn.session, turn.me, motion_id, Right.RUN)
     return motion if motion.state is MotionState.OPEN else None
 
 
@@ -82,7 +82,7 @@ def take_void_reason(turn: Turn, motion_id: int) -> Screen:
     if motion is None:
         return follow_vote(turn, motion_id)
     try:
-        reason = checked_reason(" ".join(turn.text.split()), WHY_AT_MOST)
+        reason = require_reason(" ".join(turn.text.split()), WHY_AT_MOST)
     except ReasonNeeded:
         notice = turn.t("⚠️ Please give the reason in words: all units will see it.")
         return _ask_reason(turn, motion_id).with_notice(notice)

@@ -17,8 +17,8 @@ from handlers.voting.progress.progress_view import (
 from handlers.voting.wording.majority_words import describe_passing
 from handlers.voting.wording.motion_words import as_links, format_title, join_unit_names
 from handlers.year.layout_parts import make_rows
-from models.shared.dates import local_date
-from models.shared.topic_names import turnout_topic
+from models.shared.dates import get_local_date
+from models.shared.topic_names import make_turnout_topic
 from models.voting.actions.open_votes import is_reminded_lately
 from models.voting.queries.last_call import add_last_call
 from models.voting.queries.open_votes import VoteBoard, load_vote_board
@@ -41,7 +41,7 @@ def explain_early_count(turn: Turn, motion_id: int) -> Screen:
             t("It cannot be counted yet: the show of hands has not been recorded.")
         )
 
-    is_today = local_date(vote.closes_at) == turn.today
+    is_today = get_local_date(vote.closes_at) == turn.today
     when = t.time(vote.closes_at) if is_today else t.moment(vote.closes_at)
     layout = Layout(
         t("It cannot be counted yet"),
@@ -65,7 +65,7 @@ def explain_early_count(turn: Turn, motion_id: int) -> Screen:
         make_back_row(t, "voting.follow", motion_id),
     )
     return compose(
-        layout, rows, route=pack("voting.waiting", motion_id), topic=turnout_topic(motion_id)
+        layout, rows, route=pack("voting.waiting", motion_id), topic=make_turnout_topic(motion_id)
     )
 
 

@@ -14,12 +14,12 @@ from handlers.voting.progress.progress_view import warn_of_doubts
 from handlers.voting.wording.motion_words import format_title
 from models.people.access import Right
 from models.shared.messaging_tables import Card
-from models.voting.queries.motion import session_for
+from models.voting.queries.motion import load_session
 from models.voting.queries.open_votes import (
     list_doubted_units,
     list_finished_votes,
+    load_opening_progress,
     load_vote_board,
-    opened_together,
 )
 
 
@@ -27,8 +27,8 @@ from models.voting.queries.open_votes import (
 def write_full_turnout_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Offer the count of votes that were opened together, if it is still due and would be valid."""
     t = turn.t
-    agenda = session_for(turn.session, turn.me, params["agenda"], Right.RUN)
-    opened = opened_together(turn.session, agenda.id, params["opening"], turn.now)
+    agenda = load_session(turn.session, turn.me, params["agenda"], Right.RUN)
+    opened = load_opening_progress(turn.session, agenda.id, params["opening"], turn.now)
     votes = list_finished_votes(turn.session, opened, turn.now)
     if not votes or (turn.by_zalo and _has_count_on_screen(turn)):
         return None
@@ -59,8 +59,8 @@ def update_full_turnout_letter(
     turn: Turn, params: Mapping[str, Any], _told: object
 ) -> Screen | None:
     """Rewrite a sent offer of the count, without its button once the votes have ended."""
-    agenda = session_for(turn.session, turn.me, params["agenda"], Right.RUN)
-    opened = opened_together(turn.session, agenda.id, params["opening"], turn.now)
+    agenda = load_session(turn.session, turn.me, params["agenda"], Right.RUN)
+    opened = load_opening_progress(turn.session, agenda.id, params["opening"], turn.now)
     if any(vote.is_open for vote in opened):
         return write_full_turnout_letter(turn, params)
 

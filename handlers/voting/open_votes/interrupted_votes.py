@@ -16,7 +16,7 @@ from models.voting.actions import interruptions
 from models.voting.actions.corrections.cancelling import cancel_votes
 from models.voting.actions.opening import repeat_motion
 from models.voting.queries.interruptions import list_interrupted_together
-from models.voting.queries.motion import motion_for
+from models.voting.queries.motion import load_motion
 from models.voting.tables import RESTORED
 
 
@@ -50,14 +50,14 @@ def count_held_votes(turn: Turn, motion_id: int, missed: datetime) -> Screen:
 
 def _is_current(turn: Turn, motion_id: int, missed: datetime) -> bool:
     """Say whether a button is about the vote's present closing time, which it holds in minutes."""
-    closes_at = motion_for(turn.session, turn.me, motion_id, Right.RUN).closes_at
+    closes_at = load_motion(turn.session, turn.me, motion_id, Right.RUN).closes_at
     return closes_at is not None and encode_moment(closes_at) == encode_moment(missed)
 
 
 @on.act("voting.drop", idempotent=True)
 def cancel_restored_votes(turn: Turn, motion_id: int, repeats: bool) -> Screen:
     """Cancel the restored votes of an opening; if she `repeats` them, offer to open copies."""
-    motion = motion_for(turn.session, turn.me, motion_id, Right.RUN)
+    motion = load_motion(turn.session, turn.me, motion_id, Right.RUN)
     together = list_interrupted_together(turn.session, motion)
     restored = [vote.id for vote in together if vote.void_why == RESTORED]
     if not restored:

@@ -40,17 +40,17 @@ from models.voting.actions import open_votes as open_vote_actions
 from models.voting.actions.conferences.voting_method import apply_manner, remember_manner
 from models.voting.actions.opening import open_motions
 from models.voting.actions.witnessing import count_or_ask
-from models.voting.queries.ballot import BallotState, ballot_state
-from models.voting.queries.motion import motion_for, session_for
+from models.voting.queries.ballot import BallotState, load_ballot
+from models.voting.queries.motion import load_motion, load_session
 from models.voting.queries.open_votes import (
     VoteBoard,
     VoteProgress,
     list_doubted_units,
     list_finished_votes,
     list_reachable_pending_voters,
+    load_opening_progress,
     load_session_progress,
     load_vote_board,
-    opened_together,
 )
 from models.voting.queries.opening import Opening, load_opening
 from models.voting.refusals import (
@@ -359,7 +359,7 @@ def open_by_hands(turn: Turn, session_id: int, checksum: str) -> Screen:
         raise MotionChanged
     short = [draft.motion_id for draft in chosen if state.needs_hands(draft)]
     apply_manner(turn.session, turn.me, short, Manner.HANDS, turn.now)
-    year = session_for(turn.session, turn.me, session_id).year
+    year = load_session(turn.session, turn.me, session_id).year
     remember_manner(turn.session, turn.me, state.cluster_id, Manner.HANDS, turn.now, year)
     minutes = plan.minutes or MEETING_MINUTES
     warning = open_or_warn(turn, session_id, [*plan.versions], minutes, by_hands=True)
@@ -378,7 +378,7 @@ def list_open_votes(turn: Turn, session_id: int, page: PageNumber = 0) -> Screen
 @on.letter("ballot-remind", calls=True)
 def write_reminder_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Remind a voter of the votes that they can cast and have not, if there still are any."""
-    votes = opened_together(turn.session, params["agenda"], params["opening"], turn.now)
+    votes = load_opening_progress(turn.session, params["agenda"], params["opening"], turn.now)
     pending = [vote for vote in votes if _is_pending(turn, vote)]
     if moved_id := params.get("extended") or params.get("last_call"):
         ends = [vote.closes_at for vote in votes if vote.motion_id == moved_id]
@@ -386,7 +386,7 @@ def write_reminder_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | Non
     if not pending:
         return None
     if len(votes) == 1:
-        ballot = ballot_state(turn.session, turn.me, votes[0].motion_id, turn.now)
+        ballot = load_ballot(turn.session, turn.me, votes[0].motion_id, turn.now)
         return _render_ballot_reminder(turn, ballot, params) if ballot.mine else None
     review = turn.session.get_one(ReviewSession, params["agenda"])
     cluster_name = access.seat_in(turn.me, review.cluster_id).cluster_name
@@ -451,7 +451,7 @@ def return_to_vote(turn: Turn, motion_id: int) -> Screen:
 def _find_open_board(turn: Turn, motion_id: int) -> VoteBoard | None:
     """Return the vote's board, or None once it has ended. Refuse anybody but the head."""
     state = _load_board(turn, motion_id)
-    motion_for(turn.session, turn.me, motion_id, Right.RUN)
+    load_motion(turn.session, turn.me, motion_id, Right.RUN)
     return state if state.progress.is_open else None
 
 
@@ -460,7 +460,7 @@ def remind_voters(turn: Turn, motion_id: int) -> Screen:
     """Remind the units that have not voted on this motion or on one opened with it."""
     open_vote_actions.remind_voters(turn.session, turn.me, motion_id, turn.now)
     progress = _load_board(turn, motion_id).progress
-    votes = opened_together(turn.session, progress.session_id, progress.opening, turn.now)
+    votes = load_opening_progress(turn.session, progress.session_id, progress.opening, turn.now)
     units = {
         unit.unit_id: unit
         for vote in votes
@@ -540,7 +540,7 @@ def end_vote(turn: Turn, motion_id: int, is_warned: bool = False) -> Screen:
 @on.show("voting.ending_all")
 def confirm_ending_all(turn: Turn, session_id: int) -> Screen:
     """Ask before all finished votes are counted; if there are none, return to the session."""
-    review = session_for(turn.session, turn.me, session_id, Right.RUN)
+    review = load_session(turn.session, turn.me, session_id, Right.RUN)
     votes = load_session_progress(turn.session, turn.me, session_id, turn.now)
     ready = list_finished_votes(turn.session, votes, turn.now)
     if not ready:

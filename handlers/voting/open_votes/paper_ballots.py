@@ -20,10 +20,10 @@ from models.people.access import Right
 from models.shared.refusals import UnknownButton
 from models.voting.actions.voters.missing_voters import move_drafts_to_paper
 from models.voting.queries.agenda import load_agenda
-from models.voting.queries.motion import list_session_motions, session_for
-from models.voting.queries.open_votes import opened_together
+from models.voting.queries.motion import list_session_motions, load_session
+from models.voting.queries.open_votes import load_opening_progress
 from models.voting.queries.opening import load_opening
-from models.voting.queries.tellers import paper_counts, shares_slip
+from models.voting.queries.tellers import load_paper_counts, shares_slip
 from models.voting.refusals import NotOnPaper
 from models.voting.rules.motion import VotingForm
 from models.voting.rules.paper_count_and_lots import is_counted_by_hand
@@ -35,7 +35,7 @@ def move_to_paper(turn: Turn, session_id: int, opens: bool) -> Screen:
     """Move the remaining secret motions to paper, open those on screen, and send the ballots."""
     if not opens:  # no vote is opened by a button that has not said so
         raise UnknownButton
-    session_for(turn.session, turn.me, session_id, Right.RUN)
+    load_session(turn.session, turn.me, session_id, Right.RUN)
     plan = get_vote_opening_plan(turn.kept, session_id)
     if plan is None:  # a second press
         return follow_session(turn, session_id)
@@ -58,7 +58,7 @@ def send_ballots(turn: Turn, session_id: int) -> Screen:
 
 
 def _make_ballots(turn: Turn, session_id: int) -> File:
-    review = session_for(turn.session, turn.me, session_id, Right.PREPARE)
+    review = load_session(turn.session, turn.me, session_id, Right.PREPARE)
     full_agenda = load_agenda(turn.session, review, turn.now, whole=True)
     remaining = [
         item for item in full_agenda.motions if item.is_draft or item.state is MotionState.OPEN
@@ -77,9 +77,12 @@ def _make_ballots(turn: Turn, session_id: int) -> File:
 @on.letter("tellers-called", urgency="count", calls=True)
 def write_count_request(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Lead a teller to the first paper vote of an opening that they may count."""
-    for vote in opened_together(turn.session, params["agenda"], params["opening"], turn.now):
+    for vote in load_opening_progress(turn.session, params["agenda"], params["opening"], turn.now):
         countable = vote.is_open and is_counted_by_hand(vote.form, vote.method)
-        if countable and paper_counts(turn.session, turn.me, vote.motion_id, turn.now).may_count:
+        if (
+            countable
+            and load_paper_counts(turn.session, turn.me, vote.motion_id, turn.now).may_count
+        ):
             body = turn.t("Please count the paper ballots and enter your count here.")
             count = button(
                 turn.t("Paper ballot count"), "tellers.show", vote.motion_id, style="primary"
@@ -91,7 +94,7 @@ def write_count_request(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
 @on.letter("counts-differ", urgency="count", calls=True)
 def write_difference_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Ask a teller to count again, while another teller's count differs from hers."""
-    state = paper_counts(turn.session, turn.me, params["motion"], turn.now)
+    state = load_paper_counts(turn.session, turn.me, params["motion"], turn.now)
     if not state.differs:
         return None
 
@@ -105,8 +108,8 @@ def write_difference_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | N
 def write_paper_call(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a voter outside a meeting that a vote is on paper, and how to cast it."""
     t = turn.t
-    agenda = session_for(turn.session, turn.me, params["agenda"])
-    opened = opened_together(turn.session, agenda.id, params["opening"], turn.now)
+    agenda = load_session(turn.session, turn.me, params["agenda"])
+    opened = load_opening_progress(turn.session, agenda.id, params["opening"], turn.now)
     votes = [vote for vote in opened if vote.is_open and vote.form is VotingForm.PAPER]
     if not votes:
         return None
@@ -122,7 +125,7 @@ def write_paper_call(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
 @on.letter("counts-agreed", calls=True)
 def write_agreement_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Offer the head to end a paper vote, if its tellers still agree."""
-    state = paper_counts(turn.session, turn.me, params["motion"], turn.now)
+    state = load_paper_counts(turn.session, turn.me, params["motion"], turn.now)
     t = turn.t
     if not (state.state is MotionState.OPEN and state.agreed and state.may_run):
         return None

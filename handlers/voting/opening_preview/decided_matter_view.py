@@ -8,14 +8,14 @@ from handlers.turn import Turn
 from handlers.voting.wording.results_words import describe_outcome
 from models.people.access import Right
 from models.voting.queries.decisions import list_challenged_votes
-from models.voting.queries.motion import motion_for
+from models.voting.queries.motion import load_motion
 from models.voting.queries.results import load_motion_results
 from models.voting.refusals import NotRepeatable
 
 
 def render_reason_question(turn: Turn, motion_id: int) -> Screen:
     """Show the result that a draft would put to the vote again, and ask why."""
-    draft = motion_for(turn.session, turn.me, motion_id, Right.RUN)
+    draft = load_motion(turn.session, turn.me, motion_id, Right.RUN)
     t = turn.t
     challenged = list_challenged_votes(turn.session, draft, turn.today)
     if not challenged:

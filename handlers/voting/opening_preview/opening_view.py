@@ -34,7 +34,7 @@ from handlers.voting.wording.motion_words import (
     name_form_in_sentence,
 )
 from handlers.voting.wording.voters_view import list_voter_lines
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 from models.voting.queries.opening import MotionToOpen, Opening
 from models.voting.rules.motion import MotionKind, QuorumOn, VotingForm
 
@@ -73,7 +73,7 @@ def render_preview(
         (*rows, _list_detail_links(state, t), list_agenda_and_home_links(session_id, t)),
         route=pack("voting.open", session_id),
         # A warning follows the cluster, so that it lifts as soon as the missing units have joined.
-        topic=cluster_topic(state.cluster_id),
+        topic=make_cluster_topic(state.cluster_id),
         asks=pack("voting.typed", session_id),
         expects="" if short else "moment",
         kept=plan.kept(),

@@ -19,11 +19,11 @@ from handlers.voting.opening_preview.absent_voters_view import (
 from handlers.voting.wording.motion_words import (
     format_vote_number,
 )
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.queries.electorate import Electorate, PlannedBallot
 from models.voting.queries.opening import MotionToOpen, Opening
 from models.voting.rules.motion import FEW, PRESETS, Absent, MotionKind, QuorumOn, VotingForm
-from models.voting.rules.tally import quorum_met
+from models.voting.rules.tally import is_quorum_met
 
 SHORT_TITLE = 40
 UNITS_SHOWN = 8
@@ -41,7 +41,7 @@ def _lacks_presence(state: Opening, draft: MotionToOpen) -> bool:
     if not state.roll_called:
         return True
     on_presence = terms.quorum_on is QuorumOn.PRESENCE
-    return on_presence and not quorum_met(terms.quorum, len(state.units), state.present)
+    return on_presence and not is_quorum_met(terms.quorum, len(state.units), state.present)
 
 
 def list_voter_warnings(
@@ -95,7 +95,7 @@ def _warn_of_incomplete(state: Opening, t: Translator) -> list[Markup]:
             "⚠️ Motion %(place)s (%(title)s) is not complete: %(why)s",
             place=format_vote_number(draft),
             title=to_plain_text(draft.title, SHORT_TITLE),
-            why=draft.missing.said(t),
+            why=draft.missing.describe(t),
         )
         for draft in state.drafts
         if draft.missing is not None
@@ -192,7 +192,7 @@ def _warn_of_expired_rules(
 ) -> Iterator[Markup]:
     for draft in chosen:
         preset = PRESETS.get(draft.terms.preset)
-        if preset is not None and not preset.holds(local_date(now)):
+        if preset is not None and not preset.holds(get_local_date(now)):
             yield t(
                 "⚠️ Motion %(place)s: the rule behind its majority (%(source)s) is not in force "
                 "today. Please confirm the majority.",

@@ -17,12 +17,12 @@ from handlers.voting.progress.surplus_view import describe_surplus, offer_roll
 from handlers.year.layout_parts import make_rows
 from models.meetings.actions.start_now import mark_units_present
 from models.meetings.refusals import NotKeepingRoll
-from models.voting.queries.tellers import PaperCounts, PaperRoll, paper_counts
+from models.voting.queries.tellers import PaperCounts, PaperRoll, load_paper_counts
 from models.voting.tables import MotionState
 
 
 def _load_roll_as_keeper(turn: Turn, motion_id: int) -> tuple[PaperCounts, PaperRoll]:
-    state = paper_counts(turn.session, turn.me, motion_id, turn.now)
+    state = load_paper_counts(turn.session, turn.me, motion_id, turn.now)
     if state.roll is None or not state.may_print:
         raise NotKeepingRoll
     return state, state.roll
@@ -62,14 +62,14 @@ def resume_count(turn: Turn, motion_id: int) -> Screen:
         return ask_next_count_number(turn, motion_id)
     if motion_id in turn.kept.get("slip", ()):
         return show_slip_count(turn, motion_id)
-    session_id = paper_counts(turn.session, turn.me, motion_id, turn.now).session_id
+    session_id = load_paper_counts(turn.session, turn.me, motion_id, turn.now).session_id
     return find_chair_screen(turn, session_id) or show_tellers(turn, motion_id)
 
 
 @on.letter("ballots-outnumber", urgency="count", calls=True)
 def write_surplus_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Ask the chair to complete the roll, while a teller has more ballots than it has units."""
-    state = paper_counts(turn.session, turn.me, params["motion"], turn.now)
+    state = load_paper_counts(turn.session, turn.me, params["motion"], turn.now)
     roll = state.roll
     if state.state is not MotionState.OPEN or roll is None or roll.is_final:
         return None

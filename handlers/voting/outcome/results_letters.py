@@ -14,18 +14,18 @@ from handlers.turn import Turn
 from handlers.voting.due_decisions.next_step import add_consequences
 from handlers.voting.result_screens import results_letters_view
 from handlers.voting.wording.motion_words import extend_letter
-from models.meetings.queries.meeting import meeting_for
+from models.meetings.queries.meeting import load_meeting
 from models.people.access import Right
 from models.people.tables import Cluster
 from models.record.queries import MEETING_CHECKPOINT, read_checkpoint
 from models.shared.messaging_tables import Card
-from models.voting.queries.motion import may_in_session, session_for
+from models.voting.queries.motion import load_session, may_in_session
 from models.voting.queries.record import find_letter_checkpoint
 from models.voting.queries.results import (
     ENDED,
     Result,
     SessionResults,
-    session_results,
+    load_results_of_session,
 )
 
 Params = Mapping[str, Any]
@@ -37,11 +37,11 @@ def write_results_letter(turn: Turn, params: Params) -> Screen | None:
 
     A vote that is declared void before the others have ended is announced alone.
     """
-    results = session_results(turn.session, turn.me, params["agenda"])
+    results = load_results_of_session(turn.session, turn.me, params["agenda"])
     together = select_announced(results, params)
     if not together or _has_receipt(turn, params, together):
         return None
-    agenda = session_for(turn.session, turn.me, params["agenda"])
+    agenda = load_session(turn.session, turn.me, params["agenda"])
     organises = may_in_session(turn.me, agenda, Right.PREPARE)
     screen = results_letters_view.render_results_letter(results, together, turn.t, shares=organises)
     screen = add_consequences(turn, screen, together[-1].motion_id)
@@ -67,7 +67,7 @@ def _has_receipt(turn: Turn, params: Params, results: Sequence[Result]) -> bool:
 @on.letter("meeting-checkpoint", daytime=True)
 def write_meeting_checkpoint(turn: Turn, params: Params) -> Screen | None:
     """Give a member the checkpoint that covers all that a meeting has decided."""
-    meeting = meeting_for(turn.session, turn.me, params["meeting"])
+    meeting = load_meeting(turn.session, turn.me, params["meeting"])
     body = _describe_meeting_checkpoint(turn, params)
     if not body:
         return None

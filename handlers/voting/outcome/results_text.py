@@ -8,13 +8,13 @@ from handlers.turn import Turn
 from handlers.voting.result_screens import results_letters_view
 from models.record.queries import find_chain_head
 from models.shared.refusals import UnknownButton
-from models.voting.queries.results import session_results
+from models.voting.queries.results import load_results_of_session
 
 
 @on.show("results.share")
 def share_results(turn: Turn, session_id: int) -> Screen:
     """Hand out a session's results as a message of its own, which can be copied whole."""
-    results = session_results(turn.session, turn.me, session_id)
+    results = load_results_of_session(turn.session, turn.me, session_id)
     t = turn.t
     if not results.ended:
         raise UnknownButton

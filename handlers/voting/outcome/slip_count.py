@@ -17,7 +17,7 @@ from handlers.voting.outcome.tellers import (
 from models.honours.refusals import TooManyLines
 from models.shared.refusals import UnknownButton
 from models.voting.actions.tellers import put_count
-from models.voting.queries.tellers import PaperCounts, list_slip_counts, paper_counts
+from models.voting.queries.tellers import PaperCounts, list_slip_counts, load_paper_counts
 from models.voting.refusals import CountsDoNotAddUp, NotAnElector
 from models.voting.rules.motion import YES, Method
 from models.voting.rules.paper_count_and_lots import (
@@ -32,7 +32,7 @@ from models.voting.rules.slip_count import name_numbers, parse_lines, split_coun
 
 def _load_slip(turn: Turn, motion_id: int) -> tuple[list[PaperCounts], Lines]:
     """Return the slip's motions that wait for this teller, and what was entered for just those."""
-    if not paper_counts(turn.session, turn.me, motion_id, turn.now).may_count:
+    if not load_paper_counts(turn.session, turn.me, motion_id, turn.now).may_count:
         raise NotAnElector
     counts = list_slip_counts(turn.session, turn.me, motion_id, turn.now)
     is_same = turn.kept.get("slip") == [count.motion_id for count in counts]
@@ -44,7 +44,7 @@ def _render_progress(
 ) -> Screen:
     if counts:
         return render_slip_count(counts, lines, turn.t)
-    return show_count(turn, paper_counts(turn.session, turn.me, motion_id, turn.now))
+    return show_count(turn, load_paper_counts(turn.session, turn.me, motion_id, turn.now))
 
 
 def _add_line(counts: Sequence[PaperCounts], lines: Lines, numbers: Sequence[int]) -> Lines:

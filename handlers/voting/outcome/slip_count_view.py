@@ -11,7 +11,7 @@ from handlers.screen import Button, Screen, button, compose, shorten_names
 from handlers.voting.outcome.tellers_view import name_count_line
 from handlers.voting.progress.surplus_view import offer_roll, warn_of_surplus
 from handlers.voting.wording.motion_words import list_agenda_and_home_links
-from models.shared.topic_names import turnout_topic
+from models.shared.topic_names import make_turnout_topic
 from models.voting.queries.tellers import PaperCounts
 from models.voting.rules.motion import Method
 from models.voting.rules.paper_count_and_lots import COLLECTED
@@ -72,7 +72,7 @@ def render_slip_count(counts: Sequence[PaperCounts], lines: Lines, t: Translator
         route=pack("tellers.slip", first.motion_id),
         asks=pack("tellers.slip_typed", first.motion_id),
         kept={"slip": [count.motion_id for count in counts], "lines": [dict(x) for x in lines]},
-        topic=turnout_topic(first.motion_id),
+        topic=make_turnout_topic(first.motion_id),
     )
 
 

@@ -30,7 +30,7 @@ from handlers.voting.wording.motion_words import (
     list_agenda_and_home_links,
 )
 from handlers.year.layout_parts import make_rows
-from models.shared.topic_names import turnout_topic
+from models.shared.topic_names import make_turnout_topic
 from models.voting.queries.tellers import TELLERS, PaperCounts
 from models.voting.refusals import CountsDoNotAddUp
 from models.voting.rules.motion import ABSTAIN, NO, YES, Method
@@ -128,7 +128,7 @@ def render_counts(state: PaperCounts, t: Translator) -> Screen:
         rows,
         route=route,
         asks=asks if awaits_mine or may_correct else "",
-        topic=turnout_topic(motion_id),
+        topic=make_turnout_topic(motion_id),
     )
 
 
@@ -286,7 +286,7 @@ def _ask_next_number(state: PaperCounts, numbers: Sequence[int], t: Translator) 
 
 def _ask_confirmation(state: PaperCounts, numbers: Sequence[int], t: Translator) -> Markup:
     if error := find_count_error(state, numbers):
-        return t("⚠️ The numbers do not add up: %(what)s.", what=error.wrong_line(t))
+        return t("⚠️ The numbers do not add up: %(what)s.", what=error.explain_wrong_line(t))
     return t("Are all the numbers right?")
 
 

@@ -10,12 +10,12 @@ from handlers.turn import Turn
 from handlers.voting.result_screens import results_letters_view, tie_break_lots_view
 from models.people.access import Right
 from models.voting.actions import tie_break_lots as act
-from models.voting.queries.motion import may_in_vote, motion_for
+from models.voting.queries.motion import load_motion, may_in_vote
 from models.voting.queries.provisional_results import find_provisional_basis
 from models.voting.queries.results import (
     Result,
     load_group_result,
-    result_for,
+    load_result,
 )
 from models.voting.queries.witnessing import list_counted_lists
 from models.voting.refusals import NoLot
@@ -31,7 +31,7 @@ def show_tiebreak_draw(turn: Turn, motion_id: int) -> Screen:
     if lot is not None and lot.drawn:
         mark = act.hash_drawn_text(lot.drawn)
         may_confirm = _may_confirm(turn, result, lot.by)
-    motion = motion_for(turn.session, turn.me, motion_id)
+    motion = load_motion(turn.session, turn.me, motion_id)
     is_head = may_in_vote(turn.session, turn.me, motion, Right.RUN)
     if is_head and lot is None and (pending := find_provisional_basis(turn.session, motion)):
         lists = list_counted_lists(turn.session, pending.session_id, turn.now)
@@ -42,14 +42,14 @@ def show_tiebreak_draw(turn: Turn, motion_id: int) -> Screen:
 
 
 def _may_confirm(turn: Turn, result: Result, typed_by: int) -> bool:
-    motion = motion_for(turn.session, turn.me, result.motion_id)
+    motion = load_motion(turn.session, turn.me, result.motion_id)
     winners = act.list_lot_winners(turn.session, motion)
     return act.may_confirm(turn.session, turn.me, result.cluster_id, typed_by, turn.now, winners)
 
 
 def _load_tied_result(turn: Turn, motion_id: int) -> Result:
     """Load a result that a lot has decided or must decide. Raises NoLot for any other."""
-    result = result_for(turn.session, turn.me, motion_id)
+    result = load_result(turn.session, turn.me, motion_id)
     if result.lot is None and (result.count is None or result.count.further != "lot"):
         raise NoLot
     return result
@@ -62,7 +62,7 @@ def read_lot_source(turn: Turn, motion_id: int) -> Screen:
     if result.lot is not None:
         return show_tiebreak_draw(turn, motion_id)
     return tie_break_lots_view.render_source_confirmation(
-        result, act.checked_source(turn.text), turn.t
+        result, act.clean_lot_source(turn.text), turn.t
     )
 
 
@@ -127,14 +127,14 @@ def write_lot_group_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | No
 def write_lot_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a member what the lot has decided."""
     return results_letters_view.render_lot_letter(
-        result_for(turn.session, turn.me, params["motion"]), turn.t
+        load_result(turn.session, turn.me, params["motion"]), turn.t
     )
 
 
 @on.letter("lot-confirm", urgency="hall", calls=True)
 def write_lot_confirmation_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Ask to confirm the drawn number, unless it was confirmed or corrected meanwhile."""
-    result = result_for(turn.session, turn.me, params["motion"])
+    result = load_result(turn.session, turn.me, params["motion"])
     lot = result.lot
     if lot is None or lot.confirmed or act.hash_drawn_text(lot.drawn) != params["mark"]:
         return None

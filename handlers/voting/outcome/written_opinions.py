@@ -13,18 +13,18 @@ from handlers.voting.outcome.written_opinions_view import OpinionDraft
 from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.tables import EvidenceKind
 from models.shared.refusals import UnknownButton
-from models.shared.text import many_lines
+from models.shared.text import clean_lines
 from models.voting.actions import tellers as act
 from models.voting.queries.open_votes import OnRoll
 from models.voting.queries.tellers import (
-    Writing,
+    WrittenVoting,
     load_written_opinions,
 )
 from models.voting.refusals import MarksInvalid, NotWritten, PaperNeeded
 from models.voting.rules.motion import Method
 
 
-def _load_opinions(turn: Turn, motion_id: int) -> Writing:
+def _load_opinions(turn: Turn, motion_id: int) -> WrittenVoting:
     return load_written_opinions(turn.session, turn.me, motion_id, turn.now)
 
 
@@ -38,7 +38,7 @@ def list_written_opinions(turn: Turn, motion_id: int, page: PageNumber = 0) -> S
 def show_opinion(turn: Turn, motion_id: int, unit_id: int) -> Screen:
     """Show a unit's written opinion, or ask for it if none has been entered."""
     state = _load_opinions(turn, motion_id)
-    opinion = state.opinion(unit_id)
+    opinion = state.find_opinion(unit_id)
     if opinion is not None:
         return view.render_opinion(state, opinion, turn.t)
     return ask_opinion(turn, motion_id, unit_id)
@@ -48,7 +48,7 @@ def show_opinion(turn: Turn, motion_id: int, unit_id: int) -> Screen:
 def send_opinion_paper(turn: Turn, motion_id: int, unit_id: int) -> Screen:
     """Send the paper that holds a unit's written opinion."""
     state = _load_opinions(turn, motion_id)
-    opinion = state.opinion(unit_id)
+    opinion = state.find_opinion(unit_id)
     if opinion is None:
         raise UnknownButton
     return view.render_opinion(state, opinion, turn.t).with_files(view.make_opinion_file(opinion))
@@ -57,7 +57,9 @@ def send_opinion_paper(turn: Turn, motion_id: int, unit_id: int) -> Screen:
 # -- entering -------------------------------------------------------------------------------------
 
 
-def _load_draft(turn: Turn, motion_id: int, unit_id: int) -> tuple[Writing, OnRoll, OpinionDraft]:
+def _load_draft(
+    turn: Turn, motion_id: int, unit_id: int
+) -> tuple[WrittenVoting, OnRoll, OpinionDraft]:
     """Load the vote, the unit and the draft of its opinion. Raises NotWritten if none is taken."""
     state = _load_opinions(turn, motion_id)
     unit = state.unit(unit_id)
@@ -93,7 +95,7 @@ def toggle_opinion_option(
 
 
 def _update_marks(
-    state: Writing, entry: OpinionDraft, key: str, *, wanted: bool
+    state: WrittenVoting, entry: OpinionDraft, key: str, *, wanted: bool
 ) -> tuple[str, ...]:
     if state.method is Method.RANK and key == "-":
         return entry.marks[:-1]
@@ -119,7 +121,7 @@ def save_typed_opinion(turn: Turn, motion_id: int, unit_id: int) -> Screen:
     """Put the unit's answer to an open question into the draft."""
     state, unit, entry = _load_draft(turn, motion_id, unit_id)
     return view.render_opinion_form(
-        state, unit, replace(entry, said=many_lines(turn.text)), 0, turn.t
+        state, unit, replace(entry, said=clean_lines(turn.text)), 0, turn.t
     )
 
 

@@ -27,9 +27,9 @@ from handlers.screen import (
 )
 from handlers.shortening import shorten_among
 from handlers.voting.wording.motion_words import as_links, format_title
-from models.shared.topic_names import turnout_topic
+from models.shared.topic_names import make_turnout_topic
 from models.voting.queries.open_votes import OnRoll
-from models.voting.queries.tellers import Opinion, Writing
+from models.voting.queries.tellers import Opinion, WrittenVoting
 from models.voting.rules.motion import ABSTAIN, NO, YES, Method, is_valid
 
 PER_PAGE = 8
@@ -71,7 +71,7 @@ def read_opinion_draft(
     )
 
 
-def label_choices(state: Writing, t: Translator) -> dict[str, Markup]:
+def label_choices(state: WrittenVoting, t: Translator) -> dict[str, Markup]:
     """Return the label of each answer or option, by its key."""
     if state.method is Method.APPROVE:
         return {YES: t("Agree"), NO: t("Disagree"), ABSTAIN: t("No opinion")}
@@ -81,7 +81,7 @@ def label_choices(state: Writing, t: Translator) -> dict[str, Markup]:
 # -- all units ------------------------------------------------------------------------------------
 
 
-def render_written_opinions(state: Writing, page: int, t: Translator) -> Screen:
+def render_written_opinions(state: WrittenVoting, page: int, t: Translator) -> Screen:
     """List the absent units that have given a written opinion, and those that still can."""
     units = [*(opinion.unit for opinion in state.opinions), *state.waiting]
     current_page = select_page(units, page, PER_PAGE, "tellers.written", state.motion_id)
@@ -103,7 +103,7 @@ def render_written_opinions(state: Writing, page: int, t: Translator) -> Screen:
         entries=tuple(
             parts.Entry(
                 unit.short_name,
-                status=Status(t("recorded"), "good") if state.opinion(unit.unit_id) else None,
+                status=Status(t("recorded"), "good") if state.find_opinion(unit.unit_id) else None,
                 to=pack("tellers.opinion", state.motion_id, unit.unit_id),
             )
             for unit in current_page.rows
@@ -114,10 +114,12 @@ def render_written_opinions(state: Writing, page: int, t: Translator) -> Screen:
         *current_page.turning,
         list_ways_back(button(t("◀️ Back"), "voting.show", state.motion_id), t),
     )
-    return compose(layout, rows, route=current_page.route, topic=turnout_topic(state.motion_id))
+    return compose(
+        layout, rows, route=current_page.route, topic=make_turnout_topic(state.motion_id)
+    )
 
 
-def _describe_unit(state: Writing, unit: OnRoll, t: Translator) -> Layout:
+def _describe_unit(state: WrittenVoting, unit: OnRoll, t: Translator) -> Layout:
     return Layout(
         unit.name, context=format_title(state.title, state.round, t), section=t("Written opinions")
     )
@@ -126,7 +128,7 @@ def _describe_unit(state: Writing, unit: OnRoll, t: Translator) -> Layout:
 # -- one unit -------------------------------------------------------------------------------------
 
 
-def render_opinion(state: Writing, opinion: Opinion, t: Translator) -> Screen:
+def render_opinion(state: WrittenVoting, opinion: Opinion, t: Translator) -> Screen:
     """Render the written opinion that was entered for a unit."""
     args = (state.motion_id, opinion.unit.unit_id)
     layout = replace(
@@ -150,7 +152,9 @@ def make_opinion_file(opinion: Opinion) -> File:
     return File(opinion.paper_name or "van-ban", stored=opinion.paper)
 
 
-def _format_choices(state: Writing, marks: Sequence[str], comment: str, t: Translator) -> Markup:
+def _format_choices(
+    state: WrittenVoting, marks: Sequence[str], comment: str, t: Translator
+) -> Markup:
     if state.method is Method.COMMENT:
         return Markup("{}").format(to_plain_text(comment, SAID_SHOWN))
     names = label_choices(state, t)
@@ -163,7 +167,7 @@ def _format_choices(state: Writing, marks: Sequence[str], comment: str, t: Trans
 
 
 def render_opinion_form(
-    state: Writing, unit: OnRoll, entry: OpinionDraft, page: int, t: Translator
+    state: WrittenVoting, unit: OnRoll, entry: OpinionDraft, page: int, t: Translator
 ) -> Screen:
     """Ask what the unit has written and for its paper. One button saves both."""
     args = (state.motion_id, entry.unit_id)
@@ -191,7 +195,7 @@ def render_opinion_form(
     )
 
 
-def _ask_choices(state: Writing, entry: OpinionDraft, t: Translator) -> Markup:
+def _ask_choices(state: WrittenVoting, entry: OpinionDraft, t: Translator) -> Markup:
     if state.method is Method.COMMENT:
         question = t("Please type what the unit has written.")
         return join_paragraphs(
@@ -207,7 +211,7 @@ def _ask_choices(state: Writing, entry: OpinionDraft, t: Translator) -> Markup:
 
 
 def _list_choices(
-    state: Writing, entry: OpinionDraft, page: int, t: Translator
+    state: WrittenVoting, entry: OpinionDraft, page: int, t: Translator
 ) -> tuple[tuple[parts.Entry, ...], Rows]:
     """Return a page of the answers to tick or to rank, and the buttons below it."""
     if state.method is Method.COMMENT:
@@ -231,7 +235,7 @@ def _list_choices(
     return choices, (*current_page.turning, *as_links(undo if ranks and entry.marks else None))
 
 
-def is_complete(state: Writing, entry: OpinionDraft) -> bool:
+def is_complete(state: WrittenVoting, entry: OpinionDraft) -> bool:
     """Return whether the draft's choices make a valid vote."""
     if state.method is Method.COMMENT:
         return bool(entry.said)
@@ -239,5 +243,5 @@ def is_complete(state: Writing, entry: OpinionDraft) -> bool:
     return is_valid(state.method, keys, state.seats, entry.marks)
 
 
-def _list_opinion_exits(state: Writing, t: Translator) -> tuple[Button, ...]:
+def _list_opinion_exits(state: WrittenVoting, t: Translator) -> tuple[Button, ...]:
     return list_ways_back(button(t("◀️ Back"), "tellers.written", state.motion_id, 0), t)

@@ -13,11 +13,11 @@ from handlers.documents.stored_editions import in_cluster_language, load_edition
 from handlers.screen import File
 from handlers.turn import Turn
 from handlers.voting.papers.count_minutes import build_count_minutes_paper
-from models.dossier.queries.dossier import dossiers_sent
+from models.dossier.queries.dossier import list_sent_dossiers
 from models.people.queries.unit_spelling import find_corrected_names
 from models.record.rules import hash_value
 from models.scoring.queries.score_table.scores import TableCorrection
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.issued_papers import Edition, list_editions
 from models.voting.queries.minutes import CountMinutes, count_minutes
 
@@ -99,7 +99,7 @@ def _issue_edition(turn: Turn, state: CountMinutes) -> Edition:
         return stored[-1]
     redrawn = stored[-1].redrawn if stored else at != turn.now
     fingerprint = str(replace(current, gaps=gaps))
-    edition = Edition(subject, len(stored) + 1, local_date(at), redrawn, fingerprint)
+    edition = Edition(subject, len(stored) + 1, get_local_date(at), redrawn, fingerprint)
     store_edition(turn, edition, files)
     return edition
 
@@ -167,14 +167,14 @@ def _lacks_correction(stored: _Fingerprint, current: _Fingerprint, state: CountM
 
 
 def _was_sent(turn: Turn, state: CountMinutes) -> bool:
-    sent = dossiers_sent(turn.session, state.results[0].cluster_id, [state.results[0].year])
+    sent = list_sent_dossiers(turn.session, state.results[0].cluster_id, [state.results[0].year])
     return any(dossier.at >= state.paper.at for dossier in sent)
 
 
 def _draft_files(turn: Turn, state: CountMinutes) -> list[File]:
     paper = build_count_minutes_paper(state, turn.t)
     at = state.paper.at
-    number = f"{local_date(at).year}-{state.paper.number:02}"
+    number = f"{get_local_date(at).year}-{state.paper.number:02}"
     names = (
         build_file_name("bien-ban-kiem-phieu", state.issuing.issuer, number, suffix)
         for suffix in SUFFIXES

@@ -45,7 +45,7 @@ from handlers.voting.wording.majority_words import describe_poll_rule, format_sh
 from handlers.voting.wording.motion_words import describe_tie_steps
 from models.people.tables import Office
 from models.record.rules import SHORT
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.queries.minutes import CountMinutes
 from models.voting.queries.results import NamedVote, Result
 from models.voting.rules.motion import ABSTAIN, NO, YES, Base, Method, Op, VotingForm
@@ -292,7 +292,7 @@ def explain_counting(
 
 def build_count_minutes_paper(state: CountMinutes, t: Translator) -> Official:
     """Write the count minutes: who counted, each vote's result, and the record's checkpoint."""
-    head = build_letterhead(state.issuing, local_date(state.paper.at))
+    head = build_letterhead(state.issuing, get_local_date(state.paper.at))
     title = to_paper_text(t("on the count of votes: %(session)s", session=state.session_title))
     paper = Official(title, head.issuer)
     paper.head(format_letterhead(replace(head, number=state.paper.full), t))
@@ -367,7 +367,7 @@ def _format_duration(state: CountMinutes, t: Translator) -> str:
     ended = t.moment(state.ended_at)
     if begun == ended:
         return ended
-    if local_date(state.begun_at) == local_date(state.ended_at):
+    if get_local_date(state.begun_at) == get_local_date(state.ended_at):
         begun = t.time(state.begun_at)
     return to_paper_text(t("from %(since)s to %(until)s", since=begun, until=ended))
 

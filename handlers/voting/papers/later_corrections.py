@@ -20,7 +20,7 @@ from models.honours.rules.honours import strip_honour_prefix
 from models.scoring.queries.score_table.reopening import rewind_totals
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.rules.stages import TableApproval
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.queries.conferences.later_decisions import ProposalChange
 from models.voting.queries.minutes import Minutes
 from models.voting.queries.results import Result
@@ -138,7 +138,7 @@ def _describe_proposal_changes(
     names = {row.unit_id: row.name for row in table.rows}
     listed = (change for change in changes if change.unit_id in names)
     events = []
-    for _, run in groupby(listed, key=lambda x: (local_date(x.at), x.is_added, x.has_vote)):
+    for _, run in groupby(listed, key=lambda x: (get_local_date(x.at), x.is_added, x.has_vote)):
         alike = list(run)
         last = alike[-1]
         units = "; ".join(f"{names[x.unit_id]} ({_name_honour(x, t)})" for x in alike)

@@ -15,10 +15,10 @@ from handlers.voting.preparing.motion import add_motion, load_standing_session
 from handlers.voting.wording.motion_words import make_motion_wording, make_session_title
 from models.honours.actions.honour_plan import set_level
 from models.honours.queries.honour_plan import load_plan
-from models.meetings.queries.meeting import may_in_meeting, meeting_for
+from models.meetings.queries.meeting import load_meeting, may_in_meeting
 from models.meetings.tables import Meeting
 from models.people import access
-from models.people.access import Right, may
+from models.people.access import Right, holds_right
 from models.people.queries.seats import name_person
 from models.people.tables import Cluster
 from models.scoring.tables import PeriodCode
@@ -29,18 +29,18 @@ from models.voting.queries.agenda import (
     Agenda,
     collect_warnings,
     find_free_title,
+    find_meeting_session,
     find_session_by_key,
     list_cluster_sessions,
     list_possible_voters,
     load_agenda,
-    session_of_meeting,
 )
 from models.voting.queries.motion import (
-    as_chair_of_session,
     find_last_agenda_position,
+    grant_session_chair_rights,
     list_session_motions,
+    load_session,
     may_in_session,
-    session_for,
 )
 from models.voting.queries.opening import load_agreed_table
 from models.voting.queries.score_table_votes import find_period_to_approve
@@ -60,8 +60,8 @@ def list_sessions(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
     reviews = list_cluster_sessions(turn.session, cluster_id)
     year = reviews[0].year if reviews else turn.this_year(cluster_id)
     own_year = access.get_year_to_finish(turn.me, cluster_id)
-    prepares = may(turn.me, cluster_id, Right.PREPARE, own_year)
-    runs = may(turn.me, cluster_id, Right.RUN) or has_own_decisions(turn, cluster_id)
+    prepares = holds_right(turn.me, cluster_id, Right.PREPARE, own_year)
+    runs = holds_right(turn.me, cluster_id, Right.RUN) or has_own_decisions(turn, cluster_id)
     return view.render_sessions(
         cluster_id, name, year, reviews, page, turn.t, prepares=prepares, runs=runs
     )
@@ -70,8 +70,8 @@ def list_sessions(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
 @on.show("agenda.of")
 def show_meeting_session(turn: Turn, meeting_id: int) -> Screen:
     """Show a meeting's session. If it has none, offer to create one, or list the cluster's."""
-    meeting = meeting_for(turn.session, turn.me, meeting_id)
-    review = session_of_meeting(turn.session, meeting.id)
+    meeting = load_meeting(turn.session, turn.me, meeting_id)
+    review = find_meeting_session(turn.session, meeting.id)
     if review is not None:
         return show_agenda(turn, review.id)
     if may_in_meeting(turn.me, meeting, Right.PREPARE):
@@ -88,11 +88,13 @@ def ask_session_kind(turn: Turn, cluster_id: int, meeting_id: int) -> Screen:
 
 def _require_organiser(turn: Turn, cluster_id: int, meeting_id: int) -> None:
     year = access.get_led_year(turn.me, cluster_id)
-    access.require(turn.me.as_chair_of(meeting_id), cluster_id, Right.PREPARE, year)
+    access.require_right(
+        turn.me.grant_meeting_chair_rights(meeting_id), cluster_id, Right.PREPARE, year
+    )
 
 
 def _load_meeting(turn: Turn, meeting_id: int) -> Meeting | None:
-    return meeting_for(turn.session, turn.me, meeting_id, Right.PREPARE) if meeting_id else None
+    return load_meeting(turn.session, turn.me, meeting_id, Right.PREPARE) if meeting_id else None
 
 
 def _ask_kind(turn: Turn, cluster_id: int, meeting: Meeting | None) -> Screen:
@@ -128,7 +130,7 @@ def create_session(
 @on.act("agenda.fill")
 def add_usual_motions(turn: Turn, session_id: int, skips_level: bool = False) -> Screen:
     """Add the usual motions that are missing; first ask the head for a missing level of honours."""
-    review = session_for(turn.session, turn.me, session_id, Right.PREPARE)
+    review = load_session(turn.session, turn.me, session_id, Right.PREPARE)
     period = find_period_to_approve(turn.session, review)
     if period and period.code is PeriodCode.MID_YEAR:  # it has neither honours nor elections
         return _add_table_motion(turn, session_id)
@@ -152,7 +154,7 @@ def add_usual_motions(turn: Turn, session_id: int, skips_level: bool = False) ->
     if not count:
         notice = turn.t("All the usual motions are already on the agenda.")
     if not any(item.subject.get("period") for item in state.motions):
-        notice = NoAgreedTable().said(turn.t)
+        notice = NoAgreedTable().describe(turn.t)
     if waiting:
         names = turn.t.joined([turn.t.pick(honour.vi, honour.en) for honour in waiting])
         notice += " " + turn.t("To be added after the first result: %(names)s.", names=names)
@@ -174,7 +176,7 @@ def _add_table_motion(turn: Turn, session_id: int) -> Screen:
 @on.show("agenda.levels")
 def ask_honour_level(turn: Turn, session_id: int) -> Screen:
     """Ask whose honours the usual motions are to propose."""
-    session_for(turn.session, turn.me, session_id, Right.RUN)
+    load_session(turn.session, turn.me, session_id, Right.RUN)
     return view.ask_honour_level(session_id, turn.t)
 
 
@@ -298,8 +300,8 @@ def ask_voter(turn: Turn, session_id: int, unit_id: int) -> Screen:
     """Ask the head, or the unit's leader, who casts the unit's vote."""
     review = load_standing_session(turn, session_id, right=None)
     if not act.is_unit_leader(turn.me, review.cluster_id, unit_id):
-        chair = as_chair_of_session(turn.me, review)
-        access.require(chair, review.cluster_id, Right.RUN, review.year)
+        chair = grant_session_chair_rights(turn.me, review)
+        access.require_right(chair, review.cluster_id, Right.RUN, review.year)
     state = _build_agenda(turn, review)
     unit = next((unit for unit in state.units if unit.unit_id == unit_id), None)
     if unit is None:
@@ -318,7 +320,7 @@ def register_voter(turn: Turn, session_id: int, unit_id: int, person_id: int) ->
 
 def _write_voter_change(turn: Turn, params: Mapping[str, Any], *, votes: bool) -> Screen | None:
     """Tell a person that they vote for a unit, or no longer do, unless that has changed since."""
-    review = session_for(turn.session, turn.me, int(params["about"]))
+    review = load_session(turn.session, turn.me, int(params["about"]))
     if review.dropped_at is not None:
         return None
     state = _build_agenda(turn, review)
@@ -331,7 +333,7 @@ def _write_voter_change(turn: Turn, params: Mapping[str, Any], *, votes: bool) -
 @on.letter("voter-registered")
 def write_voter_notice(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a unit's other people who votes for it in a session, and who registered that."""
-    state = _build_agenda(turn, session_for(turn.session, turn.me, params["about"]))
+    state = _build_agenda(turn, load_session(turn.session, turn.me, params["about"]))
     unit = next((unit for unit in state.units if unit.unit_id == params["unit"]), None)
     registrar = name_person(turn.session, params["by"])
     return view.render_voter_notice(state, unit, registrar, turn.t) if unit else None

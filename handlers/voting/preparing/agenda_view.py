@@ -37,7 +37,7 @@ from handlers.year.layout_parts import list_warnings, make_rows
 from models.elections.queries.election import OFFICE_OF
 from models.honours.rules.honour_plan import LEVELS
 from models.people.tables import Role
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 from models.voting.queries.agenda import Agenda, ListedSession, MotionItem, PossibleVoter, Warnings
 from models.voting.queries.motion import VotingUnit
 from models.voting.rules.usual_motions import Nomination
@@ -84,7 +84,7 @@ def render_sessions(
         button(t("🤝 Handover"), "handover.show", cluster_id, year),
     )
     rows = (*running[:1], *current_page.turning, *links, make_home_row(t))
-    return compose(layout, rows, route=current_page.route, topic=cluster_topic(cluster_id))
+    return compose(layout, rows, route=current_page.route, topic=make_cluster_topic(cluster_id))
 
 
 def _describe_session(review: ListedSession, t: Translator) -> Entry:

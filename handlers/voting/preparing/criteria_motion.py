@@ -9,14 +9,14 @@ from handlers.voting.open_votes.opening import preview_drafts
 from handlers.voting.preparing.motion import show_motion
 from handlers.voting.wording.motion_words import make_motion_wording, make_session_title
 from models.consultation.actions.consulted_table import ensure_table
-from models.criteria.queries import newest_version
-from models.people.access import Right, require
+from models.criteria.queries import find_newest_version
+from models.people.access import Right, require_right
 from models.people.tables import Cluster
 from models.shared.refusals import UnknownButton
 from models.voting.actions.agenda import add_criteria_motion
 from models.voting.actions.quick_vote import ensure_current_session
 from models.voting.queries.criteria_changes import compare_versions
-from models.voting.queries.motion import session_for
+from models.voting.queries.motion import load_session
 from models.voting.queries.voted_criteria import find_base_version
 
 
@@ -25,11 +25,11 @@ def put_criteria_to_vote(turn: Turn, cluster_id: int, year: int, session_id: int
     """Add the vote on a year's newest table to an agenda; without one, preview its opening now."""
     session = turn.session
     me = turn.me
-    require(me, cluster_id, Right.RUN)
+    require_right(me, cluster_id, Right.RUN)
     if year not in list_editable_years(turn, cluster_id):
         raise UnknownButton
     ensure_table(session, me, cluster_id, year, turn.now)
-    version = newest_version(session, cluster_id, year)
+    version = find_newest_version(session, cluster_id, year)
     if version is None:
         return show_criteria_table(turn, cluster_id, year)
     cluster = session.get_one(Cluster, cluster_id)
@@ -37,7 +37,7 @@ def put_criteria_to_vote(turn: Turn, cluster_id: int, year: int, session_id: int
     review_id = session_id or ensure_current_session(
         session, me, cluster_id, title, turn.draft_id, turn.now
     )
-    review = session_for(session, me, review_id, Right.RUN)
+    review = load_session(session, me, review_id, Right.RUN)
     if review.cluster_id != cluster_id:
         raise UnknownButton
     wording, source = make_motion_wording(

@@ -11,18 +11,18 @@ from handlers.turn import Turn
 from handlers.voting.preparing import motion_view as view
 from handlers.voting.preparing.motion_rules_view import PARTS
 from handlers.voting.wording.motion_words import Wording, make_motion_wording
-from models.criteria.queries import newest_version
+from models.criteria.queries import find_newest_version
 from models.criteria.rules.settings import Honour
 from models.criteria.tables import SetState
-from models.people.access import Right, get_chaired_year, may
-from models.people.queries.members import MemberUnit, member_units
+from models.people.access import Right, get_chaired_year, holds_right
+from models.people.queries.members import MemberUnit, list_member_units
 from models.people.tables import Cluster
 from models.scoring.queries.period_units import list_year_units
 from models.shared.refusals import UnknownButton
 from models.shared.text import fold_text
 from models.voting.actions import motion as act
 from models.voting.queries.agenda import Agenda, MotionItem, load_agenda, load_motion_item
-from models.voting.queries.motion import find_last_agenda_position, motion_for, session_for
+from models.voting.queries.motion import find_last_agenda_position, load_motion, load_session
 from models.voting.queries.opening import list_votable_honours
 from models.voting.refusals import NotADraft, SessionDropped, ShareNeeded
 from models.voting.rules.motion import MotionKind
@@ -49,7 +49,7 @@ def load_standing_session(
     turn: Turn, session_id: int, right: Right | None = Right.PREPARE
 ) -> ReviewSession:
     """Load a session, checking `right`. Raises SessionDropped if it was given up."""
-    review = session_for(turn.session, turn.me, session_id, right)
+    review = load_session(turn.session, turn.me, session_id, right)
     if review.dropped_at is not None:
         raise SessionDropped
     return review
@@ -57,7 +57,7 @@ def load_standing_session(
 
 def _load_motion(turn: Turn, motion_id: int) -> Motion:
     """Load a motion that the reader may prepare, in a session that was not given up."""
-    motion = motion_for(turn.session, turn.me, motion_id, Right.PREPARE)
+    motion = load_motion(turn.session, turn.me, motion_id, Right.PREPARE)
     load_standing_session(turn, motion.session_id)
     return motion
 
@@ -79,16 +79,16 @@ def ask_motion_kind(turn: Turn, session_id: int) -> Screen:
         turn.session, load_standing_session(turn, session_id), turn.now, whole=True
     )
     year = get_chaired_year(turn.me, agenda.cluster_id)
-    may_elect = may(turn.me.as_chair(), agenda.cluster_id, Right.PREPARE, year)
+    may_elect = holds_right(turn.me.grant_chair_rights(), agenda.cluster_id, Right.PREPARE, year)
     years = _list_criteria_years(turn, agenda)
     return view.ask_motion_kind(agenda, turn.t, may_elect=may_elect, criteria_years=years)
 
 
 def _list_criteria_years(turn: Turn, agenda: Agenda) -> list[int]:
     """List the years whose criteria the reader may add: the next, and this one if it is drafted."""
-    if not may(turn.me, agenda.cluster_id, Right.RUN):
+    if not holds_right(turn.me, agenda.cluster_id, Right.RUN):
         return []
-    newest = newest_version(turn.session, agenda.cluster_id, agenda.year)
+    newest = find_newest_version(turn.session, agenda.cluster_id, agenda.year)
     first = agenda.year if newest and newest.state == SetState.DRAFT else agenda.year + 1
     return [
         year
@@ -121,7 +121,7 @@ def show_motion(turn: Turn, motion_id: int) -> Screen:
     motion = _load_motion(turn, motion_id)
     cluster = turn.session.get_one(Cluster, motion.cluster_id)
     last = find_last_agenda_position(turn.session, motion.session_id)
-    units = len(member_units(turn.session, motion.cluster_id, turn.today))
+    units = len(list_member_units(turn.session, motion.cluster_id, turn.today))
     item = load_motion_item(turn.session, motion)
     return view.render_motion(item, cluster.kind, units, last, turn.t)
 
@@ -137,7 +137,7 @@ def edit_motion_field(turn: Turn, motion_id: int, screen_name: str) -> Screen:
 
 def _list_members(turn: Turn, motion_id: int) -> Sequence[MemberUnit]:
     """List the units of the motion's cluster."""
-    return member_units(turn.session, _load_motion(turn, motion_id).cluster_id, turn.today)
+    return list_member_units(turn.session, _load_motion(turn, motion_id).cluster_id, turn.today)
 
 
 @on.act("agenda.set")

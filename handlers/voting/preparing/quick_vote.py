@@ -21,7 +21,7 @@ from handlers.voting.preparing.quick_vote_view import QuickQuestion
 from handlers.voting.wording.majority_words import format_share
 from models.people import access
 from models.people.access import Right
-from models.people.queries.members import member_units
+from models.people.queries.members import list_member_units
 from models.shared.dates import end_of_day
 from models.shared.refusals import Refusal, StaleCard, UnknownButton
 from models.voting.actions.open_votes import LONGEST
@@ -45,7 +45,12 @@ from models.voting.rules.further_options import (
     split_draft,
 )
 from models.voting.rules.motion import VotingForm, choose_method
-from models.voting.rules.motion_edits import MotionContent, MotionPart, edit_content, with_lines
+from models.voting.rules.motion_edits import (
+    MotionContent,
+    MotionPart,
+    add_text_options,
+    edit_content,
+)
 from models.voting.rules.quick_vote import (
     add_alternatives,
     amend_question,
@@ -72,12 +77,12 @@ _WORKING_DAYS = (1, 3)
 def may_ask_question(turn: Turn, cluster_id: int) -> bool:
     """Say whether the reader may open a quick vote now."""
     year = find_chaired_year(turn.session, cluster_id, turn.now)
-    return access.may(turn.me.as_chair(), cluster_id, Right.RUN, year)
+    return access.holds_right(turn.me.grant_chair_rights(), cluster_id, Right.RUN, year)
 
 
 def _require_head(turn: Turn, cluster_id: int) -> None:
     year = find_chaired_year(turn.session, cluster_id, turn.now)
-    access.require(turn.me.as_chair(), cluster_id, Right.RUN, year)
+    access.require_right(turn.me.grant_chair_rights(), cluster_id, Right.RUN, year)
 
 
 def _describe_question(turn: Turn, cluster_id: int) -> UnsavedInput | None:
@@ -245,7 +250,7 @@ def _preview_lines(
     if isinstance(deadline, datetime) and deadline > turn.now + LONGEST:
         deadline = ClosingTooLate(LONGEST.days)  # a day that has just passed is read as next year's
     if isinstance(deadline, Refusal):
-        return _ask_deadline(turn, question, minutes).with_notice(deadline.said(turn.t))
+        return _ask_deadline(turn, question, minutes).with_notice(deadline.describe(turn.t))
     if isinstance(deadline, datetime):
         question = question._replace(until=encode_moment(deadline))
         minutes = 0
@@ -365,7 +370,7 @@ def _render_preview(turn: Turn, question: QuickQuestion, minutes: int) -> Screen
     title, options = split_question(question.text)
     if len(options) == 1:
         content = _read_content(turn, question._replace(text=title), VotingForm.OPEN)
-        content = with_lines(replace(content, options=()), options[0])
+        content = add_text_options(replace(content, options=()), options[0])
         return view.ask_next_option(question, content, minutes, turn.t)
 
     closes_at = _find_deadline(turn, question, minutes)
@@ -376,7 +381,9 @@ def _render_preview(turn: Turn, question: QuickQuestion, minutes: int) -> Screen
     try:
         require_right_to_outlast(turn.session, turn.me, question.cluster_id, turn.now, closes_at)
     except OutlastsChair as refusal:
-        return _ask_deadline(turn, question._replace(until=""), 0).with_notice(refusal.said(turn.t))
+        return _ask_deadline(turn, question._replace(until=""), 0).with_notice(
+            refusal.describe(turn.t)
+        )
 
     running = find_running_meeting(turn.session, question.cluster_id, turn.now)
     meeting = find_meeting_of_vote(turn.session, question.cluster_id, turn.now, closes_at)
@@ -400,7 +407,7 @@ def _render_preview(turn: Turn, question: QuickQuestion, minutes: int) -> Screen
         turn.t,
         list_voter_warnings(electorate, [ballot], turn.t),
         needs_paper=needs_paper,
-        units=len(member_units(turn.session, question.cluster_id, turn.today)),
+        units=len(list_member_units(turn.session, question.cluster_id, turn.today)),
         now=turn.now,
         is_in_review=has_due_decisions(turn.session, question.cluster_id, turn.now),
         outlasts_meeting=running is not None and meeting is None,

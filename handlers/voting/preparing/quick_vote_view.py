@@ -255,7 +255,9 @@ def _offer_wanted_term(
         label = t("Apply: %(seats)s options are chosen", seats=seats)
         return button(label, "quick.seats", question.cluster_id, minutes, seats)
     if majority := find_wanted_majority(content, units):
-        label = t("Apply: %(votes)s/%(units)s votes", votes=majority.needed(units), units=units)
+        label = t(
+            "Apply: %(votes)s/%(units)s votes", votes=majority.count_needed(units), units=units
+        )
         return Button(label, _pack_majority(question, minutes, majority))
     return None
 

@@ -29,7 +29,7 @@ from handlers.voting.wording.motion_words import (
 )
 from handlers.year.layout_parts import list_warnings
 from models.shared.dates import round_up_to_minute
-from models.shared.topic_names import turnout_topic
+from models.shared.topic_names import make_turnout_topic
 from models.voting.queries.open_votes import OnRoll, VoteBoard, VoteProgress
 from models.voting.rules.motion import VotingForm
 
@@ -70,7 +70,7 @@ def ask_later_closing_time(state: VoteBoard, now: datetime, t: Translator) -> Sc
         route=pack("voting.more", motion_id),
         asks=pack("voting.later", motion_id),
         expects="moment",
-        topic=turnout_topic(motion_id),
+        topic=make_turnout_topic(motion_id),
     )
 
 
@@ -125,7 +125,7 @@ def confirm_ending_vote(state: VoteBoard, t: Translator) -> Screen:
         replace(lay_out_turnout(state, t), body=body, entries=entries, question=question),
         ((end,), _list_back_links(progress, t)),
         route=pack("voting.ending", progress.motion_id),
-        topic=turnout_topic(progress.motion_id),
+        topic=make_turnout_topic(progress.motion_id),
     )
 
 

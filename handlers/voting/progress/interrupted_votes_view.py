@@ -16,7 +16,7 @@ from handlers.voting.wording.motion_words import (
     format_title,
     join_unit_names,
 )
-from models.shared.topic_names import turnout_topic
+from models.shared.topic_names import make_turnout_topic
 from models.voting.queries.open_votes import VoteBoard, VoteProgress
 
 _VOTES_NAMED = 5
@@ -93,6 +93,6 @@ def _compose_choice(
         layout,
         ((main,), (other,), (home_button(t),)),
         route=pack("voting.show", vote.motion_id),
-        topic=turnout_topic(vote.motion_id),
+        topic=make_turnout_topic(vote.motion_id),
         link=button(t("Decide on the vote"), "voting.show", vote.motion_id, style="primary"),
     )

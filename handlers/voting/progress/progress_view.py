@@ -39,7 +39,7 @@ from handlers.voting.wording.motion_words import (
 )
 from handlers.voting.wording.result_sentence import state_result
 from handlers.year.layout_parts import list_warnings, make_rows
-from models.shared.topic_names import group_topic, turnout_topic
+from models.shared.topic_names import make_group_topic, make_turnout_topic
 from models.voting.queries.open_votes import OnRoll, VoteBoard, VoteProgress
 from models.voting.queries.results import Result
 from models.voting.queries.witnessing import HandList, find_asked_last
@@ -93,7 +93,7 @@ def render_turnout_board(
     rows = (*steps, *more, _list_board_exits(progress, t))
     route = pack("voting.show", progress.motion_id)
     return compose(
-        layout, rows, route=route, topic=turnout_topic(progress.motion_id), listed=listed
+        layout, rows, route=route, topic=make_turnout_topic(progress.motion_id), listed=listed
     )
 
 
@@ -115,7 +115,7 @@ def render_vote_options(state: VoteBoard, now: datetime, t: Translator) -> Scree
         replace(describe_vote(state, t), body=_describe_rules(state, t)),
         (*_list_rare_acts(state, now, t), make_back_row(t, "voting.show", motion_id)),
         route=pack("voting.options", motion_id),
-        topic=turnout_topic(motion_id),
+        topic=make_turnout_topic(motion_id),
     )
 
 
@@ -472,7 +472,7 @@ def render_ended_vote(state: VoteBoard, t: Translator, result: Result | None = N
         replace(lay_out_turnout(state, t), body=outcome),
         rows,
         route=route,
-        topic=turnout_topic(progress.motion_id),
+        topic=make_turnout_topic(progress.motion_id),
     )
 
 
@@ -535,7 +535,7 @@ def render_open_votes(
         cancel,
         list_agenda_and_home_links(session_id, t),
     )
-    screen_topic = group_topic(votes[0].cluster_id) if votes else ""
+    screen_topic = make_group_topic(votes[0].cluster_id) if votes else ""
     return compose(layout, rows, route=current_page.route, topic=screen_topic)
 
 

@@ -14,7 +14,7 @@ from handlers.voting.wording.results_words import describe_unheard_units
 from models.people.outbox import list_clusters_with_group
 from models.record.queries import ChainHead
 from models.voting.queries.record import find_own_count_checkpoint
-from models.voting.queries.results import Result, session_results
+from models.voting.queries.results import Result, load_results_of_session
 from models.voting.tables import Motion
 
 
@@ -40,7 +40,7 @@ def _offer_sharing(turn: Turn, result: Result) -> Rows:
     """Offer in Telegram the text for a group that the bot cannot post in, as the letter does."""
     if turn.by_page or turn.by_zalo or list_clusters_with_group(turn.session, [result.cluster_id]):
         return ()
-    results = session_results(turn.session, turn.me, result.session_id)
+    results = load_results_of_session(turn.session, turn.me, result.session_id)
     return ((make_share_button(results, turn.t),),)
 
 

@@ -158,7 +158,7 @@ def render_lot_announcement(result: Result, bot: str, t: Translator) -> Screen |
             "Drawing of lots announced: %(title)s",
             title=results_words.format_result_title(result, t),
         ),
-        context=t("Among: %(names)s", names=t.joined(result.by_name(candidates))),
+        context=t("Among: %(names)s", names=t.joined(result.list_full_names(candidates))),
         body=join_lines(
             t("Public source of the number: %(source)s", source=lot.source),
             t("Commitment: <code>%(mark)s</code>", mark=lot.commitment),

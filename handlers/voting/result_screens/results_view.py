@@ -45,7 +45,7 @@ from handlers.voting.wording.motion_words import (
 from handlers.voting.wording.result_sentence import state_result_and_sequel
 from handlers.year.layout_parts import make_rows
 from models.elections.queries.election import OFFICE_OF
-from models.shared.topic_names import ballot_topic
+from models.shared.topic_names import make_ballot_topic
 from models.voting.queries.minutes import NumberedPaper
 from models.voting.queries.results import Named, NamedVote, Result, SessionResults
 from models.voting.rules.further_round import calls_for_round
@@ -239,7 +239,7 @@ def render_result(result: Result, reader: ResultsReader, t: Translator) -> Scree
         replace(summarize_result(result, t), details=Details(t("Details of the count"), details)),
         _list_buttons(result, reader, t),
         route=pack("results.show", result.motion_id),
-        topic=ballot_topic(result.motion_id),
+        topic=make_ballot_topic(result.motion_id),
     )
 
 

@@ -8,7 +8,7 @@ from handlers.turn import Turn
 from models.elections.queries.election import OFFICE_OF
 from models.meetings.actions.rollcall import get_right_to_reopen
 from models.meetings.tables import Meeting, can_reopen
-from models.people.access import Right, may
+from models.people.access import Right, holds_right
 from models.voting.queries.corrections import can_vote_again
 from models.voting.queries.motion import may_in_vote
 from models.voting.rules.motion import MotionKind
@@ -33,7 +33,9 @@ def offer_reopening(turn: Turn, meeting: Meeting) -> Button | None:
     """Return the button if the reader may let this closed meeting go on."""
     if not (
         can_reopen(meeting, turn.now)
-        and may(turn.me, meeting.cluster_id, get_right_to_reopen(turn.me, meeting.id), meeting.year)
+        and holds_right(
+            turn.me, meeting.cluster_id, get_right_to_reopen(turn.me, meeting.id), meeting.year
+        )
     ):
         return None
     return button(turn.t("Reopen the meeting"), "chair.reopening", meeting.id, role="link")

@@ -17,7 +17,7 @@ from handlers.voting.result_screens.provisional_results_view import (
     offer_confirmation,
 )
 from handlers.voting.wording import results_words
-from models.shared.topic_names import ballot_topic, group_topic
+from models.shared.topic_names import make_ballot_topic, make_group_topic
 from models.voting.queries.results import Result
 from models.voting.queries.witnessing import HandList
 
@@ -39,7 +39,7 @@ def render_tiebreak_draw(
         _add_next_step(_describe_lot(result, t), result, t, runs=runs),
         tuple(rows),
         route=pack("lots.show", result.motion_id),
-        topic=ballot_topic(result.motion_id),
+        topic=make_ballot_topic(result.motion_id),
         asks=asks,
     )
 
@@ -59,7 +59,7 @@ def render_awaited_witness(
     back = button(t("◀️ The result"), "results.show", result.motion_id)
     rows = ((offer_confirmation(lists, now, t) or look,), list_ways_back(back, t))
     route = pack("lots.show", result.motion_id)
-    return compose(layout, rows, route=route, topic=group_topic(result.cluster_id))
+    return compose(layout, rows, route=route, topic=make_group_topic(result.cluster_id))
 
 
 def format_drawn_number(result: Result, t: Translator) -> Markup:
@@ -104,7 +104,7 @@ def _describe_lot(result: Result, t: Translator) -> Layout:
     candidates = result.count.candidates if result.count else ()
     layout = Layout(
         t("Drawing of lots: %(title)s", title=results_words.format_result_title(result, t)),
-        context=t("Among: %(names)s", names=t.joined(result.by_name(candidates))),
+        context=t("Among: %(names)s", names=t.joined(result.list_full_names(candidates))),
     )
     if lot is None:
         return layout

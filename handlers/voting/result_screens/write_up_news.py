@@ -22,12 +22,12 @@ from handlers.voting.wording.write_up_words import (
     list_own_ranks,
 )
 from handlers.year.layout_parts import make_rows
-from models.meetings.queries.meeting import may_in_meeting, meeting_for
+from models.meetings.queries.meeting import load_meeting, may_in_meeting
 from models.meetings.queries.past_meeting import identify_occasion
 from models.meetings.tables import is_written_up
 from models.people.access import Right, list_own_unit_ids
 from models.record.queries import ChainHead, find_chain_head, read_checkpoint
-from models.scoring.queries.score_table.reopening import waiting_reopening
+from models.scoring.queries.score_table.reopening import find_waiting_reopening
 from models.shared.refusals import UnknownButton
 from models.voting.actions.write_up.closing import awaits_entry, confirm_write_up
 from models.voting.queries.conferences.conference import (
@@ -53,7 +53,7 @@ from models.voting.tables import MotionState, is_denied
 @on.show("writeup.news")
 def show_write_up(turn: Turn, meeting_id: int) -> Screen:
     """Show the head what a written-up meeting waits for, and anybody else what was entered."""
-    meeting = meeting_for(turn.session, turn.me, meeting_id)
+    meeting = load_meeting(turn.session, turn.me, meeting_id)
     conference = load_conference(turn.session, meeting, turn.now)
     checkpoint = find_chain_head(turn.session, meeting.cluster_id, meeting.year)
     if may_in_meeting(turn.me, meeting, Right.MANAGE):
@@ -73,10 +73,10 @@ def confirm_entries(turn: Turn, meeting_id: int, stamp: str) -> Screen:
     try:
         confirm_write_up(turn.session, turn.keys, turn.me, meeting_id, stamp, turn.now)
     except HandsChanged as refusal:
-        meeting = meeting_for(turn.session, turn.me, meeting_id)
+        meeting = load_meeting(turn.session, turn.me, meeting_id)
         if load_confirmation(turn.session, turn.me, meeting, turn.now).is_due:
             return replace(show_write_up(turn, meeting_id), unasked=True).with_notice(
-                refusal.said(t)
+                refusal.describe(t)
             )
         title = t("There is nothing left for you to confirm.")
     else:
@@ -90,7 +90,7 @@ def confirm_entries(turn: Turn, meeting_id: int, stamp: str) -> Screen:
 @on.letter("written-up", daytime=True)
 def write_notice(turn: Turn, params: Mapping[str, Any]) -> Screen:
     """Tell a unit what the head has entered of a meeting, and ask whether that is right."""
-    meeting = meeting_for(turn.session, turn.me, params["meeting"])
+    meeting = load_meeting(turn.session, turn.me, params["meeting"])
     conference = load_conference(turn.session, meeting, turn.now)
     return _render_notice(turn, conference, read_checkpoint(params))
 
@@ -98,7 +98,7 @@ def write_notice(turn: Turn, params: Mapping[str, Any]) -> Screen:
 @on.letter("write-up-state", daytime=True)
 def write_state_letter(turn: Turn, params: Mapping[str, Any]) -> Screen:
     """Tell the head that her write-up has closed its meeting, or waits for her."""
-    meeting = meeting_for(turn.session, turn.me, params["meeting"], Right.MANAGE)
+    meeting = load_meeting(turn.session, turn.me, params["meeting"], Right.MANAGE)
     conference = load_conference(turn.session, meeting, turn.now)
     checkpoint = find_chain_head(turn.session, meeting.cluster_id, meeting.year)
     return _render_state(turn, conference, checkpoint)
@@ -246,7 +246,7 @@ def _explain_waiting(turn: Turn, conference: Conference) -> tuple[Markup, Button
     lists = list_meeting_hands(session, conference.meeting_id, turn.now)
     ends = [hand_list.notice_ends_at for hand_list in lists if hand_list.notice_ends_at]
     period = conference.period
-    request = waiting_reopening(session, period.id) if period else None
+    request = find_waiting_reopening(session, period.id) if period else None
     body = join_lines(
         any(hand_list.asked_at is None for hand_list in lists)
         and t("A unit says that some hands are wrong. Please correct them, or ask again."),

@@ -13,15 +13,15 @@ from handlers.voting.opening_preview import absent_voters_view as view
 from handlers.voting.opening_preview.latecomers_view import list_latecomer_rows
 from handlers.voting.preparing.quick_vote import ask_question
 from models.meetings.actions.rollcall import lock_ongoing_meeting, name_guest
-from models.meetings.queries.meeting import meeting_for
+from models.meetings.queries.meeting import load_meeting
 from models.meetings.rules import is_among_guests
 from models.people.access import Right
 from models.people.queries.consent import list_waiting
 from models.people.rules.consent import ConsentKind
 from models.people.tables import ConsentRequest
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 from models.voting.actions.agenda import appoint_proxy, ensure_session
-from models.voting.queries.agenda import session_of_meeting
+from models.voting.queries.agenda import find_meeting_session
 from models.voting.queries.conferences.absent_voters import AbsentVoter, list_absent_voters
 from models.voting.queries.latecomers import list_latecomers
 from models.voting.queries.motion import list_session_motions, map_meeting_voters
@@ -29,7 +29,7 @@ from models.voting.tables import MotionState
 
 
 def _find_absent_voter(turn: Turn, meeting_id: int, unit_id: int) -> AbsentVoter | None:
-    meeting = meeting_for(turn.session, turn.me, meeting_id, Right.RUN)
+    meeting = load_meeting(turn.session, turn.me, meeting_id, Right.RUN)
     voters = map_meeting_voters(turn.session, meeting, turn.now)
     absent = list_absent_voters(
         turn.session, turn.me, meeting, voters, turn.now, with_voterless=True
@@ -65,9 +65,9 @@ def show_absent_voter(turn: Turn, meeting_id: int, unit_id: int) -> Screen:
         return _go_back(turn, meeting_id)
     session = turn.session
     t = turn.t
-    cluster_id = meeting_for(session, turn.me, meeting_id).cluster_id
+    cluster_id = load_meeting(session, turn.me, meeting_id).cluster_id
     back = make_back_button(turn, meeting_id)
-    review = session_of_meeting(session, meeting_id)
+    review = find_meeting_session(session, meeting_id)
     motions = list_session_motions(session, review.id) if review else ()
     request = _find_request_to_join(turn, cluster_id, unit_id)
     if request and not absent.attendees:
@@ -79,7 +79,7 @@ def show_absent_voter(turn: Turn, meeting_id: int, unit_id: int) -> Screen:
         screen = view.render_late_attendee(absent, rows, back, t)
     else:
         screen = view.render_absent_voter(absent, back, t)
-    return replace(screen, kept=turn.kept, topic=cluster_topic(cluster_id))
+    return replace(screen, kept=turn.kept, topic=make_cluster_topic(cluster_id))
 
 
 def _find_request_to_join(turn: Turn, cluster_id: int, unit_id: int) -> ConsentRequest | None:

@@ -7,8 +7,8 @@ from handlers import on
 from handlers.layout import Layout
 from handlers.screen import Screen, button, compose
 from handlers.turn import Turn
-from models.people.queries.members import unit_names
-from models.voting.queries.ballot import ballot_state
+from models.people.queries.members import map_unit_names
+from models.voting.queries.ballot import load_ballot
 
 
 @on.letter("voter-admitted")
@@ -16,8 +16,8 @@ def write_admission_notice(turn: Turn, params: Mapping[str, Any]) -> Screen:
     """Name the unit; lead its new voter to the ballot."""
     t = turn.t
     unit_id = params["unit"]
-    ballot = ballot_state(turn.session, turn.me, params["motion"], turn.now)
-    unit = unit_names(turn.session, [unit_id], turn.today)[unit_id][0]
+    ballot = load_ballot(turn.session, turn.me, params["motion"], turn.now)
+    unit = map_unit_names(turn.session, [unit_id], turn.today)[unit_id][0]
     layout = Layout(
         t("%(unit)s has joined and can take part in the open vote", unit=unit), body=ballot.title
     )

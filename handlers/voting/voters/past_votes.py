@@ -11,8 +11,8 @@ from handlers.screen import Screen, compose, join_lines
 from handlers.turn import Turn
 from handlers.voting.wording.motion_words import format_title, shorten_title
 from models.people.access import speaks_for
-from models.people.queries.members import unit_names
-from models.shared.dates import local_date
+from models.people.queries.members import map_unit_names
+from models.shared.dates import get_local_date
 from models.voting.queries.past_votes import PastVote, list_past_votes
 
 _SHOWN = 5
@@ -28,7 +28,7 @@ def write_past_votes(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     votes = list_past_votes(turn.session, cluster_id, unit_id, turn.me.person_id, turn.now)
     if not votes or not speaks_for(turn.me, cluster_id, unit_id):
         return None
-    unit = unit_names(turn.session, [unit_id], turn.today)[unit_id][0]
+    unit = map_unit_names(turn.session, [unit_id], turn.today)[unit_id][0]
     entries = tuple(_describe_vote(vote, t) for vote in votes[:_SHOWN])
     hidden = len(votes) - len(entries)
     layout = Layout(
@@ -53,6 +53,6 @@ def _describe_vote(vote: PastVote, t: Translator) -> Entry:
     )
     return Entry(
         shorten_title(format_title(vote.title, vote.round, t), _TITLE),
-        note=f"{t.date(local_date(vote.closed_at))}: {', '.join(act for act in acts if act)}",
+        note=f"{t.date(get_local_date(vote.closed_at))}: {', '.join(act for act in acts if act)}",
         to=pack("results.show", vote.motion_id),
     )

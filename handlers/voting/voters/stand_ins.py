@@ -13,20 +13,20 @@ from handlers.screen import File, Screen
 from handlers.turn import Turn
 from handlers.voting.opening_preview import stand_ins_view as view
 from handlers.voting.voters.absent_voters import make_back_button, show_absent_voter
-from models.meetings.queries.meeting import meeting_for
+from models.meetings.queries.meeting import load_meeting
 from models.meetings.queries.rollcall import Roll, RollUnit
 from models.meetings.rules import list_guest_names
-from models.people.access import Right, may
+from models.people.access import Right, holds_right
 from models.people.queries.consent import list_waiting
 from models.people.queries.members import Speaker, list_representatives
 from models.people.tables import Role
 from models.shared.refusals import StaleCard
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 from models.voting.actions.stand_ins import correct_stand_in_name, invite_stand_in
 
 
 def _load_roll(turn: Turn, meeting_id: int) -> Roll:
-    meeting_for(turn.session, turn.me, meeting_id, Right.RUN)
+    load_meeting(turn.session, turn.me, meeting_id, Right.RUN)
     return load_roll_as_keeper(turn, meeting_id)
 
 
@@ -96,7 +96,7 @@ def _bring_in(turn: Turn, meeting_id: int, unit_id: int, name: str) -> Screen:
     )
     if not code:
         return follow_code(turn, meeting_id, unit_id, mandate_id)
-    cluster_id = meeting_for(turn.session, turn.me, meeting_id).cluster_id
+    cluster_id = load_meeting(turn.session, turn.me, meeting_id).cluster_id
     people = list_representatives(turn.session, cluster_id, turn.today, unit_id=unit_id)
     speaker = next(person for person in people if person.mandate_id == mandate_id)
     links = find_ways_in(turn).links(code)
@@ -129,6 +129,6 @@ def _render_code_card(
     turn: Turn, cluster_id: int, meeting_id: int, unit_id: int, speaker: Speaker
 ) -> Screen:
     back = make_back_button(turn, meeting_id)
-    may_rename = may(turn.me, cluster_id, Right.RESPELL)
+    may_rename = holds_right(turn.me, cluster_id, Right.RESPELL)
     screen = view.render_code(meeting_id, unit_id, speaker, back, turn.t, may_rename=may_rename)
-    return replace(screen, kept=turn.kept, topic=cluster_topic(cluster_id))
+    return replace(screen, kept=turn.kept, topic=make_cluster_topic(cluster_id))

@@ -16,7 +16,7 @@ from handlers.screen import File, Screen, button, compose, split_into_rows
 from handlers.turn import Turn
 from handlers.voting.open_votes import opening
 from handlers.voting.opening_preview.opening_plan import get_vote_opening_plan
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 from models.voting.actions.voters.missing_voters import invite_missing_voters
 from models.voting.queries.opening import load_opening
 
@@ -48,7 +48,7 @@ def list_missing_units(turn: Turn, session_id: int, page: int = 0) -> Screen:
         ),
     )
     plan = get_vote_opening_plan(turn.kept, session_id)
-    topic = cluster_topic(state.cluster_id)
+    topic = make_cluster_topic(state.cluster_id)
     return compose(
         layout, rows, route=current_page.route, topic=topic, kept=plan.kept() if plan else {}
     )

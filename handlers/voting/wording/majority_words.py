@@ -17,7 +17,7 @@ from models.voting.rules.motion import (
     Threshold,
     VotingForm,
 )
-from models.voting.rules.tally import quorum_met, quorum_needed
+from models.voting.rules.tally import compute_quorum, is_quorum_met
 
 HUNDRED = 100
 _OF_PER_CENTS = (10, 20, 25, 50, HUNDRED)
@@ -57,7 +57,7 @@ def format_majority(threshold: Threshold, t: Translator) -> Markup:
 
 def _count_needed_votes(terms: MotionTerms, units: int) -> int:
     """Count the votes that the majority comes to if every unit votes."""
-    return max(1, terms.min_yes, *(threshold.needed(units) for threshold in terms.thresholds))
+    return max(1, terms.min_yes, *(threshold.count_needed(units) for threshold in terms.thresholds))
 
 
 def _is_fixed_majority(terms: MotionTerms) -> bool:
@@ -100,7 +100,7 @@ def describe_passing(method: Method, terms: MotionTerms, units: int, t: Translat
         return describe_poll_rule(t)
 
     votes = _count_needed_votes(terms, units)
-    quorum = quorum_needed(terms.quorum, units)
+    quorum = compute_quorum(terms.quorum, units)
     is_fixed = _is_fixed_majority(terms)
     majority = _describe_majority(method, terms, units, t)
     if is_fixed and quorum <= votes and method not in _WITHOUT_MAJORITY:
@@ -222,7 +222,7 @@ def _describe_threshold_with_count(threshold: Threshold, entitled: int, t: Trans
     return t(
         "%(share)s (%(needed)s of %(entitled)s votes)",
         share=description,
-        needed=max(1, threshold.needed(entitled)),
+        needed=max(1, threshold.count_needed(entitled)),
         entitled=entitled,
     )
 
@@ -233,9 +233,9 @@ def describe_presence(terms: MotionTerms, present: int, entitled: int, t: Transl
         "present": present,
         "all": entitled,
         "share": format_share(*terms.quorum),
-        "needed": quorum_needed(terms.quorum, entitled),
+        "needed": compute_quorum(terms.quorum, entitled),
     }
-    if quorum_met(terms.quorum, entitled, present):
+    if is_quorum_met(terms.quorum, entitled, present):
         return t(
             "%(present)s of %(all)s units present, quorum reached (at least %(share)s = "
             "%(needed)s)",
@@ -253,7 +253,7 @@ def describe_required_turnout(terms: MotionTerms, entitled: int, t: Translator) 
         return say_no_quorum_needed(t)
     return t(
         "Counted only if at least %(needed)s of %(all)s units vote (%(share)s).",
-        needed=quorum_needed(terms.quorum, entitled),
+        needed=compute_quorum(terms.quorum, entitled),
         all=entitled,
         share=format_share(*terms.quorum),
     )
@@ -270,9 +270,9 @@ def describe_current_quorum(progress: VoteProgress, present: int, t: Translator)
     if progress.form is VotingForm.PAPER:
         return describe_required_turnout(terms, entitled, t)
     params = {
-        "needed": quorum_needed(terms.quorum, entitled),
+        "needed": compute_quorum(terms.quorum, entitled),
         "share": format_share(*terms.quorum),
     }
-    if quorum_met(terms.quorum, entitled, progress.voted):
+    if is_quorum_met(terms.quorum, entitled, progress.voted):
         return t("Quorum reached (at least %(share)s = %(needed)s units)", **params)
     return t("No quorum yet (at least %(share)s = %(needed)s units)", **params)

@@ -7,7 +7,7 @@ from handlers.screen import join_lines, shorten_names
 from handlers.voting.wording.results_words import explain_void, name_choice
 from models.voting.queries.results import MissedQuorum, Result
 from models.voting.rules.motion import ABSTAIN, NO, YES, Method, QuorumOn
-from models.voting.rules.tally import quorum_needed
+from models.voting.rules.tally import compute_quorum
 
 _NAMES_LENGTH = 600
 """The characters that the names of one line share."""
@@ -21,7 +21,7 @@ def state_missed_quorum(result: Result, missed: MissedQuorum, t: Translator) -> 
         "No result: %(voted)s of %(all)s units voted, %(least)s needed.",
         voted=missed.voted,
         all=missed.entitled,
-        least=quorum_needed(result.terms.quorum, missed.entitled),
+        least=compute_quorum(result.terms.quorum, missed.entitled),
     )
 
 

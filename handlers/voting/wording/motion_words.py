@@ -23,7 +23,7 @@ from handlers.screen import (
 )
 from handlers.shortening import cut_middle
 from models.people.tables import Cluster, ClusterKind, Office
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import Refusal
 from models.shared.years import YearKind
 from models.voting.queries.agenda import MotionItem, Warnings
@@ -252,7 +252,7 @@ def format_turnout(progress: VoteProgress, t: Translator) -> Markup:
 
 def format_deadline(closes_at: datetime, now: datetime, t: Translator) -> Markup:
     """Say until when votes are taken; only the time if that is today."""
-    if local_date(closes_at) == local_date(now):
+    if get_local_date(closes_at) == get_local_date(now):
         return t("until %(when)s today", when=t.time(closes_at))
     return t("until %(when)s", when=t.moment(closes_at))
 
@@ -364,7 +364,7 @@ def _name_missing_part(item: MotionItem, missing: Refusal, t: Translator) -> Mar
             seats=item.terms.seats,
             options=missing.options,
         )
-    return sentences.get(type(missing)) or missing.said(t)
+    return sentences.get(type(missing)) or missing.describe(t)
 
 
 def format_warnings(warnings: Warnings, t: Translator) -> Markup:

@@ -30,7 +30,7 @@ from models.voting.rules.motion import (
     TieStep,
     VotingForm,
 )
-from models.voting.rules.tally import Count, Need, count_votes_needed, quorum_needed
+from models.voting.rules.tally import Count, Need, compute_quorum, count_votes_needed
 from models.voting.tables import (
     BY_HEAD,
     DENIED,
@@ -165,7 +165,7 @@ def describe_quorum(result: Result, t: Translator) -> Markup:
     count = result.count
     if count is None or result.terms.is_poll:
         return Markup()
-    least = quorum_needed(result.terms.quorum, count.sizes.entitled)
+    least = compute_quorum(result.terms.quorum, count.sizes.entitled)
     turnout = (
         count.sizes.present if result.terms.quorum_on is QuorumOn.PRESENCE else count.sizes.cast
     )
@@ -287,7 +287,7 @@ def explain_void(result: Result, t: Translator) -> Markup:
 
 def _describe_success(result: Result, t: Translator) -> Markup:
     cluster = result.cluster_name
-    names = result.by_name(result.elected)
+    names = result.list_full_names(result.elected)
     if result.method is Method.RANK:
         return _describe_order(result, t)
     if result.kind in OFFICE_OF:
@@ -314,7 +314,7 @@ def _describe_order(result: Result, t: Translator) -> Markup:
 
 def _describe_election(result: Result, t: Translator) -> Markup:
     params = {
-        "units": t.joined(result.by_name(result.elected)),
+        "units": t.joined(result.list_full_names(result.elected)),
         "office": office_name(OFFICE_OF[result.kind], result.cluster_kind, t),
         "year": result.office_year,
     }
@@ -401,7 +401,7 @@ def name_nominees(result: Result, t: Translator) -> Markup:
     """Name who stood in a vote whose figures are not given, unless its outcome names them."""
     if not has_nominees(result) or (result.count and result.method is Method.APPROVE):
         return Markup()
-    names = result.by_name([option.key for option in result.options])
+    names = result.list_full_names([option.key for option in result.options])
     return t("On the ballot: %(names)s", names="; ".join(names))
 
 
@@ -425,7 +425,7 @@ def describe_undecided(result: Result, t: Translator) -> Markup:
     count = result.count
     if count is None or result.method is not Method.CHOOSE:
         return Markup()
-    names = t.joined(result.by_name(count.candidates or count.tied))
+    names = t.joined(result.list_full_names(count.candidates or count.tied))
     if count.further and len(count.candidates) == 1:
         return (
             t("%(name)s alone was voted on again: see the next round.", name=names)

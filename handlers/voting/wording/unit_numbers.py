@@ -8,7 +8,7 @@ from handlers.i18n import Translator
 from handlers.screen import join_lines, shorten_names
 from handlers.turn import Turn
 from models.meetings.queries.rollcall import RollUnit
-from models.people.queries.members import member_units
+from models.people.queries.members import list_member_units
 from models.shared.refusals import UnknownButton
 from models.voting.queries.conferences.conference import Conference
 from models.voting.queries.open_votes import OnRoll, VoteProgress
@@ -22,7 +22,7 @@ def number_voting_units(vote: VoteProgress) -> dict[int, OnRoll]:
 def number_invited_units(turn: Turn, conference: Conference) -> dict[int, RollUnit]:
     """Give a meeting's units the numbers that they will have in its votes."""
     invited = {unit.unit_id: unit for unit in conference.units}
-    members = member_units(turn.session, conference.cluster.id, turn.today)
+    members = list_member_units(turn.session, conference.cluster.id, turn.today)
     unit_ids = sorted({unit.unit_id for unit in members} | invited.keys())
     return {
         number: invited[unit_id] for number, unit_id in enumerate(unit_ids, 1) if unit_id in invited

@@ -71,7 +71,9 @@ def describe_matter(
     if matter is not HallMatter.TABLE and review.code is not PeriodCode.YEAR_END:
         return []
     session = turn.session
-    names = {x.unit_id: x.short_name for x in member_units(session, review.cluster.id, turn.today)}
+    names = {
+        x.unit_id: x.short_name for x in list_member_units(session, review.cluster.id, turn.today)
+    }
     motions = conference.motions
     if with_earlier:
         motions = list(list_motions(session, cluster_id=review.cluster.id, year=review.year))

@@ -23,14 +23,14 @@ from models.meetings.actions.review_deadlines import (
 )
 from models.people.outbox import enqueue_daytime_letters, invalidate_screens
 from models.people.queries.delivery_settings import list_notification_delays
-from models.people.queries.members import joined_people, office_people
+from models.people.queries.members import list_joined_people, list_office_people
 from models.shared.audit import write_audit_entry
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Letter
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 from models.year.actions.calendar import list_step_changes, move_step
 from models.year.queries.beginning import load_beginning
-from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar import load_year_calendar
 from models.year.queries.open_conferences import YearConference
 
 
@@ -69,11 +69,11 @@ def offer_criteria(
     row = add_offered_version(session, cluster_id, data, now)
     if row.state is not SetState.DRAFT:
         return OfferOutcome.KNOWN
-    invalidate_screens(session, cluster_topic(cluster_id))
-    if not has_head_joined(session, cluster_id, local_date(now)):
+    invalidate_screens(session, make_cluster_topic(cluster_id))
+    if not has_head_joined(session, cluster_id, get_local_date(now)):
         adopt_version(session, row, now, by)
         return OfferOutcome.APPLIED
-    heads = office_people(session, cluster_id, local_date(now))
+    heads = list_office_people(session, cluster_id, get_local_date(now))
     enqueue_daytime_letters(session, now, "criteria-offered", str(row.id), heads, set=row.id)
     return _describe_delivery(session, heads, now)
 
@@ -86,7 +86,7 @@ def offer_date(
     Raises ConferenceOfOtherYear, and what `adopt_schedule` and `move_step` raise.
     """
     me = make_stand_in_head(session, cluster_id)
-    if has_head_joined(session, cluster_id, local_date(now)):
+    if has_head_joined(session, cluster_id, get_local_date(now)):
         return _suggest_date(session, cluster_id, conference, at, now)
     year = conference.year
     if year < load_beginning(session, cluster_id).year:
@@ -96,7 +96,7 @@ def offer_date(
         proposal = propose_schedule(session, me, cluster_id, code, at, now, year=year)
         adopt_schedule(session, me, cluster_id, code, at, proposal.fingerprint, now, year=year)
     else:
-        calendar = year_calendar(session, cluster_id, year, now)
+        calendar = load_year_calendar(session, cluster_id, year, now)
         changes = list_step_changes(calendar, conference.step, at, now, along=False)
         move_step(session, me, cluster_id, year, conference.step, at, changes, now)
     return OfferOutcome.APPLIED
@@ -105,7 +105,7 @@ def offer_date(
 def _suggest_date(
     session: Session, cluster_id: int, conference: YearConference, at: datetime, now: datetime
 ) -> Result:
-    heads = office_people(session, cluster_id, local_date(now))
+    heads = list_office_people(session, cluster_id, get_local_date(now))
     subject = {"cluster": cluster_id, "year": conference.year, "step": conference.step.value}
     for head in heads:
         newest = _find_newest_suggestion(session, head, subject)
@@ -131,7 +131,7 @@ def _find_newest_suggestion(
 def send_notice(session: Session, cluster_id: int, text: str, key: str, now: datetime) -> Result:
     """Send a notice to all who have joined. One `key` reaches a person once across clusters."""
     by = lock_administration(session)
-    people = joined_people(session, cluster_id, local_date(now))
+    people = list_joined_people(session, cluster_id, get_local_date(now))
     if enqueue_daytime_letters(session, now, "standing-notice", key, people, text=text):
         thing = f"cluster:{cluster_id}"
         write_audit_entry(

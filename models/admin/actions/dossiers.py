@@ -8,12 +8,12 @@ from models.admin.actions.clusters import lock_administration
 from models.admin.refusals import DossierChanged
 from models.dossier.tables import Dossier
 from models.people.outbox import enqueue_daytime_letters, invalidate_screens
-from models.people.queries.members import office_people
+from models.people.queries.members import list_office_people
 from models.people.tables import Cluster
 from models.shared.audit import write_audit_entry
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.issued_papers import list_editions
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 
 
 def receive_dossier(
@@ -29,12 +29,12 @@ def receive_dossier(
     if (row.received_edition, row.receipt_no) == (edition, number):
         return
     if row.received_edition != edition:
-        row.received_on = local_date(now)
+        row.received_on = get_local_date(now)
     row.receipt_no = number
     row.received_edition = edition
     row.returned_why = ""
     facts = {"number": number, "on": str(row.received_on)}
-    _announce(session, row, "dossier received", now, person_id=by, new=facts)
+    _announce_dossier(session, row, "dossier received", now, person_id=by, new=facts)
 
 
 def return_dossier(
@@ -53,7 +53,9 @@ def return_dossier(
     row.received_on = None
     row.received_edition = None
     row.returned_why = why
-    _announce(session, row, "dossier returned", now, person_id=by, why=why, part=str(edition))
+    _announce_dossier(
+        session, row, "dossier returned", now, person_id=by, why=why, part=str(edition)
+    )
 
 
 def _lock_shown(session: Session, cluster_id: int, year: int, edition: int) -> Dossier:
@@ -68,11 +70,13 @@ def _lock_shown(session: Session, cluster_id: int, year: int, edition: int) -> D
     return row
 
 
-def _announce(session: Session, row: Dossier, verb: str, now: datetime, **facts: object) -> None:
+def _announce_dossier(
+    session: Session, row: Dossier, verb: str, now: datetime, **facts: object
+) -> None:
     thing = f"dossier:{row.cluster_id}:{row.year}"
     write_audit_entry(session, now, verb, thing, cluster_id=row.cluster_id, **facts)
     # In January its sender may be the outgoing head, who still finishes that year.
-    people = sorted({row.by, *office_people(session, row.cluster_id, local_date(now))})
+    people = sorted({row.by, *list_office_people(session, row.cluster_id, get_local_date(now))})
     key = f"{row.cluster_id}:{row.year}:{now.timestamp()}:{bool(row.returned_why):d}"
     enqueue_daytime_letters(
         session,
@@ -85,4 +89,4 @@ def _announce(session: Session, row: Dossier, verb: str, now: datetime, **facts:
         why=row.returned_why,
         number=row.receipt_no,
     )
-    invalidate_screens(session, cluster_topic(row.cluster_id))
+    invalidate_screens(session, make_cluster_topic(row.cluster_id))

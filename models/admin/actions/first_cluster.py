@@ -12,7 +12,7 @@ from models.people.actions.joining import accept_invitation, load_invitation_for
 from models.people.actions.signing_in.start_codes import end_start_codes
 from models.people.queries.members import has_any_cluster
 from models.people.tables import Cluster
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 
 
 def start_first_cluster(
@@ -30,5 +30,5 @@ def start_first_cluster(
     code = create_cluster(session, new, now)
     cluster = session.exec(select(Cluster).filter_by(code=code)).one()
     [head] = invite_people(session, cluster, Whom(heads=True), now, rng)
-    invitation = load_invitation_for_code(session, user_id, head.code, now, local_date(now))
+    invitation = load_invitation_for_code(session, user_id, head.code, now, get_local_date(now))
     accept_invitation(session, user_id, invitation.invitation_id, now)

@@ -20,15 +20,15 @@ from models.people.queries.logins import SHOWN
 from models.people.queries.standing_logins import Login, LoginKind, list_peoples_logins
 from models.people.queries.zalo_consent import find_link
 from models.people.tables import AddressKind, Device, Mandate, NotificationAddress
-from models.shared.dates import local_date
-from models.shared.topic_names import cluster_topic
+from models.shared.dates import get_local_date
+from models.shared.topic_names import make_cluster_topic
 
 
 def list_logins(session: Session, now: datetime) -> list[Login]:
     """List the logins of all people, and the browsers and links of the administration."""
     keys = session.exec(select(AdminKey.token_hash, AdminKey.made_at))
     return [
-        *list_peoples_logins(session, local_date(now)),
+        *list_peoples_logins(session, get_local_date(now)),
         *(Login(LoginKind.ADMINISTRATOR, (hashed,), (hashed,), at) for hashed, at in keys),
     ]
 
@@ -56,13 +56,13 @@ def end_logins(session: Session, logins: Collection[Login], now: datetime) -> No
 def _end_seats(
     session: Session, person_id: int, cluster_id: int, unit_id: int | None, now: datetime
 ) -> None:
-    today = local_date(now)
+    today = get_local_date(now)
     seats = select(Mandate).filter_by(person_id=person_id, cluster_id=cluster_id, unit_id=unit_id)
     for mandate in session.exec(seats).all():
         if mandate.to_on is None or mandate.to_on >= today:
             close_mandate(session, mandate, Cause(now), today)
             announce_end(session, mandate, Cause(now))
-    invalidate_screens(session, cluster_topic(cluster_id))
+    invalidate_screens(session, make_cluster_topic(cluster_id))
     recheck_reminders(session, cluster_id, now)
 
 

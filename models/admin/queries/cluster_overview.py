@@ -20,12 +20,12 @@ from models.people.tables import (
     OfficeTerm,
     has_account,
     holds_office_on,
-    valid_on,
+    is_valid_on,
 )
-from models.scoring.queries.sheet_deadlines import days_late
+from models.scoring.queries.sheet_deadlines import count_days_late
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import NOT_CANCELLED, NOT_EXCUSED, Period, PeriodCode, Sheet, SheetState
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.text import sort_key
 from models.shared.years import YearKind
 from models.year.queries.calendar_rows import load_records
@@ -79,7 +79,7 @@ def list_years(session: Session, today: date) -> tuple[list[int], int]:
         for cluster_id, own in records.split_by_cluster().items()
     )
 
-    this_year = YearKind.CALENDAR.year_of(today)
+    this_year = YearKind.CALENDAR.get_year(today)
     first = session.scalar(select(func.min(EmulationYear.year))) or this_year
     years = [first, this_year, *closing]
     return list(range(min(years), max(years) + 1)), mode(closing or [this_year])
@@ -87,7 +87,7 @@ def list_years(session: Session, today: date) -> tuple[list[int], int]:
 
 def load_desk(session: Session, year: int, now: datetime) -> list[DeskRow]:
     """Load a row for every cluster, in the order of their names."""
-    today = local_date(now)
+    today = get_local_date(now)
     clusters = session.exec(select(Cluster)).all()
     heads = select(OfficeTerm.cluster_id).where(
         OfficeTerm.office == Office.HEAD, holds_office_on(today)
@@ -96,7 +96,7 @@ def load_desk(session: Session, year: int, now: datetime) -> list[DeskRow]:
         col(Mandate.unit_id) == OfficeTerm.unit_id
     )
     joined = heads.join(Mandate, of_head).where(
-        valid_on(Mandate, today), has_account(Mandate.person_id)
+        is_valid_on(Mandate, today), has_account(Mandate.person_id)
     )
     adopted = select(CriteriaSet.cluster_id).where(
         CriteriaSet.year <= year, col(CriteriaSet.state).in_((SetState.ADOPTED, SetState.FROZEN))
@@ -136,18 +136,18 @@ def _load_periods(session: Session, year: int, now: datetime) -> dict[int, Perio
         sheets[sheet.period_id].append(sheet)
     unapproved = list_unapproved(session, periods.values(), year)
     return {
-        key: _count(period, sheets[period.id], now, is_unapproved=period.id in unapproved)
+        key: _count_progress(period, sheets[period.id], now, is_unapproved=period.id in unapproved)
         for key, period in periods.items()
     }
 
 
-def _count(
+def _count_progress(
     period: Period, sheets: list[Sheet], now: datetime, *, is_unapproved: bool
 ) -> PeriodProgress:
     handed_in = [sheet for sheet in sheets if sheet.state is SheetState.SUBMITTED]
     missing = [sheet for sheet in sheets if sheet.state is not SheetState.SUBMITTED]
     late = sum(sheet.late_days > 0 for sheet in handed_in)
-    overdue = sum(days_late(sheet, period, now) > 0 for sheet in missing)
+    overdue = sum(count_days_late(sheet, period, now) > 0 for sheet in missing)
     return PeriodProgress(
         code=period.code,
         stage=period.stage,

@@ -13,15 +13,20 @@ from models.autopilot.queries.criteria import find_standing_table
 from models.elections.queries.vacancy import needs_appointed_head
 from models.people.queries.consent import list_past_holders
 from models.people.queries.logins import map_unused_code_expiries
-from models.people.queries.members import MemberUnit, Speaker, list_representatives, member_units
+from models.people.queries.members import (
+    MemberUnit,
+    Speaker,
+    list_member_units,
+    list_representatives,
+)
 from models.people.rules.beginning import (
     Beginning,
 )
 from models.people.tables import Cluster, Mandate, Office, has_account
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.text import fold_text
 from models.year.queries.beginning import can_correct_beginning, load_beginning
-from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar import load_year_calendar
 from models.year.queries.current_review import find_current_review
 from models.year.queries.review_deadlines import (
     REVIEW_OF,
@@ -105,12 +110,12 @@ def find_year(session: Session, cluster_id: int, today: date) -> int:
 
 def load_setup(session: Session, cluster_id: int, now: datetime) -> Setup:
     """Load a cluster's checklist."""
-    today = local_date(now)
+    today = get_local_date(now)
     year = find_year(session, cluster_id, today)
     people = list_representatives(session, cluster_id, today)
     invited = map_unused_code_expiries(session, cluster_id, now)
     units = []
-    for unit in member_units(session, cluster_id, today):
+    for unit in list_member_units(session, cluster_id, today):
         own = tuple(speaker for speaker in people if speaker.unit_id == unit.unit_id)
         units.append(UnitJoining(unit, own, any(speaker.mandate_id in invited for speaker in own)))
     criteria = find_standing_table(session, cluster_id, year)
@@ -126,7 +131,7 @@ def load_setup(session: Session, cluster_id: int, now: datetime) -> Setup:
         head_invites=does_head_invite(session, cluster_id, today),
         conference=conference,
         needs_appointed_head=needs_appointed_head(session, cluster_id, today),
-        beginning=load_beginning(session, cluster_id).as_of(today) if is_new else None,
+        beginning=load_beginning(session, cluster_id).narrow_to_day(today) if is_new else None,
     )
 
 
@@ -134,7 +139,7 @@ def _find_dated_conference(
     session: Session, cluster_id: int, year: int, now: datetime
 ) -> tuple[YearStep, datetime | None]:
     """Return the review's conference that has a day, or else a launch that has one."""
-    calendar = year_calendar(session, cluster_id, year, now)
+    calendar = load_year_calendar(session, cluster_id, year, now)
     schedules = load_schedules(session, [cluster_id], [year])
     at = choose_conference(schedules, cluster_id, year, now, calendar.year_kind)
     launch = calendar.state(YearStep.SIGNING)
@@ -148,7 +153,7 @@ def _find_dated_conference(
 def does_head_invite(session: Session, cluster_id: int, today: date) -> bool:
     """Return whether inviting has passed to the head, as her unit has had a representative."""
     held = {unit_id for unit_id, _, _ in list_past_holders(session, cluster_id)}
-    units = member_units(session, cluster_id, today)
+    units = list_member_units(session, cluster_id, today)
     return any(Office.HEAD in unit.offices and unit.unit_id in held for unit in units)
 
 
@@ -158,7 +163,7 @@ def has_head_joined(session: Session, cluster_id: int, today: date) -> bool:
     Also true if no unit is head, or if the cluster has a period.
     """
     heads = {
-        x.unit_id for x in member_units(session, cluster_id, today) if Office.HEAD in x.offices
+        x.unit_id for x in list_member_units(session, cluster_id, today) if Office.HEAD in x.offices
     }
     held = {unit_id for unit_id, _, _ in list_past_holders(session, cluster_id)}
     return heads <= held or _has_work(session, cluster_id, "period")

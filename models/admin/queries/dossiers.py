@@ -8,7 +8,7 @@ from sqlmodel import Session, col, select
 
 from models.dossier.tables import Dossier
 from models.shared.issued_papers import Edition, PaperEdition
-from models.shared.tables import same_fields
+from models.shared.tables import copy_fields
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,12 +45,12 @@ def load_dossiers(session: Session, year: int) -> dict[int, SentDossier]:
     subjects = {row.cluster_id: f"dossier:{row.cluster_id}:{year}" for row in rows}
     query = select(PaperEdition).where(col(PaperEdition.subject).in_(subjects.values()))
     newest = {
-        edition.subject: Edition(**same_fields(Edition, edition))
+        edition.subject: Edition(**copy_fields(Edition, edition))
         for edition in session.exec(query.order_by(col(PaperEdition.number)))
     }
     return {
         row.cluster_id: SentDossier(
-            **same_fields(SentDossier, row), edition=newest.get(subjects[row.cluster_id])
+            **copy_fields(SentDossier, row), edition=newest.get(subjects[row.cluster_id])
         )
         for row in rows
     }

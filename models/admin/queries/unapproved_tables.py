@@ -36,7 +36,7 @@ def list_unapproved(session: Session, periods: Iterable[Period], year: int) -> s
             continue
         if is_pending and find_voted_period(session, motion) is period:
             unapproved.add(period.id)
-        elif not _approves(motion, period):
+        elif not _approves_table(motion, period):
             doubtful[period.id] = period
 
     for period in doubtful.values():
@@ -45,6 +45,6 @@ def list_unapproved(session: Session, periods: Iterable[Period], year: int) -> s
     return unapproved
 
 
-def _approves(motion: Motion, period: Period) -> bool:
+def _approves_table(motion: Motion, period: Period) -> bool:
     is_current = motion.subject.get("version") == period.version
     return is_current and motion.state is MotionState.CLOSED and read_count(motion.result).passed

@@ -19,7 +19,7 @@ from models.people.rules.beginning import (
 from models.people.rules.roster import read_first_step, read_year_kind
 from models.people.rules.roster_check import MOST_UNITS, OBSERVER, OFFICES, YEAR, is_day
 from models.people.rules.unit_spelling import is_corrected_spelling, respell_short_name
-from models.shared.document_validation import as_list, as_mapping, as_text
+from models.shared.document_validation import coerce_list, coerce_mapping, coerce_text
 from models.shared.text import make_spelling_key
 
 Entry = dict[str, Any]
@@ -61,10 +61,10 @@ def complete_roster(data: Mapping[str, Any], defaults: RosterDefaults) -> Entry:
 
     roster = {key: value for key, value in data.items() if key not in (*OFFICES, *_YEAR_FIELDS)}
     roster["cluster"] = cluster
-    units = as_list(data.get("units"))
+    units = coerce_list(data.get("units"))
     if 0 < len(units) <= MOST_UNITS:
         defaults = replace(defaults, stored=_correct_names(units, defaults))
-        roster["units"] = _complete_units(units, as_text(cluster.get("code")), first, defaults)
+        roster["units"] = _complete_units(units, coerce_text(cluster.get("code")), first, defaults)
     if "outside" in defaults.stored and data.get("outside") is None:
         roster["outside"] = defaults.stored["outside"]
 
@@ -74,7 +74,7 @@ def complete_roster(data: Mapping[str, Any], defaults: RosterDefaults) -> Entry:
         )
     if _is_list_or_missing(data.get("people")):
         roster["people"] = _complete_people(roster, defaults)
-        if first == defaults.today and read_year_kind(cluster).year_of(first) != cluster["year"]:
+        if first == defaults.today and read_year_kind(cluster).get_year(first) != cluster["year"]:
             # Whoever prepares a coming year has a seat at once.
             roster["people"] = [{"from": first, **person} for person in roster["people"]]
     return roster
@@ -122,7 +122,7 @@ def _is_list_or_missing(value: object) -> bool:
 
 
 def _list_entries(roster: Mapping[str, Any], part: str) -> list[Entry]:
-    return [dict(entry) for entry in as_list(roster.get(part)) if isinstance(entry, Mapping)]
+    return [dict(entry) for entry in coerce_list(roster.get(part)) if isinstance(entry, Mapping)]
 
 
 def _read_entry(value: object) -> Entry:
@@ -132,12 +132,12 @@ def _read_entry(value: object) -> Entry:
 
 
 def _is_same_name(first: object, second: object) -> bool:
-    return make_spelling_key(as_text(first)) == make_spelling_key(as_text(second))
+    return make_spelling_key(coerce_text(first)) == make_spelling_key(coerce_text(second))
 
 
 def _find_unit(reference: object, units: Sequence[Entry]) -> Entry:
     """Return the unit with this code, name or short name; empty if there is none."""
-    if not as_text(reference):
+    if not coerce_text(reference):
         return {}
     for unit in units:
         if unit.get("code") == reference:
@@ -150,8 +150,8 @@ def _find_unit(reference: object, units: Sequence[Entry]) -> Entry:
 
 
 def _complete_cluster(given: Entry, defaults: RosterDefaults) -> Entry:
-    name = as_text(given.get("name"))
-    stored = as_mapping(defaults.stored.get("cluster"))
+    name = coerce_text(given.get("name"))
+    stored = coerce_mapping(defaults.stored.get("cluster"))
     cluster = {
         "code": make_slug(name),
         "council": defaults.council,
@@ -171,7 +171,7 @@ def _complete_cluster(given: Entry, defaults: RosterDefaults) -> Entry:
 
     settings = given.get("settings", {})
     if isinstance(settings, Mapping):
-        stored_settings = as_mapping(stored.get("settings"))
+        stored_settings = coerce_mapping(stored.get("settings"))
         cluster["settings"] = {"language": defaults.language, **stored_settings, **settings}
     return cluster
 
@@ -180,7 +180,7 @@ def _choose_year(cluster: Entry, today: date) -> int:
     """Return the year that set-up offers for what comes next, or else today's."""
     kind = read_year_kind(cluster)
     step = read_first_step(cluster)
-    return propose_beginning(kind, step, today).year if step else kind.year_of(today)
+    return propose_beginning(kind, step, today).year if step else kind.get_year(today)
 
 
 def _correct_names(values: Sequence[object], defaults: RosterDefaults) -> Mapping[str, Any]:
@@ -211,7 +211,7 @@ def _pair_corrections(
         if known := _find_unit(given.get("code", given.get("name")), stored):
             dropped.pop(known["code"], None)
         elif "code" not in given:
-            added.append(as_text(given.get("name")))
+            added.append(coerce_text(given.get("name")))
 
     pairs = [
         (code, name)
@@ -232,9 +232,10 @@ def _complete_units(
         units.append({"from": first, **known, **given})
 
     names = [
-        ListedUnit(as_text(unit.get("name")), as_text(unit.get("short_name"))) for unit in units
+        ListedUnit(coerce_text(unit.get("name")), coerce_text(unit.get("short_name")))
+        for unit in units
     ]
-    taken = {*defaults.taken_codes, *(as_text(unit.get("code")) for unit in (*stored, *units))}
+    taken = {*defaults.taken_codes, *(coerce_text(unit.get("code")) for unit in (*stored, *units))}
     for unit, named in zip(units, add_short_names(names), strict=True):
         unit.setdefault("short_name", named.short_name)
         if "code" not in unit:
@@ -256,7 +257,7 @@ def _complete_offices(
     last: date,
     defaults: RosterDefaults,
 ) -> list[Entry]:
-    listed = [_read_entry(value) for value in as_list(data.get("offices"))]
+    listed = [_read_entry(value) for value in coerce_list(data.get("offices"))]
     named = [{"unit": data[office], "office": office} for office in OFFICES if data.get(office)]
     terms = [{"from": first, "to": last, **_refer_by_code(term, units)} for term in listed + named]
 
@@ -274,7 +275,7 @@ def _complete_people(roster: Mapping[str, Any], defaults: RosterDefaults) -> lis
     """Give each unit for which nobody is listed its stored people, or else one to invite."""
     units = _list_entries(roster, "units")
     people = []
-    for given in map(_read_entry, as_list(roster.get("people"))):
+    for given in map(_read_entry, coerce_list(roster.get("people"))):
         role = "leader" if "unit" in given else OBSERVER
         people.append({"role": role, **_refer_by_code(given, units)})
 
@@ -288,7 +289,7 @@ def _complete_people(roster: Mapping[str, Any], defaults: RosterDefaults) -> lis
     represented = [person.get("unit") for person in people]
     for unit in units:
         if unit.get("code") not in represented and unit.get("to") is None:
-            name = defaults.name_representative(as_text(unit.get("short_name")))
+            name = defaults.name_representative(coerce_text(unit.get("short_name")))
             people.append({"name": name, "unit": unit.get("code"), "role": "leader"})
     return people
 

@@ -88,14 +88,14 @@ def split_pasted(text: str) -> list[Cells]:
     """Split pasted text into rows of cells. A single line is a list with semicolons."""
     lines = [line for line in text.splitlines() if line.strip()]
     lines = _mend_table(lines) if lines else []
-    if len(lines) == 1 and not _split_counted(_clean(lines[0])):
+    if len(lines) == 1 and not _split_counted(_clean_cell(lines[0])):
         lines = lines[0].split(";")
     rows: list[Cells] = []
     for line in lines:
         cells = re.split(r"[\t|;]", line)
         names = (cell.rpartition(":")[2] for cell in cells)
         is_list = "\t" not in line and sum(map(_sounds_like_unit, names)) > 1
-        if "\t" not in line and _split_counted(_clean(line)):
+        if "\t" not in line and _split_counted(_clean_cell(line)):
             cells = [line]
         rows += [[cell] for cell in cells] if is_list else [cells]
     return rows
@@ -104,7 +104,7 @@ def split_pasted(text: str) -> list[Cells]:
 def _mend_table(lines: list[str]) -> list[str]:
     """Restore the tabs of a table that came through a chat, and fit its rows to its headings."""
     restored = restore_tabs("\n".join(lines)).split("\n")
-    rows = [[_clean(cell) for cell in line.split("\t")] for line in restored]
+    rows = [[_clean_cell(cell) for cell in line.split("\t")] for line in restored]
     first, roles = _find_headings(rows)
     if not first or len(rows[first - 1]) == 1:
         return restored if restored != lines and _has_whole_names(rows) else lines
@@ -155,7 +155,7 @@ def _has_whole_names(rows: Sequence[Cells]) -> bool:
 
 def read_list(rows: Sequence[Cells], roles: Mapping[int, str] | None = None) -> list[ListedRow]:
     """Read each row that holds words. `roles` are those of the columns, if they were chosen."""
-    tidy = ([_clean(cell) for cell in row] for row in rows)
+    tidy = ([_clean_cell(cell) for cell in row] for row in rows)
     cleaned = _split_sentences([row for row in tidy if any(map(_has_letters, row))])
     first, named = _find_headings(cleaned)
     columns = roles or named
@@ -441,7 +441,7 @@ def _lists_member(row: Cells) -> bool:
     return "thanh vien" in row and bool(others) and not has_heading
 
 
-def _clean(cell: str) -> str:
+def _clean_cell(cell: str) -> str:
     line = " ".join(unicodedata.normalize("NFC", cell).split())
     return "".join(character for character in line if not has_hidden(character)).strip()
 

@@ -24,13 +24,13 @@ from models.autopilot.tables import CalendarNotice
 from models.elections.queries.vacancy import find_acting_term
 from models.people.actions.audit_log import log_action
 from models.people.outbox import enqueue_daytime_letters, invalidate_screens, recheck_reminders
-from models.people.queries.members import joined_people, office_people
+from models.people.queries.members import list_joined_people, list_office_people
 from models.people.tables import Cluster, OpeningMode
 from models.scoring.tables import REVIEWS, PeriodCode
-from models.shared.dates import days_between, end_of_working_day, local_date
-from models.shared.topic_names import cluster_topic
+from models.shared.dates import count_days_between, end_of_working_day, get_local_date
+from models.shared.topic_names import make_cluster_topic
 from models.year.actions.calendar import lock_year, start_calendar
-from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar import load_year_calendar
 from models.year.queries.calendar_state import YearCalendar
 from models.year.rules.steps import DateSource, YearStep
 
@@ -60,7 +60,7 @@ def run_calendar(session: Session, cluster_id: int, now: datetime) -> None:
 def _is_closing_late(calendar: YearCalendar, now: datetime) -> bool:
     """Say whether a past year's conference is ahead, or the head may yet say how it went."""
     conference = calendar.state(YearStep.YEAR_REVIEW)
-    is_past_year = calendar.year < calendar.year_kind.year_of(local_date(now))
+    is_past_year = calendar.year < calendar.year_kind.get_year(get_local_date(now))
     is_recent = now <= end_of_working_day(conference.at, DAYS_TO_REPLY)
     return is_past_year and is_recent and calendar.is_planned(conference.step)
 
@@ -75,7 +75,7 @@ def _store_expected_dates(session: Session, calendar: YearCalendar, now: datetim
     is_decided = calendar.state(YearStep.YEAR_REVIEW).is_waived
     if (inherits or is_decided) and calendar.planned_at is None:
         start_calendar(session, calendar.cluster_id, calendar.year, now)
-        invalidate_screens(session, cluster_topic(calendar.cluster_id))
+        invalidate_screens(session, make_cluster_topic(calendar.cluster_id))
         recheck_reminders(session, calendar.cluster_id, now)
 
 
@@ -84,7 +84,7 @@ def _prepare_review(
 ) -> None:
     """Open the review's scoring, announce that, or ask for what is missing."""
     lock_year(session, cluster_id, year)
-    review = Review(session, year_calendar(session, cluster_id, year, now), code, now)
+    review = Review(session, load_year_calendar(session, cluster_id, year, now), code, now)
     opening = review.opening
 
     if opening is None:
@@ -121,7 +121,7 @@ def _ask_next_question(review: Review) -> None:
         CalendarNotice.cluster_id == cluster_id, col(CalendarNotice.key).startswith("ask:")
     )
     asked_at = session.scalar(last_asked)
-    if asked_at and 0 <= days_between(asked_at, review.now) < NOTICE.days:
+    if asked_at and 0 <= count_days_between(asked_at, review.now) < NOTICE.days:
         return
 
     for question in review.list_questions():
@@ -137,7 +137,7 @@ def _ask_again(review: Review, question: Question) -> bool:
     needed_at = review.find_last_call(question)
     if needed_at is None or review.now < needed_at:
         return False
-    occasion = local_date(review.now) if question is Question.CONFERENCE else "again"
+    occasion = get_local_date(review.now) if question is Question.CONFERENCE else "again"
     return _ask_once(review, question, suffix=f":{occasion}")
 
 
@@ -157,7 +157,7 @@ def _make_question_key(review: Review, question: Question) -> str:
     """Return what a question is asked once for: the cluster as such, a review, or its day."""
     calendar = review.calendar
     if question is Question.OUTCOME:
-        return f"outcome:{review.code.value}:{local_date(review.conference.at)}"
+        return f"outcome:{review.code.value}:{get_local_date(review.conference.at)}"
     if question is Question.NEW_DATE:
         return f"new-date:{review.code.value}:{review.conference.undated_at:%Y-%m-%d}"
 
@@ -173,13 +173,15 @@ def _list_asked(review: Review, question: Question) -> set[int]:
         return list_openers(review)
     year = review.calendar.year if question is not Question.TABLE else None
     return set(
-        office_people(review.session, review.calendar.cluster_id, local_date(review.now), year=year)
+        list_office_people(
+            review.session, review.calendar.cluster_id, get_local_date(review.now), year=year
+        )
     )
 
 
 def _send_question(review: Review, question: Question) -> None:
     calendar = review.calendar
-    today = local_date(review.now)
+    today = get_local_date(review.now)
     enqueue_daytime_letters(
         review.session,
         review.now,
@@ -195,10 +197,10 @@ def _send_question(review: Review, question: Question) -> None:
 
 def _announce_acting_head(session: Session, cluster_id: int, now: datetime) -> None:
     """Tell everybody once that the head's term has ended, and that she acts on."""
-    today = local_date(now)
+    today = get_local_date(now)
     term = find_acting_term(session, cluster_id, today)
     if term is not None and claim_notice(session, cluster_id, f"acting:{term.id}", now):
-        people = joined_people(session, cluster_id, today)
+        people = list_joined_people(session, cluster_id, today)
         enqueue_daytime_letters(
             session, now, "head-acts-on", str(term.id), people, cluster=cluster_id
         )

@@ -9,21 +9,21 @@ from models.autopilot.queries.reviews import Review, find_last_grace_days
 from models.autopilot.rules import propose_postponement
 from models.autopilot.tables import CalendarNotice
 from models.criteria.actions import add_version, adopt_version
-from models.criteria.queries import newest_version, read_table_document
+from models.criteria.queries import find_newest_version, read_table_document
 from models.criteria.rules.editing.settings import move_to_year
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.outbox import enqueue_daytime_letters
-from models.people.queries.members import office_people
+from models.people.queries.members import list_office_people
 from models.people.tables import Office
 from models.scoring.actions.period import create_period
 from models.scoring.refusals import PeriodExists
 from models.scoring.tables import PeriodCode
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import StaleCard
 from models.shared.tables import insert_new
 from models.year.actions.calendar import invalidate_year_screens, lock_year, log_year_change
-from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar import load_year_calendar
 from models.year.tables import CalendarStep
 
 
@@ -35,9 +35,9 @@ def claim_notice(session: Session, cluster_id: int, key: str, now: datetime) -> 
 def list_openers(review: Review) -> set[int]:
     """Return the ids of the head's and the deputy's people."""
     calendar = review.calendar
-    today = local_date(review.now)
-    heads = office_people(review.session, calendar.cluster_id, today, year=calendar.year)
-    deputies = office_people(review.session, calendar.cluster_id, today, Office.DEPUTY)
+    today = get_local_date(review.now)
+    heads = list_office_people(review.session, calendar.cluster_id, today, year=calendar.year)
+    deputies = list_office_people(review.session, calendar.cluster_id, today, Office.DEPUTY)
     return {*heads, *deputies}
 
 
@@ -80,9 +80,9 @@ def postpone_opening(
     Who: the head or deputy. Does: tells the other one. A second time changes nothing. Refuses:
     NotForYou, NotYourCluster, PeriodExists; StaleCard if the plan has changed since the offer.
     """
-    access.require(me, cluster_id, Right.OPEN_SCORING, year)
+    access.require_right(me, cluster_id, Right.OPEN_SCORING, year)
     lock_year(session, cluster_id, year)
-    review = Review(session, year_calendar(session, cluster_id, year, now), code, now)
+    review = Review(session, load_year_calendar(session, cluster_id, year, now), code, now)
     if review.sheets.link:
         raise PeriodExists
     opening = review.opening
@@ -127,7 +127,7 @@ def keep_last_table(session: Session, cluster_id: int, year: int, now: datetime)
     if table is None or table.year == year:
         return
 
-    draft = newest_version(session, cluster_id, year)
+    draft = find_newest_version(session, cluster_id, year)
     kept = add_version(session, cluster_id, move_to_year(read_table_document(table), year), now)
     adopt_version(session, kept, now)
     if draft is not None and draft.version < kept.version and draft.put_to_vote_at is None:

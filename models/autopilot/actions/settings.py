@@ -19,7 +19,9 @@ def set_opening_mode(
 
     Who: the head or deputy. Refuses: NotForYou, NotYourCluster.
     """
-    access.require(me, cluster_id, Right.OPEN_SCORING, access.seat_in(me, cluster_id).finishes)
+    access.require_right(
+        me, cluster_id, Right.OPEN_SCORING, access.seat_in(me, cluster_id).finishes
+    )
     mode = OpeningMode.AUTOMATIC if automatic else OpeningMode.MANUAL
     _store_setting(session, me, cluster_id, "opening_mode", mode, now)
 
@@ -31,7 +33,7 @@ def set_scoring_scope(
 
     Who: the cluster's head. Refuses: NotForYou, NotYourCluster.
     """
-    access.require(me, cluster_id, Right.RUN)
+    access.require_right(me, cluster_id, Right.RUN)
     _store_setting(session, me, cluster_id, "scoring_scope", scope, now)
 
 
@@ -42,7 +44,7 @@ def set_review_reminders(
 
     Who: the cluster's head. Refuses: NotForYou, NotYourCluster.
     """
-    access.require(me, cluster_id, Right.RUN)
+    access.require_right(me, cluster_id, Right.RUN)
     _store_setting(session, me, cluster_id, "reminds_of_reviews", on, now)
 
 

@@ -6,7 +6,7 @@ from sqlmodel import Session
 
 from models.autopilot.queries.clusters import find_first_joining
 from models.scoring.tables import PeriodCode
-from models.shared.dates import days_between
+from models.shared.dates import count_days_between
 from models.year.queries.calendar_state import YearCalendar
 from models.year.queries.review_deadlines import REVIEW_OF
 
@@ -22,7 +22,7 @@ def is_outcome_unknown(
     if calendar.awaits_date(code, now) or (conference.is_called_off and not conference.is_waived):
         return False
 
-    is_recent = 0 < days_between(conference.at, now) <= ASKED_WITHIN.days
+    is_recent = 0 < count_days_between(conference.at, now) <= ASKED_WITHIN.days
     if not (is_recent and calendar.reminds_of_reviews and calendar.has_ended(code, now)):
         return False
 

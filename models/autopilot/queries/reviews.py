@@ -23,9 +23,9 @@ from models.criteria.queries import find_previous_adopted_table, get_cached_tabl
 from models.criteria.tables import CriteriaSet
 from models.people.tables import OpeningMode
 from models.scoring.queries.period import find_cancelled, is_self_scored
-from models.scoring.queries.sheet_deadlines import USUAL_GRACE_DAYS, accepted_until
+from models.scoring.queries.sheet_deadlines import USUAL_GRACE_DAYS, compute_late_limit
 from models.scoring.tables import NOT_CANCELLED, REVIEWS, Period, PeriodCode, Sheet, SheetState
-from models.shared.dates import days_between, local_date
+from models.shared.dates import count_days_between, get_local_date
 from models.voting.queries.voted_criteria import is_rejected
 from models.year.queries.calendar import build_calendar
 from models.year.queries.calendar_rows import load_records
@@ -132,7 +132,7 @@ class Review:
     def awaits_opening(self) -> bool:
         """Whether the units are to score themselves, and nobody has opened or cancelled that."""
         calendar = self.calendar
-        if not (self.is_ahead and calendar.scores(self.code)) or self.sheets.link:
+        if not (self.is_ahead and calendar.is_scored(self.code)) or self.sheets.link:
             return False
         if find_cancelled(self.session, calendar.cluster_id, calendar.year, self.code):
             return False
@@ -156,7 +156,7 @@ class Review:
         opens_at = max(planned_at, find_earliest_opening(notice.at if notice else self.now))
 
         shortest = SHORTEST_EXPECTED_PERIOD if self.sheets.is_suggested else SHORTEST_PERIOD
-        if local_date(self.now) > local_date(opens_at):  # the bot was away on that day
+        if get_local_date(self.now) > get_local_date(opens_at):  # the bot was away on that day
             opens_at = self.now
         if opens_at + shortest > due_at or self.now >= due_at:
             return None
@@ -189,7 +189,7 @@ class Review:
     def needs_new_date(self) -> bool:
         """Whether its conference was called off a week ago or more, and still awaits a day."""
         undated_at = self.conference.undated_at
-        is_due = undated_at is not None and days_between(undated_at, self.now) >= NOTICE.days
+        is_due = undated_at is not None and count_days_between(undated_at, self.now) >= NOTICE.days
         return is_due and self.calendar.awaits_date(self.code, self.now)
 
     @property
@@ -219,7 +219,7 @@ class Review:
         if self.conference.source is not DateSource.USUAL or not self.is_near:
             return False
         needed_at = self.find_last_call(Question.CONFERENCE)
-        if needed_at is None or local_date(self.now) < local_date(needed_at):
+        if needed_at is None or get_local_date(self.now) < get_local_date(needed_at):
             return False
         return Question.CONFERENCE in self.list_questions()
 
@@ -249,7 +249,7 @@ class Review:
 
 def list_running_calendars(session: Session, cluster_id: int, now: datetime) -> list[YearCalendar]:
     """Load this year's calendar, after last year's while that may still be under review."""
-    today = local_date(now)
+    today = get_local_date(now)
     records = load_records(session, [cluster_id], list_nearby_years(today), today)
     return [
         build_calendar(records, cluster_id, year, now)
@@ -307,5 +307,5 @@ def will_pause_opening(session: Session, cluster_id: int, now: datetime) -> bool
         return False
     if session.get(CalendarNotice, (cluster_id, make_pause_key(unused))) is not None:
         return False
-    closes_at = accepted_until(unused.due_at, unused.grace_days, unused.late_until)
+    closes_at = compute_late_limit(unused.due_at, unused.grace_days, unused.late_until)
     return unused.closed_at is not None or now > closes_at

@@ -5,7 +5,11 @@ from datetime import datetime
 from sqlmodel import Session, col, select
 
 from models.consultation.actions.consultation import lock_comment, log_consultation_change
-from models.consultation.queries import ConsultationState, consultation_state, find_comment_by_key
+from models.consultation.queries import (
+    ConsultationState,
+    build_consultation_state,
+    find_comment_by_key,
+)
 from models.consultation.refusals import (
     AnotherDraft,
     ArticleGone,
@@ -17,27 +21,27 @@ from models.consultation.refusals import (
 from models.consultation.rules.consultation import WHOLE
 from models.consultation.tables import Comment, CommentSecond, Consultation, DraftWord
 from models.people import access
-from models.people.access import Actor, draft_key, list_own_unit_ids, unit_for
+from models.people.access import Actor, draft_key, find_own_unit, list_own_unit_ids
 from models.people.refusals import NotForYou
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.tables import insert_new
-from models.shared.text import many_lines
+from models.shared.text import clean_lines
 
 COMMENT_AT_MOST = 2500
 """The most characters in a comment, so that it fits on one screen with its article."""
 
 
-def checked_comment(text: str) -> str:
+def clean_comment(text: str) -> str:
     """Validate and return a comment's text. Raises NothingTyped, TextTooLong."""
-    return many_lines(text, COMMENT_AT_MOST)
+    return clean_lines(text, COMMENT_AT_MOST)
 
 
-def _open(
+def _lock_open_consultation(
     session: Session, me: Actor, consultation_id: int, now: datetime
 ) -> tuple[Consultation, ConsultationState]:
     """Load a consultation that accepts comments, locked so that no new draft appears meanwhile."""
-    row = access.row_for(session, me, Consultation, consultation_id, lock=True)
-    consultation = consultation_state(session, row, local_date(now))
+    row = access.load_row(session, me, Consultation, consultation_id, lock=True)
+    consultation = build_consultation_state(session, row, get_local_date(now))
     if consultation.ended_at is not None:
         raise ConsultationEnded
     if not consultation.takes(now):
@@ -65,12 +69,12 @@ def add_comment(
     NotYourCluster, ConsultationEnded, CommentsOver, AnotherDraft, ArticleGone, NothingTyped,
     TextTooLong.
     """
-    row = access.row_for(session, me, Consultation, consultation_id)
+    row = access.load_row(session, me, Consultation, consultation_id)
     key = draft_key(me, idempotency_key)
     if (before := find_comment_by_key(session, key)) is not None:
         return before
-    row, consultation = _open(session, me, consultation_id, now)
-    if article != WHOLE and consultation.draft.article(article) is None:
+    row, consultation = _lock_open_consultation(session, me, consultation_id, now)
+    if article != WHOLE and consultation.draft.find_article(article) is None:
         raise ArticleGone
     if consultation.draft.number != number:
         raise AnotherDraft
@@ -80,20 +84,20 @@ def add_comment(
         article=article,
         draft=key,
         proposes=proposes and article != WHOLE,
-        said=checked_comment(text),
-        unit_id=unit_for(me, row.cluster_id),
+        said=clean_comment(text),
+        unit_id=find_own_unit(me, row.cluster_id),
         person_id=me.person_id,
         at=now,
     )
     session.add(made)
     session.flush()  # assigns the comment's id
     if made.unit_id is not None:
-        _spoke(session, me, consultation, made.unit_id, now)
+        _store_response(session, me, consultation, made.unit_id, now)
     log_consultation_change(session, me, row, "commented", now, unit_id=made.unit_id, new=made.id)
     return made.id
 
 
-def _spoke(
+def _store_response(
     session: Session, me: Actor, consultation: ConsultationState, unit_id: int, now: datetime
 ) -> None:
     insert_new(
@@ -121,7 +125,7 @@ def withdraw_comment(session: Session, me: Actor, comment_id: int, now: datetime
         raise CommentAnswered
     stored_comment.withdrawn_at = now
     if stored_comment.unit_id is not None:
-        _unsaid(session, stored_comment.draft_id, stored_comment.unit_id)
+        _drop_empty_response(session, stored_comment.draft_id, stored_comment.unit_id)
     log_consultation_change(
         session, me, row, "comment withdrawn", now, unit_id=stored_comment.unit_id, old=comment_id
     )
@@ -136,7 +140,7 @@ def is_mine(me: Actor, cluster_id: int, unit_id: int | None, person_id: int) -> 
     )
 
 
-def _unsaid(session: Session, draft_id: int, unit_id: int) -> None:
+def _drop_empty_response(session: Session, draft_id: int, unit_id: int) -> None:
     """Delete the unit's response to a draft unless it agrees or still has a comment on it."""
     word = session.get(DraftWord, (draft_id, unit_id))
     left = session.exec(
@@ -160,8 +164,8 @@ def set_comment_seconded(
     OwnComment.
     """
     row, stored_comment = lock_comment(session, me, comment_id)
-    _, state = _open(session, me, row.id, now)
-    unit_id = unit_for(me, row.cluster_id)
+    _, state = _lock_open_consultation(session, me, row.id, now)
+    unit_id = find_own_unit(me, row.cluster_id)
     if unit_id is None:
         raise NotForYou
     if stored_comment.unit_id == unit_id:
@@ -173,7 +177,7 @@ def set_comment_seconded(
         session.add(
             CommentSecond(comment_id=comment_id, unit_id=unit_id, person_id=me.person_id, at=now)
         )
-        _spoke(session, me, state, unit_id, now)
+        _store_response(session, me, state, unit_id, now)
     else:
         session.delete(before)
     verb = "comment seconded" if wanted else "comment no longer seconded"
@@ -189,20 +193,20 @@ def agree_to_draft(
     and draft `number` is the newest. Repeating it changes nothing. Refuses: NotYourCluster,
     NotForYou, ConsultationEnded, CommentsOver, AnotherDraft.
     """
-    row, consultation = _open(session, me, consultation_id, now)
+    row, consultation = _lock_open_consultation(session, me, consultation_id, now)
     if consultation.draft.number != number:
         raise AnotherDraft
     units = list_own_unit_ids(me, row.cluster_id)
     if not units:
         raise NotForYou
     for unit_id in sorted(units):
-        _spoke(session, me, consultation, unit_id, now)
+        _store_response(session, me, consultation, unit_id, now)
         word = session.get_one(
             DraftWord, (consultation.draft.draft_id, unit_id), populate_existing=True
         )
         word.agreed = wanted
-        session.flush()  # `_unsaid` may delete the row
+        session.flush()  # `_drop_empty_response` may delete the row
         if not wanted:
-            _unsaid(session, consultation.draft.draft_id, unit_id)
+            _drop_empty_response(session, consultation.draft.draft_id, unit_id)
     verb = "agreed to the draft" if wanted else "no longer agreed"
     log_consultation_change(session, me, row, verb, now, unit_id=min(units), new=number)

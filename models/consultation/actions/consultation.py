@@ -7,7 +7,7 @@ from sqlmodel import Session
 
 from models.consultation.queries import (
     ConsultationState,
-    consultation_state,
+    build_consultation_state,
     find_year_consultation,
     list_draft_rows,
     load_previous_year_articles,
@@ -27,7 +27,7 @@ from models.consultation.rules.consultation import (
     CommentVerdict,
     ConsultedKind,
     append_text,
-    as_articles,
+    deserialize_articles,
     read_articles,
     replace_article_text,
     serialize_articles,
@@ -38,12 +38,12 @@ from models.people.access import Actor, Right
 from models.people.actions.features import set_features
 from models.people.outbox import invalidate_screens, outdate_letters
 from models.people.rules.features import Feature
-from models.scoring.rules.evidence import shown_name
-from models.shared.dates import local_date
+from models.scoring.rules.evidence import clean_file_name
+from models.shared.dates import get_local_date
 from models.shared.refusals import DateInPast, UnknownButton
 from models.shared.tables import insert_new
-from models.shared.text import checked_reason, many_lines
-from models.shared.topic_names import cluster_topic
+from models.shared.text import clean_lines, require_reason
+from models.shared.topic_names import make_cluster_topic
 from models.year.actions.change_log import log_duty_change, tell_others
 
 Articles = tuple[Article, ...]
@@ -62,7 +62,7 @@ def start_consultation(
     Who: the cluster's head. Does: the first draft starts from an earlier year's text, a later draft
     from the current one; a draft that is being written is kept. Refuses: NotForYou, NotYourCluster.
     """
-    access.require(me, cluster_id, Right.RUN)
+    access.require_right(me, cluster_id, Right.RUN)
     insert_new(
         session,
         Consultation,
@@ -92,29 +92,29 @@ def start_consultation(
     return row.id
 
 
-def _written(
+def _lock_unpublished_draft(
     session: Session, me: Actor, consultation_id: int, version: int | None = None
 ) -> tuple[Consultation, ConsultedDraft, Articles]:
     """Lock the consultation; return it, its unpublished draft and all earlier drafts' articles."""
-    row = access.row_for(session, me, Consultation, consultation_id, Right.RUN, lock=True)
+    row = access.load_row(session, me, Consultation, consultation_id, Right.RUN, lock=True)
     drafts = list_draft_rows(session, row.id)
     if not drafts or drafts[0].at is not None or version not in (None, drafts[0].version):
         raise DraftChanged
-    known = tuple(article for old in drafts[1:] for article in as_articles(old.articles))
+    known = tuple(article for old in drafts[1:] for article in deserialize_articles(old.articles))
     return row, drafts[0], known
 
 
-def _edit(
+def _edit_draft(
     session: Session, me: Actor, consultation_id: int, version: int | None, edit: Edit
 ) -> None:
-    row, draft, known = _written(session, me, consultation_id, version)
-    if consultation_state(session, row, local_date(row.at)).followed_table:
+    row, draft, known = _lock_unpublished_draft(session, me, consultation_id, version)
+    if build_consultation_state(session, row, get_local_date(row.at)).followed_table:
         raise TextFollowsTable
-    rows = serialize_articles(edit(as_articles(draft.articles), known))
+    rows = serialize_articles(edit(deserialize_articles(draft.articles), known))
     if rows != draft.articles:
         draft.articles = rows
         draft.version = draft.version + 1
-        invalidate_screens(session, cluster_topic(row.cluster_id), but=me.chat)
+        invalidate_screens(session, make_cluster_topic(row.cluster_id), but=me.chat)
 
 
 def append_draft_text(session: Session, me: Actor, consultation_id: int, typed: str) -> None:
@@ -123,7 +123,9 @@ def append_draft_text(session: Session, me: Actor, consultation_id: int, typed: 
     Who: the cluster's head. When: the draft is being written. Refuses: NotForYou, NotYourCluster,
     DraftChanged, NothingTyped, TextTooLong, TooManyArticles, TextFollowsTable.
     """
-    _edit(session, me, consultation_id, None, lambda now, known: append_text(now, typed, known))
+    _edit_draft(
+        session, me, consultation_id, None, lambda now, known: append_text(now, typed, known)
+    )
 
 
 def replace_draft_text(session: Session, me: Actor, consultation_id: int, typed: str) -> None:
@@ -131,7 +133,7 @@ def replace_draft_text(session: Session, me: Actor, consultation_id: int, typed:
 
     Rights and refusals are those of `append_draft_text`.
     """
-    _edit(
+    _edit_draft(
         session,
         me,
         consultation_id,
@@ -154,7 +156,7 @@ def write_article(
             return now
         return replace_article_text(now, key, typed, known)
 
-    _edit(session, me, consultation_id, version, edit)
+    _edit_draft(session, me, consultation_id, version, edit)
 
 
 def write_table(session: Session, me: Actor, consultation_id: int, articles: Articles) -> None:
@@ -163,7 +165,7 @@ def write_table(session: Session, me: Actor, consultation_id: int, articles: Art
     Who: the cluster's head. When: it is being written. Does: replaces its articles; from now on
     they change only with the table. Refuses: NotForYou, NotYourCluster, DraftChanged.
     """
-    _, draft, _ = _written(session, me, consultation_id)
+    _, draft, _ = _lock_unpublished_draft(session, me, consultation_id)
     draft.articles = serialize_articles(articles)
 
 
@@ -175,8 +177,8 @@ def attach_draft_file(
     Who: the cluster's head. When: the draft is being written. Refuses: NotForYou, NotYourCluster,
     DraftChanged.
     """
-    _, draft, _ = _written(session, me, consultation_id)
-    file = (sha256, shown_name(name) if sha256 else "")
+    _, draft, _ = _lock_unpublished_draft(session, me, consultation_id)
+    file = (sha256, clean_file_name(name) if sha256 else "")
     if file != (draft.sha256, draft.file_name):
         # A button that sends the draft as it was shown must not send another file with it.
         draft.sha256, draft.file_name = file
@@ -199,19 +201,19 @@ def publish_draft(
     Repeating it changes nothing. Refuses: NotForYou, NotYourCluster, DraftChanged, NothingDrafted,
     DateInPast.
     """
-    cluster_id = access.row_for(session, me, Consultation, consultation_id).cluster_id
-    seat = access.require(me, cluster_id, Right.RUN)
+    cluster_id = access.load_row(session, me, Consultation, consultation_id).cluster_id
+    seat = access.require_right(me, cluster_id, Right.RUN)
     before = session.get(ConsultedDraft, draft_id)
     if before is not None and before.consultation_id == consultation_id and before.at is not None:
         return
-    row, draft, _ = _written(session, me, consultation_id, version)
+    row, draft, _ = _lock_unpublished_draft(session, me, consultation_id, version)
     if draft.id != draft_id:
         raise DraftChanged
     if not draft.articles and not draft.sha256:
         raise NothingDrafted
     if comment_by <= now:
         raise DateInPast(comment_by)
-    _publish(session, row, draft, now)
+    _publish_draft_row(session, row, draft, now)
     draft.comment_by = comment_by
     draft.unit_id = seat.unit_id
     row.ended_at = None
@@ -220,7 +222,9 @@ def publish_draft(
     log_consultation_change(session, me, row, "draft put up", now, new=facts)
 
 
-def _publish(session: Session, row: Consultation, draft: ConsultedDraft, now: datetime) -> None:
+def _publish_draft_row(
+    session: Session, row: Consultation, draft: ConsultedDraft, now: datetime
+) -> None:
     for other_draft in list_draft_rows(session, row.id):
         if other_draft.at is not None and other_draft.replaced_at is None:
             other_draft.replaced_at = now
@@ -245,7 +249,7 @@ def extend_consultation(
     nothing. Refuses: NotForYou, NotYourCluster, ConsultationEnded, DateInPast, OnlyLater,
     UnknownButton before the first draft.
     """
-    row = access.row_for(session, me, Consultation, consultation_id, Right.RUN, lock=True)
+    row = access.load_row(session, me, Consultation, consultation_id, Right.RUN, lock=True)
     if row.ended_at is not None:
         raise ConsultationEnded
     drafts = list_draft_rows(session, row.id)
@@ -289,9 +293,9 @@ def answer_comment(
         raise ConsultationEnded
     words = ""
     if verdict in REASONED:
-        words = checked_reason(why)
+        words = require_reason(why)
     elif why.strip():
-        words = many_lines(why)
+        words = clean_lines(why)
     if (comment.verdict, comment.why) == (verdict, words):
         return
     old = comment.verdict
@@ -335,7 +339,7 @@ def lock_comment(
     """
     stored_comment = session.get(Comment, comment_id)
     number = stored_comment.consultation_id if stored_comment else 0
-    row = access.row_for(session, me, Consultation, number, right, lock=True)
+    row = access.load_row(session, me, Consultation, number, right, lock=True)
     comment = session.get_one(Comment, comment_id, with_for_update=True, populate_existing=True)
     if comment.withdrawn_at is not None:
         raise CommentWithdrawn
@@ -353,10 +357,10 @@ def end_consultation(
     NotForYou, NotYourCluster, CommentsOpen, CommentsStillComing, UnknownButton before the first
     draft.
     """
-    row = access.row_for(session, me, Consultation, consultation_id, Right.RUN, lock=True)
+    row = access.load_row(session, me, Consultation, consultation_id, Right.RUN, lock=True)
     if row.ended_at is not None:
         return
-    consultation = consultation_state(session, row, local_date(now))
+    consultation = build_consultation_state(session, row, get_local_date(now))
     _check_end(consultation, now, early=early)
     newest = consultation.draft
     for draft in list_draft_rows(session, row.id)[:1]:
@@ -366,7 +370,7 @@ def end_consultation(
         if draft.at is None and is_unchanged:
             session.delete(draft)  # nothing has been written in it
         elif draft.at is None:
-            _publish(session, row, draft, now)
+            _publish_draft_row(session, row, draft, now)
     row.ended_at = now
     key = f"{consultation_id}:{newest.number}"
     tell_others(

@@ -5,13 +5,13 @@ from datetime import datetime
 from sqlmodel import Session
 
 from models.consultation.actions.consultation import log_consultation_change
-from models.consultation.queries import consultation_state
+from models.consultation.queries import build_consultation_state
 from models.consultation.refusals import RowGone
 from models.consultation.tables import Consultation
 from models.criteria.actions import copy_last_adopted_table, save_edit
 from models.criteria.queries import (
+    find_newest_version,
     find_previous_adopted_table,
-    newest_version,
     read_table_document,
     require_version,
 )
@@ -19,7 +19,7 @@ from models.criteria.refusals import TableChanged
 from models.criteria.rules.editing.rows import RowEdit, edit_row
 from models.people import access
 from models.people.access import Actor, Right
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 
 
 def ensure_table(session: Session, me: Actor, cluster_id: int, year: int, now: datetime) -> None:
@@ -27,9 +27,9 @@ def ensure_table(session: Session, me: Actor, cluster_id: int, year: int, now: d
 
     Who: the cluster's head. Refuses: NotForYou, NotYourCluster.
     """
-    access.require(me, cluster_id, Right.RUN)
+    access.require_right(me, cluster_id, Right.RUN)
     place = session, cluster_id, year
-    if newest_version(*place) is None and find_previous_adopted_table(*place) is not None:
+    if find_newest_version(*place) is None and find_previous_adopted_table(*place) is not None:
         copy_last_adopted_table(session, me, cluster_id, year, now)
 
 
@@ -49,8 +49,8 @@ def reword_row(
     has already changes nothing. Refuses: NotForYou, NotYourCluster, RowGone, TableChanged,
     NothingTyped, TextTooLong.
     """
-    consultation = access.row_for(session, me, Consultation, consultation_id, Right.RUN, lock=True)
-    state = consultation_state(session, consultation, local_date(now))
+    consultation = access.load_row(session, me, Consultation, consultation_id, Right.RUN, lock=True)
+    state = build_consultation_state(session, consultation, get_local_date(now))
     row = state.find_row(key)
     if state.table is None or row is None:
         raise RowGone

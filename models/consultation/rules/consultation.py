@@ -17,7 +17,7 @@ from markupsafe import Markup
 from models.consultation.refusals import TooManyArticles
 from models.shared.language import Language
 from models.shared.refusals import TextTooLong
-from models.shared.text import fold_text, many_lines
+from models.shared.text import clean_lines, fold_text
 
 ARTICLES_AT_MOST = 150
 ARTICLE_AT_MOST = 12_000
@@ -34,7 +34,7 @@ class ConsultedKind(StrEnum):
     CRITERIA = "criteria"
     AGREEMENT = "agreement"
 
-    def said(self, t: Language) -> Markup:
+    def describe(self, t: Language) -> Markup:
         """Return the translated name of this kind of document."""
         return {
             ConsultedKind.REGULATION: t("Working regulation"),
@@ -75,7 +75,7 @@ def serialize_articles(articles: Iterable[Article]) -> list[list[int | str]]:
     return [list(astuple(article)[: None if article.row_hash else -1]) for article in articles]
 
 
-def as_articles(rows: Iterable[Sequence[int | str]]) -> tuple[Article, ...]:
+def deserialize_articles(rows: Iterable[Sequence[int | str]]) -> tuple[Article, ...]:
     """Rebuild the articles that `serialize_articles` serialized."""
     return tuple(Article(int(key), *map(str, words)) for key, *words in rows)
 
@@ -108,17 +108,17 @@ def read_articles(typed: str, known: Sequence[Article] = ()) -> tuple[Article, .
     numbers each paragraph is one. Those found in `known` (the newest first) keep their keys. Raises
     NothingTyped, TextTooLong, TooManyArticles.
     """
-    rows = _rows_of(typed)
-    mark = next((pattern for pattern in _MARKS if _divides(pattern, rows)), None)
-    return with_keys(_checked(_told_apart(list(_divided(rows, mark)))), known)
+    rows = _split_rows(typed)
+    mark = next((pattern for pattern in _MARKS if _divides_rows(pattern, rows)), None)
+    return assign_keys(_check_articles(_make_labels_unique(list(_divide_rows(rows, mark)))), known)
 
 
-def _rows_of(typed: str) -> list[str]:
-    text = many_lines(_CELLS.sub(" | ", typed), TYPED_AT_MOST)
+def _split_rows(typed: str) -> list[str]:
+    text = clean_lines(_CELLS.sub(" | ", typed), TYPED_AT_MOST)
     return [row for line in text.splitlines() if (row := line.strip(" |"))]
 
 
-def _checked(articles: tuple[Article, ...]) -> tuple[Article, ...]:
+def _check_articles(articles: tuple[Article, ...]) -> tuple[Article, ...]:
     if len(articles) > ARTICLES_AT_MOST:
         raise TooManyArticles(ARTICLES_AT_MOST)
     if any(len(article.text) > ARTICLE_AT_MOST for article in articles):
@@ -126,7 +126,7 @@ def _checked(articles: tuple[Article, ...]) -> tuple[Article, ...]:
     return articles
 
 
-def _divides(mark: re.Pattern[str], rows: Sequence[str]) -> bool:
+def _divides_rows(mark: re.Pattern[str], rows: Sequence[str]) -> bool:
     """Return whether this numbering splits the rows; a lone “1.” does only in the first row."""
     marked_rows = [row for row in rows if mark.match(row)]
     return bool(marked_rows) and (
@@ -134,7 +134,7 @@ def _divides(mark: re.Pattern[str], rows: Sequence[str]) -> bool:
     )
 
 
-def _divided(rows: Sequence[str], mark: re.Pattern[str] | None) -> Iterator[Article]:
+def _divide_rows(rows: Sequence[str], mark: re.Pattern[str] | None) -> Iterator[Article]:
     if mark is None:
         for number, row in enumerate(rows, start=1):
             yield Article(0, f"{PARAGRAPH} {number}", row)
@@ -184,7 +184,7 @@ def _is_heading(row: str, mark: re.Pattern[str], above: Sequence[str]) -> bool:
     return bool(parted or chapter or _COLUMNS.match(row))
 
 
-def _told_apart(articles: Sequence[Article]) -> tuple[Article, ...]:
+def _make_labels_unique(articles: Sequence[Article]) -> tuple[Article, ...]:
     """Make repeated labels unique by appending “(2)”, “(3)” and so on."""
     seen: Counter[str] = Counter()
     apart = []
@@ -227,7 +227,7 @@ def append_text(
 
     A long text arrives in several messages. Raises what `read_articles` raises.
     """
-    _rows_of(typed)  # validate the new text alone, so that a refusal is about it
+    _split_rows(typed)  # validate the new text alone, so that a refusal is about it
     return read_articles(f"{join_articles(articles)}\n{typed}", (*articles, *known))
 
 
@@ -243,7 +243,7 @@ def replace_article_text(
     old = articles[place]
     parts = list[Article]()
     if typed:
-        parts = list(_divided(_rows_of(typed), _mark_of(old)))
+        parts = list(_divide_rows(_split_rows(typed), _mark_of(old)))
         parts[0] = replace(parts[0], key=key, label=old.label, above=old.above)
         after = max(article.key for article in (*articles, *known)) + 1
         parts[1:] = [replace(part, key=after + n) for n, part in enumerate(parts[1:])]
@@ -251,7 +251,9 @@ def replace_article_text(
         articles = [*articles]  # a chapter's heading stays with what is left of it
         articles[place + 1] = replace(articles[place + 1], above=old.above)
     new_articles = (*articles[:place], *parts, *articles[place + 1 :])
-    return _checked(new_articles if len(parts) == 1 else renumber_articles(new_articles, articles))
+    return _check_articles(
+        new_articles if len(parts) == 1 else renumber_articles(new_articles, articles)
+    )
 
 
 def _mark_of(article: Article) -> re.Pattern[str] | None:
@@ -281,7 +283,7 @@ ALIKE = 0.5
 """The least share of common words at which two texts count as versions of one article."""
 
 
-def with_keys(articles: Sequence[Article], known: Sequence[Article]) -> tuple[Article, ...]:
+def assign_keys(articles: Sequence[Article], known: Sequence[Article]) -> tuple[Article, ...]:
     """Give each article the key of its match in `known`, or a new key if it has none.
 
     Articles are matched first by identical text, then by the most similar text, then by label.
@@ -299,7 +301,7 @@ def with_keys(articles: Sequence[Article], known: Sequence[Article]) -> tuple[Ar
         same = [key for key, old in free.items() if old.text == article.text]
         if same:
             take(place, next((key for key in same if free[key].label == article.label), same[0]))
-    for likeness, place, key in sorted(_likenesses(articles, kept, free), reverse=True):
+    for likeness, place, key in sorted(_measure_likenesses(articles, kept, free), reverse=True):
         if likeness >= ALIKE and place not in kept and key in free:
             take(place, key)
     for place, article in enumerate(articles):
@@ -314,7 +316,7 @@ def with_keys(articles: Sequence[Article], known: Sequence[Article]) -> tuple[Ar
     )
 
 
-def _likenesses(
+def _measure_likenesses(
     articles: Sequence[Article], kept: Iterable[int], free: dict[int, Article]
 ) -> Iterator[tuple[float, int, int]]:
     olds = {key: frozenset(fold_text(article.text).split()) for key, article in free.items()}
@@ -371,8 +373,8 @@ class DiffPiece(NamedTuple):
 def diff_words(old: str, new: str) -> tuple[DiffPiece, ...]:
     """Return the word-by-word diff of two texts."""
     before, after = (re.findall(r"\S+\s*", text) for text in (old, new))
-    first = _same(before, after)
-    last = _same(before[first:][::-1], after[first:][::-1])
+    first = _count_common_words(before, after)
+    last = _count_common_words(before[first:][::-1], after[first:][::-1])
     all_pieces = [DiffPiece("", "".join(after[:first]))]
     end = after[len(after) - last :]
     before, after = before[first : len(before) - last], after[first : len(after) - last]
@@ -388,7 +390,7 @@ def diff_words(old: str, new: str) -> tuple[DiffPiece, ...]:
     return tuple(piece for piece in (*all_pieces, DiffPiece("", "".join(end))) if piece.words)
 
 
-def _same(one: Sequence[str], other: Sequence[str]) -> int:
+def _count_common_words(one: Sequence[str], other: Sequence[str]) -> int:
     """Count the leading words that both sequences have in common."""
     pairs = zip(one, other, strict=False)
     return next(

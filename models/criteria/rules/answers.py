@@ -50,7 +50,7 @@ class Answer:
         return (*amounts, self.met, self.not_assigned, counts)
 
 
-def to_json(answer: Answer) -> dict[str, Any]:
+def serialize_answer(answer: Answer) -> dict[str, Any]:
     """Convert an answer for a JSON column: decimals as text, unstated fields left out."""
     stated: dict[str, Any] = {
         "actual": None if answer.actual is None else str(answer.actual),
@@ -65,8 +65,8 @@ def to_json(answer: Answer) -> dict[str, Any]:
     return {name: value for name, value in stated.items() if value is not None}
 
 
-def from_json(data: Mapping[str, Any]) -> Answer:
-    """Restore an answer that `to_json` wrote."""
+def deserialize_answer(data: Mapping[str, Any]) -> Answer:
+    """Restore an answer that `serialize_answer` wrote."""
     decimals = {
         name: Decimal(data[name]) for name in ("actual", "target", "points") if name in data
     }
@@ -74,13 +74,13 @@ def from_json(data: Mapping[str, Any]) -> Answer:
 
 
 @lru_cache(maxsize=5000)
-def from_text(data: str) -> Answer | None:
+def parse_stored_answer(data: str) -> Answer | None:
     """Parse an answer from a JSON column's text. Cached, since most are read repeatedly."""
     stated = json.loads(data)
-    return None if stated is None else from_json(stated)
+    return None if stated is None else deserialize_answer(stated)
 
 
-def target_for(item: Terms, answer: Answer, assigned_target: Decimal | None) -> Decimal | None:
+def choose_target(item: Terms, answer: Answer, assigned_target: Decimal | None) -> Decimal | None:
     """Return the target that applies: the head's, else the unit's own, else the table's."""
     if assigned_target is not None:
         return assigned_target
@@ -137,7 +137,7 @@ _NONE = frozenset({"khong", "khong co", "khong phat sinh", "khong xay ra", "-", 
 _WHOLE = re.compile(r"[0-9０-９]{1,20}")
 
 
-def with_target(declared: Answer | None, typed: str) -> str:
+def append_target(declared: Answer | None, typed: str) -> str:
     """Append the target of the `declared` answer to a typed result that names none."""
     if declared is None or declared.target is None or "/" in typed or says_not_assigned(typed):
         return typed
@@ -160,25 +160,25 @@ def read_amount(item: Terms, typed: str, beside: str = "") -> Decimal:
 
     `beside` is the number on the other side of the slash, which may show how thousands are written.
     """
-    number = _without_unit(item, typed)
+    number = _strip_unit(item, typed)
     if number.endswith(("%", "％")):
         if item.unit != PERCENT:
             raise WrongUnit(item.unit)
         number = number[:-1].rstrip()
-    return parse_decimal(number, _without_unit(item, beside))
+    return parse_decimal(number, _strip_unit(item, beside))
 
 
-def _without_unit(item: Terms, typed: str) -> str:
+def _strip_unit(item: Terms, typed: str) -> str:
     """Strip the item's unit from a number, however it is typed ("ty dong", "TỈ ĐỒNG")."""
     number = typed.strip()
     figure = _FIGURE.match(number)
     suffix = number[figure.end() :] if figure else ""
-    if figure and suffix and _unit(suffix) == _unit(item.unit):
+    if figure and suffix and _fold_unit(suffix) == _fold_unit(item.unit):
         return figure[0].rstrip()
     return number
 
 
-def _unit(words: str) -> str:
+def _fold_unit(words: str) -> str:
     return fold_text(words).replace("y", "i")
 
 
@@ -191,7 +191,7 @@ def strip_counting_words(typed: str) -> str:
 
 def read_times(typed: str, item: Terms | None = None) -> int:
     """Parse a count of events: "2", "2 lần", or "3 cuộc" if that is the item's unit."""
-    typed = strip_counting_words(typed if item is None else _without_unit(item, typed))
+    typed = strip_counting_words(typed if item is None else _strip_unit(item, typed))
     if _WHOLE.fullmatch(typed):
         return int(parse_decimal(typed))
     parse_decimal(typed)

@@ -7,7 +7,7 @@ from decimal import Decimal
 from typing import Any
 
 from models.criteria.rules.table import CriteriaTable, Group, Item, read_table, walk_tree
-from models.shared.document_validation import as_number, as_text
+from models.shared.document_validation import coerce_number, coerce_text
 
 Data = Mapping[str, Any]
 
@@ -47,7 +47,7 @@ def compare_tables(old: Data, new: Data) -> Comparison:
     """Compare two valid table documents."""
     before, after = read_table(old), read_table(new)
     both = [(before.item(code), after.item(code)) for code in after.codes if code in before.by_code]
-    old_settings, new_settings = _beside(old), _beside(new)
+    old_settings, new_settings = _extract_settings(old), _extract_settings(new)
     settings = frozenset(
         key for key in old_settings | new_settings if old_settings.get(key) != new_settings.get(key)
     )
@@ -56,14 +56,14 @@ def compare_tables(old: Data, new: Data) -> Comparison:
         removed=tuple(item for item in before.items if item.code not in after.by_code),
         revalued=tuple(pair for pair in both if pair[0].max != pair[1].max),
         reworded=tuple(new for old, new in both if old != new and old.max == new.max),
-        regrouped=_headings(before) != _headings(after),
+        regrouped=_list_headings(before) != _list_headings(after),
         resettled=bool(settings),
         settings=settings,
         changed=tuple(pair for pair in both if pair[0] != pair[1]),
     )
 
 
-def _headings(table: CriteriaTable) -> list[Any]:
+def _list_headings(table: CriteriaTable) -> list[Any]:
     """List the groups in order, each with its names, maximum and the codes of its subgroups."""
     headings: list[Any] = []
     for node in (node for node in walk_tree(table.parts) if isinstance(node, Group)):
@@ -72,7 +72,7 @@ def _headings(table: CriteriaTable) -> list[Any]:
     return headings
 
 
-def _beside(data: Data) -> Any:
+def _extract_settings(data: Data) -> Any:
     settings = {key: value for key, value in data.items() if key not in _NOT_COMPARED}
     # The standard total follows from the items, so it is no change of its own.
     return normalize_value(settings | {"scale": {**data["scale"], "base_max": None}})
@@ -88,6 +88,6 @@ def normalize_value(value: Any) -> Any:
     if isinstance(value, date):
         return value.isoformat()
     if isinstance(value, str):
-        return as_text(value)
-    number = as_number(value)
+        return coerce_text(value)
+    number = coerce_number(value)
     return Decimal(number).normalize() if number is not None else value

@@ -8,7 +8,7 @@ from typing import Any
 
 from models.criteria.rules.settings import AVERAGE, PERIODS, RESCALE, SIZES, WEEKS
 from models.criteria.rules.table import CriteriaTable
-from models.shared.document_validation import as_list, as_mapping
+from models.shared.document_validation import coerce_list, coerce_mapping
 from models.shared.period_days import find_period_days
 from models.shared.points import ZERO, round_points
 from models.shared.years import YearKind
@@ -29,7 +29,7 @@ _KEPT: tuple[str, ...] = (
 _KEPT += ("grades", "ineligibility", "honours", "ballot_defaults", "origins")
 
 
-def parts_by_period(periods: Iterable[tuple[str, str]]) -> dict[str, tuple[str, ...]]:
+def map_period_parts(periods: Iterable[tuple[str, str]]) -> dict[str, tuple[str, ...]]:
     """Map each derived period to its parts, given (code, from_periods) in the table's order.
 
     A period takes the shorter ones before it that no other has taken: September takes the weeks
@@ -46,26 +46,26 @@ def parts_by_period(periods: Iterable[tuple[str, str]]) -> dict[str, tuple[str, 
     return parts
 
 
-def _size(code: str) -> int:
+def _get_period_size(code: str) -> int:
     return next(size for size, codes in enumerate(SIZES) if code in codes)
 
 
 def is_shorter(code: str, other_code: str) -> bool:
     """Say whether a period is of a shorter kind than another, as a month is than a quarter."""
-    return _size(code) < _size(other_code)
+    return _get_period_size(code) < _get_period_size(other_code)
 
 
 def list_averaged_parts(parts: Mapping[str, Sequence[str]], code: str) -> list[str]:
-    """List the periods whose totals an average takes, given the result of `parts_by_period`.
+    """List the periods whose totals an average takes, given the result of `map_period_parts`.
 
     Beside quarters, a half-year that is made of quarters stands for those: its own total is
     rounded, and may rest on one quarter alone.
     """
-    shortest = min(map(_size, parts[code]), default=0)
+    shortest = min(map(_get_period_size, parts[code]), default=0)
     averaged: list[str] = []
     for part in parts[code]:
         inner = parts.get(part, ())
-        is_divisible = set(map(_size, inner)) == {shortest}
+        is_divisible = set(map(_get_period_size, inner)) == {shortest}
         averaged += inner if is_divisible else [part]
     return averaged
 
@@ -107,7 +107,7 @@ def read_scale(derived: CriteriaTable, code: str, worth: Decimal) -> int:
     return round(derived.item(code).max / worth)
 
 
-def table_of_periods(
+def build_derived_table(
     source: Data,
     code: str,
     how: str,
@@ -121,8 +121,8 @@ def table_of_periods(
     average rescales the sum to the scale of one part, so it is rounded only once. A part that is
     answered as not assigned is left out of it. An item holds its part's own points and weight.
     """
-    scale = as_mapping(source["scale"])
-    names = {period["code"]: period for period in as_list(source["periods"])}
+    scale = coerce_mapping(source["scale"])
+    names = {period["code"]: period for period in coerce_list(source["periods"])}
     weights = {part: weights.get(part, 1) for part in parts}
     items = [
         _write_item(names[part], worth, highest, weights[part]) for part, worth in parts.items()

@@ -52,7 +52,7 @@ _SAID: Mapping[str, Check] = {"vi": _NAME}
 _SAID_TOO: Mapping[str, Check] = {"en": _NAME}
 
 
-def _day(path: Path, value: object) -> Iterator[Fault]:
+def _check_day(path: Path, value: object) -> Iterator[Fault]:
     """Check a date, either as YAML reads it or as the text in a stored table."""
     try:
         date.fromisoformat(str(value))
@@ -60,7 +60,7 @@ def _day(path: Path, value: object) -> Iterator[Fault]:
         yield make_fault(path, "not_a_date", value=abbreviate_value(value))
 
 
-def _leaf(kind: RuleKind) -> Check:
+def _expect_item(kind: RuleKind) -> Check:
     """Build the check for an item of `kind`, with parameters in `params` or among its keys."""
     rule = kind.rule
     base: dict[str, Check] = {
@@ -68,7 +68,7 @@ def _leaf(kind: RuleKind) -> Check:
         "evidence": expect_list(_CODE),
         "verifier": expect_choice(settings.VERIFIERS),
         "late_evidence_allowed": check_flag,
-        "due": _day,
+        "due": _check_day,
         **_SCORED_BY,
     }
     if rule.part == SECTIONS:
@@ -98,12 +98,12 @@ def _leaf(kind: RuleKind) -> Check:
     def check(path: Path, value: object) -> Iterator[Fault]:
         yield from shape(path, value)
         if isinstance(value, Mapping):
-            yield from _parameters(path, value, rule)
+            yield from _check_parameters(path, value, rule)
 
     return check
 
 
-def _parameters(path: Path, item: Mapping[object, object], rule: Rule) -> Iterator[Fault]:
+def _check_parameters(path: Path, item: Mapping[object, object], rule: Rule) -> Iterator[Fault]:
     """Check that each required parameter is given, and that none is given in both places."""
     params = item.get("params")
     inner = params if isinstance(params, Mapping) else {}
@@ -116,24 +116,24 @@ def _parameters(path: Path, item: Mapping[object, object], rule: Rule) -> Iterat
 
 
 _LEAVES: Mapping[str, Check] = {
-    kind: _leaf(kind) for kind in RuleKind if kind is not RuleKind.GROUP
+    kind: _expect_item(kind) for kind in RuleKind if kind is not RuleKind.GROUP
 }
 
 
-def _group(depth: int) -> Check:
+def _expect_group(depth: int) -> Check:
     own = {"stated_max": check_quoted_number, "ceiling": check_flag, "taken_max": MOST}
     return expect_record(
         {
             "code": _CODE,
             **_ASKED,
             "max": POINTS,
-            "children": expect_list(_node(depth + 1), least=1),
+            "children": expect_list(_expect_node(depth + 1), least=1),
         },
         {**_ASKED_TOO, **_SCORED_BY, "kind": expect_choice({RuleKind.GROUP}), **own},
     )
 
 
-def _node(depth: int) -> Check:
+def _expect_node(depth: int) -> Check:
     """Build the check for a group or an item at this depth, according to its kind."""
     allowed = sorted(str(kind) for kind in RuleKind if kind not in ADDED)
 
@@ -152,12 +152,12 @@ def _node(depth: int) -> Check:
         elif depth > DEEPEST:
             yield make_fault(path, "too_deep", limit=DEEPEST)
         else:
-            yield from _group(depth)(path, value)
+            yield from _expect_group(depth)(path, value)
 
     return check
 
 
-def _added_node(kind: RuleKind, depth: int) -> Check:
+def _expect_added_node(kind: RuleKind, depth: int) -> Check:
     """Build the check for a bonus or deduction, or for a group of them."""
 
     def check(path: Path, value: object) -> Iterator[Fault]:
@@ -169,7 +169,7 @@ def _added_node(kind: RuleKind, depth: int) -> Check:
         elif depth > DEEPEST:
             yield make_fault(path, "too_deep", limit=DEEPEST)
         else:
-            rows = expect_list(_added_node(kind, depth + 1), least=1)
+            rows = expect_list(_expect_added_node(kind, depth + 1), least=1)
             yield from expect_record(
                 {"code": _CODE, **_ASKED, "kind": accept_anything, "children": rows},
                 {**_ASKED_TOO, **_SCORED_BY, "max": MOST, "ceiling": check_flag},
@@ -178,10 +178,10 @@ def _added_node(kind: RuleKind, depth: int) -> Check:
     return check
 
 
-def _part(kind: RuleKind) -> Check:
+def _expect_added_part(kind: RuleKind) -> Check:
     """Build the check for the bonus or deductions part, which holds only items of that kind."""
     return expect_record(
-        {"code": _CODE, **_NAMED, "items": expect_list(_added_node(kind, 2), least=1)},
+        {"code": _CODE, **_NAMED, "items": expect_list(_expect_added_node(kind, 2), least=1)},
         {**_NAMED_TOO, **_SCORED_BY, "rules_vi": expect_list(_NAME), "max": MOST},
     )
 
@@ -285,7 +285,7 @@ TABLE = expect_record(
         "year": expect_integer(2000, 2100),
         "scale": _SCALE,
         "periods": expect_list(_PERIOD, least=1),
-        "sections": expect_list(_group(1), least=1),
+        "sections": expect_list(_expect_group(1), least=1),
         "grades": expect_record(
             {"bands": expect_list(_BAND, least=1)},
             {
@@ -317,8 +317,8 @@ TABLE = expect_record(
         "final_score": _FINAL,
         "rule_kinds": accept_anything,
         "evidence_types": expect_mapping(_CODE, _EVIDENCE),
-        "bonus": _part(RuleKind.BONUS),
-        "deductions": _part(RuleKind.DEDUCTION),
+        "bonus": _expect_added_part(RuleKind.BONUS),
+        "deductions": _expect_added_part(RuleKind.DEDUCTION),
         "ineligibility": expect_list(_GROUND),
         "not_assigned_rule": expect_record(
             {},

@@ -14,10 +14,10 @@ from models.shared.document_validation import (
     Fault,
     Path,
     abbreviate_value,
-    as_list,
-    as_mapping,
-    as_number,
-    as_text,
+    coerce_list,
+    coerce_mapping,
+    coerce_number,
+    coerce_text,
     expect_choice,
     expect_integer,
     expect_list,
@@ -77,11 +77,11 @@ class StatedSum:
 
 def check_quoted_number(path: Path, value: object) -> Iterator[Fault]:
     """Check a number quoted from a file, where it may be of any size."""
-    if as_number(value) is None:
+    if coerce_number(value) is None:
         yield make_fault(path, "not_a_number", value=abbreviate_value(value))
 
 
-def _any_text(path: Path, value: object) -> Iterator[Fault]:
+def _check_text(path: Path, value: object) -> Iterator[Fault]:
     if not isinstance(value, str):
         yield make_fault(path, "not_text")
     elif len(value) > LONGEST_TEXT:
@@ -90,12 +90,17 @@ def _any_text(path: Path, value: object) -> Iterator[Fault]:
 
 _UNUSED = expect_record(
     {"kind": expect_choice(UnusedKind)},
-    {"text": _any_text, "after": _any_text, "number": _any_text, "points": check_quoted_number},
+    {
+        "text": _check_text,
+        "after": _check_text,
+        "number": _check_text,
+        "points": check_quoted_number,
+    },
 )
 SOURCE = expect_record(
     {},
     {
-        "file": _any_text,
+        "file": _check_text,
         "total": check_quoted_number,
         "unused": expect_list(_UNUSED),
         "more": expect_integer(0, 10**9),
@@ -106,7 +111,7 @@ SOURCE = expect_record(
 def write_source(file: str, total: Decimal | None, unused: Sequence[Unused]) -> dict[str, Any]:
     """Build the value of `source`; entries beyond MOST_UNUSED are only counted, as `more`."""
     return {
-        "file": _clean(file),
+        "file": _clean_line(file),
         "total": write_number(total),
         "unused": [write_unused(unused_row) for unused_row in unused[:MOST_UNUSED]],
         "more": len(unused[MOST_UNUSED:]),
@@ -117,9 +122,9 @@ def write_unused(entry: Unused) -> dict[str, Any]:
     """Build one entry of `source.unused`."""
     values = {
         "kind": entry.kind.value,
-        "text": _clean(entry.text),
+        "text": _clean_line(entry.text),
         "after": entry.after,
-        "number": _clean(entry.number),
+        "number": _clean_line(entry.number),
         "points": write_number(entry.points),
     }
     return {key: value for key, value in values.items() if value not in (None, "")}
@@ -129,10 +134,10 @@ def write_number(value: Decimal | None) -> int | float | None:
     """Convert a Decimal to an int or float for JSON and YAML."""
     if value is None:
         return None
-    return int(value) if as_number(int(value)) == value else float(value)
+    return int(value) if coerce_number(int(value)) == value else float(value)
 
 
-def _clean(words: str) -> str:
+def _clean_line(words: str) -> str:
     line = "".join(filter(str.isprintable, " ".join(words.split())))
     return line if len(line) <= LONGEST_TEXT else line[: LONGEST_TEXT - 1] + "…"
 
@@ -142,18 +147,18 @@ def read_unused(data: Data) -> list[Unused]:
     return [
         Unused(
             UnusedKind(entry["kind"]),
-            as_text(entry.get("text")),
-            as_text(entry.get("after")),
-            as_text(entry.get("number")),
+            coerce_text(entry.get("text")),
+            coerce_text(entry.get("after")),
+            coerce_text(entry.get("number")),
             read_number(entry, "points"),
         )
-        for entry in as_list(as_mapping(data.get("source")).get("unused"))
+        for entry in coerce_list(coerce_mapping(data.get("source")).get("unused"))
     ]
 
 
 def list_stated_sums(data: Data) -> list[StatedSum]:
     """List the file's total, then its subtotals, each with the table's present sum."""
-    total = read_number(as_mapping(data.get("source")), "total")
+    total = read_number(coerce_mapping(data.get("source")), "total")
     base = read_number(data["scale"], "base_max") or ZERO
     subtotals = list(_list_subtotals(data["sections"]))
     return subtotals if total is None else [StatedSum("", total, base), *subtotals]
@@ -163,4 +168,4 @@ def _list_subtotals(nodes: Sequence[Data]) -> Iterator[StatedSum]:
     for node in nodes:
         if (stated := read_number(node, "stated_max")) is not None:
             yield StatedSum(node["code"], stated, read_number(node, "max") or ZERO)
-        yield from _list_subtotals(as_list(node.get("children")))
+        yield from _list_subtotals(coerce_list(node.get("children")))

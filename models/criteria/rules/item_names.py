@@ -110,7 +110,7 @@ def _write_initials(name: str) -> str:
     return " ".join([initials, *(word for word in words if _may_be_initials(word))])
 
 
-def _abbreviates(word: str, name: str) -> bool:
+def _abbreviates_name(word: str, name: str) -> bool:
     """Say whether a word is short for a name: “attp” for “VSATTP”, but not “was” for “Waste”."""
     initials, _, own = _write_initials(name).partition(" ")
     if word in _EVERYDAY_ENGLISH:
@@ -132,7 +132,7 @@ def rank_names(text: str, names: Names) -> list[tuple[float, int]]:
     short = [*filter(_may_be_initials, _list_words(text))]
     scores = [
         sum(held.get(term, 0) for term in terms)
-        + BY_INITIALS * any(_abbreviates(word, name) for word in short)
+        + BY_INITIALS * any(_abbreviates_name(word, name) for word in short)
         for (name, _), held in zip(names, _index_names(names), strict=True)
     ]
     return sorted(((score, n) for n, score in enumerate(scores)), key=lambda pair: -pair[0])

@@ -25,7 +25,7 @@ from models.criteria.rules.spoken_answers import read_spoken, strip_wording
 from models.criteria.rules.table import Item
 from models.shared.points import MINUS, ZERO, parse_points, round_points
 from models.shared.refusals import OutOfRange, Refusal, TooLow
-from models.shared.text import fold_text, one_line
+from models.shared.text import clean_line, fold_text
 
 NOTHING: Mapping[str, int] = {}
 NOT_ASSIGNED = Working(ZERO, not_assigned=True)
@@ -43,13 +43,13 @@ def parse_answer(item: Item, text: str, assigned_target: Decimal | None = None) 
     NumberTooLarge, WholeNumberNeeded, TargetNeeded, WrongUnit, YesOrNoNeeded, CountsNeeded,
     ResultNeeded.
     """
-    line = one_line(text, LINE_LIMIT)
+    line = clean_line(text, LINE_LIMIT)
     if says_not_assigned(line):
         answer = Answer(not_assigned=True)
     elif figure := find_stated_points(item, line):
-        answer = _state_points(item, figure)
+        answer = _convert_points_to_answer(item, figure)
     else:
-        answer = _read(item, line, assigned_target)
+        answer = _read_line(item, line, assigned_target)
     check_answer(item, answer, assigned_target)
     return answer
 
@@ -65,7 +65,7 @@ def find_stated_points(item: Item, line: str) -> str:
     return match[1] if match[2] == IN_POINTS or not is_read_by_rule else ""
 
 
-def _state_points(item: Item, figure: str) -> Answer:
+def _convert_points_to_answer(item: Item, figure: str) -> Answer:
     """Return the level, the yes or the no that gives these points, or else the points alone."""
     if isinstance(item.rule, Compared):
         raise ResultNeeded
@@ -78,7 +78,7 @@ def _state_points(item: Item, figure: str) -> Answer:
     return answer
 
 
-def _read(item: Item, line: str, assigned_target: Decimal | None) -> Answer:
+def _read_line(item: Item, line: str, assigned_target: Decimal | None) -> Answer:
     """Read the line as it stands, or else as speech; a refusal quotes what was typed."""
     if is_double_denial(item, line):
         raise YesOrNoNeeded(line)
@@ -181,4 +181,4 @@ def compute_item_points(
         return cap_points(item, answer.points, list_violation_costs(item, answer, automatic))
     if not is_complete(item, answer, assigned_target):
         return UNANSWERED
-    return item.rule.work_out(item, answer, automatic, assigned_target)
+    return item.rule.compute_points(item, answer, automatic, assigned_target)

@@ -10,7 +10,7 @@ from copy import deepcopy
 from typing import Any
 
 from models.criteria.rules.settings import PERIODS
-from models.shared.document_validation import as_list, as_mapping, as_text
+from models.shared.document_validation import coerce_list, coerce_mapping, coerce_text
 from models.shared.text import fold_text
 
 Data = Mapping[Any, Any]
@@ -33,7 +33,7 @@ def assign_unique_codes(data: Any) -> Any:
     """
     if not isinstance(data, Mapping):
         return data
-    data = _with_parts(_with_periods(data))
+    data = _expand_parts(_standardize_period_codes(data))
     return expand_codes(data) if _needs_codes(data) else data
 
 
@@ -42,11 +42,11 @@ def expand_codes(data: Data) -> dict[str, Any]:
     made = deepcopy(dict(data))
     named: dict[str, str] = {}
     seen: dict[str, tuple[str, str]] = {}
-    for top in _tops(made):
-        old = _number(top)
-        _name(top, "", "", seen)
+    for top in _iterate_top_nodes(made):
+        old = _read_number(top)
+        _assign_codes(top, "", "", seen)
         named.setdefault(old, str(top.get("code")))
-    _refer(made, named)
+    _update_references(made, named)
     return made
 
 
@@ -56,10 +56,10 @@ _WEEK = re.compile(r"\btuan (?:[a-z]+ )?0?([1-9]|[1-4][0-9]|5[0-3])\b")
 _ROMAN = {"i": "1", "ii": "2", "iii": "3", "iv": "4"}
 
 
-def _with_periods(data: Data) -> Data:
+def _standardize_period_codes(data: Data) -> Data:
     """Return the document with the standard codes for its quarters, months and weeks."""
-    periods = as_list(data.get("periods"))
-    codes = [_period_code(as_mapping(period)) for period in periods]
+    periods = coerce_list(data.get("periods"))
+    codes = [_derive_period_code(coerce_mapping(period)) for period in periods]
     if not any(codes):
         return data
     pairs = zip(periods, codes, strict=True)
@@ -69,15 +69,15 @@ def _with_periods(data: Data) -> Data:
     }
 
 
-def _period_code(period: Data) -> str:
+def _derive_period_code(period: Data) -> str:
     """Derive a period's standard code from its name; empty if it has one, or none is found.
 
     Weeks are often coded T1, T2 …, like months, so a week's name overrules its code.
     """
-    name = fold_text(as_text(period.get("name_vi")))
+    name = fold_text(coerce_text(period.get("name_vi")))
     if match := _WEEK.match(name):
         return f"W{match[1]}"
-    if as_text(period.get("code")) in PERIODS:
+    if coerce_text(period.get("code")) in PERIODS:
         return ""
     if match := _QUARTER.search(name):
         return f"Q{_ROMAN.get(match[1], match[1])}"
@@ -85,23 +85,23 @@ def _period_code(period: Data) -> str:
     return f"T{match[1] or match[2]}" if match else ""
 
 
-def _with_parts(data: Data) -> Data:
+def _expand_parts(data: Data) -> Data:
     """Return the document with each row that has `parts` turned into a group of them."""
-    if not any(isinstance(node.get("parts"), list) for _, node in _rows(data)):
+    if not any(isinstance(node.get("parts"), list) for _, node in _iterate_rows(data)):
         return data
     made = deepcopy(dict(data))
-    for _, node in list(_rows(made)):
+    for _, node in list(_iterate_rows(made)):
         if isinstance(node, dict) and isinstance(node.get("parts"), list):
-            _divide(node)
+            _divide_row(node)
     return made
 
 
-def _divide(node: dict[Any, Any]) -> None:
+def _divide_row(node: dict[Any, Any]) -> None:
     """Turn a row's parts into children, which inherit its rule unless they override it."""
     shared = {key: value for key, value in node.items() if key not in _OF_THE_ROW}
     parts = [part for part in node.pop("parts") if isinstance(part, dict)]
     node["children"] = [
-        {"code": f"{_number(node)}.{n}", "kind": "points", **shared, **part}
+        {"code": f"{_read_number(node)}.{n}", "kind": "points", **shared, **part}
         for n, part in enumerate(parts, 1)
     ]
     for key in shared:
@@ -115,48 +115,48 @@ _OF_THE_ROW = frozenset({"code", "name_vi", "name_en", "max", "parts"})
 def _needs_codes(data: Data) -> bool:
     """Tell whether a number is no valid code, or a short one recurs in another group."""
     groups: dict[str, set[int]] = {}
-    for parent, node in _rows(data):
-        code = _number(node)
+    for parent, node in _iterate_rows(data):
+        code = _read_number(node)
         if code and not _CODE.fullmatch(code):
             return True
         groups.setdefault(code, set()).add(id(parent))
     return any(len(parents) > 1 and 0 < len(code) <= SHORT for code, parents in groups.items())
 
 
-def _number(node: Data) -> str:
+def _read_number(node: Data) -> str:
     code = node.get("code")
     return "" if isinstance(code, bool) or not isinstance(code, str | int) else str(code).strip()
 
 
-def _tops(data: Data) -> Iterator[dict[Any, Any]]:
-    for node in (*as_list(data.get("sections")), data.get("bonus"), data.get("deductions")):
+def _iterate_top_nodes(data: Data) -> Iterator[dict[Any, Any]]:
+    for node in (*coerce_list(data.get("sections")), data.get("bonus"), data.get("deductions")):
         if isinstance(node, dict):
             yield node
 
 
-def _inside(node: Data) -> Iterator[dict[Any, Any]]:
-    for child in (*as_list(node.get("children")), *as_list(node.get("items"))):
+def _iterate_children(node: Data) -> Iterator[dict[Any, Any]]:
+    for child in (*coerce_list(node.get("children")), *coerce_list(node.get("items"))):
         if isinstance(child, dict):
             yield child
 
 
-def _rows(data: Data) -> Iterator[tuple[Data, Data]]:
-    waiting: list[tuple[Data, Data]] = [(data, node) for node in _tops(data)]
+def _iterate_rows(data: Data) -> Iterator[tuple[Data, Data]]:
+    waiting: list[tuple[Data, Data]] = [(data, node) for node in _iterate_top_nodes(data)]
     while waiting:
         parent, node = waiting.pop()
         yield parent, node
-        waiting += [(node, child) for child in _inside(node)]
+        waiting += [(node, child) for child in _iterate_children(node)]
 
 
-def _name(
+def _assign_codes(
     node: dict[Any, Any], group: str, number: str, seen: dict[str, tuple[str, str]], place: int = 0
 ) -> None:
     """Give a row its code, and then those below it; `number` is its group's own."""
-    given = _number(node)
-    own = as_code(given)
+    given = _read_number(node)
+    own = convert_to_code(given)
     if own:
         whole = not group or own.startswith(f"{group}.")
-        wished = own if whole else f"{group}.{_rest(own, number)}"
+        wished = own if whole else f"{group}.{_strip_group_number(own, number)}"
         if len(wished) > LONGEST:
             wished = f"{group}.{place}"
         code = wished
@@ -166,11 +166,11 @@ def _name(
             again = again + 1
         seen[code] = (group, given)
         node["code"] = code
-    for index, child in enumerate(_inside(node), 1):
-        _name(child, str(node.get("code", "")), own, seen, index)
+    for index, child in enumerate(_iterate_children(node), 1):
+        _assign_codes(child, str(node.get("code", "")), own, seen, index)
 
 
-def as_code(number: str) -> str:
+def convert_to_code(number: str) -> str:
     """Convert a number to the characters that a code may have: “2. b)” is 2.b, “đ” is dd."""
     letters = unicodedata.normalize("NFD", spell_as_code(number))
     bare = "".join(letter for letter in letters if not unicodedata.combining(letter))
@@ -183,7 +183,7 @@ def spell_as_code(number: str) -> str:
     return _MARKED_VOWEL.sub(lambda letter: _TELEX[letter[0]], spelt)
 
 
-def _rest(own: str, group: str) -> str:
+def _strip_group_number(own: str, group: str) -> str:
     """Strip the group's number from a row's: 2.a in 2, and 6a in 6, both leave a."""
     more = own.removeprefix(group) if group else own
     if more.startswith("."):
@@ -194,16 +194,16 @@ def _rest(own: str, group: str) -> str:
 def rename_parts(data: Data, named: Mapping[str, str]) -> dict[str, Any]:
     """Return a copy whose periods and tie breakers refer to parts by these new codes."""
     made = deepcopy(dict(data))
-    _refer(made, named)
+    _update_references(made, named)
     return made
 
 
-def _refer(data: dict[Any, Any], named: Mapping[str, str]) -> None:
+def _update_references(data: dict[Any, Any], named: Mapping[str, str]) -> None:
     """Update the references to renamed parts in tie breakers and periods, in place."""
-    for breaker in as_list(as_mapping(data.get("ranking")).get("tie_breakers")):
+    for breaker in coerce_list(coerce_mapping(data.get("ranking")).get("tie_breakers")):
         if isinstance(breaker, dict) and isinstance(breaker.get("section"), str):
             breaker["section"] = named.get(breaker["section"].strip(), breaker["section"])
-    for period in as_list(data.get("periods")):
+    for period in coerce_list(data.get("periods")):
         if isinstance(period, dict) and isinstance(period.get("optional_sections"), list):
             period["optional_sections"] = [
                 named.get(section, section) if isinstance(section, str) else section

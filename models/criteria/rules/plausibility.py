@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass
 from decimal import Decimal
 
-from models.criteria.rules.answers import PERCENT, Answer, target_for
+from models.criteria.rules.answers import PERCENT, Answer, choose_target
 from models.criteria.rules.items import parse_answer
 from models.criteria.rules.spoken_answers import strip_wording
 from models.criteria.rules.table import Item
@@ -41,7 +41,7 @@ def find_doubt(item: Item, typed: str, assigned_target: Decimal | None = None) -
         tier = item.tiers[answer.tier - 1]
         is_vague = strip_wording(typed) in _YES_OR_NO - {fold_text(tier.vi), fold_text(tier.en)}
         return Doubt(answer) if is_vague else None
-    target = target_for(item, answer, assigned_target)
+    target = choose_target(item, answer, assigned_target)
     if not answer.actual or not target:
         return (
             Doubt(answer) if max(answer.counts.values(), default=0) >= LIKELY_PERCENTAGE else None
@@ -56,7 +56,7 @@ def find_doubt(item: Item, typed: str, assigned_target: Decimal | None = None) -
 
 def is_implausible(item: Item, answer: Answer, assigned_target: Decimal | None = None) -> bool:
     """Tell whether a stored percentage looks as if its decimal comma had slipped."""
-    target = target_for(item, answer, assigned_target)
+    target = choose_target(item, answer, assigned_target)
     if item.unit != PERCENT or not answer.actual or not target:
         return False
     return _shift_comma(answer.actual, target) is not None

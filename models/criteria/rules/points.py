@@ -13,8 +13,8 @@ from models.criteria.rules.kinds.rule import Working
 from models.criteria.rules.settings import FULL_MARKS, Scale
 from models.criteria.rules.table import CriteriaTable, Group, Item
 from models.criteria.rules.terms import SUBMISSION_LOG
-from models.shared.dates import days_between, end_of_day, local_date
-from models.shared.points import HUNDREDTH, ZERO, half_up, round_points
+from models.shared.dates import count_days_between, end_of_day, get_local_date
+from models.shared.points import HUNDREDTH, ZERO, round_half_up, round_points
 
 # -- summing --------------------------------------------------------------------------------------
 
@@ -61,7 +61,7 @@ def sum_points(
     rounded once; the final score is never below final_min, nor above base_max unless the table
     lets it.
     """
-    left_out = _left_out(table, points, optional_parts) if optional_parts else NO_CODES
+    left_out = _find_left_out_items(table, points, optional_parts) if optional_parts else NO_CODES
     unassigned = not_assigned - left_out
     counted = _count_unassigned(table, points, unassigned) if unassigned else points
     by_part = {
@@ -69,12 +69,14 @@ def sum_points(
         for part in table.parts
     }
     reachable = {
-        part.code: _reachable(table, part, unassigned) if left_out.isdisjoint(part.codes) else ZERO
+        part.code: _compute_reachable_points(table, part, unassigned)
+        if left_out.isdisjoint(part.codes)
+        else ZERO
         for part in table.sections
     }
     base = sum((by_part[part.code] for part in table.sections), ZERO)
     assigned_max = sum(reachable.values(), ZERO)
-    rescaled = _rescaled(base, assigned_max, table.scale.base_max)
+    rescaled = _rescale_base(base, assigned_max, table.scale.base_max)
     bonus = by_part[table.bonus.code] if table.bonus else ZERO
     deductions = by_part[table.deductions.code] if table.deductions else ZERO
     return Sums(
@@ -85,14 +87,14 @@ def sum_points(
         rescaled_base=rescaled,
         bonus=bonus,
         deductions=deductions,
-        final=_final(table.scale, rescaled + bonus - deductions),
+        final=_compute_final_points(table.scale, rescaled + bonus - deductions),
         by_group={
             x.code: round_points(x.add_up(counted)) for part in table.parts for x in part.limited
         },
     )
 
 
-def earned_by_part(table: CriteriaTable, points: Points) -> dict[str, Decimal]:
+def sum_points_by_part(table: CriteriaTable, points: Points) -> dict[str, Decimal]:
     """Map each part's code to the sum of its items' points, before the part's cap."""
     return {part.code: part.add_rows(points) for part in table.parts}
 
@@ -102,7 +104,9 @@ def counts_in_full(table: CriteriaTable, code: str) -> bool:
     return table.not_assigned_treatment == FULL_MARKS and table.by_code[code].kind not in ADDED
 
 
-def _left_out(table: CriteriaTable, points: Points, optional: frozenset[str]) -> frozenset[str]:
+def _find_left_out_items(
+    table: CriteriaTable, points: Points, optional: frozenset[str]
+) -> frozenset[str]:
     """Return the item codes of the optional sections in which no item has points."""
     blank = [
         part.codes
@@ -119,7 +123,9 @@ def _count_unassigned(table: CriteriaTable, points: Points, codes: frozenset[str
     return assigned | {code: table.by_code[code].max for code in full}
 
 
-def _reachable(table: CriteriaTable, part: Group, not_assigned: frozenset[str]) -> Decimal:
+def _compute_reachable_points(
+    table: CriteriaTable, part: Group, not_assigned: frozenset[str]
+) -> Decimal:
     """Return the most that a unit can get in `part`, less unassigned items under rescaling."""
     gone = (part.codes & not_assigned) if not_assigned else NO_CODES
     lost = {code for code in gone if not counts_in_full(table, code)}
@@ -128,16 +134,16 @@ def _reachable(table: CriteriaTable, part: Group, not_assigned: frozenset[str]) 
     return part.add_up({item.code: item.max for item in part.items if item.code not in lost})
 
 
-def _rescaled(base: Decimal, assigned_max: Decimal, base_max: Decimal) -> Decimal:
+def _rescale_base(base: Decimal, assigned_max: Decimal, base_max: Decimal) -> Decimal:
     """Rescale `base` from `assigned_max` to `base_max`: 570 of 600 is 950 of 1000."""
     if not assigned_max:
         return ZERO
     if assigned_max == base_max:
         return base
-    return half_up(Fraction(base) * Fraction(base_max) / Fraction(assigned_max))
+    return round_half_up(Fraction(base) * Fraction(base_max) / Fraction(assigned_max))
 
 
-def _final(scale: Scale, points: Decimal) -> Decimal:
+def _compute_final_points(scale: Scale, points: Decimal) -> Decimal:
     highest = points if scale.may_exceed_base else min(points, scale.base_max)
     return round_points(max(highest, scale.final_min))
 
@@ -154,7 +160,7 @@ Shares = Mapping[str, Share]
 NO_SHARES: Shares = {}
 
 
-def item_shares(table: CriteriaTable, points: Points, left_out: frozenset[str]) -> Shares:
+def map_item_shares(table: CriteriaTable, points: Points, left_out: frozenset[str]) -> Shares:
     """Map each item to its points and standard points, if any grade has a minimum for items."""
     if not any(band.min_each_item for band in table.grades):
         return NO_SHARES
@@ -192,11 +198,11 @@ def find_highest_grade(
     return next(
         band.code
         for band in table.grades
-        if _reaches(whole, band.min_total)
-        and all(_reaches(share, band.min_each_section) for share in shares)
+        if _reaches_share(whole, band.min_total)
+        and all(_reaches_share(share, band.min_each_section) for share in shares)
         and (
             not band.min_each_item
-            or all(_reaches(item_share, band.min_each_item) for item_share in items)
+            or all(_reaches_share(item_share, band.min_each_item) for item_share in items)
         )
     )
 
@@ -221,13 +227,13 @@ def find_grade_obstacle(
 ) -> HeldBack | None:
     """Find the weakest section, else item, that costs a better grade; None if none does."""
     whole = (final, table.scale.base_max)
-    earned = next(band for band in table.grades if _reaches(whole, band.min_total))
+    earned = next(band for band in table.grades if _reaches_share(whole, band.min_total))
     asked = ((_map_section_shares(sums), earned.min_each_section), (items, earned.min_each_item))
     for is_item, (shares, needed) in enumerate(asked):
         weak = [
             (points * 100 / most, code)
             for code, (points, most) in shares.items()
-            if not _reaches((points, most), needed)
+            if not _reaches_share((points, most), needed)
         ]
         if weak:
             percent, part = min(weak)
@@ -241,7 +247,7 @@ def _map_section_shares(sums: Sums) -> Shares:
     return {code: (sums.by_part[code], most) for code, most in reachable.items() if most}
 
 
-def _reaches(share: Share, percent: Decimal) -> bool:
+def _reaches_share(share: Share, percent: Decimal) -> bool:
     points, most = share
     return points * 100 >= percent * most
 
@@ -249,24 +255,24 @@ def _reaches(share: Share, percent: Decimal) -> bool:
 # -- lateness -------------------------------------------------------------------------------------
 
 
-def late_days(due_at: datetime, at: datetime) -> int:
+def count_late_days(due_at: datetime, at: datetime) -> int:
     """Count days late as officials do: each calendar day begun after the deadline is one.
 
     A deadline of 17:00 missed by an hour is one day. In time is 0.
     """
-    return 0 if at <= due_at else max(1, days_between(due_at, at))
+    return 0 if at <= due_at else max(1, count_days_between(due_at, at))
 
 
-def late_points(days: int, per_day: Decimal, cap: Decimal) -> Decimal:
+def compute_late_points(days: int, per_day: Decimal, cap: Decimal) -> Decimal:
     """Return the points lost for `days` of lateness, at most `cap`."""
     return round_points(min(per_day * days, cap))
 
 
-def closes_at(due_at: datetime, grace_days: int) -> datetime:
+def compute_end_of_grace(due_at: datetime, grace_days: int) -> datetime:
     """Return the last moment at which a late sheet is accepted: the end of its days of grace."""
     if grace_days == 0:
         return due_at
-    return end_of_day(local_date(due_at) + timedelta(days=grace_days))
+    return end_of_day(get_local_date(due_at) + timedelta(days=grace_days))
 
 
 # -- a whole sheet --------------------------------------------------------------------------------
@@ -326,11 +332,11 @@ def sum_sheet(
     blank = frozenset(
         part.code
         for part in table.sections
-        if part.code in optional_parts and not _begun(part, answers)
+        if part.code in optional_parts and not _is_part_begun(part, answers)
     )
     asked = [item.code for part in table.sections if part.code not in blank for item in part.items]
     workings = {
-        item.code: _working(
+        item.code: _work_out_item(
             table, item, answers.get(item.code, BLANK), automatic, targets.get(item.code)
         )
         for item in table.items
@@ -338,15 +344,15 @@ def sum_sheet(
     for part in table.sections:
         if part.code in blank:
             workings |= dict.fromkeys(part.codes, UNANSWERED)
-    workings |= _led(workings, leader) | _unproven(workings, unproven)
-    return _totals(table, workings, asked, blank)
+    workings |= _complete_leader_items(workings, leader) | _zero_unproven_items(workings, unproven)
+    return _compute_totals(table, workings, asked, blank)
 
 
-def _begun(part: Group, answers: Mapping[str, Answer]) -> bool:
+def _is_part_begun(part: Group, answers: Mapping[str, Answer]) -> bool:
     return any(answers.get(item.code, BLANK) != BLANK for item in part.items)
 
 
-def _working(
+def _work_out_item(
     table: CriteriaTable,
     item: Item,
     answer: Answer,
@@ -367,7 +373,9 @@ def _working(
     return working
 
 
-def _led(workings: Mapping[str, Working], leader: Mapping[str, Decimal]) -> dict[str, Working]:
+def _complete_leader_items(
+    workings: Mapping[str, Working], leader: Mapping[str, Decimal]
+) -> dict[str, Working]:
     """Complete the pending workings with the points from comparing all units."""
     return {
         code: replace(workings[code], points=points, pending=False)
@@ -376,7 +384,9 @@ def _led(workings: Mapping[str, Working], leader: Mapping[str, Decimal]) -> dict
     }
 
 
-def _unproven(workings: Mapping[str, Working], codes: frozenset[str]) -> dict[str, Working]:
+def _zero_unproven_items(
+    workings: Mapping[str, Working], codes: frozenset[str]
+) -> dict[str, Working]:
     """Set the answered items that lack their evidence to zero points, and not pending."""
     return {
         code: replace(workings[code], points=ZERO, pending=False, unproven=True)
@@ -385,7 +395,7 @@ def _unproven(workings: Mapping[str, Working], codes: frozenset[str]) -> dict[st
     }
 
 
-def _totals(
+def _compute_totals(
     table: CriteriaTable, workings: Mapping[str, Working], asked: list[str], blank: frozenset[str]
 ) -> Totals:
     points = {
@@ -408,15 +418,15 @@ def _totals(
         countable=len(asked),
         missing=missing,
         pending=tuple(code for code in asked if workings[code].pending),
-        over_caps=tuple(_over_caps(table, workings, _list_points(workings))),
+        over_caps=tuple(_list_exceeded_caps(table, workings, _list_points(workings))),
         workings=workings,
     )
 
 
-def _over_caps(
+def _list_exceeded_caps(
     table: CriteriaTable, workings: Mapping[str, Working], points: Points
 ) -> Iterator[str]:
-    earned = earned_by_part(table, points)
+    earned = sum_points_by_part(table, points)
     for part in table.parts:
         for item in part.items:
             working = workings[item.code]

@@ -10,7 +10,12 @@ from enum import StrEnum
 from typing import Any
 
 from models.criteria.rules.settings import UNGRADED
-from models.shared.document_validation import as_mapping, as_text, expect_choice, expect_record
+from models.shared.document_validation import (
+    coerce_mapping,
+    coerce_text,
+    expect_choice,
+    expect_record,
+)
 
 Data = Mapping[str, Any]
 
@@ -54,9 +59,9 @@ def find_origin(data: Data, key: str) -> RuleOrigin:
     """Return the origin of one of RULE_KEYS. A table in our own formats states its own rules."""
     if not data.get(key):
         return RuleOrigin.DEFAULT
-    if recorded := as_mapping(data.get("origins")).get(key):
+    if recorded := coerce_mapping(data.get("origins")).get(key):
         return RuleOrigin(recorded)
-    if not _IMPORTED_ID.fullmatch(as_text(data.get("id"))):
+    if not _IMPORTED_ID.fullmatch(coerce_text(data.get("id"))):
         return RuleOrigin.FILE
     return RuleOrigin.DEFAULT if data[key] in (DEFAULT_GRADES, NO_GRADES) else RuleOrigin.UNKNOWN
 

@@ -8,9 +8,9 @@ from typing import Any
 
 from models.criteria.rules.default_names import read_names
 from models.shared.document_validation import (
-    as_list,
-    as_mapping,
-    as_text,
+    coerce_list,
+    coerce_mapping,
+    coerce_text,
     read_number,
     read_setting,
     read_texts,
@@ -224,10 +224,10 @@ def read_scale(data: Data) -> Scale:
 
 def read_evidence_types(data: Data) -> dict[str, EvidenceType]:
     """Read the evidence types by their codes, in the order of the document."""
-    return {code: _evidence_type(code, entry) for code, entry in data.items()}
+    return {code: _read_evidence_type(code, entry) for code, entry in data.items()}
 
 
-def _evidence_type(code: str, data: Data) -> EvidenceType:
+def _read_evidence_type(code: str, data: Data) -> EvidenceType:
     vi, en = read_translations(data)
     return EvidenceType(
         code,
@@ -248,7 +248,7 @@ def read_period(data: Data) -> PeriodSettings:
         name_en=name_en,
         ranked=read_setting(data, "ranked", True),
         optional_sections=frozenset(read_texts(data.get("optional_sections"))),
-        from_periods=as_text(data.get("from_periods")),
+        from_periods=coerce_text(data.get("from_periods")),
     )
 
 
@@ -291,21 +291,21 @@ def read_honour(data: Data) -> Honour:
 
 def read_final_score(data: Data) -> FinalScore:
     """Read the final score's method; by default agreed, else appraised, else self-scored."""
-    cross = as_mapping(data.get("cross"))
-    weights = as_mapping(data.get("weights"))
+    cross = coerce_mapping(data.get("cross"))
+    weights = coerce_mapping(data.get("weights"))
     return FinalScore(
         method=read_setting(data, "method", "agreed"),
         fallback_order=read_texts(data.get("fallback_order")) or ("agreed", "standing", "self"),
         weights={layer: read_number(weights, layer) or ZERO for layer in weights},
         reviewers_per_unit=read_setting(cross, "reviewers_per_unit", 2),
         trim_extremes_from=cross.get("trim_extremes_from"),
-        aggregate=read_setting(cross, "aggregate", _usual_aggregate(cross)),
+        aggregate=read_setting(cross, "aggregate", _choose_default_aggregate(cross)),
         min_received=read_setting(cross, "min_received", 1),
         items=read_setting(cross, "items", PEER),
     )
 
 
-def _usual_aggregate(cross: Data) -> str:
+def _choose_default_aggregate(cross: Data) -> str:
     """Return the default aggregation: `drop_extremes` if the table sets its threshold."""
     trims = cross.get("trim_extremes_from") is not None
     return Aggregation.DROP_EXTREMES if trims else Aggregation.DEFAULT
@@ -317,15 +317,15 @@ def read_package(data: object) -> tuple[PackagePiece, ...]:
         PackagePiece(
             evidence=piece["evidence"],
             required=read_setting(piece, "required", True),
-            signed_by_vi=as_text(piece.get("signed_by_vi")),
+            signed_by_vi=coerce_text(piece.get("signed_by_vi")),
         )
-        for piece in as_list(data)
+        for piece in coerce_list(data)
     )
 
 
 def read_ballot(data: Data, *, from_file: bool = True) -> BallotRules:
     """Read the voting rules; by default secret, two thirds present, more than half of all."""
-    rule = as_mapping(data.get("pass"))
+    rule = coerce_mapping(data.get("pass"))
     return BallotRules(
         quorum=read_setting(data, "quorum", "2/3"),
         pass_basis=read_setting(rule, "basis", "members_total"),

@@ -35,10 +35,10 @@ from models.criteria.rules.settings import (
 )
 from models.criteria.rules.terms import UNCAPPED, Terms, Tier, Violation
 from models.shared.document_validation import (
-    as_list,
-    as_mapping,
-    as_number,
-    as_text,
+    coerce_list,
+    coerce_mapping,
+    coerce_number,
+    coerce_text,
     read_number,
     read_setting,
     read_texts,
@@ -289,7 +289,7 @@ class CriteriaTable:
         codes = {label: code for code, label in self.labels.items()}
         return codes.get(text, text)
 
-    def part_of(self, code: str) -> Group:
+    def get_part(self, code: str) -> Group:
         """Return the top-level part that holds the group or item `code`. Raises KeyError."""
         for part in self.parts:
             if any(node.code == code for node in walk_tree([part])):
@@ -301,46 +301,48 @@ def read_table(data: Data) -> CriteriaTable:
     """Build the table from a document in which `check_table` finds no fault."""
     hidden = find_hidden_prefix(data)
     title_vi, title_en = read_names(data, "title_vi", "title_en")
-    ranking = as_mapping(data.get("ranking"))
+    ranking = coerce_mapping(data.get("ranking"))
     return CriteriaTable(
         id=data["id"],
         title_vi=title_vi,
         title_en=title_en,
         year=data["year"],
-        applies_to=as_text(data.get("applies_to")),
+        applies_to=coerce_text(data.get("applies_to")),
         scale=settings.read_scale(data["scale"]),
-        sections=tuple(_group(section, hidden) for section in data["sections"]),
-        bonus=_part(data.get("bonus")),
-        deductions=_part(data.get("deductions")),
-        evidence_types=settings.read_evidence_types(as_mapping(data.get("evidence_types"))),
-        periods=tuple(map(settings.read_period, as_list(data.get("periods")))),
+        sections=tuple(_read_group(section, hidden) for section in data["sections"]),
+        bonus=_read_added_part(data.get("bonus")),
+        deductions=_read_added_part(data.get("deductions")),
+        evidence_types=settings.read_evidence_types(coerce_mapping(data.get("evidence_types"))),
+        periods=tuple(map(settings.read_period, coerce_list(data.get("periods")))),
         not_assigned_treatment=read_setting(
-            as_mapping(data.get("not_assigned_rule")), "treatment", RESCALE
+            coerce_mapping(data.get("not_assigned_rule")), "treatment", RESCALE
         ),
-        grades=tuple(map(settings.read_band, as_list(data["grades"]["bands"]))),
-        ineligibility=tuple(map(settings.read_ground, as_list(data.get("ineligibility")))),
-        tie_breakers=tuple(map(settings.read_tie_breaker, as_list(ranking.get("tie_breakers")))),
-        honours=tuple(map(settings.read_honour, as_list(data.get("honours")))),
-        final_score=settings.read_final_score(as_mapping(data.get("final_score"))),
+        grades=tuple(map(settings.read_band, coerce_list(data["grades"]["bands"]))),
+        ineligibility=tuple(map(settings.read_ground, coerce_list(data.get("ineligibility")))),
+        tie_breakers=tuple(
+            map(settings.read_tie_breaker, coerce_list(ranking.get("tie_breakers")))
+        ),
+        honours=tuple(map(settings.read_honour, coerce_list(data.get("honours")))),
+        final_score=settings.read_final_score(coerce_mapping(data.get("final_score"))),
         package=settings.read_package(data.get("submission_package")),
         ballot=settings.read_ballot(
-            as_mapping(data.get(BALLOT)), from_file=find_origin(data, BALLOT) is RuleOrigin.FILE
+            coerce_mapping(data.get(BALLOT)), from_file=find_origin(data, BALLOT) is RuleOrigin.FILE
         ),
     )
 
 
-def _group(data: Data, hidden: str) -> Group:
+def _read_group(data: Data, hidden: str) -> Group:
     children = tuple(
-        _group(child, hidden) if child["kind"] == RuleKind.GROUP else _item(child, hidden)
+        _read_group(child, hidden) if child["kind"] == RuleKind.GROUP else _read_item(child, hidden)
         for child in data["children"]
     )
     most = read_number(data, "max") or ZERO
     taken_max = read_number(data, "taken_max")
     label = write_label(data["code"], hidden)
-    return Group(data["code"], *_names(data), most, children, taken_max, label=label)
+    return Group(data["code"], *_read_both_names(data), most, children, taken_max, label=label)
 
 
-def _part(data: Data | None) -> Group | None:
+def _read_added_part(data: Data | None) -> Group | None:
     """Read the bonus or deductions; without a cap of its own, the sum of its items is the cap.
 
     An item without a cap of its own has that of the part. Where neither has one, both have a max
@@ -349,22 +351,22 @@ def _part(data: Data | None) -> Group | None:
     if data is None:
         return None
     cap = read_number(data, "max")
-    rows = tuple(_added_row(row, cap) for row in data["items"])
-    part = Group(data["code"], *_names(data), cap or ZERO, rows, label=data["code"])
+    rows = tuple(_read_added_row(row, cap) for row in data["items"])
+    part = Group(data["code"], *_read_both_names(data), cap or ZERO, rows, label=data["code"])
     bounded = all(item.max for item in part.items)
     return replace(part, max=part.added) if cap is None and bounded else part
 
 
-def _added_row(data: Data, cap: Decimal | None) -> Group | Item:
+def _read_added_row(data: Data, cap: Decimal | None) -> Group | Item:
     if data["kind"] != RuleKind.GROUP:
-        return _added_item(data, cap)
+        return _read_added_item(data, cap)
     own = read_number(data, "max")
-    rows = tuple(_added_row(child, own or cap) for child in data["children"])
-    return Group(data["code"], *_names(data), own or ZERO, rows, label=data["code"])
+    rows = tuple(_read_added_row(child, own or cap) for child in data["children"])
+    return Group(data["code"], *_read_both_names(data), own or ZERO, rows, label=data["code"])
 
 
-def _added_item(data: Data, cap: Decimal | None) -> Item:
-    item = _item({**data, "max": data.get("max") or cap})
+def _read_added_item(data: Data, cap: Decimal | None) -> Item:
+    item = _read_item({**data, "max": data.get("max") or cap})
     if item.tiers:
         # A unit that reached no level needs an answer too.
         nothing = (Tier("Không có", "None", ZERO),) if item.tiers[-1].points else ()
@@ -372,21 +374,21 @@ def _added_item(data: Data, cap: Decimal | None) -> Item:
     return item if item.max else replace(item, parameters={**item.parameters, "highest": UNCAPPED})
 
 
-def _item(data: Data, hidden: str = "") -> Item:
+def _read_item(data: Data, hidden: str = "") -> Item:
     """Read an item, whose parameters may stand under `params` or beside `max`."""
-    params = {**as_mapping(data.get("params")), **data}
-    counted = (*as_list(data.get("violations")), *as_list(data.get("item_deductions")))
-    name_vi, name_en = _names(data)
+    params = {**coerce_mapping(data.get("params")), **data}
+    counted = (*coerce_list(data.get("violations")), *coerce_list(data.get("item_deductions")))
+    name_vi, name_en = _read_both_names(data)
     kind = RuleKind(data["kind"])
     numbers = {name: read_number(params, name) for name in kind.rule.parameters}
     return Item(
         code=data["code"],
         label=write_label(data["code"], hidden),
         max=read_number(data, "max") or ZERO,
-        unit=as_text(data.get("unit")),
+        unit=coerce_text(data.get("unit")),
         parameters={name: value for name, value in numbers.items() if value is not None},
-        tiers=tuple(map(_tier, as_list(data.get("tiers")))),
-        violations=tuple(map(_violation, counted)),
+        tiers=tuple(map(_read_tier, coerce_list(data.get("tiers")))),
+        violations=tuple(map(_read_violation, counted)),
         name_vi=name_vi,
         name_en=name_en,
         kind=kind,
@@ -400,19 +402,19 @@ def _item(data: Data, hidden: str = "") -> Item:
     )
 
 
-def _names(data: Data) -> tuple[str, str]:
+def _read_both_names(data: Data) -> tuple[str, str]:
     return read_names(data, "name_vi", "name_en")
 
 
-def _tier(data: Data) -> Tier:
-    return Tier(*read_translations(data), as_number(data["points"]) or ZERO)
+def _read_tier(data: Data) -> Tier:
+    return Tier(*read_translations(data), coerce_number(data["points"]) or ZERO)
 
 
-def _violation(data: Data) -> Violation:
+def _read_violation(data: Data) -> Violation:
     return Violation(
         data["code"],
         *read_translations(data),
-        points=as_number(data["points"]) or ZERO,
+        points=coerce_number(data["points"]) or ZERO,
         cap=read_number(data, "cap"),
         auto_from=data.get("auto_from"),
         every=data.get("every", 1),

@@ -15,11 +15,11 @@ from models.people.outbox import enqueue_daytime_letters, invalidate_screens, re
 from models.people.queries.members import list_representatives
 from models.people.tables import Cluster, Role
 from models.shared import audit_verbs
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.issued_papers import Edition, list_editions
 from models.shared.refusals import DateInFuture
 from models.shared.tables import insert_new
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 from models.year.actions.calendar import set_done
 from models.year.queries.working_years import is_calendar_in_force
 from models.year.rules.steps import YearStep
@@ -33,14 +33,14 @@ def record_sent(
     Who: the cluster's head. Does: freezes the units' reports, and marks the calendar's step as
     done. Refuses: NotForYou, NotYourCluster.
     """
-    access.require(me, cluster_id, Right.MANAGE, year)
+    access.require_right(me, cluster_id, Right.MANAGE, year)
     if session.get(Dossier, (cluster_id, year)) is not None:
         return
     row = Dossier(cluster_id=cluster_id, year=year, sent_on=on, by=me.person_id, at=now)
     session.add(row)
     if is_calendar_in_force(session, cluster_id, year):
         set_done(session, me, cluster_id, year, YearStep.DOSSIER, done=True, now=now)
-    _noted(session, me, row, "dossier sent", now, new=str(on))
+    _log_dossier_change(session, me, row, "dossier sent", now, new=str(on))
 
 
 def undo_sent(session: Session, me: Actor, cluster_id: int, year: int, now: datetime) -> bool:
@@ -49,7 +49,7 @@ def undo_sent(session: Session, me: Actor, cluster_id: int, year: int, now: date
     Who: the cluster's head. When: nobody has received it. Does: the units may change their reports
     again; the step of the calendar is open. Refuses: NotForYou, NotYourCluster, DossierReceived.
     """
-    access.require(me, cluster_id, Right.MANAGE, year)
+    access.require_right(me, cluster_id, Right.MANAGE, year)
     row = session.get(Dossier, (cluster_id, year), with_for_update=True, populate_existing=True)
     if row is None:
         return False
@@ -60,7 +60,7 @@ def undo_sent(session: Session, me: Actor, cluster_id: int, year: int, now: date
         draft.sent_numbers = {}  # nobody has received them, so they are free again
     if is_calendar_in_force(session, cluster_id, year):
         set_done(session, me, cluster_id, year, YearStep.DOSSIER, done=False, now=now)
-    _noted(session, me, row, "dossier not sent", now, old=str(row.sent_on))
+    _log_dossier_change(session, me, row, "dossier not sent", now, old=str(row.sent_on))
     return True
 
 
@@ -73,20 +73,22 @@ def record_receipt(
     changes nothing. Refuses: NotForYou, NotYourCluster, DossierNotSent, DossierAnswered,
     DateInFuture.
     """
-    access.require(me, cluster_id, Right.MANAGE, year)
+    access.require_right(me, cluster_id, Right.MANAGE, year)
     row = session.get(Dossier, (cluster_id, year), with_for_update=True, populate_existing=True)
     if row is None:
         raise DossierNotSent
     if row.returned_why or row.received_edition is not None:
         raise DossierAnswered
-    if on > local_date(now):
+    if on > get_local_date(now):
         raise DateInFuture(on)
     if (row.receipt_no, row.received_on) == (number, on):
         return
     row.receipt_no = number
     row.received_on = on
     session.add(row)
-    _noted(session, me, row, "dossier received", now, new={"number": number, "on": str(on)})
+    _log_dossier_change(
+        session, me, row, "dossier received", now, new={"number": number, "on": str(on)}
+    )
 
 
 def lock_dossier(session: Session, me: Actor, cluster_id: int, year: int) -> None:
@@ -94,8 +96,8 @@ def lock_dossier(session: Session, me: Actor, cluster_id: int, year: int) -> Non
 
     Who: the cluster's head, or who chairs a review. Refuses: NotForYou, NotYourCluster.
     """
-    me = me.as_chair(lambda chaired: bool(chaired.period_code))
-    access.require(me, cluster_id, Right.RUN, year)
+    me = me.grant_chair_rights(lambda chaired: bool(chaired.period_code))
+    access.require_right(me, cluster_id, Right.RUN, year)
     session.get_one(Cluster, cluster_id, with_for_update={"key_share": True})
 
 
@@ -107,14 +109,14 @@ def note_correction(
     Who: the cluster's head. When: the dossier has been sent, and that edition is the next one.
     Does: notes it; the caller stores its files. Refuses: NotForYou, NotYourCluster, DossierNotSent.
     """
-    access.require(me, cluster_id, Right.MANAGE, year)
+    access.require_right(me, cluster_id, Right.MANAGE, year)
     lock_dossier(session, me, cluster_id, year)
     row = session.get(Dossier, (cluster_id, year), with_for_update=True, populate_existing=True)
     if row is None:
         raise DossierNotSent
     if number != len(list_editions(session, f"dossier:{cluster_id}:{year}")) + 1:
         return False
-    _noted(session, me, row, "dossier corrected", now, new=number)
+    _log_dossier_change(session, me, row, "dossier corrected", now, new=number)
     return True
 
 
@@ -124,7 +126,7 @@ def announce_edition(session: Session, cluster_id: int, year: int, now: datetime
     Called by whoever has just stored the edition.
     """
     session.get_one(Dossier, (cluster_id, year)).returned_why = ""
-    people = list_representatives(session, cluster_id, local_date(now))
+    people = list_representatives(session, cluster_id, get_local_date(now))
     observers = [x.person_id for x in people if x.role is Role.OBSERVER and x.reachable]
     subject = f"dossier:{cluster_id}:{year}"
     key = f"{subject}:{len(list_editions(session, subject))}"
@@ -167,7 +169,7 @@ def finish_paper(
 
     Who: the cluster's head. A later file replaces this one. Refuses: NotForYou, NotYourCluster.
     """
-    access.require(me, cluster_id, Right.MANAGE, year)
+    access.require_right(me, cluster_id, Right.MANAGE, year)
     facts = {"sha256": sha256, "file_name": file_name, "by": me.person_id, "at": now}
     key = {"cluster_id": cluster_id, "year": year, "kind": kind}
     if not insert_new(session, DossierPaper, **key, **facts):
@@ -188,14 +190,14 @@ def restore_drafted_paper(
 
     Who: the cluster's head. Refuses: NotForYou, NotYourCluster.
     """
-    access.require(me, cluster_id, Right.MANAGE, year)
+    access.require_right(me, cluster_id, Right.MANAGE, year)
     row = session.get(DossierPaper, (cluster_id, year, kind))
     if row is not None:
         session.delete(row)
         note_change(session, me, (cluster_id, year), "paper drafted again", now, part=kind.value)
 
 
-def _noted(
+def _log_dossier_change(
     session: Session, me: Actor, row: Dossier, verb: str, now: datetime, **facts: object
 ) -> None:
     note_change(session, me, (row.cluster_id, row.year), verb, now, **facts)
@@ -208,4 +210,4 @@ def note_change(
     """Log a change to the dossier of that cluster and year, and redraw the screens of others."""
     thing = f"dossier:{key[0]}:{key[1]}"
     log_action(session, me, key[0], thing, verb, now, **facts)
-    invalidate_screens(session, cluster_topic(key[0]), but=me.chat)
+    invalidate_screens(session, make_cluster_topic(key[0]), but=me.chat)

@@ -4,9 +4,9 @@ from datetime import datetime
 
 from sqlmodel import Session
 
-from models.dossier.queries.dossier import dossier_state
+from models.dossier.queries.dossier import load_dossier_state
 from models.dossier.rules.dossier import PaperKind
-from models.people.access import Actor, Right, require
+from models.people.access import Actor, Right, require_right
 from models.voting.actions.counting import number_count_minutes
 
 
@@ -18,7 +18,7 @@ def number_enclosed_minutes(
     Who: the head of that year. A second time changes nothing. Refuses: NotForYou, NotYourCluster,
     StillOpen.
     """
-    require(me, cluster_id, Right.MANAGE, year)
-    count = dossier_state(session, me, cluster_id, year, now).paper(PaperKind.COUNT)
+    require_right(me, cluster_id, Right.MANAGE, year)
+    count = load_dossier_state(session, me, cluster_id, year, now).paper(PaperKind.COUNT)
     sessions = count.refs[: count.missing]
     return [number_count_minutes(session, me, session_id, now) for session_id in sessions]

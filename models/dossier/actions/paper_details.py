@@ -15,13 +15,13 @@ from models.dossier.rules.paper_details import (
 )
 from models.dossier.tables import DossierDraft
 from models.meetings.tables import Meeting
-from models.people.access import Actor, Right, require
+from models.people.access import Actor, Right, require_right
 from models.people.outbox import invalidate_screens
 from models.people.tables import Cluster
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.issued_papers import list_editions
 from models.shared.refusals import UnknownButton
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 
 _PREPARATORY_COLUMNS = {
     PaperDetail.PREPARATORY_NO: "minutes_no",
@@ -78,7 +78,7 @@ def set_detail(
             setattr(draft, detail, value)
         case PaperDetail.SUBMISSION_NO | PaperDetail.REPORT_NO:
             setattr(draft, detail, value)
-            draft.numbered_in = local_date(now).year
+            draft.numbered_in = get_local_date(now).year
             draft.renumbered = sorted({*draft.renumbered, detail.value})
         case _:
             draft.report_texts = {**draft.report_texts, details.name(detail): value}
@@ -103,7 +103,7 @@ def set_missing_place(
     on state it; a place that is recorded stays. Refuses: NotForYou, NotYourCluster, and what
     `read_detail` raises.
     """
-    require(me.as_chair(), cluster_id, Right.RUN, year)
+    require_right(me.grant_chair_rights(), cluster_id, Right.RUN, year)
     cluster = session.get_one(Cluster, cluster_id, with_for_update={"key_share": True})
     if cluster.place:
         return
@@ -138,7 +138,7 @@ def store_signer(
 def _is_sent_number(session: Session, subject: str, sent: str, number: str, now: datetime) -> bool:
     """Say whether a number repeats the sent one; each calendar year begins a new series."""
     editions = list_editions(session, subject) if sent and number == sent else ()
-    return bool(editions) and editions[-1].dated.year == local_date(now).year
+    return bool(editions) and editions[-1].dated.year == get_local_date(now).year
 
 
 def note_sent_numbers(session: Session, details: PaperDetails) -> None:
@@ -162,7 +162,7 @@ def note_download(
     """
     lock_dossier(session, me, cluster_id, year)
     _load_draft(session, cluster_id, year).downloaded = fingerprint
-    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
+    invalidate_screens(session, make_cluster_topic(cluster_id), but=me.chat)
 
 
 def _load_draft(session: Session, cluster_id: int, year: int) -> DossierDraft:

@@ -9,7 +9,7 @@ from sqlmodel import Session
 from models.dossier.queries.dossier_facts import FactDifference
 from models.dossier.rules.dossier import FactKind
 from models.honours.tables import HonourProposal
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.people.tables import Office, OfficeTerm
 from models.voting.tables import Motion
 
@@ -48,7 +48,7 @@ def list_changed_honours(
             continue
         row = session.get_one(HonourProposal, difference.ref)
         is_withdrawn = difference.now is None
-        name = unit_names(session, [row.unit_id], named_on)[row.unit_id][0]
+        name = map_unit_names(session, [row.unit_id], named_on)[row.unit_id][0]
         why, voted_at = _read_vote(session, row.motion_id)
         why = row.why if is_withdrawn else why
         changes.append(
@@ -72,7 +72,7 @@ def list_changed_offices(
     for difference in differences:
         if difference.kind is FactKind.OFFICE and difference.now:
             term = session.get_one(OfficeTerm, difference.ref)
-            name = unit_names(session, [term.unit_id], named_on)[term.unit_id][0]
+            name = map_unit_names(session, [term.unit_id], named_on)[term.unit_id][0]
             why, _ = _read_vote(session, term.motion_id)
             changes.append(ChangedOffice(name, term.office, why))
     return changes

@@ -15,7 +15,7 @@ from models.honours.queries.honours import (
     HonourCard,
     ProposedHonour,
     list_proposals,
-    year_honours,
+    load_year_honours,
 )
 from models.meetings.tables import Invitee, Meeting, MeetingKind, Presence, is_meeting_held
 from models.movements.queries import (
@@ -25,12 +25,12 @@ from models.movements.queries import (
     list_unit_progress,
 )
 from models.people.access import Actor
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.people.queries.year_kind import load_year_kind
 from models.people.tables import EmulationYear, Office, OfficeTerm
 from models.pledges.queries.agreement import (
     AgreementState,
-    agreement_state,
+    build_agreement_state,
     find_current_agreement_id,
 )
 from models.pledges.queries.goal import GoalsState, load_review_goals
@@ -40,13 +40,13 @@ from models.practices.queries import PracticeState, list_cluster_practices
 from models.reports.queries.report import ReportState, list_unit_reports
 from models.scoring.queries.period_units import list_period_units, plan_review
 from models.scoring.tables import PeriodCode
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import end_of_day, get_local_date
 from models.shared.tables import select_columns
 from models.voting.queries.criteria_changes import CriteriaChanges
 from models.voting.queries.signers import find_office_day
 from models.voting.queries.voted_criteria import find_passed_changes
 from models.voting.tables import Motion, MotionState, ReviewSession
-from models.year.queries.half_years import Half
+from models.year.queries.half_years import HalfYear
 
 
 @dataclass(frozen=True, slots=True)
@@ -90,7 +90,7 @@ class OfficeHolder:
 class ClusterReport:
     """The data of a report on the first half of a year or on all of it."""
 
-    half: Half
+    half: HalfYear
     cluster_name: str
     units: tuple[ReportState, ...]
     goals: GoalsState
@@ -126,10 +126,12 @@ class ClusterReport:
         return self.until is None or moment <= self.until
 
 
-def cluster_report(session: Session, me: Actor, half: Half, now: datetime) -> ClusterReport:
+def load_cluster_report(
+    session: Session, me: Actor, half: HalfYear, now: datetime
+) -> ClusterReport:
     """Load the report's data as of `now`. Raises NotYourCluster."""
-    today = local_date(now)
-    honours = year_honours(session, me, half.cluster_id, half.year, today)
+    today = get_local_date(now)
+    honours = load_year_honours(session, me, half.cluster_id, half.year, today)
     whole = half.code is PeriodCode.YEAR_END
     proposed = tuple(proposal for card in honours.honours for proposal in card.proposals if whole)
     practices = list_cluster_practices(session, half.cluster_id, today)
@@ -137,7 +139,7 @@ def cluster_report(session: Session, me: Actor, half: Half, now: datetime) -> Cl
     until = now if whole else min(now, _find_mid_year_end(session, half))
     agreement = _read_next_agreement(session, half, now) if whole else None
     criteria = find_passed_changes(session, half.cluster_id, half.year + 1, now) if whole else None
-    office_day = find_office_day(session, half.cluster_id, half.year, local_date(until))
+    office_day = find_office_day(session, half.cluster_id, half.year, get_local_date(until))
     return ClusterReport(
         half=half,
         cluster_name=honours.cluster_name,
@@ -145,18 +147,18 @@ def cluster_report(session: Session, me: Actor, half: Half, now: datetime) -> Cl
         goals=load_review_goals(session, me, half, until, now),
         movements=tuple(
             (movement, list_unit_progress(session, movement, today))
-            for movement in reversed(_movements(session, half.cluster_id, half.year))
+            for movement in reversed(_list_years_movements(session, half.cluster_id, half.year))
             if whole or movement.at <= until
         ),
-        meetings=_meetings(session, half.cluster_id, half.year, until),
+        meetings=_list_held_meetings(session, half.cluster_id, half.year, until),
         practices=tuple(
             practice
             for practice in reversed(practices)
             if practice.year == half.year and practice.at <= until
         ),
         proposals=proposed,
-        figures=_figures(session, half, now),
-        before=_before(session, half.cluster_id, half.year - 1, now),
+        figures=_load_figures(session, half, now),
+        before=_find_last_years_figures(session, half.cluster_id, half.year - 1, now),
         theme=(year.theme or "") if year else "",
         tasks=agreement.contents if agreement else (),
         honours=honours.honours if whole else (),
@@ -170,7 +172,7 @@ def cluster_report(session: Session, me: Actor, half: Half, now: datetime) -> Cl
     )
 
 
-def _find_mid_year_end(session: Session, half: Half) -> datetime:
+def _find_mid_year_end(session: Session, half: HalfYear) -> datetime:
     """Return the end of the year's seventh month, or the time of a later mid-year conference."""
     query = select_columns(Meeting.starts_at).filter_by(
         cluster_id=half.cluster_id, year=half.year, kind=MeetingKind.MID_YEAR, cancelled_at=None
@@ -180,7 +182,7 @@ def _find_mid_year_end(session: Session, half: Half) -> datetime:
     return max(moments)
 
 
-def _select_terms(half: Half, day: date) -> SelectOfScalar[OfficeTerm]:
+def _select_terms(half: HalfYear, day: date) -> SelectOfScalar[OfficeTerm]:
     return select(OfficeTerm).where(
         OfficeTerm.cluster_id == half.cluster_id,
         col(OfficeTerm.office).in_((Office.HEAD, Office.DEPUTY)),
@@ -189,7 +191,7 @@ def _select_terms(half: Half, day: date) -> SelectOfScalar[OfficeTerm]:
     )
 
 
-def _list_next_holders(session: Session, half: Half, now: datetime) -> tuple[OfficeHolder, ...]:
+def _list_next_holders(session: Session, half: HalfYear, now: datetime) -> tuple[OfficeHolder, ...]:
     """Return the next year's head and deputies, as far as they were elected or named by `now`."""
     votes = select_columns(Motion.id).where(col(Motion.closed_at) <= now)
     half_way = load_year_kind(session, half.cluster_id).end_of_month(half.year + 1, 6)
@@ -197,14 +199,14 @@ def _list_next_holders(session: Session, half: Half, now: datetime) -> tuple[Off
     is_decided: ColumnElement[bool] = col(OfficeTerm.motion_id).in_(votes)
     if named := find_named_term(session, half.cluster_id, half.year, now):
         is_decided |= col(OfficeTerm.id) == named.id
-    return _name_holders(session, terms.where(is_decided), local_date(now))
+    return _name_holders(session, terms.where(is_decided), get_local_date(now))
 
 
 def _name_holders(
     session: Session, query: SelectOfScalar[OfficeTerm], today: date
 ) -> tuple[OfficeHolder, ...]:
     terms = sorted(session.exec(query), key=lambda term: (term.office is not Office.HEAD, term.id))
-    names = unit_names(session, [term.unit_id for term in terms], today)
+    names = map_unit_names(session, [term.unit_id for term in terms], today)
     named = ((term, names[term.unit_id][0]) for term in terms)
     return tuple(
         OfficeHolder(
@@ -217,7 +219,7 @@ def _name_holders(
     )
 
 
-def _read_next_agreement(session: Session, half: Half, now: datetime) -> AgreementState | None:
+def _read_next_agreement(session: Session, half: HalfYear, now: datetime) -> AgreementState | None:
     """Return the next year's agreement as of `now`."""
     query = (
         select(Agreement)
@@ -226,41 +228,43 @@ def _read_next_agreement(session: Session, half: Half, now: datetime) -> Agreeme
         .order_by(col(Agreement.id).desc())
     )
     row = session.exec(query).first()
-    return agreement_state(session, row, local_date(now)) if row else None
+    return build_agreement_state(session, row, get_local_date(now)) if row else None
 
 
-def _movements(session: Session, cluster_id: int, year: int) -> list[MovementState]:
+def _list_years_movements(session: Session, cluster_id: int, year: int) -> list[MovementState]:
     all_movements = list_cluster_movements(session, cluster_id)
     return [
         movement for movement in all_movements if movement.year == year and not movement.withdrawn
     ]
 
 
-def _figures(session: Session, half: Half, now: datetime) -> Figures:
+def _load_figures(session: Session, half: HalfYear, now: datetime) -> Figures:
     cluster_id, year, _ = half
-    today = local_date(now)
+    today = get_local_date(now)
     agreement_id = find_current_agreement_id(session, cluster_id, year)
     agreement = None
     if agreement_id is not None:
-        agreement = agreement_state(session, session.get_one(Agreement, agreement_id), today)
+        agreement = build_agreement_state(session, session.get_one(Agreement, agreement_id), today)
     proposed = list_proposals(session, cluster_id, year)
     return Figures(
         len(list_period_units(session, plan_review(*half), today)),
         agreement.signed if agreement else None,
-        len(_movements(session, cluster_id, year)),
-        len(_meetings(session, cluster_id, year, now)),
+        len(_list_years_movements(session, cluster_id, year)),
+        len(_list_held_meetings(session, cluster_id, year, now)),
         sum(proposal.state is not GONE for proposal in proposed),
         asked_to_sign=len(agreement.units) if agreement else 0,
     )
 
 
-def _before(session: Session, cluster_id: int, year: int, now: datetime) -> Figures | None:
-    figures = _figures(session, Half(cluster_id, year, PeriodCode.YEAR_END), now)
+def _find_last_years_figures(
+    session: Session, cluster_id: int, year: int, now: datetime
+) -> Figures | None:
+    figures = _load_figures(session, HalfYear(cluster_id, year, PeriodCode.YEAR_END), now)
     known = figures.signed is not None or figures.movements or figures.meetings or figures.proposals
     return figures if known else None
 
 
-def _meetings(
+def _list_held_meetings(
     session: Session, cluster_id: int, year: int, now: datetime
 ) -> tuple[HeldMeeting, ...]:
     """List the year's past meetings, the earliest first; a review's only if it counts as held."""

@@ -6,27 +6,27 @@ from datetime import date, datetime
 
 from sqlmodel import Session, col, select
 
-from models.dossier.queries.cluster_report import ClusterReport, cluster_report
+from models.dossier.queries.cluster_report import ClusterReport, load_cluster_report
 from models.dossier.queries.paper_details import PaperDetails, load_details
 from models.dossier.rules.dossier import PaperKind
 from models.dossier.tables import Dossier, DossierPaper
-from models.honours.queries.honours import GONE, ProposedHonour, list_proposals, year_honours
+from models.honours.queries.honours import GONE, ProposedHonour, list_proposals, load_year_honours
 from models.honours.tables import HonourState
 from models.meetings.queries.meeting import ROLL_AFTER
 from models.meetings.tables import Meeting, MeetingKind
 from models.people import access
-from models.people.access import Actor, Right, may
+from models.people.access import Actor, Right, holds_right
 from models.people.queries.features import load_features
 from models.people.queries.members import map_unit_codes
 from models.people.rules.features import Feature
 from models.people.tables import Cluster
 from models.reports.queries.report import list_unit_reports
-from models.scoring.queries.period import agreed_version, find_period
+from models.scoring.queries.period import find_agreed_version, find_period
 from models.scoring.rules.stages import TableApproval
 from models.scoring.tables import PeriodCode
 from models.shared import audit_verbs
 from models.shared.audit import Audit
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.issued_papers import Edition, list_editions, list_files
 from models.shared.tables import select_columns
 from models.voting.queries.conferences.programme import find_preparatory_meeting
@@ -36,9 +36,9 @@ from models.voting.queries.score_table_votes import find_approval
 from models.voting.queries.signers import REVIEWS
 from models.voting.rules.motion import MotionKind, read_options
 from models.voting.tables import Motion, MotionState, ReviewSession, is_revote_of
-from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar import load_year_calendar
 from models.year.queries.conferences import ConferenceStatus
-from models.year.queries.half_years import Half
+from models.year.queries.half_years import HalfYear
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.steps import YearStep
 
@@ -123,7 +123,7 @@ class DossierState:
     def _sending(self) -> str:
         return str(self.sent_at.timestamp()) if self.sent_at else ""
 
-    def next_edition(self, dated: date) -> Edition:
+    def get_next_edition(self, dated: date) -> Edition:
         """Return the edition under which the dossier is stored next."""
         subject = f"dossier:{self.cluster_id}:{self.year}"
         return Edition(subject, len(self.editions) + 1, dated, fingerprint=self._sending)
@@ -133,7 +133,7 @@ class DossierState:
         return next(paper for paper in self.papers if paper.kind is kind)
 
 
-def dossier_state(
+def load_dossier_state(
     session: Session, me: Actor, cluster_id: int, year: int, now: datetime
 ) -> DossierState:
     """Load the dossier as of `now`. Raises NotYourCluster."""
@@ -142,13 +142,13 @@ def dossier_state(
     editions = list_editions(session, f"dossier:{cluster_id}:{year}")
     period = find_period(session, cluster_id, year, PeriodCode.YEAR_END)
     approval = find_approval(session, period) if period and period.stage.is_fixed else None
-    calendar = year_calendar(session, cluster_id, year, now)
+    calendar = load_year_calendar(session, cluster_id, year, now)
     return DossierState(
         cluster_id=cluster_id,
         cluster_name=session.get_one(Cluster, cluster_id).name,
         year=year,
-        papers=_papers(session, cluster_id, year, now),
-        may_run=may(me, cluster_id, Right.MANAGE, year),
+        papers=_list_paper_states(session, cluster_id, year, now),
+        may_run=holds_right(me, cluster_id, Right.MANAGE, year),
         sent_on=row.sent_on if row else None,
         receipt_no=row.receipt_no if row else "",
         received_on=row.received_on if row else None,
@@ -177,9 +177,9 @@ def read_sent_state(session: Session, me: Actor, cluster_id: int, year: int) -> 
     row = session.get(Dossier, (cluster_id, year))
     if row is None:
         return None
-    state = dossier_state(session, me, cluster_id, year, row.at)
+    state = load_dossier_state(session, me, cluster_id, year, row.at)
     # The versions that stored no dossier enclosed the count minutes of every session.
-    counted, waiting = _counts(session, cluster_id, year, row.at, with_polls=True)
+    counted, waiting = _list_count_minutes(session, cluster_id, year, row.at, with_polls=True)
     count = replace(state.paper(PaperKind.COUNT), drafted=bool(counted), refs=(*waiting, *counted))
     papers = tuple(count if paper.kind is count.kind else paper for paper in state.papers)
     return replace(state, papers=papers, as_sent=True)
@@ -187,8 +187,8 @@ def read_sent_state(session: Session, me: Actor, cluster_id: int, year: int) -> 
 
 def read_report(session: Session, me: Actor, dossier: DossierState, now: datetime) -> ClusterReport:
     """Return the year's report as of `now`, with the proposals that belong in this dossier."""
-    half = Half(dossier.cluster_id, dossier.year, PeriodCode.YEAR_END)
-    report = cluster_report(session, me, half, now)
+    half = HalfYear(dossier.cluster_id, dossier.year, PeriodCode.YEAR_END)
+    report = load_cluster_report(session, me, half, now)
     if not dossier.as_sent:
         return report
     sent = [proposal for proposal in report.proposals if proposal.state is not HonourState.PROPOSED]
@@ -211,47 +211,47 @@ def _list_withdrawn_since(
         .where(col(Audit.at) >= sent_at)
     )
     went = {(facts["unit"], facts["code"]) for facts in session.scalars(query)}
-    gone = year_honours(
-        session, me, dossier.cluster_id, dossier.year, local_date(sent_at)
+    gone = load_year_honours(
+        session, me, dossier.cluster_id, dossier.year, get_local_date(sent_at)
     ).withdrawn
     units = map_unit_codes(session, [proposal.unit_id for proposal in gone])
     return [proposal for proposal in gone if (units[proposal.unit_id], proposal.code) in went]
 
 
-def dossiers_sent(session: Session, cluster_id: int, years: Sequence[int]) -> list[Dossier]:
+def list_sent_dossiers(session: Session, cluster_id: int, years: Sequence[int]) -> list[Dossier]:
     """List the dossiers of these years that were sent, the latest year first."""
     query = select(Dossier).where(Dossier.cluster_id == cluster_id, col(Dossier.year).in_(years))
     return list(session.exec(query.order_by(col(Dossier.year).desc())).all())
 
 
-def _papers(
+def _list_paper_states(
     session: Session, cluster_id: int, year: int, now: datetime
 ) -> tuple[DossierPaperState, ...]:
     query = select(DossierPaper).where(
         DossierPaper.cluster_id == cluster_id, DossierPaper.year == year
     )
     done = {row.kind: (row.sha256, row.file_name) for row in session.exec(query)}
-    drafts = _drafts(session, cluster_id, year, now)
+    drafts = _map_drafts(session, cluster_id, year, now)
     return tuple(DossierPaperState(kind, *drafts[kind], *done.get(kind, ())) for kind in PaperKind)
 
 
-def _drafts(
+def _map_drafts(
     session: Session, cluster_id: int, year: int, now: datetime
 ) -> Mapping[PaperKind, tuple[bool, int, tuple[int, ...]]]:
     """Map each kind of paper to the `drafted`, `missing` and `refs` of its `DossierPaperState`."""
     proposed = any(
         proposal.state is not GONE for proposal in list_proposals(session, cluster_id, year)
     )
-    half = Half(cluster_id, year, PeriodCode.YEAR_END)
+    half = HalfYear(cluster_id, year, PeriodCode.YEAR_END)
     sent = session.get(Dossier, (cluster_id, year))
     asked = Feature.REPORTS in load_features(session, cluster_id)
-    as_of = local_date(sent.at if sent else now)
+    as_of = get_local_date(sent.at if sent else now)
     units = list_unit_reports(session, half, as_of) if asked else ()
     period = find_period(session, cluster_id, year, PeriodCode.YEAR_END)
-    agreed = agreed_version(session, cluster_id, year) is not None
-    meeting = _review(session, cluster_id, year, now)
+    agreed = find_agreed_version(session, cluster_id, year) is not None
+    meeting = _find_review_meeting(session, cluster_id, year, now)
     preparatory = find_preparatory_meeting(session, meeting) if meeting else None
-    counted, waiting = _counts(session, cluster_id, year, now)
+    counted, waiting = _list_count_minutes(session, cluster_id, year, now)
     return {
         PaperKind.SUBMISSION: (proposed, 0, ()),
         PaperKind.REPORT: (True, sum(unit.is_missing for unit in units), ()),
@@ -266,11 +266,11 @@ def _drafts(
     }
 
 
-def read_details(session: Session, half: Half, now: datetime) -> PaperDetails:
+def read_details(session: Session, half: HalfYear, now: datetime) -> PaperDetails:
     """Return the details of a review's papers, and of its minutes once its meeting has begun."""
     kinds = REVIEWS if half.code is PeriodCode.YEAR_END else (MeetingKind.MID_YEAR,)
-    meeting = _review(session, half.cluster_id, half.year, now, kinds)
-    day = local_date(meeting.starts_at if meeting else now)
+    meeting = _find_review_meeting(session, half.cluster_id, half.year, now, kinds)
+    day = get_local_date(meeting.starts_at if meeting else now)
     secretary = load_issuer(session, half.cluster_id, day, half.year).secretary
     details = load_details(
         session,
@@ -302,7 +302,7 @@ def find_open_session(session: Session, session_ids: Sequence[int]) -> int | Non
     return session.scalars(query).first()
 
 
-def _review(
+def _find_review_meeting(
     session: Session,
     cluster_id: int,
     year: int,
@@ -355,7 +355,7 @@ def _is_mid_year(session: Session, review: ReviewSession) -> bool:
     return meeting is not None and meeting.kind is MeetingKind.MID_YEAR
 
 
-def _counts(
+def _list_count_minutes(
     session: Session, cluster_id: int, year: int, now: datetime, *, with_polls: bool = False
 ) -> tuple[tuple[int, ...], tuple[int, ...]]:
     """Return the ids of the review's count minutes, and of its sessions that still need some."""

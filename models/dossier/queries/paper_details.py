@@ -18,9 +18,9 @@ from models.meetings.tables import Meeting
 from models.people.tables import Cluster
 from models.record.tables import IssuedPaper
 from models.scoring.tables import PeriodCode
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.tables import select_columns
-from models.year.queries.half_years import Half
+from models.year.queries.half_years import HalfYear
 
 MINUTES_CODE = "BB"
 
@@ -29,7 +29,7 @@ MINUTES_CODE = "BB"
 class PaperDetails:
     """The details of the mid-year or the year-end papers."""
 
-    half: Half
+    half: HalfYear
     values: Mapping[PaperDetail, str]
     """Every detail that these papers state; an unknown one is empty."""
     left_blank: frozenset[str]
@@ -82,13 +82,13 @@ class PaperDetails:
         return _name_detail(self.half, detail)
 
 
-def _name_detail(half: Half, detail: PaperDetail) -> str:
+def _name_detail(half: HalfYear, detail: PaperDetail) -> str:
     return f"{half.code.value}:{detail}"
 
 
 def load_details(
     session: Session,
-    half: Half,
+    half: HalfYear,
     meeting_id: int | None,
     *,
     lacks_secretary: bool = False,
@@ -176,7 +176,7 @@ def suggest_details(session: Session, details: PaperDetails, today: date) -> dic
             preparatory = session.get_one(Meeting, details.preparatory_id)
             number = _find_next(list_taken_serials(session, preparatory))
             suggestions[PaperDetail.PREPARATORY_NO] = number
-            if local_date(preparatory.starts_at).year == local_date(meeting.starts_at).year:
+            if get_local_date(preparatory.starts_at).year == get_local_date(meeting.starts_at).year:
                 taken.add(int(number))
         suggestions[PaperDetail.MINUTES_NO] = _find_next(taken)
     return suggestions
@@ -184,7 +184,7 @@ def suggest_details(session: Session, details: PaperDetails, today: date) -> dic
 
 def list_taken_serials(session: Session, meeting: Meeting) -> set[int]:
     """Return the numbers that other minutes of the meeting's calendar year have."""
-    year = local_date(meeting.starts_at).year
+    year = get_local_date(meeting.starts_at).year
     counts = select_columns(IssuedPaper.number).filter_by(
         cluster_id=meeting.cluster_id, year=year, code=MINUTES_CODE
     )
@@ -197,7 +197,7 @@ def list_typed_serials(session: Session, cluster_id: int, year: int, but: int = 
     query = select_columns(Meeting.starts_at, Meeting.minutes_no).where(
         col(Meeting.cluster_id) == cluster_id, col(Meeting.minutes_no) != "", col(Meeting.id) != but
     )
-    numbers = [number for at, number in session.execute(query) if local_date(at).year == year]
+    numbers = [number for at, number in session.execute(query) if get_local_date(at).year == year]
     return _list_serials(numbers, MINUTES_CODE, session.get_one(Cluster, cluster_id))
 
 

@@ -9,7 +9,7 @@ from enum import StrEnum
 
 from models.dossier.refusals import ReceiptUnread
 from models.shared.dates import parse_past_day
-from models.shared.text import one_line
+from models.shared.text import clean_line
 
 NUMBER_AT_MOST = 60
 _DAY = re.compile(
@@ -52,9 +52,9 @@ def parse_receipt(text: str, today: date) -> tuple[str, date]:
     """Parse a receipt's number and date: “125/BN-SNV, 22/12/2026” or “số 125 ngày 22/12”.
 
     Of several dates, the last counts. Raises ReceiptUnread, NoSuchDay, DateInFuture, and what
-    `one_line` raises.
+    `clean_line` raises.
     """
-    line = one_line(" ".join(text.split()), 4 * NUMBER_AT_MOST)
+    line = clean_line(" ".join(text.split()), 4 * NUMBER_AT_MOST)
     matches = list(_DAY.finditer(line))
     if not matches:
         raise ReceiptUnread

@@ -4,7 +4,7 @@ import re
 from enum import StrEnum
 
 from models.dossier.refusals import DocumentNumberUnread
-from models.shared.text import many_lines, one_line
+from models.shared.text import clean_line, clean_lines
 
 
 class PaperDetail(StrEnum):
@@ -78,15 +78,15 @@ _AREA = re.compile(
 def read_detail(detail: PaperDetail, text: str) -> str:
     """Return a typed detail as it is stored; empty for no text.
 
-    Raises DocumentNumberUnread, and what `one_line` and `many_lines` raise.
+    Raises DocumentNumberUnread, and what `clean_line` and `clean_lines` raise.
     """
     if not text.strip():
         return ""
     if detail in LONG_TEXTS:
-        return many_lines(text, CONCLUSION_LIMIT)
+        return clean_lines(text, CONCLUSION_LIMIT)
     if detail in NUMBERS:
-        return _read_number(one_line(text, NUMBER_LIMIT - 1))  # it may gain a leading zero
-    return one_line(text.strip().rstrip(",."), LINE_LIMITS[detail])
+        return _read_number(clean_line(text, NUMBER_LIMIT - 1))  # it may gain a leading zero
+    return clean_line(text.strip().rstrip(",."), LINE_LIMITS[detail])
 
 
 def _read_number(text: str) -> str:

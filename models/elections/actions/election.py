@@ -9,32 +9,32 @@ from models.elections.actions.handover import begin_handover
 from models.elections.actions.succession import remove_terms_blocking_election
 from models.elections.queries.election import (
     OFFICE_OF,
-    day_before,
     find_elected_unit,
     find_office_holder,
     find_secretary_for_head,
     find_term_of_vote,
+    get_day_before,
     list_conflicting_terms,
 )
 from models.elections.refusals import SameUnitTwice, TermTaken, WinnerLeft
-from models.elections.rules.terms_of_office import check_term, usual_term
+from models.elections.rules.terms_of_office import check_term, compute_usual_term
 from models.people.access import Actor, Right, load_actor
 from models.people.actions.audit_log import log_action
 from models.people.actions.units import build_term
 from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import (
-    joined_people,
+    list_joined_people,
+    list_member_units,
     list_other_people,
     map_unit_codes,
-    member_units,
 )
 from models.people.queries.year_kind import load_year_kind
 from models.people.tables import Cluster, Office, OfficeTerm
 from models.record.actions import append_entry
-from models.shared.dates import local_date
-from models.shared.topic_names import cluster_topic, group_topic
+from models.shared.dates import get_local_date
+from models.shared.topic_names import make_cluster_topic, make_group_topic
 from models.voting.actions.vote_messages import make_term_params
-from models.voting.queries.motion import motion_for
+from models.voting.queries.motion import load_motion
 from models.voting.queries.provisional_results import require_final_vote
 from models.voting.tables import Motion, ReviewSession, get_ballot_id
 
@@ -59,7 +59,7 @@ def record_elected_term(
     NotOpenYet, StillOpen, VoteVoid, NotClosed, TermDays, WinnerLeft, TermTaken, SameUnitTwice,
     ResultProvisional.
     """
-    motion = motion_for(session, me, motion_id, Right.RUN, lock=True)
+    motion = load_motion(session, me, motion_id, Right.RUN, lock=True)
     unit_id = find_elected_unit(motion)
     office = OFFICE_OF[motion.kind]
     # One at a time for a cluster: two recordings must not both find the days free.
@@ -67,7 +67,7 @@ def record_elected_term(
     if find_term_of_vote(session, motion_id) is not None:
         return False
     require_final_vote(session, motion)
-    check_term(*days, local_date(now))
+    check_term(*days, get_local_date(now))
     if not _is_member(session, motion.cluster_id, unit_id, days[0]):
         raise WinnerLeft
     year = session.get_one(ReviewSession, motion.session_id).year
@@ -89,12 +89,12 @@ def record_due_term(session: Session, motion_id: int, now: datetime) -> bool:
     session.get_one(Cluster, motion.cluster_id, with_for_update={"key_share": True})
     require_final_vote(session, motion)
     year = session.get_one(ReviewSession, motion.session_id).year
-    days = usual_term(year, local_date(now), load_year_kind(session, motion.cluster_id))
-    check_term(*days, local_date(now))
+    days = compute_usual_term(year, get_local_date(now), load_year_kind(session, motion.cluster_id))
+    check_term(*days, get_local_date(now))
     rivals = list_conflicting_terms(session, motion.cluster_id, office, unit_id, days)
     if (
         find_term_of_vote(session, motion_id) is not None
-        or any(term.from_on > local_date(motion.closed_at or now) for term in rivals)
+        or any(term.from_on > get_local_date(motion.closed_at or now) for term in rivals)
         or not _is_member(session, motion.cluster_id, unit_id, days[0])
     ):
         return False
@@ -103,7 +103,7 @@ def record_due_term(session: Session, motion_id: int, now: datetime) -> bool:
 
 
 def _is_member(session: Session, cluster_id: int, unit_id: int, day: date) -> bool:
-    return any(member.unit_id == unit_id for member in member_units(session, cluster_id, day))
+    return any(member.unit_id == unit_id for member in list_member_units(session, cluster_id, day))
 
 
 def _give_term(
@@ -112,7 +112,7 @@ def _give_term(
     """Add the winner's term and its secretary's, begin the handover, and tell everybody."""
     unit_id = find_elected_unit(motion)
     office = OFFICE_OF[motion.kind]
-    today = local_date(now)
+    today = get_local_date(now)
     year = session.get_one(ReviewSession, motion.session_id).year
     secretary = (
         find_secretary_for_head(session, motion.cluster_id, unit_id, today)
@@ -123,27 +123,27 @@ def _give_term(
     outgoing = before.unit_id if before is not None else None
     rows = list_conflicting_terms(session, motion.cluster_id, office, unit_id, days)
     _make_room(rows, office, days, shorten=shorten)
-    _add(session, motion, unit_id, office, days)
+    _add_term(session, motion, unit_id, office, days)
     if secretary is not None:
         _take_along(session, motion, secretary, days, shorten=shorten)
     if office is Office.HEAD and outgoing is not None:
         chair = me or load_actor(session, motion.made_by, today)
         begin_handover(session, chair, (motion.cluster_id, year), outgoing, unit_id, now)
-    _tell(session, me, motion, unit_id, days, now)
+    _announce_election(session, me, motion, unit_id, days, now)
 
 
 def _make_room(rows: Sequence[OfficeTerm], office: Office, days: Days, *, shorten: bool) -> None:
     """With `shorten`, end earlier terms the day before the new one; refuse any other overlap."""
     for row in rows:
         if shorten and row.from_on < days[0]:
-            row.to_on = day_before(days[0])
+            row.to_on = get_day_before(days[0])
         elif row.office != office:
             raise SameUnitTwice
         else:
             raise TermTaken
 
 
-def _add(session: Session, motion: Motion, unit_id: int, office: Office, days: Days) -> None:
+def _add_term(session: Session, motion: Motion, unit_id: int, office: Office, days: Days) -> None:
     term = build_term(motion.cluster_id, unit_id, office, days)
     term.motion_id = motion.id
     session.add(term)
@@ -162,11 +162,11 @@ def _take_along(
     for row in session.exec(query).all():
         if not shorten or row.from_on >= days[0]:
             return
-        row.to_on = day_before(days[0])
-    _add(session, motion, unit_id, Office.SECRETARY, days)
+        row.to_on = get_day_before(days[0])
+    _add_term(session, motion, unit_id, Office.SECRETARY, days)
 
 
-def _tell(
+def _announce_election(
     session: Session, me: Actor | None, motion: Motion, unit_id: int, days: Days, now: datetime
 ) -> None:
     """Record and log the election, tell the members, and invalidate the screens."""
@@ -183,15 +183,18 @@ def _tell(
     append_entry(session, cluster_id, year, "elected", facts, now, me)
     thing = f"motion:{motion.id}"
     log_action(session, me, cluster_id, thing, "elected", now, unit_id=unit_id, new=facts)
-    today = local_date(now)
+    today = get_local_date(now)
     people = (
         list_other_people(session, me, cluster_id, today)
         if me
-        else joined_people(session, cluster_id, today)
+        else list_joined_people(session, cluster_id, today)
     )
     thread = make_term_params(session, motion, now)
     enqueue_letters(session, now, "elected", str(motion.id), people, motion=motion.id, **thread)
     invalidate_screens(
-        session, cluster_topic(cluster_id), group_topic(cluster_id), but=me.chat if me else None
+        session,
+        make_cluster_topic(cluster_id),
+        make_group_topic(cluster_id),
+        but=me.chat if me else None,
     )
     recheck_reminders(session, cluster_id, now)

@@ -11,9 +11,9 @@ from sqlmodel import Session, col, delete, select
 from models.elections.queries.handover import (
     find_absent_side,
     find_handover,
-    handover_for,
     list_handover_lines,
     list_handover_rows,
+    load_handover,
 )
 from models.elections.refusals import (
     HandoverChanged,
@@ -31,13 +31,13 @@ from models.people.outbox import (
     invalidate_screens,
     recheck_reminders,
 )
-from models.people.queries.members import joined_people, list_other_people, map_unit_codes
+from models.people.queries.members import list_joined_people, list_other_people, map_unit_codes
 from models.people.refusals import NotForYou
 from models.record.actions import append_entry
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.tables import insert_all_new, insert_new
-from models.shared.text import one_line
-from models.shared.topic_names import cluster_topic
+from models.shared.text import clean_line
+from models.shared.topic_names import make_cluster_topic
 from models.year.rules.steps import YearStep
 from models.year.tables import StepDone
 
@@ -92,7 +92,7 @@ def drop_handover(session: Session, me: Actor, cluster_id: int, year: int) -> No
     """
     _reopen_step(session, cluster_id, year)
     if row := find_handover(session, cluster_id, year):
-        _mark(session, me, row)
+        _refresh_screens(session, me, row)
         session.execute(delete(HandoverItem).where(col(HandoverItem.handover_id) == row.id))
         session.delete(row)
         session.flush()  # a new list may follow at once
@@ -114,13 +114,13 @@ def mark_handed_over(
     value again changes nothing. Refuses: NotForYou, NotYourCluster, HandoverDone,
     NoSuchHandoverLine.
     """
-    row, items = _mine(session, me, handover_id, now)
-    lines = [_line(items, place) for place in places]
+    row, items = _lock_own_handover(session, me, handover_id, now)
+    lines = [_get_item(items, place) for place in places]
     wrong = [line for line in lines if line.given != given]
     for line in wrong:
         line.given = given
     if wrong:
-        _changed(session, me, row, now)
+        _mark_changed(session, me, row, now)
 
 
 def set_line_notes(
@@ -132,13 +132,13 @@ def set_line_notes(
     NotForYou, NotYourCluster, HandoverDone, NoSuchHandoverLine, TextTooLong, HiddenCharacters,
     NothingTyped.
     """
-    row, items = _mine(session, me, handover_id, now)
-    clean_notes = {place: one_line(words, NOTE_AT_MOST) for place, words in notes.items()}
+    row, items = _lock_own_handover(session, me, handover_id, now)
+    clean_notes = {place: clean_line(words, NOTE_AT_MOST) for place, words in notes.items()}
     before = [line.note for line in items]
     for place, words in clean_notes.items():
-        _line(items, place).note = "" if words in {"-", "–"} else words
+        _get_item(items, place).note = "" if words in {"-", "–"} else words
     if [line.note for line in items] != before:
-        _changed(session, me, row, now)
+        _mark_changed(session, me, row, now)
 
 
 def add_line(session: Session, me: Actor, handover_id: int, title: str, now: datetime) -> None:
@@ -148,15 +148,15 @@ def add_line(session: Session, me: Actor, handover_id: int, title: str, now: dat
     NotForYou, NotYourCluster, HandoverDone, HandoverFull, TextTooLong, HiddenCharacters,
     NothingTyped.
     """
-    row, items = _mine(session, me, handover_id, now)
-    words = one_line(title, TITLE_AT_MOST)
+    row, items = _lock_own_handover(session, me, handover_id, now)
+    words = clean_line(title, TITLE_AT_MOST)
     own = [line for line in items if line.code.startswith(OWN)]
     if words in {line.title for line in own}:
         return
     if len(own) >= OWN_AT_MOST:
         raise HandoverFull(OWN_AT_MOST)
     session.add(HandoverItem(handover_id=row.id, code=f"{OWN}{len(own)}", title=words))
-    _changed(session, me, row, now)
+    _mark_changed(session, me, row, now)
 
 
 def _require_side(
@@ -170,30 +170,30 @@ def _require_side(
     return None
 
 
-def _mine(
+def _lock_own_handover(
     session: Session, me: Actor, handover_id: int, now: datetime
 ) -> tuple[Handover, list[HandoverItem]]:
-    row = handover_for(session, me, handover_id, lock=True)
+    row = load_handover(session, me, handover_id, lock=True)
     _require_side(session, me, row, row.outgoing_id, now)
     if row.incoming_at is not None:
         raise HandoverDone
     return row, list_handover_rows(session, row.id)
 
 
-def _line(items: Sequence[HandoverItem], place: int) -> HandoverItem:
+def _get_item(items: Sequence[HandoverItem], place: int) -> HandoverItem:
     if not 0 <= place < len(items):
         raise NoSuchHandoverLine(len(items))
     return items[place]
 
 
-def _changed(session: Session, me: Actor, row: Handover, now: datetime) -> None:
+def _mark_changed(session: Session, me: Actor, row: Handover, now: datetime) -> None:
     """Raise the list's version, and withdraw the outgoing unit's confirmation."""
     row.version += 1
     if row.outgoing_at is not None:
         row.outgoing_by = row.outgoing_at = None
-        _note(session, me, row, "handover-taken-back", now)
+        _log_handover_change(session, me, row, "handover-taken-back", now)
         recheck_reminders(session, row.cluster_id, now)
-    _mark(session, me, row)
+    _refresh_screens(session, me, row)
 
 
 # -- confirmations -----------------------------------------------------------------------------
@@ -208,7 +208,7 @@ def confirm_given(
     explained. A second time changes nothing. Refuses: NotForYou, NotYourCluster, HandoverChanged,
     HandoverOpen.
     """
-    row = handover_for(session, me, handover_id, lock=True)
+    row = load_handover(session, me, handover_id, lock=True)
     signer = _require_side(session, me, row, row.outgoing_id, now)
     if version != row.version:
         raise HandoverChanged
@@ -217,15 +217,15 @@ def confirm_given(
     check_settled(list_handover_lines(session, row))
     row.outgoing_by = signer
     row.outgoing_at = now
-    _note(session, me, row, "handed-over", now)
-    today = local_date(now)
-    incoming = joined_people(session, row.cluster_id, today, unit_id=row.incoming_id)
+    _log_handover_change(session, me, row, "handed-over", now)
+    today = get_local_date(now)
+    incoming = list_joined_people(session, row.cluster_id, today, unit_id=row.incoming_id)
     people = [person_id for person_id in incoming if signer or person_id != me.person_id]
     key = f"{row.id}:{row.version}"
     enqueue_letters(
         session, now, "handover-given", key, people, handover=row.id, version=row.version
     )
-    _mark(session, me, row)
+    _refresh_screens(session, me, row)
     recheck_reminders(session, row.cluster_id, now)
 
 
@@ -238,7 +238,7 @@ def confirm_taken(
     freezes the list, writes the record, tells everybody and completes the calendar's step. A second
     time changes nothing. Refuses: NotForYou, NotYourCluster, HandoverChanged, HandoverOpen.
     """
-    row = handover_for(session, me, handover_id, lock=True)
+    row = load_handover(session, me, handover_id, lock=True)
     signer = _require_side(session, me, row, row.incoming_id, now)
     if version != row.version:
         raise HandoverChanged
@@ -248,11 +248,11 @@ def confirm_taken(
         raise HandoverOpen
     row.incoming_by = signer
     row.incoming_at = now
-    _note(session, me, row, "taken-over", now)
-    _finish(session, me, row, now)
+    _log_handover_change(session, me, row, "taken-over", now)
+    _finish_handover(session, me, row, now)
 
 
-def _finish(session: Session, me: Actor, row: Handover, now: datetime) -> None:
+def _finish_handover(session: Session, me: Actor, row: Handover, now: datetime) -> None:
     codes = map_unit_codes(session, [row.outgoing_id, row.incoming_id])
     facts = {
         "outgoing": codes[row.outgoing_id],
@@ -264,9 +264,9 @@ def _finish(session: Session, me: Actor, row: Handover, now: datetime) -> None:
     }
     append_entry(session, row.cluster_id, row.year, "handover", facts, now, me)
     _end_step(session, me, row.cluster_id, row.year, row.outgoing_id, now)
-    people = list_other_people(session, me, row.cluster_id, local_date(now))
+    people = list_other_people(session, me, row.cluster_id, get_local_date(now))
     enqueue_letters(session, now, "handover-done", str(row.id), people, handover=row.id)
-    _mark(session, me, row)
+    _refresh_screens(session, me, row)
     recheck_reminders(session, row.cluster_id, now)
 
 
@@ -286,10 +286,12 @@ def _end_step(
     )
 
 
-def _note(session: Session, me: Actor, row: Handover, verb: str, now: datetime) -> None:
+def _log_handover_change(
+    session: Session, me: Actor, row: Handover, verb: str, now: datetime
+) -> None:
     new = {"version": row.version}
     log_action(session, me, row.cluster_id, f"handover:{row.id}", verb, now, new=new)
 
 
-def _mark(session: Session, me: Actor, row: Handover) -> None:
-    invalidate_screens(session, cluster_topic(row.cluster_id), but=me.chat)
+def _refresh_screens(session: Session, me: Actor, row: Handover) -> None:
+    invalidate_screens(session, make_cluster_topic(row.cluster_id), but=me.chat)

@@ -8,16 +8,16 @@ from sqlmodel import Session
 
 from models.elections.actions.handover import begin_handover, drop_handover
 from models.elections.queries.election import (
-    day_before,
     find_office_holder,
     find_secretary_for_head,
     find_staying_deputy,
+    get_day_before,
     list_conflicting_terms,
 )
 from models.elections.queries.handover import (
     find_absent_side,
     find_handover,
-    handover_for,
+    load_handover,
     load_outlook,
 )
 from models.elections.queries.succession import (
@@ -37,7 +37,7 @@ from models.elections.refusals import (
     TermTaken,
     WinnerLeft,
 )
-from models.elections.rules.terms_of_office import check_term, usual_term
+from models.elections.rules.terms_of_office import check_term, compute_usual_term
 from models.people import access
 from models.people.access import Actor, Right, speaks_for
 from models.people.actions.audit_log import log_action
@@ -45,19 +45,19 @@ from models.people.actions.mandates import create_invitation, create_seat
 from models.people.actions.units import build_term, end_term
 from models.people.outbox import enqueue_daytime_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import (
-    joined_people,
+    list_joined_people,
+    list_member_units,
     list_other_people,
     map_unit_codes,
-    member_units,
 )
 from models.people.queries.year_kind import load_year_kind
 from models.people.refusals import NotForYou
 from models.people.tables import Cluster, Office, OfficeTerm, Role
 from models.record.actions import append_entry
 from models.shared.audit import write_audit_entry
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import StaleCard
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 from models.voting.queries.conferences.conference import find_unrecorded_election
 from models.voting.queries.provisional_results import require_final_year
 from models.voting.tables import MotionState
@@ -81,10 +81,10 @@ def name_successor(
     NotYourCluster, ElectionFirst, ElectionOpen, WinnerLeft, SameUnitTwice, TermTaken, TermDays,
     ResultProvisional.
     """
-    access.require(me, cluster_id, Right.RUN)
+    access.require_right(me, cluster_id, Right.RUN)
     session.get_one(Cluster, cluster_id, with_for_update={"key_share": True})
     outlook = load_outlook(session, cluster_id, year, now)
-    today = local_date(now)
+    today = get_local_date(now)
     succession = outlook.succession
     if succession and succession.incoming_id == unit_id:
         return
@@ -101,7 +101,7 @@ def name_successor(
         raise WinnerLeft
     if deputy_id == unit_id:
         raise SameUnitTwice
-    days = usual_term(year, today, load_year_kind(session, cluster_id))
+    days = compute_usual_term(year, today, load_year_kind(session, cluster_id))
     check_term(*days, today)
     added, former_ends = _add_terms(session, cluster_id, unit_id, deputy_id, days, today)
     begin_handover(session, me, (cluster_id, year), succession.outgoing_id, unit_id, now)
@@ -136,7 +136,7 @@ def name_successor(
         unit=unit_id,
         after_vote=bool(elections),
     )
-    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
+    invalidate_screens(session, make_cluster_topic(cluster_id), but=me.chat)
     recheck_reminders(session, cluster_id, now)
 
 
@@ -149,18 +149,18 @@ def appoint_head(session: Session, cluster_id: int, unit_id: int, by: int, now: 
     SameUnitTwice.
     """
     session.get_one(Cluster, cluster_id, with_for_update={"key_share": True})
-    today = local_date(now)
+    today = get_local_date(now)
     if not needs_appointed_head(session, cluster_id, today):
         head = find_office_holder(session, cluster_id, Office.HEAD, today)
         if head is not None and head.unit_id == unit_id:
             return
         raise OfficeNotVacant
-    if all(unit.unit_id != unit_id for unit in member_units(session, cluster_id, today)):
+    if all(unit.unit_id != unit_id for unit in list_member_units(session, cluster_id, today)):
         raise WinnerLeft
 
     year_kind = load_year_kind(session, cluster_id)
-    year = year_kind.year_of(today)
-    days = (today, year_kind.last_day(year))
+    year = year_kind.get_year(today)
+    days = (today, year_kind.get_last_day(year))
     _add_terms(session, cluster_id, unit_id, None, days, today)
     write_audit_entry(
         session,
@@ -174,7 +174,7 @@ def appoint_head(session: Session, cluster_id: int, unit_id: int, by: int, now: 
     facts = _describe_naming(session, Office.HEAD, unit_id, days)
     entry = append_entry(session, cluster_id, year, "elected", facts, now)
 
-    people = joined_people(session, cluster_id, today)
+    people = list_joined_people(session, cluster_id, today)
     key = f"{cluster_id}:{year}:{entry.seq}"
     enqueue_daytime_letters(
         session,
@@ -186,7 +186,7 @@ def appoint_head(session: Session, cluster_id: int, unit_id: int, by: int, now: 
         year=year,
         unit=unit_id,
     )
-    invalidate_screens(session, cluster_topic(cluster_id))
+    invalidate_screens(session, make_cluster_topic(cluster_id))
     recheck_reminders(session, cluster_id, now)
 
 
@@ -210,11 +210,11 @@ def withdraw_naming(session: Session, me: Actor, cluster_id: int, year: int, now
     restores the terms, writes the record and tells everybody. Refuses: NotForYou, NotYourCluster,
     NamingStands.
     """
-    access.require(me, cluster_id, Right.RUN)
+    access.require_right(me, cluster_id, Right.RUN)
     session.get_one(Cluster, cluster_id, with_for_update={"key_share": True})
     if handover := find_handover(session, cluster_id, year):
-        handover_for(session, me, handover.id, lock=True)  # the other unit may be confirming
-    today = local_date(now)
+        load_handover(session, me, handover.id, lock=True)  # the other unit may be confirming
+    today = get_local_date(now)
     naming = find_revocable_naming(session, cluster_id, year, today)
     if naming is None:
         raise NamingStands
@@ -243,7 +243,7 @@ def withdraw_naming(session: Session, me: Actor, cluster_id: int, year: int, now
         year=year,
         unit=naming.unit_id,
     )
-    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
+    invalidate_screens(session, make_cluster_topic(cluster_id), but=me.chat)
     recheck_reminders(session, cluster_id, now)
 
 
@@ -254,7 +254,7 @@ def remove_terms_blocking_election(
 
     The caller checks the right and locks the cluster.
     """
-    naming = find_revocable_naming(session, cluster_id, year, local_date(now))
+    naming = find_revocable_naming(session, cluster_id, year, get_local_date(now))
     if naming and office is Office.HEAD:
         withdraw_naming(session, me, cluster_id, year, now)
     elif naming:
@@ -288,7 +288,7 @@ def _add_terms(
         if term.from_on >= days[0]:
             raise SameUnitTwice if term.unit_id in (unit_id, deputy_id) else TermTaken
         former_ends[str(term.id)] = term.to_on.isoformat()
-        end_term(session, term, day_before(days[0]))
+        end_term(session, term, get_day_before(days[0]))
     for office, holder_id in {Office.HEAD: unit_id, **renewed}.items():
         terms = list_conflicting_terms(session, cluster_id, office, 0, days)
         if holder_id is not None and not terms:
@@ -312,7 +312,7 @@ def begin_list(session: Session, me: Actor, cluster_id: int, year: int, now: dat
     if not any(speaks_for(me, cluster_id, unit_id) for unit_id in sides):
         raise NotForYou
     begin_handover(session, me, (cluster_id, year), *sides, now)
-    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
+    invalidate_screens(session, make_cluster_topic(cluster_id), but=me.chat)
     recheck_reminders(session, cluster_id, now)
 
 
@@ -330,8 +330,8 @@ def invite_successor(
     where the unit has no person, names one by `name_for` its short name. Refuses: NotForYou,
     NotYourCluster; StaleCard once somebody has joined.
     """
-    row = handover_for(session, me, handover_id, lock=True)
-    access.require(me, row.cluster_id, Right.INVITE, row.year)
+    row = load_handover(session, me, handover_id, lock=True)
+    access.require_right(me, row.cluster_id, Right.INVITE, row.year)
     if not speaks_for(me, row.cluster_id, row.outgoing_id):
         raise NotForYou
     absent = find_absent_side(session, me, row, now)
@@ -349,7 +349,7 @@ def invite_successor(
             name_for(absent.unit.short_name),
             Role.LEADER,
             now,
-            local_date(now),
+            get_local_date(now),
         )
-    invalidate_screens(session, cluster_topic(row.cluster_id), but=me.chat)
+    invalidate_screens(session, make_cluster_topic(row.cluster_id), but=me.chat)
     return mandate_id, create_invitation(session, None, mandate_id, now, rng, made_by=me.person_id)

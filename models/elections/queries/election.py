@@ -8,14 +8,14 @@ from types import MappingProxyType
 from sqlmodel import Session, col, select
 
 from models.elections.refusals import VoteReplaced
-from models.elections.rules.terms_of_office import usual_term
-from models.people.access import Actor, Right, may
-from models.people.queries.members import unit_names
+from models.elections.rules.terms_of_office import compute_usual_term
+from models.people.access import Actor, Right, holds_right
+from models.people.queries.members import map_unit_names
 from models.people.tables import RIVALS, Cluster, ClusterKind, Office, OfficeTerm, holds_office_on
-from models.shared.dates import local_date
-from models.shared.tables import same_fields
+from models.shared.dates import get_local_date
+from models.shared.tables import copy_fields
 from models.shared.text import fold_text
-from models.voting.queries.motion import motion_for
+from models.voting.queries.motion import load_motion
 from models.voting.refusals import NotClosed, NotOpenYet, StillOpen, VoteVoid
 from models.voting.rules.motion import (
     SHOWN_FROM,
@@ -162,7 +162,9 @@ def find_elected_name(session: Session, term: OfficeTerm, name: str) -> str:
     motion = session.get(Motion, term.motion_id) if term.motion_id else None
     if motion is None or motion.opened_at is None:
         return ""
-    former, _ = unit_names(session, [term.unit_id], local_date(motion.opened_at))[term.unit_id]
+    former, _ = map_unit_names(session, [term.unit_id], get_local_date(motion.opened_at))[
+        term.unit_id
+    ]
     return "" if fold_text(former) == fold_text(name) else former
 
 
@@ -188,25 +190,25 @@ def load_election(
     days: tuple[date, date] | None = None,
 ) -> Election:
     """Load an election for its screen; `days` overrides the usual dates of the term."""
-    motion = motion_for(session, me, motion_id)
+    motion = load_motion(session, me, motion_id)
     unit_id = find_elected_unit(motion)
     office = OFFICE_OF[motion.kind]
     agenda = session.get_one(ReviewSession, motion.session_id)
     cluster = session.get_one(Cluster, motion.cluster_id)
-    today = local_date(now)
+    today = get_local_date(now)
     cluster_id = motion.cluster_id
-    days = days or usual_term(agenda.year, today, cluster.year_kind)
+    days = days or compute_usual_term(agenda.year, today, cluster.year_kind)
     rows = list_conflicting_terms(session, cluster_id, office, unit_id, days)
     given = find_term_of_vote(session, motion_id)
     present = find_office_holder(session, cluster_id, office, today)
-    states = _states(session, [*rows, *filter(None, (given, present))], today)
+    states = _map_term_states(session, [*rows, *filter(None, (given, present))], today)
     secretary = (
         find_secretary_for_head(session, cluster_id, unit_id, today)
         if office is Office.HEAD
         else None
     )
     units = [holder_id for holder_id in (unit_id, secretary) if holder_id is not None]
-    names = unit_names(session, units, today)
+    names = map_unit_names(session, units, today)
     count = read_count(motion.result)
     return Election(
         motion_id=motion_id,
@@ -218,7 +220,7 @@ def load_election(
         office=office,
         unit_id=unit_id,
         unit_name=names[unit_id][0],
-        votes=_votes(motion, unit_id),
+        votes=_find_votes(motion, unit_id),
         cast=count.valid,
         present=states[present.id] if present else None,
         recorded=states[given.id] if given else None,
@@ -226,11 +228,11 @@ def load_election(
         to_on=days[1],
         shortened=tuple(states[term.id] for term in rows if term.from_on < days[0]),
         secretary=names[secretary][0] if secretary is not None else "",
-        may_run=may(me, cluster_id, Right.RUN),
+        may_run=holds_right(me, cluster_id, Right.RUN),
     )
 
 
-def _votes(motion: Motion, unit_id: int) -> int | None:
+def _find_votes(motion: Motion, unit_id: int) -> int | None:
     count = read_count(motion.result)
     options = read_options(motion.options)
     if motion.form is VotingForm.SECRET and count.valid < SHOWN_FROM:
@@ -241,14 +243,16 @@ def _votes(motion: Motion, unit_id: int) -> int | None:
     return next(votes[option.key] for option in options if option.unit_id == unit_id)
 
 
-def _states(session: Session, terms: Sequence[OfficeTerm], today: date) -> dict[int, TermState]:
-    names = unit_names(session, [term.unit_id for term in terms], today)
+def _map_term_states(
+    session: Session, terms: Sequence[OfficeTerm], today: date
+) -> dict[int, TermState]:
+    names = map_unit_names(session, [term.unit_id for term in terms], today)
     return {
-        term.id: TermState(**same_fields(TermState, term), unit_name=names[term.unit_id][0])
+        term.id: TermState(**copy_fields(TermState, term), unit_name=names[term.unit_id][0])
         for term in terms
     }
 
 
-def day_before(day: date) -> date:
+def get_day_before(day: date) -> date:
     """Return the day before."""
     return day - timedelta(days=1)

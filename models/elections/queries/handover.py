@@ -11,10 +11,10 @@ from models.elections.tables import Handover, HandoverItem
 from models.people import access
 from models.people.access import Actor, list_own_unit_ids, speaks_for
 from models.people.queries.logins import Unrepresented, list_unrepresented_units
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.people.tables import Cluster, ClusterKind
-from models.shared.dates import end_of_day, local_date
-from models.shared.tables import same_fields
+from models.shared.dates import end_of_day, get_local_date
+from models.shared.tables import copy_fields
 from models.voting.queries.agenda import is_year_end_in_session
 from models.year.queries.calendar_rows import YearRecords, load_records
 from models.year.queries.progress import Succession, find_succession
@@ -74,9 +74,9 @@ def find_handover(session: Session, cluster_id: int, year: int) -> Handover | No
     return session.exec(query).first()
 
 
-def handover_for(session: Session, me: Actor, handover_id: int, *, lock: bool = False) -> Handover:
+def load_handover(session: Session, me: Actor, handover_id: int, *, lock: bool = False) -> Handover:
     """Load a handover of one of the actor's clusters, optionally with a lock."""
-    return access.row_for(session, me, Handover, handover_id, lock=lock)
+    return access.load_row(session, me, Handover, handover_id, lock=lock)
 
 
 def list_handover_rows(session: Session, handover_id: int) -> list[HandoverItem]:
@@ -87,7 +87,7 @@ def list_handover_rows(session: Session, handover_id: int) -> list[HandoverItem]
 
 def list_handover_lines(session: Session, row: Handover) -> tuple[HandoverLine, ...]:
     """List a handover's lines as frozen values, in order."""
-    year = load_records(session, [row.cluster_id], [row.year], local_date(row.made_at))
+    year = load_records(session, [row.cluster_id], [row.year], get_local_date(row.made_at))
     records = {
         "regulation": year.criteria,
         "agreement": year.agreements,
@@ -111,19 +111,19 @@ def find_absent_side(
     mine = sides.intersection(list_own_unit_ids(me, row.cluster_id))
     if len(mine) != 1 or row.incoming_at is not None:
         return None
-    units = list_unrepresented_units(session, row.cluster_id, now, local_date(now))
+    units = list_unrepresented_units(session, row.cluster_id, now, get_local_date(now))
     absent = {unit.unit.unit_id: unit for unit in units}
     return None if mine & absent.keys() else absent.get((sides - mine).pop())
 
 
-def handover_state(session: Session, me: Actor, row: Handover, today: date) -> HandoverState:
+def build_handover_state(session: Session, me: Actor, row: Handover, today: date) -> HandoverState:
     """Build a handover's state as the actor sees it."""
     cluster = session.get_one(Cluster, row.cluster_id)
-    names = unit_names(session, [row.outgoing_id, row.incoming_id], today)
+    names = map_unit_names(session, [row.outgoing_id, row.incoming_id], today)
     absent = find_absent_side(session, me, row, end_of_day(today))
     gives = speaks_for(me, row.cluster_id, row.outgoing_id)
     return HandoverState(
-        **same_fields(HandoverState, row),
+        **copy_fields(HandoverState, row),
         handover_id=row.id,
         cluster_name=cluster.name,
         kind=cluster.kind,
@@ -176,6 +176,6 @@ def build_outlook(records: YearRecords, cluster_id: int, year: int, now: datetim
 
 def load_outlook(session: Session, cluster_id: int, year: int, now: datetime) -> Outlook:
     """Load how the office passes on after that year."""
-    records = load_records(session, [cluster_id], [year - 1, year, year + 1], local_date(now))
+    records = load_records(session, [cluster_id], [year - 1, year, year + 1], get_local_date(now))
     is_in_session = is_year_end_in_session(session, cluster_id, year, now)
     return replace(build_outlook(records, cluster_id, year, now), is_in_session=is_in_session)

@@ -12,9 +12,9 @@ from models.elections.rules.handover import HandoverLine
 from models.elections.tables import Handover
 from models.people import access
 from models.people.access import Actor
-from models.people.queries.members import list_representatives, unit_names
+from models.people.queries.members import list_representatives, map_unit_names
 from models.people.tables import Office, OfficeTerm
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.queries.minutes import Issuing, load_issuer
 from models.voting.queries.signers import Signatory
 from models.voting.tables import Motion, ReviewSession
@@ -44,7 +44,7 @@ def load_handover_minutes(
     row = find_handover(session, cluster_id, year)
     if row is None or row.outgoing_at is None or row.incoming_at is None:
         raise HandoverUnconfirmed
-    given_on, taken_on = local_date(row.outgoing_at), local_date(row.incoming_at)
+    given_on, taken_on = get_local_date(row.outgoing_at), get_local_date(row.incoming_at)
     taker = _load_party(session, cluster_id, row.incoming_id, row.incoming_by, taken_on)
     term = _find_elected_term(session, row)
     return HandoverMinutes(
@@ -74,7 +74,7 @@ def _load_party(
     session: Session, cluster_id: int, unit_id: int, person_id: int | None, day: date
 ) -> Signatory:
     """Return the unit's own person who confirmed; nobody if another unit recorded it for them."""
-    unit = unit_names(session, [unit_id], day)[unit_id][0]
+    unit = map_unit_names(session, [unit_id], day)[unit_id][0]
     for speaker in list_representatives(session, cluster_id, day):
         if (speaker.unit_id, speaker.person_id) == (unit_id, person_id):
             return Signatory(speaker.name, speaker.title, unit)

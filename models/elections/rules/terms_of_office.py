@@ -20,7 +20,7 @@ LEEWAY = timedelta(days=31)
 """By how much the head alone may postpone or shorten an elected term."""
 
 
-def usual_term(year: int, today: date, year_kind: YearKind) -> tuple[date, date]:
+def compute_usual_term(year: int, today: date, year_kind: YearKind) -> tuple[date, date]:
     """Return the first and last day of the term that follows an emulation year.
 
     Clusters elect for one year, in rotation, at the year-end review. If the next year has begun
@@ -35,8 +35,8 @@ def is_term_due(year: int, elected_on: date, today: date, year_kind: YearKind) -
 
     It stays due while that term could begin, because the last head would otherwise act on.
     """
-    due_on = max(year_kind.last_day(year), elected_on + timedelta(days=1))
-    return due_on <= today < year_kind.last_day(year + 1)
+    due_on = max(year_kind.get_last_day(year), elected_on + timedelta(days=1))
+    return due_on <= today < year_kind.get_last_day(year + 1)
 
 
 def check_term(from_on: date, to_on: date, today: date) -> None:

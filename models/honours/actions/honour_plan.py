@@ -18,7 +18,7 @@ from models.people.access import Actor
 from models.people.tables import Cluster
 from models.shared.refusals import NothingTyped, UnknownButton
 from models.shared.tables import insert_new
-from models.shared.text import one_line
+from models.shared.text import clean_line
 from models.voting.actions import agenda, motion
 from models.voting.queries.motion import find_last_agenda_position, list_unit_ids_on_ballot
 from models.voting.refusals import NoAgreedTable, NothingToOpen, StillOpen
@@ -50,7 +50,7 @@ def choose_honour(
     if honour and code not in plan.ground.stated:
         _keep_name(session, cluster_id, year, honour)
     for unit_id in unit_ids:
-        _choose(session, me, plan, unit_id, honour, now)
+        _store_choice(session, me, plan, unit_id, honour, now)
 
 
 def name_honour(
@@ -62,7 +62,7 @@ def name_honour(
     """
     require_honour_planner(me, cluster_id, year)
     plan = load_plan(session, cluster_id, year)
-    named = make_honour(one_line(name, NAME_AT_MOST))
+    named = make_honour(clean_line(name, NAME_AT_MOST))
     if plan is None:
         raise NoAgreedTable
     if not any(map(str.isalpha, name)):
@@ -104,7 +104,7 @@ def _lock_plan(session: Session, me: Actor, cluster_id: int, year: int) -> Honou
     return plan
 
 
-def _choose(
+def _store_choice(
     session: Session,
     me: Actor,
     plan: HonourPlan,

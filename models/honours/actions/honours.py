@@ -19,11 +19,11 @@ from models.honours.queries.honour_list import identify_honour, is_about_honour,
 from models.honours.queries.honours import (
     ProposalBasis,
     list_proposals,
+    load_proposal,
     load_proposal_basis,
-    proposal_for,
+    map_years_votes,
     read_votes,
     require_honour_planner,
-    votes_of_year,
 )
 from models.honours.queries.undoable_awards import may_undo_award
 from models.honours.queries.unvoted_honours import list_bypassing, select_recordable
@@ -45,14 +45,14 @@ from models.people.queries.members import list_other_people, list_review_people,
 from models.people.refusals import ChairNeedsVote
 from models.people.tables import Cluster
 from models.record.actions import append_entry
-from models.scoring.queries.period import agreed_version, find_period
+from models.scoring.queries.period import find_agreed_version, find_period
 from models.scoring.rules.evidence import Decision
 from models.scoring.tables import PeriodCode
 from models.shared.audit import Audit
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import DateInFuture, OutOfRange, UnknownButton, WhyNeeded
-from models.shared.text import checked_reason
-from models.shared.topic_names import cluster_topic
+from models.shared.text import require_reason
+from models.shared.topic_names import make_cluster_topic
 from models.voting.actions.corrections.correction_notes import note_correction
 from models.voting.actions.score_table_votes import refuse_outdated
 from models.voting.queries.provisional_results import is_provisional, require_final_year
@@ -75,10 +75,10 @@ def set_quota(
     A quota only warns. Who: the head. When: the year's table is agreed. Refuses: NotForYou,
     NotYourCluster, NoAgreedTable, UnknownButton, OutOfRange.
     """
-    ground, honour = _held(session, me, cluster_id, year, code)
+    ground, honour = _lock_basis(session, me, cluster_id, year, code)
     if not 0 <= count <= QUOTA_AT_MOST:
         raise OutOfRange(Decimal(QUOTA_AT_MOST))
-    old = ground.quota(honour)
+    old = ground.compute_quota(honour)
     row = session.get(HonourQuota, (cluster_id, year, code))
     if row is not None and (row.count, row.source) == (count, ""):
         return
@@ -91,7 +91,7 @@ def set_quota(
     note_honours(session, me, (cluster_id, year), "honour-quota", now, part=code, old=old, new=new)
 
 
-def _held(
+def _lock_basis(
     session: Session, me: Actor, cluster_id: int, year: int, code: str
 ) -> tuple[ProposalBasis, Honour]:
     """Check the right, lock the cluster, and return the year's basis and the named honour."""
@@ -124,19 +124,21 @@ def record_vote(session: Session, motion: Motion, now: datetime, me: Actor | Non
         may_end = motion.replaces_id is not None or row.motion_id is None
         if vote.passed and row.state in (None, HonourState.WITHDRAWN):
             made.append(
-                _fill(session, row, honour, motion.id, me.person_id if me else motion.made_by, now)
+                _fill_proposal(
+                    session, row, honour, motion.id, me.person_id if me else motion.made_by, now
+                )
             )
         elif vote.passed and row.state is HonourState.PROPOSED:
             renew_proposal(session, row, motion)
         elif row.state is HonourState.PROPOSED and not vote.waits and may_end:
             outvoted = VoteCorrection(CorrectionKind.REPLACED, now, new_motion_id=motion.id)
             _note_under_vote(session, me, row, outvoted, now)
-            _decided(session, me, row, HonourState.WITHDRAWN, now)
+            _decide_proposal(session, me, row, HonourState.WITHDRAWN, now)
     if made and motion.subject.get(INSTEAD_OF):
         replaced = _find_or_make(session, *key, (motion.subject[INSTEAD_OF], honour.code))
         _end_for_successor(session, me, replaced, motion, now)
-    _announce(session, me, made, now)
-    invalidate_screens(session, cluster_topic(key[0]))
+    _announce_proposals(session, me, made, now)
+    invalidate_screens(session, make_cluster_topic(key[0]))
 
 
 def _end_for_successor(
@@ -165,8 +167,10 @@ def propose_units(
     refuse_outdated(session, find_period(session, cluster_id, year, PeriodCode.YEAR_END))
     if select_recordable(session, me, cluster_id, year, picks) != list(picks):
         raise ChairNeedsVote
-    made = [row for pick in picks if (row := _propose(session, me, cluster_id, year, pick, now))]
-    _announce(session, me, made, now)
+    made = [
+        row for pick in picks if (row := _add_proposal(session, me, cluster_id, year, pick, now))
+    ]
+    _announce_proposals(session, me, made, now)
     unvoted = {(row.unit_id, row.code): row.id for row in made if row.motion_id is None}
     if added := list_bypassing(session, cluster_id, year, unvoted):
         _tell_all_units(session, me, cluster_id, sorted(unvoted[pair] for pair in added), now)
@@ -177,16 +181,16 @@ def _tell_all_units(
     session: Session, me: Actor, cluster_id: int, proposal_ids: list[int], now: datetime
 ) -> None:
     """Queue the letter about proposals that were added after the units had been asked."""
-    people = list_other_people(session, me, cluster_id, local_date(now))
+    people = list_other_people(session, me, cluster_id, get_local_date(now))
     key = f"{proposal_ids[0]}:{now.isoformat()}"
     enqueue_letters(session, now, "honours-added", key, people, proposals=proposal_ids)
 
 
-def _propose(
+def _add_proposal(
     session: Session, me: Actor, cluster_id: int, year: int, pick: Pick, now: datetime
 ) -> HonourProposal | None:
     unit_id, code = pick
-    ground, honour = _held(session, me, cluster_id, year, code)
+    ground, honour = _lock_basis(session, me, cluster_id, year, code)
     contender = next(
         (contender for contender in ground.contenders if contender.unit_id == unit_id), None
     )
@@ -197,7 +201,7 @@ def _propose(
     if not (vote and vote.passed):
         if contender is None:
             raise UnknownButton
-        if ground.bars(honour, contender):
+        if ground.bars_unit(honour, contender):
             raise UnitIneligible
         if vote or ground.demands_vote(honour):
             raise BallotNeeded
@@ -205,7 +209,7 @@ def _propose(
     if vote and vote.correction:
         restored = VoteCorrection(CorrectionKind.RESTORED, now, unit_id=unit_id)
         note_correction(session, me, session.get_one(Motion, vote.motion_id), restored, now)
-    return _fill(session, row, honour, vote.motion_id if vote else None, me.person_id, now)
+    return _fill_proposal(session, row, honour, vote.motion_id if vote else None, me.person_id, now)
 
 
 def name_proposal(
@@ -216,14 +220,16 @@ def name_proposal(
     Who: the head. When: it has not been sent. Refuses: NotForYou, NotYourCluster, HonourSettled,
     and BallotNeeded if the units have refused the unit that honour.
     """
-    row = proposal_for(session, me, proposal_id, Right.RUN, lock=True)
+    row = load_proposal(session, me, proposal_id, Right.RUN, lock=True)
     other = _find_or_make(session, row.cluster_id, row.year, (row.unit_id, honour.code))
     if row.state is not HonourState.PROPOSED or other.state is not None:
         raise HonourSettled
-    vote = votes_of_year(session, row.cluster_id, row.year).get((row.unit_id, honour.code))
+    vote = map_years_votes(session, row.cluster_id, row.year).get((row.unit_id, honour.code))
     if vote and not vote.passed:
         raise BallotNeeded
-    _announce(session, me, [_fill(session, row, honour, row.motion_id, me.person_id, now)], now)
+    _announce_proposals(
+        session, me, [_fill_proposal(session, row, honour, row.motion_id, me.person_id, now)], now
+    )
 
 
 def _find_or_make(session: Session, cluster_id: int, year: int, pick: Pick) -> HonourProposal:
@@ -241,7 +247,7 @@ def _spend_choice(session: Session, row: HonourProposal) -> None:
         choice.code = ""
 
 
-def _fill(
+def _fill_proposal(
     session: Session,
     row: HonourProposal,
     honour: Honour,
@@ -267,7 +273,7 @@ def _fill(
 
 def _find_place(session: Session, row: HonourProposal) -> tuple[int | None, int | None]:
     """Return the period of the year's agreed table, and the proposed unit's rank in it."""
-    agreed = agreed_version(session, row.cluster_id, row.year)
+    agreed = find_agreed_version(session, row.cluster_id, row.year)
     if agreed is None:
         return None, None
     units = json.loads(agreed[1].content)["units"]
@@ -279,7 +285,7 @@ def renew_proposal(session: Session, row: HonourProposal, motion: Motion) -> Non
     row.motion_id, row.rank = motion.id, _find_place(session, row)[1] or row.rank
 
 
-def _announce(
+def _announce_proposals(
     session: Session, me: Actor | None, made: Sequence[HonourProposal], now: datetime
 ) -> None:
     """Write new proposals of one year into the record, and tell their units."""
@@ -288,14 +294,19 @@ def _announce(
     codes = map_unit_codes(session, [x.unit_id for x in made])
     key = (made[0].cluster_id, made[0].year)
     proposals = [
-        {"unit": codes[x.unit_id], "code": x.code, "rank": x.rank, "ballot": _seal(session, x)}
+        {
+            "unit": codes[x.unit_id],
+            "code": x.code,
+            "rank": x.rank,
+            "ballot": _find_vote_seal(session, x),
+        }
         for x in made
     ]
     append_entry(session, *key, "honours", {"proposals": proposals}, now, me)
     for row in made:
         if not (row.motion_id and is_provisional(session, row.motion_id)):
             # Whoever has counted the vote has its result before her.
-            _tell(session, row, now, but=me.person_id if me and row.motion_id else 0)
+            _tell_unit(session, row, now, but=me.person_id if me and row.motion_id else 0)
     note_honours(session, me, key, "proposed", now, new=proposals)
 
 
@@ -303,14 +314,14 @@ def notify_proposed_units(session: Session, motion: Motion, now: datetime) -> No
     """Tell the units that a vote has proposed, now that its provisional result is final."""
     for row in _list_made_by(session, motion):
         if row.state is HonourState.PROPOSED:
-            _tell(session, row, now)
+            _tell_unit(session, row, now)
 
 
 def drop_proposals(session: Session, me: Actor, motion: Motion, now: datetime) -> None:
     """Delete what an annulled vote had proposed; the record notes each proposal as withdrawn."""
     for row in _list_made_by(session, motion):
         if row.state is HonourState.PROPOSED:
-            _recorded(session, me, row, HonourState.WITHDRAWN, now)
+            _record_state(session, me, row, HonourState.WITHDRAWN, now)
         session.delete(row)
 
 
@@ -319,7 +330,7 @@ def _list_made_by(session: Session, motion: Motion) -> Sequence[HonourProposal]:
     return session.exec(query).all()
 
 
-def _seal(session: Session, row: HonourProposal) -> str:
+def _find_vote_seal(session: Session, row: HonourProposal) -> str:
     """Return the record's id of the proposal's vote; empty if there was no vote."""
     return get_ballot_id(session.get_one(Motion, row.motion_id)) if row.motion_id else ""
 
@@ -336,8 +347,8 @@ def forward_proposals(
     marks the proposals as sent on that day, and tells the units. Refuses: NotForYou,
     NotYourCluster, DateInFuture, ApprovalOutdated, ResultProvisional.
     """
-    access.require(me, cluster_id, Right.MANAGE, year)
-    if on > local_date(now):
+    access.require_right(me, cluster_id, Right.MANAGE, year)
+    if on > get_local_date(now):
         raise DateInFuture(on)
     session.get_one(Cluster, cluster_id, with_for_update={"key_share": True})
     refuse_outdated(session, find_period(session, cluster_id, year, PeriodCode.YEAR_END))
@@ -350,7 +361,7 @@ def forward_proposals(
     ]
     for row in rows:
         row.decided_on = on
-        _decided(session, me, row, HonourState.FORWARDED, now)
+        _decide_proposal(session, me, row, HonourState.FORWARDED, now)
     return len(rows)
 
 
@@ -366,10 +377,10 @@ def undo_forwarding(session: Session, me: Actor, cluster_id: int, year: int, now
     for row in list_proposals(session, cluster_id, year):
         if row.state is HonourState.FORWARDED:
             row.decided_on = None
-            _recorded(session, me, row, HonourState.PROPOSED, now)
+            _record_state(session, me, row, HonourState.PROPOSED, now)
         elif row.state is HonourState.NOT_AWARDED:  # what was never sent was not refused either
             row.why = ""
-            _decided(session, me, row, HonourState.PROPOSED, now)
+            _decide_proposal(session, me, row, HonourState.PROPOSED, now)
 
 
 def record_award(
@@ -382,7 +393,7 @@ def record_award(
     corrects the first, and the record keeps both. Refuses: NotForYou, NotYourCluster,
     HonourSettled, DecisionNeeded, DateInFuture, ResultProvisional.
     """
-    row = proposal_for(session, me, proposal_id, Right.MANAGE, lock=True)
+    row = load_proposal(session, me, proposal_id, Right.MANAGE, lock=True)
     recorded = (row.decision_no, row.decided_on, row.decided_by)
     if row.state is not HonourState.AWARDED:
         _require_live(row)
@@ -391,14 +402,14 @@ def record_award(
     require_final_year(session, row.cluster_id, row.year)
     if not (decision.number.strip() and decision.issuer.strip()):
         raise DecisionNeeded
-    if decision.on > local_date(now):
+    if decision.on > get_local_date(now):
         raise DateInFuture(decision.on)
     mistaken_no = row.decision_no
     row.decision_no = decision.number
     row.decided_on = decision.on
     row.decided_by = decision.issuer
-    _recorded(session, me, row, HonourState.AWARDED, now)
-    _tell(session, row, now, corrects=mistaken_no)
+    _record_state(session, me, row, HonourState.AWARDED, now)
+    _tell_unit(session, row, now, corrects=mistaken_no)
 
 
 def undo_award(session: Session, me: Actor, proposal_id: int, now: datetime) -> None:
@@ -408,7 +419,7 @@ def undo_award(session: Session, me: Actor, proposal_id: int, now: datetime) -> 
     tells the unit; the record keeps both entries. A proposal that is not awarded stays as it is.
     Refuses: NotForYou, NotYourCluster, HonourSettled.
     """
-    row = proposal_for(session, me, proposal_id, Right.MANAGE, lock=True)
+    row = load_proposal(session, me, proposal_id, Right.MANAGE, lock=True)
     if row.state is not HonourState.AWARDED:
         return
     if not may_undo_award(session, me, row):
@@ -419,8 +430,8 @@ def undo_award(session: Session, me: Actor, proposal_id: int, now: datetime) -> 
     row.decided_by = ""
     row.decided_on = _find_forwarding_day(session, row)
     state = HonourState.FORWARDED if row.decided_on else HonourState.PROPOSED
-    _recorded(session, me, row, state, now)
-    _tell(session, row, now, corrects=mistaken_no)
+    _record_state(session, me, row, state, now)
+    _tell_unit(session, row, now, corrects=mistaken_no)
 
 
 def _find_forwarding_day(session: Session, row: HonourProposal) -> date | None:
@@ -450,10 +461,10 @@ def record_award_refusal(
     second time changes nothing. Refuses: NotForYou, NotYourCluster, HonourSettled, ReasonNeeded,
     TextTooLong, ProposalNotSent.
     """
-    row = proposal_for(session, me, proposal_id, Right.MANAGE, lock=True)
+    row = load_proposal(session, me, proposal_id, Right.MANAGE, lock=True)
     if row.state is HonourState.PROPOSED:
         raise ProposalNotSent
-    _end(session, me, proposal_id, why, HonourState.NOT_AWARDED, now)
+    _end_proposal(session, me, proposal_id, why, HonourState.NOT_AWARDED, now)
 
 
 def withdraw_proposal(
@@ -472,7 +483,7 @@ def withdraw_proposal(
     reason, tells the unit. A second time changes nothing. Refuses: NotForYou, NotYourCluster,
     HonourSettled, ReasonNeeded, TextTooLong.
     """
-    if row := _end(session, me, proposal_id, why, HonourState.WITHDRAWN, now):
+    if row := _end_proposal(session, me, proposal_id, why, HonourState.WITHDRAWN, now):
         correction = correction or VoteCorrection(CorrectionKind.WITHDRAWN, now)
         _note_under_vote(session, me, row, replace(correction, why=row.why), now)
 
@@ -483,7 +494,7 @@ def end_replaced_proposal(
     """Withdraw a proposal, sent or not, because a later vote has replaced its vote."""
     row.why = why
     row.decided_on = None
-    _decided(session, me, row, HonourState.WITHDRAWN, now)
+    _decide_proposal(session, me, row, HonourState.WITHDRAWN, now)
 
 
 def _note_under_vote(
@@ -499,17 +510,17 @@ def _note_under_vote(
         note_correction(session, me, motion, replace(correction, unit_id=row.unit_id), now)
 
 
-def _end(
+def _end_proposal(
     session: Session, me: Actor, proposal_id: int, why: str, state: HonourState, now: datetime
 ) -> HonourProposal | None:
     """End a proposal and return it; None if it had ended in this way already."""
-    row = proposal_for(session, me, proposal_id, Right.RUN, lock=True)
+    row = load_proposal(session, me, proposal_id, Right.RUN, lock=True)
     if row.state is state:
         return None
     _require_live(row)
-    row.why = checked_reason(why, missing=WhyNeeded)
+    row.why = require_reason(why, missing=WhyNeeded)
     row.decided_on = None
-    _decided(session, me, row, state, now)
+    _decide_proposal(session, me, row, state, now)
     return row
 
 
@@ -518,15 +529,15 @@ def _require_live(row: HonourProposal) -> None:
         raise HonourSettled
 
 
-def _decided(
+def _decide_proposal(
     session: Session, me: Actor | None, row: HonourProposal, state: HonourState, now: datetime
 ) -> None:
     """Change the proposal's state, record that, and tell its unit."""
-    _recorded(session, me, row, state, now)
-    _tell(session, row, now)
+    _record_state(session, me, row, state, now)
+    _tell_unit(session, row, now)
 
 
-def _recorded(
+def _record_state(
     session: Session, me: Actor | None, row: HonourProposal, state: HonourState, now: datetime
 ) -> None:
     row.state = state
@@ -543,14 +554,14 @@ def _recorded(
     note_honours(session, me, (row.cluster_id, row.year), f"honour-{state.value}", now, new=facts)
 
 
-def _tell(
+def _tell_unit(
     session: Session, row: HonourProposal, now: datetime, but: int = 0, corrects: str = ""
 ) -> None:
     """Queue a letter to the proposal's unit; it is worded from the state at sending time.
 
     `corrects` is the number of an awarding decision that was recorded wrongly.
     """
-    joined = list_review_people(session, row.cluster_id, local_date(now), unit_id=row.unit_id)
+    joined = list_review_people(session, row.cluster_id, get_local_date(now), unit_id=row.unit_id)
     people = [person for person in joined if person != but]
     key = f"{row.id}:{row.state.value}:{now.isoformat()}"
     enqueue_letters(
@@ -571,4 +582,4 @@ def note_honours(
     """Log a change to the honours of a (cluster id, year), and have their screens redrawn."""
     cluster_id, year = key
     log_action(session, me, cluster_id, f"honours:{cluster_id}:{year}", verb, now, **facts)
-    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat if me else None)
+    invalidate_screens(session, make_cluster_topic(cluster_id), but=me.chat if me else None)

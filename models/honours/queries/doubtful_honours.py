@@ -12,7 +12,7 @@ from models.honours.queries.honours import (
     find_proposal_basis,
 )
 from models.honours.tables import HonourProposal
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.voting.queries.corrections import can_vote_again, list_revotes
 from models.voting.tables import Motion, MotionState
 
@@ -43,7 +43,7 @@ def list_doubtful_honours(
     """List how the undecided proposals differ from a corrected table. Checks no right."""
     changes = list_honour_changes(session, cluster_id, year)
     units = [unit for change in changes for unit in (change.holder, change.successor) if unit]
-    names = unit_names(session, [unit.unit_id for unit in units], today) if units else {}
+    names = map_unit_names(session, [unit.unit_id for unit in units], today) if units else {}
     short_names = {unit_id: short_name for unit_id, (_, short_name) in names.items()}
     return [_describe_change(session, change, short_names) for change in changes]
 

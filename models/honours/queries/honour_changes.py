@@ -99,7 +99,7 @@ class _Comparison:
             holder = self._units.get(row.unit_id)
             if holder and self._has_lost_support(row, holder, honour):
                 successor = self._units[newcomers.pop(0)] if newcomers else None
-                is_barred = self._ground.bars(honour, holder)
+                is_barred = self._ground.bars_unit(honour, holder)
                 yield HonourChange(honour, row, holder, successor, is_barred)
 
         free_places = max(len(suggested) - len(proposals), 0)
@@ -109,7 +109,7 @@ class _Comparison:
     def _has_lost_support(self, row: HonourProposal, holder: Contender, honour: Honour) -> bool:
         if row.state in DECIDED:
             return False
-        if self._ground.bars(honour, holder):
+        if self._ground.bars_unit(honour, holder):
             return True
 
         is_tied = any(row.unit_id in tie.unit_ids for tie in self._suggestion.ties)
@@ -125,7 +125,9 @@ class _Comparison:
     def _suggestion(self) -> Suggestion:
         """What the present table suggests, around what the units have decided on its ranks."""
         places = Counter(code for _, code in self._standing)
-        quotas = {honour.code: self._ground.quota(honour) for honour in self._ground.table.honours}
+        quotas = {
+            honour.code: self._ground.compute_quota(honour) for honour in self._ground.table.honours
+        }
         kept = [
             pair
             for pair, row in self._standing.items()

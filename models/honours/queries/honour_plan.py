@@ -21,16 +21,16 @@ from models.honours.queries.suggestions import list_given_by_table, suggest_by_r
 from models.honours.rules.honour_plan import HonourSource, Pair, Suggestion, Tie
 from models.honours.tables import HonourChoice, HonourProposal
 from models.meetings.tables import REVIEWED, Meeting, MeetingKind
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.people.tables import Cluster
 from models.scoring.queries.period import agreed_version, parse_agreed_table
 from models.scoring.queries.score_table.departures import map_departures
 from models.scoring.tables import PeriodCode, TableVersion
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.queries.motion import has_roll, list_unit_ids_on_ballot
 from models.voting.queries.opening import load_voting_rules
-from models.voting.rules.motion import MotionKind, get_default_voting_form, usual_terms
-from models.voting.rules.usual_motions import MotionDraft, unit_option
+from models.voting.rules.motion import MotionKind, build_usual_terms, get_default_voting_form
+from models.voting.rules.usual_motions import MotionDraft, make_unit_option
 from models.voting.tables import MotionState
 
 
@@ -154,11 +154,11 @@ class HonourPlan:
         ground = self.ground
         meant = self.select(Stand.PLANNED, Stand.VOTING, Stand.PROPOSED)
         return [
-            (honour, count, ground.quota(honour))
+            (honour, count, ground.compute_quota(honour))
             for honour in ground.table.honours
             if honour.code in ground.stated or honour.code in ground.quotas
             if (count := sum(planned_honour.honour == honour for planned_honour in meant))
-            > ground.quota(honour)
+            > ground.compute_quota(honour)
         ]
 
 
@@ -177,7 +177,7 @@ def load_plan(
     their level. Otherwise those of the default level are suggested. `meeting` is the one that is
     being held; a deputy in its chair puts more to the vote than the head would.
     """
-    agreed = agreed_version(session, cluster_id, year)
+    agreed = find_agreed_version(session, cluster_id, year)
     if agreed is None:
         return None
     ground = load_proposal_basis(session, cluster_id, year)
@@ -239,7 +239,7 @@ def find_due_review(session: Session, cluster_id: int, year: int, now: datetime)
         cluster_id=cluster_id, year=year, cancelled_at=None, closed_at=None
     )
     for meeting in session.exec(query.order_by(col(Meeting.starts_at))).all():
-        is_due = has_roll(meeting) or local_date(meeting.starts_at) >= local_date(now)
+        is_due = has_roll(meeting) or get_local_date(meeting.starts_at) >= get_local_date(now)
         if is_due and meeting.kind in (MeetingKind.PREPARATORY, MeetingKind.YEAR_END):
             return meeting.id
     return None
@@ -310,7 +310,7 @@ def _add_suggestion(
     ongoing = (Stand.PLANNED, Stand.VOTING, Stand.PROPOSED, Stand.LEFT_OUT)
     busy = {unit_id for (unit_id, _), stand in stands.items() if stand in ongoing} | set(choices)
     taken = [code for (_, code), stand in stands.items() if stand is Stand.PROPOSED]
-    free = {x.code for x in ground.table.honours if taken.count(x.code) < ground.quota(x)}
+    free = {x.code for x in ground.table.honours if taken.count(x.code) < ground.compute_quota(x)}
     ties = tuple(
         tie for tie in suggestion.ties if tie.honour.code in free and busy.isdisjoint(tie.unit_ids)
     )
@@ -334,7 +334,7 @@ def _list_rows(
     finals = {unit["unit"]: unit["final"] for unit in units}
     contenders = {contender.unit_id: contender for contender in ground.contenders}
     ranks = {unit_id: None for unit_id, _ in stands} | {x: y.rank for x, y in contenders.items()}
-    names = unit_names(session, [*ranks], local_date(version.at))
+    names = map_unit_names(session, [*ranks], get_local_date(version.at))
     ids = {(row.unit_id, row.code): row.id for row in proposals}
     for unit_id in sorted(ranks, key=lambda unit_id: ranks[unit_id] or len(ranks) + 1):
         contender = contenders.get(unit_id)
@@ -347,7 +347,7 @@ def _list_rows(
                 stand=stands[pair],
                 vote=ground.votes.get(pair),
                 proposal_id=ids.get(pair, 0),
-                is_barred=contender is None or ground.bars(honour, contender),
+                is_barred=contender is None or ground.bars_unit(honour, contender),
             )
             for honour in ground.table.honours
             if (pair := (unit_id, honour.code)) in stands
@@ -389,7 +389,7 @@ def draft_plan(session: Session, plan: HonourPlan, source: str) -> list[MotionDr
         MotionDraft(
             MotionKind.HONOUR,
             form,
-            usual_terms(MotionKind.HONOUR, ballot, source),
+            build_usual_terms(MotionKind.HONOUR, ballot, source),
             subject={
                 "unit": planned_honour.unit_id,
                 "honour": planned_honour.honour.code,
@@ -404,8 +404,8 @@ def draft_plan(session: Session, plan: HonourPlan, source: str) -> list[MotionDr
         MotionDraft(
             MotionKind.CHOICE,
             form,
-            replace(usual_terms(MotionKind.CHOICE, ballot, source), seats=tie.places),
-            tuple(unit_option(unit_id, names[unit_id]) for unit_id in tie.unit_ids),
+            replace(build_usual_terms(MotionKind.CHOICE, ballot, source), seats=tie.places),
+            tuple(make_unit_option(unit_id, names[unit_id]) for unit_id in tie.unit_ids),
             {"honour": tie.honour.code, "period": period_id},
             honour=tie.honour,
         )

@@ -17,8 +17,8 @@ from models.honours.rules.honours import (
     BARRING,
     UNVOTED,
     Contender,
+    HonourObstacle,
     HonourVerdict,
-    Why,
     judge_unit,
     judge_units,
     strip_honour_prefix,
@@ -26,14 +26,14 @@ from models.honours.rules.honours import (
 from models.honours.tables import HonourProposal, HonourQuota, HonourState
 from models.people import access
 from models.people.access import Actor, Right, has_right
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.people.refusals import NotYourCluster
 from models.people.tables import Cluster, Membership
 from models.scoring.queries.period import agreed_version, find_period, parse_agreed_table
 from models.scoring.tables import PeriodCode, TableVersion
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import end_of_day, get_local_date
 from models.shared.refusals import UnknownButton
-from models.shared.tables import same_fields, select_columns
+from models.shared.tables import copy_fields, select_columns
 from models.shared.text import fold_text
 from models.voting.refusals import NoAgreedTable
 from models.voting.rules.corrections import (
@@ -101,11 +101,11 @@ class ProposalBasis:
         """Say whether the criteria table forbids proposing this honour without a vote."""
         return honour.needs_ballot and honour.code in self.stated
 
-    def bars(self, honour: Honour, unit: Contender) -> bool:
+    def bars_unit(self, honour: Honour, unit: Contender) -> bool:
         """Say whether the table keeps a unit from an honour, whatever the votes."""
         return judge_unit(self.table, honour, unit, {}).why in BARRING
 
-    def quota(self, honour: Honour) -> int:
+    def compute_quota(self, honour: Honour) -> int:
         """Return how many units may be proposed for an honour."""
         return self.quotas.get(honour.code, (honour.count, ""))[0]
 
@@ -122,7 +122,7 @@ def load_proposal_basis(
     session: Session, cluster_id: int, year: int, as_of: datetime | None = None
 ) -> ProposalBasis:
     """Load the basis of a year's proposals. Raises NoAgreedTable."""
-    agreed_table = agreed_version(session, cluster_id, year)
+    agreed_table = find_agreed_version(session, cluster_id, year)
     if agreed_table is None:
         raise NoAgreedTable
     period, kept = agreed_table
@@ -134,7 +134,7 @@ def load_proposal_basis(
         period_id=period.id,
         table=replace(table, honours=listed.honours),
         contenders=list_contenders(kept),
-        votes=votes_of_year(session, cluster_id, year, as_of),
+        votes=map_years_votes(session, cluster_id, year, as_of),
         quotas=load_quotas(session, cluster_id, year),
         source=listed.source,
         stated=listed.stated,
@@ -146,7 +146,7 @@ def list_contenders(version: TableVersion) -> tuple[Contender, ...]:
     return tuple(_contender(unit) for unit in parse_agreed_table(version.content)["units"])
 
 
-def _contender(stored: Mapping[str, Any]) -> Contender:
+def _read_contender(stored: Mapping[str, Any]) -> Contender:
     return Contender(
         stored["unit"],
         stored["rank"],
@@ -164,7 +164,7 @@ def load_quotas(session: Session, cluster_id: int, year: int) -> dict[str, tuple
     return {quota.code: (quota.count, quota.source) for quota in session.exec(query).all()}
 
 
-def votes_of_year(
+def map_years_votes(
     session: Session, cluster_id: int, year: int, as_of: datetime | None = None
 ) -> dict[tuple[int, str], Vote]:
     """Map each pair of unit id and honour code to the last counted vote on it.
@@ -203,10 +203,10 @@ def read_votes(motion: Motion) -> dict[int, Vote]:
         keys = {unit: YES} if unit is not None else {}
     else:
         keys = {option.unit_id: option.key for option in options if option.unit_id is not None}
-    return {unit: _vote(motion, count, key, base, shown=shown) for unit, key in keys.items()}
+    return {unit: _build_vote(motion, count, key, base, shown=shown) for unit, key in keys.items()}
 
 
-def _vote(motion: Motion, count: Count, key: str, base: int, *, shown: bool) -> Vote:
+def _build_vote(motion: Motion, count: Count, key: str, base: int, *, shown: bool) -> Vote:
     votes = count.votes.get(key, 0) if shown else None
     least = count_votes_needed(read_terms(motion.terms), count)
     waits = bool(count.further) and key in count.candidates
@@ -262,7 +262,7 @@ class UnproposedUnit:
     unit_id: int
     unit_name: str
     rank: int | None
-    why: Why | None
+    why: HonourObstacle | None
     ground_vi: str
     ground_en: str
     vote: Vote | None
@@ -301,7 +301,7 @@ class YearHonours:
     other_years: tuple[int, ...] = ()
     """The previous and the next year, if they have anything to show."""
 
-    def honour(self, code: str) -> HonourCard:
+    def get_honour(self, code: str) -> HonourCard:
         """Return the honour with this code. Raises UnknownButton."""
         for card in self.honours:
             if card.code == code:
@@ -326,7 +326,7 @@ class YearHonours:
 # -- the year ---------------------------------------------------------------------------------
 
 
-def year_honours(
+def load_year_honours(
     session: Session,
     me: Actor,
     cluster_id: int,
@@ -344,8 +344,8 @@ def year_honours(
     rows = list_proposals(session, cluster_id, year)
     unit_ids = {row.unit_id for row in rows}
     unit_ids |= {contender.unit_id for contender in ground.contenders} if ground else set()
-    names = {unit: name for unit, (name, _) in unit_names(session, [*unit_ids], today).items()}
-    votes = votes_of_year(session, cluster_id, year) if ground is None else ground.votes
+    names = {unit: name for unit, (name, _) in map_unit_names(session, [*unit_ids], today).items()}
+    votes = map_years_votes(session, cluster_id, year) if ground is None else ground.votes
     former = _map_former_names(session, rows, names, today)
     states = [
         replace(convert_proposal_row(row, names, votes), voted_name=former.get(row.id, ""))
@@ -357,16 +357,18 @@ def year_honours(
         cluster_name=cluster.name,
         year=year,
         agreed=ground is not None,
-        honours=_cards(ground, states, names) if ground else _bare_cards(states),
+        honours=_build_cards(ground, states, names)
+        if ground
+        else _build_cards_without_table(states),
         withdrawn=tuple(state for state in states if state.state is GONE),
-        may_run=access.may(_as_chair_of_honours(me, year), cluster_id, Right.RUN, year),
+        may_run=access.holds_right(_grant_chair_rights(me, year), cluster_id, Right.RUN, year),
         may_see=any(
             has_right(seat, Right.SEE_BOARD, year) or year in seat.was_head for seat in seats
         ),
         other_years=tuple(
             other_year
             for other_year in (year - 1, year + 1)
-            if other_year == cluster.year_kind.year_of(today)
+            if other_year == cluster.year_kind.get_year(today)
             or find_period(session, cluster_id, other_year, PeriodCode.YEAR_END)
         ),
     )
@@ -380,10 +382,10 @@ def _map_former_names(
     if not motion_ids:
         return {}
     opened = select(Motion.id, Motion.opened_at).where(col(Motion.id).in_(motion_ids))
-    days = {motion_id: local_date(at) for motion_id, at in session.exec(opened) if at}
+    days = {motion_id: get_local_date(at) for motion_id, at in session.exec(opened) if at}
     former = {}
     for day in {day for day in days.values() if day < today}:
-        names_then = unit_names(session, [*names], day)
+        names_then = map_unit_names(session, [*names], day)
         for row in (row for row in rows if days.get(row.motion_id or 0) == day):
             if fold_text(names_then[row.unit_id][0]) != fold_text(names[row.unit_id]):
                 former[row.id] = names_then[row.unit_id][0]
@@ -417,33 +419,33 @@ def convert_proposal_row(
     """Convert a proposal's row for the screens, from names and votes already loaded."""
     vote = votes.get((row.unit_id, row.code))
     return ProposedHonour(
-        **same_fields(ProposedHonour, row),
+        **copy_fields(ProposedHonour, row),
         proposal_id=row.id,
         unit_name=names[row.unit_id],
         vote=vote if vote is not None and vote.motion_id == row.motion_id else None,
     )
 
 
-def _cards(
+def _build_cards(
     ground: ProposalBasis, states: Sequence[ProposedHonour], names: Mapping[int, str]
 ) -> tuple[HonourCard, ...]:
     used = ground.stated | {state.code for state in states} | {code for _, code in ground.votes}
     honours = (honour for honour in ground.table.honours if honour.code in used)
-    return tuple(_card(ground, honour, states, names) for honour in honours)
+    return tuple(_build_card(ground, honour, states, names) for honour in honours)
 
 
-def _card(
+def _build_card(
     ground: ProposalBasis,
     honour: Honour,
     states: Sequence[ProposedHonour],
     names: Mapping[int, str],
 ) -> HonourCard:
     mine = tuple(state for state in states if state.code == honour.code and state.state is not GONE)
-    quota = ground.quota(honour)
+    quota = ground.compute_quota(honour)
     passed = ground.passed(honour.code)
     proposed = frozenset(proposal.unit_id for proposal in mine)
     unit_verdicts = judge_units(ground.table, honour, quota, ground.contenders, passed, proposed)
-    told = [_left_out(ground, honour, verdict, names) for verdict in unit_verdicts]
+    told = [_build_unproposed_unit(ground, honour, verdict, names) for verdict in unit_verdicts]
     given = {
         contender.unit_id for contender in ground.contenders if contender.honour == honour.code
     }
@@ -457,11 +459,11 @@ def _card(
         proposals=mine,
         open=tuple(unit for unit in told if unit.why is None),
         left_out=tuple(unit for unit in told if _is_worth_telling(unit, given, quota)),
-        changed=tuple(_changed(ground, honour, mine, names)),
+        changed=tuple(_iterate_doubted_proposals(ground, honour, mine, names)),
     )
 
 
-def _changed(
+def _iterate_doubted_proposals(
     ground: ProposalBasis,
     honour: Honour,
     proposals: Sequence[ProposedHonour],
@@ -475,9 +477,9 @@ def _changed(
         verdict = judge_unit(
             ground.table, honour, now[proposal.unit_id], ground.passed(honour.code)
         )
-        is_waived = verdict.why is Why.NO_BALLOT and not ground.demands_vote(honour)
+        is_waived = verdict.why is HonourObstacle.NO_BALLOT and not ground.demands_vote(honour)
         if (verdict.why in BARRING | UNVOTED and not is_waived) or verdict.rank != proposal.rank:
-            yield proposal, _left_out(ground, honour, verdict, names)
+            yield proposal, _build_unproposed_unit(ground, honour, verdict, names)
 
 
 def _is_worth_telling(unit: UnproposedUnit, given: set[int], quota: int) -> bool:
@@ -488,11 +490,11 @@ def _is_worth_telling(unit: UnproposedUnit, given: set[int], quota: int) -> bool
     return (
         unit.vote is not None
         or unit.unit_id in given
-        or (near and unit.why in {Why.GROUND, Why.GRADE})
+        or (near and unit.why in {HonourObstacle.GROUND, HonourObstacle.GRADE})
     )
 
 
-def _left_out(
+def _build_unproposed_unit(
     ground: ProposalBasis, honour: Honour, verdict: HonourVerdict, names: Mapping[int, str]
 ) -> UnproposedUnit:
     named = next((one for one in ground.table.ineligibility if one.code == verdict.ground), None)
@@ -507,7 +509,7 @@ def _left_out(
     )
 
 
-def _bare_cards(states: Sequence[ProposedHonour]) -> tuple[HonourCard, ...]:
+def _build_cards_without_table(states: Sequence[ProposedHonour]) -> tuple[HonourCard, ...]:
     """Group the proposals by honour, for a year whose table is reopened or not in the bot."""
     live = [state for state in states if state.state is not GONE]
     return tuple(
@@ -532,30 +534,30 @@ def _bare_cards(states: Sequence[ProposedHonour]) -> tuple[HonourCard, ...]:
 
 def require_honour_planner(me: Actor, cluster_id: int, year: int) -> None:
     """Admit a year's head, and the deputy who chairs its review. Raises what `require` raises."""
-    access.require(_as_chair_of_honours(me, year), cluster_id, Right.RUN, year)
+    access.require_right(_grant_chair_rights(me, year), cluster_id, Right.RUN, year)
 
 
-def _as_chair_of_honours(me: Actor, year: int) -> Actor:
-    return me.as_chair_of_review(year, PeriodCode.YEAR_END)
+def _grant_chair_rights(me: Actor, year: int) -> Actor:
+    return me.grant_review_chair_rights(year, PeriodCode.YEAR_END)
 
 
-def proposal_for(
+def load_proposal(
     session: Session, me: Actor, proposal_id: int, right: Right | None = None, *, lock: bool = False
 ) -> HonourProposal:
     """Load a proposal of one of the actor's clusters, checking `right` and locking if asked."""
-    return access.yearly_row_for(session, me, HonourProposal, proposal_id, right, lock=lock)
+    return access.load_yearly_row(session, me, HonourProposal, proposal_id, right, lock=lock)
 
 
-def proposal_state(session: Session, row: HonourProposal, today: date) -> ProposedHonour:
+def build_proposal_state(session: Session, row: HonourProposal, today: date) -> ProposedHonour:
     """Load a proposal's unit name and vote, and convert it for the screens."""
-    names = {row.unit_id: unit_names(session, [row.unit_id], today)[row.unit_id][0]}
-    return convert_proposal_row(row, names, votes_of_year(session, row.cluster_id, row.year))
+    names = {row.unit_id: map_unit_names(session, [row.unit_id], today)[row.unit_id][0]}
+    return convert_proposal_row(row, names, map_years_votes(session, row.cluster_id, row.year))
 
 
 # -- a unit's history -----------------------------------------------------------------------------
 
 
-def unit_history(
+def list_unit_history(
     session: Session, me: Actor, unit_id: int, today: date
 ) -> tuple[ProposedHonour, ...]:
     """List a unit's proposals in the actor's clusters, latest year first, except withdrawn."""
@@ -570,11 +572,11 @@ def unit_history(
         .order_by(col(HonourProposal.year).desc(), col(HonourProposal.id))
     )
     rows = session.exec(query).all()
-    names = {unit: name for unit, (name, _) in unit_names(session, [unit_id], today).items()}
+    names = {unit: name for unit, (name, _) in map_unit_names(session, [unit_id], today).items()}
     return tuple(convert_proposal_row(row, names, {}) for row in rows)
 
 
-def unit_name(session: Session, me: Actor, unit_id: int, today: date) -> str:
+def load_unit_name(session: Session, me: Actor, unit_id: int, today: date) -> str:
     """Return the name of a past or present member unit. Raises NotYourCluster."""
     query = select_columns(Membership.id).where(
         col(Membership.unit_id) == unit_id,
@@ -582,4 +584,4 @@ def unit_name(session: Session, me: Actor, unit_id: int, today: date) -> str:
     )
     if session.execute(query).first() is None:
         raise NotYourCluster
-    return unit_names(session, [unit_id], today)[unit_id][0]
+    return map_unit_names(session, [unit_id], today)[unit_id][0]

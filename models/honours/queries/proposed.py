@@ -12,8 +12,8 @@ from models.honours.queries.honours import (
     GONE,
     ProposedHonour,
     list_proposals,
+    map_years_votes,
     read_votes,
-    votes_of_year,
 )
 from models.honours.rules.honour_plan import make_honour
 from models.honours.tables import HonourProposal
@@ -23,7 +23,7 @@ from models.year.queries.half_years import find_dossier_sent_day
 
 
 @dataclass(frozen=True, slots=True)
-class Voted:
+class VotedHonours:
     """The honours that were voted on or proposed; for any other, the ranking names the units.
 
     `proposed` maps honour codes to unit ids. `tied` holds the codes whose ties the conference has
@@ -38,23 +38,23 @@ class Voted:
     """The proposed honours, which the criteria table need not know."""
 
 
-def group_proposals(proposals: Iterable[ProposedHonour | HonourProposal]) -> Voted:
+def group_proposals(proposals: Iterable[ProposedHonour | HonourProposal]) -> VotedHonours:
     """Group these proposals by honour, as a complete list."""
     units: dict[str, frozenset[int]] = {}
     honours: dict[str, Honour] = {}
     for proposal in proposals:
         units[proposal.code] = units.get(proposal.code, frozenset()) | {proposal.unit_id}
         honours[proposal.code] = make_honour(proposal.vi, code=proposal.code, english=proposal.en)
-    return Voted(units, complete=True, honours=tuple(honours.values()))
+    return VotedHonours(units, complete=True, honours=tuple(honours.values()))
 
 
-def voted_honours(session: Session, cluster_id: int, year: int) -> Voted:
+def load_voted_honours(session: Session, cluster_id: int, year: int) -> VotedHonours:
     """Return the year's proposals, or defer to the ranking while nothing has been decided."""
     key = (session, cluster_id, year)
     rows = list_proposals(*key)
-    if rows or find_dossier_sent_day(*key) or votes_of_year(*key) or read_choices(*key):
+    if rows or find_dossier_sent_day(*key) or map_years_votes(*key) or read_choices(*key):
         return group_proposals(row for row in rows if row.state is not GONE)
-    return Voted()
+    return VotedHonours()
 
 
 def find_run_off_winners(

@@ -9,10 +9,10 @@ from sqlmodel import Session
 
 from models.honours.queries.honours import GONE, ProposalBasis, list_proposals, load_proposal_basis
 from models.honours.rules.honour_plan import HonourSource, Pair, Suggestion, suggest_honours
-from models.scoring.queries.period import agreed_version
+from models.scoring.queries.period import find_agreed_version
 from models.scoring.tables import TableVersion
 from models.voting.queries.opening import load_agreed_table
-from models.voting.rules.usual_motions import map_merits, unit_option
+from models.voting.rules.usual_motions import make_unit_option, map_merits
 
 
 def suggest_by_ranks(
@@ -31,8 +31,8 @@ def suggest_by_ranks(
     pass on to the next.
     """
     listed = ground.table.honours
-    honours = [replace(x, count=ground.quota(x)) for x in listed if ground.quota(x)]
-    keeps_numbers = all(honour.count == ground.quota(honour) for honour in listed)
+    honours = [replace(x, count=ground.compute_quota(x)) for x in listed if ground.compute_quota(x)]
+    keeps_numbers = all(honour.count == ground.compute_quota(honour) for honour in listed)
     given = dict(kept)
     if keeps_numbers and not (kept or refused):
         given = {unit.unit_id: unit.honour for unit in ground.contenders if unit.honour}
@@ -40,7 +40,7 @@ def suggest_by_ranks(
         (contender.unit_id, honour.code)
         for contender in ground.contenders
         for honour in honours
-        if ground.bars(honour, contender)
+        if ground.bars_unit(honour, contender)
     }
     barred.update(refused)
 
@@ -60,7 +60,7 @@ def list_given_by_table(
     Votes and earlier proposals break ties. Those that are being `added` do not, or each tied unit
     would earn its honour by being proposed.
     """
-    agreed = agreed_version(session, cluster_id, year)
+    agreed = find_agreed_version(session, cluster_id, year)
     if agreed is None:
         return set()
 
@@ -96,7 +96,7 @@ def _group_equals(
         return groups
     split = []
     for group in groups:
-        options = {unit_id: unit_option(unit_id, "") for unit_id in group}
+        options = {unit_id: make_unit_option(unit_id, "") for unit_id in group}
         known = map_merits(agreed.table, agreed.units, [*options.values()])
         worth = {unit: tuple(map(Decimal, known.get(x.key, ()))) for unit, x in options.items()}
         levels = sorted(set(worth.values()), reverse=True)

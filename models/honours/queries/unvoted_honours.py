@@ -7,7 +7,7 @@ from sqlmodel import Session
 from models.honours.queries.honour_list import list_honour_motions
 from models.honours.queries.suggestions import list_given_by_table
 from models.honours.rules.honour_plan import Pair
-from models.people.access import Actor, Right, may
+from models.people.access import Actor, Right, holds_right
 from models.voting.queries.void_votes import has_asked_units
 
 
@@ -32,7 +32,7 @@ def select_recordable(
 
     A deputy in the chair chooses none: she only records what the table gives by rank.
     """
-    if may(me, cluster_id, Right.MANAGE, year):
+    if holds_right(me, cluster_id, Right.MANAGE, year):
         return list(pairs)
     by_rank = list_given_by_table(session, cluster_id, year, pairs)
     return [pair for pair in pairs if pair in by_rank]

@@ -80,12 +80,14 @@ def merge_honours(listed: Sequence[Honour], others: Iterable[Honour]) -> tuple[H
     merged = list(listed)
     for other in others:
         if all(honour.code != other.code for honour in merged):
-            lesser = (n for n, honour in enumerate(merged) if _weigh(honour) > _weigh(other))
+            lesser = (
+                n for n, honour in enumerate(merged) if _weigh_honour(honour) > _weigh_honour(other)
+            )
             merged.insert(next(lesser, len(merged)), other)
     return tuple(merged)
 
 
-def _weigh(honour: Honour) -> tuple[bool, bool, bool]:
+def _weigh_honour(honour: Honour) -> tuple[bool, bool, bool]:
     name = honour.vi.lower()
     return "cờ" not in name.split(), "bằng khen" not in name, "chính phủ" not in name
 
@@ -137,7 +139,9 @@ def suggest_honours(
                 continue
             equals = [x for x in group if x not in codes and (x, honour.code) not in barred]
             is_shared = shares_last and honour is honours[-1] and len(equals) <= 2 * honour.count
-            chosen, tie = (equals, None) if is_shared else _pick(honour, equals, places, decided)
+            chosen, tie = (
+                (equals, None) if is_shared else _pick_units(honour, equals, places, decided)
+            )
             codes |= dict.fromkeys(chosen, honour.code)
             places -= len(equals)
             if tie:
@@ -146,7 +150,7 @@ def suggest_honours(
     return Suggestion(codes, tuple(ties))
 
 
-def _pick(
+def _pick_units(
     honour: Honour, equals: list[int], places: int, decided: Mapping[Pair, bool]
 ) -> tuple[list[int], Tie | None]:
     if len(equals) <= places:

@@ -19,7 +19,7 @@ QUOTA_AT_MOST = 99
 _PROPOSE = re.compile(r"^\s*(?:đề nghị tặng(?: thưởng)?|propose)\s+", re.IGNORECASE)
 
 
-class Why(StrEnum):
+class HonourObstacle(StrEnum):
     """Why a unit is not proposed."""
 
     GROUND = "ground"
@@ -36,8 +36,8 @@ class Why(StrEnum):
     QUOTA = "quota"
 
 
-BARRING = frozenset({Why.GROUND, Why.UNRANKED, Why.GRADE})
-UNVOTED = frozenset({Why.NO_BALLOT, Why.NOT_PASSED})
+BARRING = frozenset({HonourObstacle.GROUND, HonourObstacle.UNRANKED, HonourObstacle.GRADE})
+UNVOTED = frozenset({HonourObstacle.NO_BALLOT, HonourObstacle.NOT_PASSED})
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,7 +57,7 @@ class HonourVerdict:
 
     unit_id: int
     rank: int | None
-    why: Why | None
+    why: HonourObstacle | None
     ground: str = ""
 
 
@@ -74,33 +74,33 @@ def judge_unit(
 
     `votes` maps unit ids to whether their last vote for this honour passed.
     """
-    why, ground = _judged(table, honour, contender, votes)
+    why, ground = _judge_contender(table, honour, contender, votes)
     return HonourVerdict(contender.unit_id, contender.rank, why, ground)
 
 
-def _judged(
+def _judge_contender(
     table: CriteriaTable, honour: Honour, contender: Contender, votes: Mapping[int, bool]
-) -> tuple[Why | None, str]:
+) -> tuple[HonourObstacle | None, str]:
     grounds = [
         ground
         for code, ground in find_barred_honours(table, contender.grounds)
         if code == honour.code
     ]
     if grounds:
-        return Why.GROUND, grounds[0]
+        return HonourObstacle.GROUND, grounds[0]
     if contender.rank is None:
-        return Why.UNRANKED, ""
-    if not _reaches(table, honour, contender.grade):
-        return Why.GRADE, ""
+        return HonourObstacle.UNRANKED, ""
+    if not _reaches_grade(table, honour, contender.grade):
+        return HonourObstacle.GRADE, ""
     passed = votes.get(contender.unit_id)
     if passed is False or (honour.needs_ballot and passed is None):
-        return (Why.NO_BALLOT if passed is None else Why.NOT_PASSED), ""
+        return (HonourObstacle.NO_BALLOT if passed is None else HonourObstacle.NOT_PASSED), ""
     if passed is None and contender.honour != honour.code:
-        return Why.LOWER, ""
+        return HonourObstacle.LOWER, ""
     return None, ""
 
 
-def _reaches(table: CriteriaTable, honour: Honour, grade: str) -> bool:
+def _reaches_grade(table: CriteriaTable, honour: Honour, grade: str) -> bool:
     if not honour.needs_grade:
         return True
     order = [band.code for band in table.grades]
@@ -136,7 +136,7 @@ def judge_units(
             places -= len(equals)
             all_verdicts += equals
             continue
-        why = Why.TIED if places > 0 else Why.QUOTA
+        why = HonourObstacle.TIED if places > 0 else HonourObstacle.QUOTA
         all_verdicts += [HonourVerdict(verdict.unit_id, verdict.rank, why) for verdict in equals]
         places = 0
     return tuple(

@@ -22,7 +22,7 @@ from models.meetings.refusals import MeetingEnded, NotInvited
 from models.meetings.rules import NAME_LIMIT, is_among_guests, split_guest_names
 from models.meetings.tables import Invitee, Meeting, Presence
 from models.people.access import Actor, Right
-from models.shared.text import one_line
+from models.shared.text import clean_line
 
 
 def name_chair(
@@ -38,7 +38,7 @@ def name_chair(
     MeetingCancelled, RollNotOpened, NotInvited, MeetingEnded, NothingTyped, TextTooLong.
     """
     meeting = lock_called_meeting(session, me, meeting_id, Right.PREPARE)
-    titled = one_line(name, NAME_LIMIT)
+    titled = clean_line(name, NAME_LIMIT)
     name, _, title = map(str.strip, titled.partition(","))
     stays = list_stays(session, meeting_id)
     stay = _ensure_stay(session, me, meeting, unit_id, name, now)
@@ -59,7 +59,7 @@ def name_chair(
     guests = split_guest_names(stay.name)
     listed = next((guest for guest in guests if is_among_guests(name, guest)), name)
     others = [guest for guest in guests if guest != listed]
-    names = one_line("; ".join((titled if title else listed, *others)), NAME_LIMIT)
+    names = clean_line("; ".join((titled if title else listed, *others)), NAME_LIMIT)
     listed_before = stay.name if is_unit_listed else None
     note_stay(session, me, meeting, stay, CHAIR_NAMED, now, old=listed_before, new=names)
     stay.name = names

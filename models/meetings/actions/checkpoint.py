@@ -10,7 +10,7 @@ from models.meetings.tables import Invitee, Meeting
 from models.people.outbox import enqueue_group_letter_at, enqueue_letter_at, make_group_key
 from models.people.queries.members import list_reachable_people
 from models.record.queries import MEETING_CHECKPOINT
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import IS_WAITING, GroupPost, Letter
 
 
@@ -20,7 +20,7 @@ def promise_checkpoint(session: Session, meeting: Meeting, now: datetime) -> boo
     Returns False if it has been sent already, and so covers nothing that happens now.
     """
     last_day_end = meeting.ends_at or now
-    goes_on = local_date(last_day_end) > local_date(now)
+    goes_on = get_local_date(last_day_end) > get_local_date(now)
     _enqueue_checkpoint(session, meeting, now, (last_day_end if goes_on else now) + LONGEST_MEETING)
 
     key = make_group_key(MEETING_CHECKPOINT, str(meeting.id), meeting.cluster_id)
@@ -50,6 +50,6 @@ def _enqueue_checkpoint(session: Session, meeting: Meeting, now: datetime, at: d
     key = str(meeting.id)
     params = {"meeting": meeting.id, "year": meeting.year}
     units = frozenset(session.exec(select(Invitee.unit_id).where(Invitee.meeting_id == meeting.id)))
-    for person in list_reachable_people(session, meeting.cluster_id, units, local_date(now)):
+    for person in list_reachable_people(session, meeting.cluster_id, units, get_local_date(now)):
         enqueue_letter_at(session, now, at, MEETING_CHECKPOINT, key, person, params)
     enqueue_group_letter_at(session, now, at, MEETING_CHECKPOINT, key, meeting.cluster_id, params)

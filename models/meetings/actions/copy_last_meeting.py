@@ -6,12 +6,12 @@ from datetime import datetime
 from sqlmodel import Session
 
 from models.meetings.actions import meeting as act
-from models.meetings.queries.meeting import invited_ids, meeting_for
+from models.meetings.queries.meeting import list_invited_ids, load_meeting
 from models.meetings.queries.meeting_year import choose_meeting_year
 from models.meetings.tables import Meeting
 from models.people.access import Actor, Right
-from models.people.queries.members import member_units
-from models.shared.dates import local_date
+from models.people.queries.members import list_member_units
+from models.shared.dates import get_local_date
 
 _YEAR = re.compile(r"(?<![\d/])(20[0-9]{2})(?![\d/])")
 
@@ -29,7 +29,7 @@ def prepare_like(
     omits the units that it omitted. Papers are not copied. Repeating it returns the same draft and
     keeps later edits. Refuses: as `create_draft`.
     """
-    last = meeting_for(session, me, last_id, Right.RUN)
+    last = load_meeting(session, me, last_id, Right.RUN)
     years = choose_meeting_year(session, last.cluster_id, last.kind, starts_at) - last.year
     title = advance_years_in_text(last.title, years)
     meeting_id = act.create_draft(session, me, last.cluster_id, last.kind, title, starts_at, now)
@@ -40,10 +40,12 @@ def prepare_like(
     draft.programme = advance_years_in_text(last.programme, years)
     if last.ends_at is not None:
         draft.ends_at = starts_at + (last.ends_at - last.starts_at)
-    then = member_units(session, last.cluster_id, local_date(last.called_at or last.made_at))
-    left_out = {unit.unit_id for unit in then} - set(invited_ids(session, last))
+    then = list_member_units(
+        session, last.cluster_id, get_local_date(last.called_at or last.made_at)
+    )
+    left_out = {unit.unit_id for unit in then} - set(list_invited_ids(session, last))
     if left_out:
-        units = [unit_id for unit_id in invited_ids(session, draft) if unit_id not in left_out]
+        units = [unit_id for unit_id in list_invited_ids(session, draft) if unit_id not in left_out]
         act.set_invited_units(session, me, meeting_id, units, now)
     return meeting_id
 

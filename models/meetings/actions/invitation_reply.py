@@ -11,7 +11,12 @@ from typing import Any
 from sqlmodel import Session
 
 from models.meetings.actions.meeting import log_meeting_change
-from models.meetings.queries.meeting import delegate_id, find_start_time, invited_unit, meeting_for
+from models.meetings.queries.meeting import (
+    choose_invited_unit,
+    delegate_id,
+    find_start_time,
+    load_meeting,
+)
 from models.meetings.refusals import (
     AnswerAfterMeeting,
     DelegateNeeded,
@@ -24,10 +29,10 @@ from models.meetings.tables import Invitee, Meeting, Reply
 from models.people.access import Actor
 from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
 from models.scoring.actions.sheets.evidence import NewEvidence
-from models.scoring.rules.evidence import shown_name
-from models.shared.dates import local_date
-from models.shared.text import one_line
-from models.shared.topic_names import cluster_topic
+from models.scoring.rules.evidence import clean_file_name
+from models.shared.dates import get_local_date
+from models.shared.text import clean_line
+from models.shared.topic_names import make_cluster_topic
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,7 +68,7 @@ def answer_invitation(
     meeting, row = lock_invitation(session, me, meeting_id, unit_id, now)
     if version < meeting.time_version:
         raise MeetingMoved(meeting.starts_at)
-    wanted = _values(given, row)
+    wanted = _build_column_values(given, row)
     before = {name: getattr(row, name) for name in wanted}
     if wanted == before and row.seen_version >= meeting.time_version:
         return False
@@ -80,10 +85,10 @@ def answer_invitation(
         "answered",
         now,
         unit_id=row.unit_id,
-        old=_kept(before),
-        new=_kept(wanted),
+        old=_serialize_for_audit(before),
+        new=_serialize_for_audit(wanted),
     )
-    invalidate_screens(session, cluster_topic(meeting.cluster_id), but=me.chat)
+    invalidate_screens(session, make_cluster_topic(meeting.cluster_id), but=me.chat)
     recheck_reminders(session, meeting.cluster_id, now)
     return True
 
@@ -98,17 +103,19 @@ def _tell_delegates(
     about = {"meeting": meeting.id}
     about |= {"unit": row.unit_id}
     named, released = (
-        _known(session, me, meeting, row, name, now) for name in (row.delegate, before)
+        _list_known_person(session, me, meeting, row, name, now) for name in (row.delegate, before)
     )
     enqueue_letters(session, now, "delegate-named", key, named, name=row.delegate, **about)
     enqueue_letters(session, now, "delegate-released", key, released, name=before, **about)
 
 
-def _known(
+def _list_known_person(
     session: Session, me: Actor, meeting: Meeting, row: Invitee, name: str, now: datetime
 ) -> list[int]:
     """List the id of the unit's person with that name; empty if unknown, or the actor."""
-    person_id = delegate_id(session, meeting, row.unit_id, name, local_date(now)) if name else None
+    person_id = (
+        delegate_id(session, meeting, row.unit_id, name, get_local_date(now)) if name else None
+    )
     return [person_id] if person_id and person_id != me.person_id else []
 
 
@@ -143,21 +150,21 @@ def attach_authorisation(
     if row.authorisation == proof.sha256:
         return
     row.authorisation = proof.sha256
-    row.authorisation_name = shown_name(proof.name)
+    row.authorisation_name = clean_file_name(proof.name)
     new = {"name": row.authorisation_name}
     log_meeting_change(session, me, meeting, "authorised", now, unit_id=row.unit_id, new=new)
-    invalidate_screens(session, cluster_topic(meeting.cluster_id), but=me.chat)
+    invalidate_screens(session, make_cluster_topic(meeting.cluster_id), but=me.chat)
 
 
 def lock_invitation(
     session: Session, me: Actor, meeting_id: int, unit_id: int | None, now: datetime
 ) -> tuple[Meeting, Invitee]:
     """Share-lock the meeting, then lock the unit's invitation, always in this order."""
-    meeting = meeting_for(session, me, meeting_id)
+    meeting = load_meeting(session, me, meeting_id)
     meeting = session.get_one(
         Meeting, meeting_id, with_for_update={"read": True}, populate_existing=True
     )
-    unit_id = invited_unit(session, me, meeting, unit_id)
+    unit_id = choose_invited_unit(session, me, meeting, unit_id)
     if meeting.called_at is None:
         raise MeetingNotCalled
     if meeting.cancelled_at is not None:
@@ -170,7 +177,7 @@ def lock_invitation(
     return meeting, row
 
 
-def _values(given: InvitationAnswer, row: Invitee) -> dict[str, Any]:
+def _build_column_values(given: InvitationAnswer, row: Invitee) -> dict[str, Any]:
     """Return the column values of an answer, clearing those of other kinds of answer."""
     values: dict[str, Any] = dict.fromkeys(
         ("delegate", "delegate_title", "why", "authorisation", "authorisation_name"), ""
@@ -180,21 +187,21 @@ def _values(given: InvitationAnswer, row: Invitee) -> dict[str, Any]:
     if given.reply is Reply.SUBSTITUTE:
         values["delegate"] = clean_substitute_name(given.delegate)
         title = given.delegate_title
-        values["delegate_title"] = one_line(title, NAME_LIMIT) if title.strip() else ""
-        values |= _proof(given, row, values["delegate"])
+        values["delegate_title"] = clean_line(title, NAME_LIMIT) if title.strip() else ""
+        values |= _build_authorisation(given, row, values["delegate"])
     return values | {"reply": given.reply}
 
 
-def _proof(given: InvitationAnswer, row: Invitee, delegate: str) -> dict[str, str]:
+def _build_authorisation(given: InvitationAnswer, row: Invitee, delegate: str) -> dict[str, str]:
     """Return the columns of the new authorisation, or of the old one for the same substitute."""
     if given.proof is not None:
-        name = shown_name(given.proof.name)
+        name = clean_file_name(given.proof.name)
         return {"authorisation": given.proof.sha256, "authorisation_name": name}
     if row.delegate != delegate:
         return {}
     return {"authorisation": row.authorisation, "authorisation_name": row.authorisation_name}
 
 
-def _kept(values: dict[str, Any]) -> dict[str, Any]:
+def _serialize_for_audit(values: dict[str, Any]) -> dict[str, Any]:
     """Return an answer's values for the audit log, without empty ones and the file's hash."""
     return {name: value for name, value in values.items() if value and name != "authorisation"}

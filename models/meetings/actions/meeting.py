@@ -10,11 +10,11 @@ from models.meetings.queries.begun_meeting import START_UNDONE
 from models.meetings.queries.meeting import (
     find_start_time,
     has_begun,
-    invited_ids,
+    list_invited_ids,
+    load_meeting,
     lock_cancellable_meeting,
     lock_editable_meeting,
     lock_meeting_for_changes,
-    meeting_for,
 )
 from models.meetings.queries.meeting_year import choose_meeting_year
 from models.meetings.refusals import (
@@ -36,10 +36,10 @@ from models.meetings.rules import (
     Value,
     add_implied_changes,
     check_times,
-    checked_text,
+    clean_meeting_text,
     clean_reason,
+    compute_usual_answer_deadline,
     is_soon,
-    usual_answer_by,
 )
 from models.meetings.tables import Invitee, Meeting, MeetingKind, MeetingPaper, Presence, Reply
 from models.people import access
@@ -52,17 +52,17 @@ from models.people.outbox import (
     invalidate_screens,
     recheck_reminders,
 )
-from models.people.queries.members import list_representatives, member_units
+from models.people.queries.members import list_member_units, list_representatives
 from models.people.tables import Cluster, Role
 from models.scoring.actions.sheets.evidence import NewEvidence
-from models.scoring.rules.evidence import shown_name
-from models.shared.dates import local_date
+from models.scoring.rules.evidence import clean_file_name
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Letter, LetterState
 from models.shared.refusals import RemindedToday
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 from models.year.actions.review_stages import keep_stages_derived
 from models.year.refusals import NothingPending
-from models.year.rules.steps import at_hour
+from models.year.rules.steps import make_moment_at_hour
 
 # -- inviting --------------------------------------------------------------------------------------
 
@@ -77,8 +77,10 @@ def set_invited_units(
     NotYourCluster, MeetingCancelled, MeetingStarted.
     """
     meeting = lock_editable_meeting(session, me, meeting_id, now)
-    members = {unit.unit_id for unit in member_units(session, meeting.cluster_id, local_date(now))}
-    before = set(invited_ids(session, meeting))
+    members = {
+        unit.unit_id for unit in list_member_units(session, meeting.cluster_id, get_local_date(now))
+    }
+    before = set(list_invited_ids(session, meeting))
     wanted = members & set(units)
     if meeting.called_at is None:
         for unit_id in before - wanted:
@@ -89,7 +91,7 @@ def set_invited_units(
     invalidate_meeting_screens(session, me, meeting)
     if added and meeting.called_at is not None:
         log_meeting_change(session, me, meeting, "invited", now, new={"units": added})
-        _invite(session, meeting, added, now)
+        _invite_units(session, meeting, added, now)
         recheck_reminders(session, meeting.cluster_id, now)
 
 
@@ -100,20 +102,20 @@ def call_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) ->
     invitation to every joined person of each chosen unit that is still a member. Refuses:
     NotForYou, NotYourCluster, MeetingCancelled, MeetingOfNobody, DateInPast.
     """
-    meeting = meeting_for(session, me, meeting_id, Right.RUN, lock=True)
+    meeting = load_meeting(session, me, meeting_id, Right.RUN, lock=True)
     if meeting.called_at is not None:
         return False
     lock_editable_meeting(session, me, meeting_id, now)
     meeting.answer_by = compute_answer_deadline(meeting, now)
     check_times(meeting.starts_at, meeting.ends_at, meeting.answer_by, now)
-    set_invited_units(session, me, meeting_id, invited_ids(session, meeting), now)
-    units = invited_ids(session, meeting)
+    set_invited_units(session, me, meeting_id, list_invited_ids(session, meeting), now)
+    units = list_invited_ids(session, meeting)
     if not units:
         raise MeetingOfNobody
     with keep_stages_derived(session, meeting.cluster_id, meeting.year, now):
         meeting.called_at = now
     log_meeting_change(session, me, meeting, "called", now, new={"units": len(units)})
-    _invite(session, meeting, units, now)
+    _invite_units(session, meeting, units, now)
     _tell_group(session, meeting, "called", now)
     _tell_observers(session, meeting, [meeting.starts_at], now)
     invalidate_meeting_screens(session, me, meeting)
@@ -124,11 +126,11 @@ def call_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) ->
 def compute_answer_deadline(meeting: Meeting, now: datetime) -> datetime:
     """Return the answer deadline for a draft called now: its own, or the default if that passed."""
     if meeting.answer_by <= now < meeting.starts_at:
-        return usual_answer_by(meeting.starts_at, now)
+        return compute_usual_answer_deadline(meeting.starts_at, now)
     return meeting.answer_by
 
 
-def _invite(session: Session, meeting: Meeting, units: Sequence[int], now: datetime) -> None:
+def _invite_units(session: Session, meeting: Meeting, units: Sequence[int], now: datetime) -> None:
     soon = is_soon([meeting.starts_at], now)
     for unit_id, people in iterate_recipients(session, meeting, units, now):
         key = f"{meeting.id}:{unit_id}"
@@ -150,7 +152,7 @@ def _tell_observers(
     session: Session, meeting: Meeting, moments: Sequence[Value], now: datetime
 ) -> None:
     """Queue a letter to the standing body's observers about the meeting's current version."""
-    all_speakers = list_representatives(session, meeting.cluster_id, local_date(now))
+    all_speakers = list_representatives(session, meeting.cluster_id, get_local_date(now))
     people = [
         speaker.person_id
         for speaker in all_speakers
@@ -167,7 +169,7 @@ def iterate_recipients(
     session: Session, meeting: Meeting, units: Sequence[int], now: datetime
 ) -> Iterator[tuple[int, list[int]]]:
     """Yield the id of each of these units with the ids of its reachable people."""
-    all_speakers = list_representatives(session, meeting.cluster_id, local_date(now))
+    all_speakers = list_representatives(session, meeting.cluster_id, get_local_date(now))
     for unit_id in units:
         people = (
             speaker for speaker in all_speakers if speaker.unit_id == unit_id and speaker.reachable
@@ -183,31 +185,37 @@ def remind_units(session: Session, me: Actor, meeting_id: int, now: datetime) ->
     NotYourCluster, MeetingNotCalled, MeetingCancelled, MeetingStarted, NothingPending,
     RemindedToday.
     """
-    meeting = meeting_for(session, me, meeting_id, Right.REMIND, lock=True)
+    meeting = load_meeting(session, me, meeting_id, Right.REMIND, lock=True)
     if meeting.called_at is None:
         raise MeetingNotCalled
     if meeting.cancelled_at is not None:
         raise MeetingCancelled
     if find_start_time(meeting) <= now:
         raise MeetingStarted(find_start_time(meeting))
-    members = {unit.unit_id for unit in member_units(session, meeting.cluster_id, local_date(now))}
+    members = {
+        unit.unit_id for unit in list_member_units(session, meeting.cluster_id, get_local_date(now))
+    }
     waiting = [
-        unit_id for unit_id in invited_ids(session, meeting, waiting=True) if unit_id in members
+        unit_id
+        for unit_id in list_invited_ids(session, meeting, waiting=True)
+        if unit_id in members
     ]
     if not waiting:
         raise NothingPending
     asked = iterate_recipients(session, meeting, waiting, now)
-    reminded = sum(_remind(session, meeting, unit_id, people, now) for unit_id, people in asked)
+    reminded = sum(
+        _remind_unit(session, meeting, unit_id, people, now) for unit_id, people in asked
+    )
     if not reminded:
         raise RemindedToday
     log_meeting_change(session, me, meeting, "reminded", now, new={"units": reminded})
     return reminded
 
 
-def _remind(
+def _remind_unit(
     session: Session, meeting: Meeting, unit_id: int, people: Sequence[int], now: datetime
 ) -> bool:
-    key = f"{meeting.id}:{unit_id}:{local_date(now)}"
+    key = f"{meeting.id}:{unit_id}:{get_local_date(now)}"
     new = enqueue_letters(
         session, now, "invitation-reminder", key, people, meeting=meeting.id, unit=unit_id
     )
@@ -224,7 +232,7 @@ def cancel_meeting(session: Session, me: Actor, meeting_id: int, why: str, now: 
     ends their duties for it. Refuses: NotForYou, NotYourCluster, MeetingNotCalled, MeetingStarted,
     WhyNeeded, TextTooLong.
     """
-    meeting = meeting_for(session, me, meeting_id, Right.RUN, lock=True)
+    meeting = load_meeting(session, me, meeting_id, Right.RUN, lock=True)
     if meeting.called_at is None:
         raise MeetingNotCalled
     if meeting.cancelled_at is not None:
@@ -234,7 +242,9 @@ def cancel_meeting(session: Session, me: Actor, meeting_id: int, why: str, now: 
     meeting.cancelled_why = clean_reason(why)
     meeting.version += 1
     log_meeting_change(session, me, meeting, "cancelled", now, why=meeting.cancelled_why)
-    for unit_id, people in iterate_recipients(session, meeting, invited_ids(session, meeting), now):
+    for unit_id, people in iterate_recipients(
+        session, meeting, list_invited_ids(session, meeting), now
+    ):
         key = f"{meeting_id}:{unit_id}"
         about = {"meeting": meeting_id, "unit": unit_id}
         if is_soon([meeting.starts_at], now):
@@ -254,7 +264,7 @@ def discard_draft(session: Session, me: Actor, meeting_id: int, now: datetime) -
     Who: the cluster's head. Does: removes it from all lists, and tells nobody. Repeating it changes
     nothing. Refuses: NotForYou, NotYourCluster, MeetingChanged if it was called meanwhile.
     """
-    meeting = meeting_for(session, me, meeting_id, Right.RUN, lock=True)
+    meeting = load_meeting(session, me, meeting_id, Right.RUN, lock=True)
     if meeting.called_at is not None:
         raise MeetingChanged
     if meeting.cancelled_at is None:
@@ -265,7 +275,7 @@ def discard_draft(session: Session, me: Actor, meeting_id: int, now: datetime) -
 def invalidate_meeting_screens(session: Session, me: Actor, meeting: Meeting) -> None:
     """Invalidate every screen that shows the meeting."""
     cluster = meeting.cluster_id
-    invalidate_screens(session, cluster_topic(cluster), but=me.chat)
+    invalidate_screens(session, make_cluster_topic(cluster), but=me.chat)
 
 
 def log_meeting_change(
@@ -284,7 +294,7 @@ _REVIEWS = (MeetingKind.PREPARATORY, MeetingKind.YEAR_END)
 
 def require_chair(me: Actor, cluster_id: int, kind: MeetingKind, year: int) -> None:
     """Admit the head in office, and to a year's closing meetings also the head of that year."""
-    access.require(me, cluster_id, Right.MANAGE, year if kind in _REVIEWS else None)
+    access.require_right(me, cluster_id, Right.MANAGE, year if kind in _REVIEWS else None)
 
 
 def create_draft(
@@ -301,8 +311,8 @@ def create_draft(
 
     Who: the cluster's head. When: its start lies ahead. Does: the draft, which nobody else sees,
     has the default quorum and answer deadline, and all current members as invitees. Repeating it
-    returns the same draft. Refuses: NotForYou, NotYourCluster, DateInPast, and what `checked_text`
-    raises for the title.
+    returns the same draft. Refuses: NotForYou, NotYourCluster, DateInPast, and what
+    `clean_meeting_text` raises for the title.
     """
     access.seat_in(me, cluster_id)
     year = year or choose_meeting_year(session, cluster_id, kind, starts_at)
@@ -332,16 +342,16 @@ def add_meeting(
         cluster_id=cluster_id,
         year=year,
         kind=kind,
-        title=checked_text(MeetingField.TITLE, title),
+        title=clean_meeting_text(MeetingField.TITLE, title),
         starts_at=starts_at,
-        answer_by=usual_answer_by(starts_at, now),
-        quorum=_quorum(session, cluster_id, year),
+        answer_by=compute_usual_answer_deadline(starts_at, now),
+        quorum=_load_quorum(session, cluster_id, year),
         made_by=me.person_id,
         made_at=now,
     )
     session.add(meeting)
     session.flush()  # the invited units need the meeting's id
-    for unit in member_units(session, cluster_id, local_date(min(now, starts_at))):
+    for unit in list_member_units(session, cluster_id, get_local_date(min(now, starts_at))):
         session.add(Invitee(meeting_id=meeting.id, unit_id=unit.unit_id))
     log_meeting_change(
         session, me, meeting, "prepared", now, new={"starts_at": starts_at.isoformat()}
@@ -349,7 +359,7 @@ def add_meeting(
     return meeting
 
 
-def _quorum(session: Session, cluster_id: int, year: int) -> str:
+def _load_quorum(session: Session, cluster_id: int, year: int) -> str:
     """Return the ballot quorum of the adopted criteria table; two thirds without a table."""
     criteria = find_current(session, cluster_id, year)
     if criteria is None:
@@ -371,10 +381,10 @@ def change_meeting(
     begins afresh. A conference never changes its year. Once it is called, everybody invited is
     told of the change, and must answer again for a new start. Refuses: NotForYou,
     NotYourCluster, MeetingCancelled, MeetingStarted, MeetingChanged, DateInPast, MeetingEndsFirst,
-    AnswerByTooLate, and what `checked_text` raises.
+    AnswerByTooLate, and what `clean_meeting_text` raises.
     """
     meeting = lock_meeting_for_changes(session, me, meeting_id, changes, now)
-    wanted = add_implied_changes(_checked(changes), meeting.starts_at, meeting.ends_at, now)
+    wanted = add_implied_changes(_check_changes(changes), meeting.starts_at, meeting.ends_at, now)
     fresh = {part: to for part, to in wanted.items() if getattr(meeting, part.value) != to}
     if not fresh:
         return False
@@ -385,17 +395,25 @@ def change_meeting(
         _check_order(meeting, fresh, now)
     if has_begun(meeting, now):
         _undo_start(session, me, meeting, fresh, now)
-    old_day = local_date(meeting.starts_at)
+    old_day = get_local_date(meeting.starts_at)
     with keep_stages_derived(session, meeting.cluster_id, meeting.year, now):
         for part, to in fresh.items():
             setattr(meeting, part.value, to)
-    if meeting.called_at is not None and local_date(meeting.starts_at) > old_day:
+    if meeting.called_at is not None and get_local_date(meeting.starts_at) > old_day:
         meeting.postponed_at = now
     if MeetingField.STARTS in fresh and meeting.kind is MeetingKind.THEMATIC:
         meeting.year = choose_meeting_year(
             session, meeting.cluster_id, meeting.kind, meeting.starts_at
         )
-    log_meeting_change(session, me, meeting, "changed", now, old=_written(old), new=_written(fresh))
+    log_meeting_change(
+        session,
+        me,
+        meeting,
+        "changed",
+        now,
+        old=_serialize_for_audit(old),
+        new=_serialize_for_audit(fresh),
+    )
     if meeting.called_at is not None:
         _tell_change(session, meeting, old, now)
         _keep_own_answer(session, me, meeting)
@@ -443,17 +461,17 @@ def _check_order(meeting: Meeting, fresh: Changes, now: datetime) -> None:
         check_times(starts_at, ends_at, answer_by if asked_anew else None, now)
 
 
-def _checked(changes: Changes) -> Changes:
+def _check_changes(changes: Changes) -> Changes:
     """Validate the texts among the changes; optional ones may stay empty."""
     return {
-        part: checked_text(part, to)
+        part: clean_meeting_text(part, to)
         if isinstance(to, str) and (to or part not in MAY_BE_EMPTY)
         else to
         for part, to in changes.items()
     }
 
 
-def _written(values: Changes) -> dict[str, str | None]:
+def _serialize_for_audit(values: Changes) -> dict[str, str | None]:
     """Serialize field values for the audit log."""
     return {
         part.value: to.isoformat() if isinstance(to, datetime) else to
@@ -476,7 +494,9 @@ def _tell_change(session: Session, meeting: Meeting, old: Changes, now: datetime
         "was": before.isoformat() if isinstance(before, datetime) else "",
     }
     soon = is_soon([before, meeting.starts_at], now)
-    for unit_id, people in iterate_recipients(session, meeting, invited_ids(session, meeting), now):
+    for unit_id, people in iterate_recipients(
+        session, meeting, list_invited_ids(session, meeting), now
+    ):
         key = f"{meeting.id}:{unit_id}:{meeting.version}"
         if soon:
             enqueue_letters(
@@ -507,16 +527,18 @@ def add_paper(
         MeetingPaper(
             meeting_id=meeting_id,
             sha256=given.sha256,
-            name=shown_name(given.name),
+            name=clean_file_name(given.name),
             kind=given.kind.value,
             by=me.person_id,
             at=now,
         )
     )
-    log_meeting_change(session, me, meeting, "attached", now, new={"name": shown_name(given.name)})
+    log_meeting_change(
+        session, me, meeting, "attached", now, new={"name": clean_file_name(given.name)}
+    )
     if meeting.called_at is not None:
         for unit_id, people in iterate_recipients(
-            session, meeting, invited_ids(session, meeting), now
+            session, meeting, list_invited_ids(session, meeting), now
         ):
             _tell_paper(session, meeting, unit_id, people, now)
     invalidate_meeting_screens(session, me, meeting)
@@ -527,18 +549,20 @@ def _tell_paper(
     session: Session, meeting: Meeting, unit_id: int, people: Sequence[int], now: datetime
 ) -> None:
     """Queue today's letter about new papers; who already had it gets one tomorrow morning."""
-    today = local_date(now)
+    today = get_local_date(now)
     about = {"meeting": meeting.id, "unit": unit_id}
     tomorrow = today + timedelta(days=1)
     key, next_key = (f"{meeting.id}:{unit_id}:{day}" for day in (today, tomorrow))
-    told = _had(session, "meeting-papers", key, people)
+    told = _list_told_people(session, "meeting-papers", key, people)
     enqueue_letters(session, now, "meeting-papers", key, people, **about)
     for person in told:
-        morning = at_hour(tomorrow, MORNING)
+        morning = make_moment_at_hour(tomorrow, MORNING)
         enqueue_letter_at(session, now, morning, "meeting-papers", next_key, person, about)
 
 
-def _had(session: Session, kind: str, key: str, people: Sequence[int]) -> Sequence[int]:
+def _list_told_people(
+    session: Session, kind: str, key: str, people: Sequence[int]
+) -> Sequence[int]:
     """Return those of `people` whose letter is sent or being sent, so too late to update."""
     keys = [f"{kind}:{key}:{person}" for person in people]
     on_its_way = col(Letter.held_until).is_not(None)

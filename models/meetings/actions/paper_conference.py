@@ -15,13 +15,13 @@ from models.year.actions.calendar import (
     log_year_change,
     store_step_mark,
 )
-from models.year.queries.calendar import year_calendar
-from models.year.queries.half_years import Half
+from models.year.queries.calendar import load_year_calendar
+from models.year.queries.half_years import HalfYear
 from models.year.queries.review_deadlines import REVIEW_OF
 
 
 def mark_conference_held(
-    session: Session, me: Actor, review: Half, now: datetime, *, is_held: bool
+    session: Session, me: Actor, review: HalfYear, now: datetime, *, is_held: bool
 ) -> None:
     """Note that a review's conference was held on paper, or take that back.
 
@@ -31,9 +31,9 @@ def mark_conference_held(
     """
     cluster_id, year, code = review
     step = REVIEW_OF[code].conference
-    seat = access.require(me, cluster_id, Right.MANAGE, year)
+    seat = access.require_right(me, cluster_id, Right.MANAGE, year)
     lock_year(session, cluster_id, year)
-    conference = year_calendar(session, cluster_id, year, now).state(step)
+    conference = load_year_calendar(session, cluster_id, year, now).state(step)
     meeting = None
     if conference.link is not None:
         meeting = session.get_one(

@@ -12,14 +12,14 @@ from models.meetings.actions.rollcall import (
     mark_unit_present,
     strike_stay,
 )
-from models.meetings.queries.meeting import invited_ids, meeting_for
+from models.meetings.queries.meeting import list_invited_ids, load_meeting
 from models.meetings.queries.past_meeting import Occasion, find_meeting_to_write_up
-from models.meetings.rules import MeetingField, checked_text
+from models.meetings.rules import MeetingField, clean_meeting_text
 from models.meetings.tables import Meeting, has_current_roll
 from models.people.access import Actor, Right
 from models.people.tables import Cluster
 from models.shared.audit_verbs import ROLL_OPENED
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import DateInFuture
 
 
@@ -32,7 +32,7 @@ def lock_past_meeting(session: Session, me: Actor, occasion: Occasion) -> Meetin
     if meeting is None:  # locked, so that two presses at one moment create one meeting
         session.get(Cluster, occasion.cluster_id, with_for_update={"key_share": True})
         meeting = find_meeting_to_write_up(session, me, occasion)
-    return meeting and meeting_for(session, me, meeting.id, Right.MANAGE, lock=True)
+    return meeting and load_meeting(session, me, meeting.id, Right.MANAGE, lock=True)
 
 
 def open_past_roll(
@@ -53,7 +53,7 @@ def open_past_roll(
     meeting = lock_past_meeting(session, me, occasion)
     has_begun = meeting is not None and has_current_roll(meeting)
     if held_at > now and not has_begun:
-        raise DateInFuture(local_date(held_at))
+        raise DateInFuture(get_local_date(held_at))
     if meeting is None:
         cluster_id, kind, year, _ = occasion
         meeting = add_meeting(session, me, cluster_id, kind, year, title, held_at, now)
@@ -65,7 +65,7 @@ def open_past_roll(
     meeting.roll_until = min(meeting.roll_until or now, now)
     meeting.is_held_on_paper = True
     if place:
-        meeting.place = checked_text(MeetingField.PLACE, place)
+        meeting.place = clean_meeting_text(MeetingField.PLACE, place)
     return meeting
 
 
@@ -86,6 +86,6 @@ def mark_others_present(
     session: Session, me: Actor, meeting: Meeting, absent: Collection[int], now: datetime
 ) -> None:
     """Note all invited units but these as present. Who and refusals: as `mark_unit_present`."""
-    for unit_id in invited_ids(session, meeting):
+    for unit_id in list_invited_ids(session, meeting):
         if unit_id not in absent:
             mark_unit_present(session, me, meeting.id, unit_id, 0, now)

@@ -8,11 +8,11 @@ from models.meetings.rules import is_soon
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.outbox import recheck_reminders
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.tables import insert_new
 from models.year.actions.calendar import invalidate_year_screens, lock_year, log_year_change
 from models.year.actions.conference_news import announce_cancellation
-from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar import load_year_calendar
 from models.year.queries.calendar_state import LinkKind, StepState, YearCalendar
 from models.year.queries.open_conferences import YearConference
 from models.year.refusals import NoConferenceToCancel, StepHasMeeting, StepMovedMeanwhile
@@ -46,13 +46,13 @@ def call_off_conference(
     Refuses: NotForYou, NotYourCluster, StepHasMeeting, NoConferenceToCancel, StepMovedMeanwhile.
     """
     year, step = conference
-    access.require(me, cluster_id, Right.MANAGE, year)
+    access.require_right(me, cluster_id, Right.MANAGE, year)
     lock_year(session, cluster_id, year)
-    calendar = year_calendar(session, cluster_id, year, now)
+    calendar = load_year_calendar(session, cluster_id, year, now)
     if calendar.get_conference(step).is_called_off:
         return
     state = require_planned_conference(calendar, step)
-    if local_date(state.at) != local_date(shown_at):
+    if get_local_date(state.at) != get_local_date(shown_at):
         raise StepMovedMeanwhile
 
     # An expected date may have no row yet.

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from sqlmodel import Session
 
-from models.criteria.rules.points import closes_at
+from models.criteria.rules.points import compute_end_of_grace
 from models.meetings.actions import meeting
 from models.meetings.queries.begun_meeting import can_undo_start
 from models.meetings.queries.meeting import (
@@ -19,17 +19,17 @@ from models.meetings.rules import MeetingField, is_soon
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.outbox import enqueue_daytime_letters, enqueue_letters, recheck_reminders
-from models.people.queries.members import list_other_people, member_units
-from models.scoring.access import lock_period_with_right, period_for
+from models.people.queries.members import list_member_units, list_other_people
+from models.scoring.access import load_period, lock_period_with_right
 from models.scoring.actions.period import move_deadline
 from models.scoring.actions.time_limits import set_timer
 from models.scoring.queries.period import find_period
-from models.scoring.queries.sheet_deadlines import accepted_until
+from models.scoring.queries.sheet_deadlines import compute_late_limit
 from models.scoring.queries.time_limits import Timer
 from models.scoring.refusals import WrongStage
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
-from models.shared.dates import days_between, end_of_day, end_of_working_day, local_date
+from models.shared.dates import count_days_between, end_of_day, end_of_working_day, get_local_date
 from models.shared.refusals import DateInPast, UnknownButton
 from models.year.actions.beginning import begin_with_review
 from models.year.actions.calendar import (
@@ -42,7 +42,7 @@ from models.year.actions.conference_kind import drop_conference_dates, find_repl
 from models.year.actions.conference_news import tell_groups_of_change
 from models.year.actions.review_stages import keep_stages_derived
 from models.year.queries.beginning import load_beginning
-from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar import load_year_calendar
 from models.year.queries.calendar_state import YearCalendar
 from models.year.queries.conferences import ConferenceStatus
 from models.year.queries.review_deadlines import FIRST_OPEN, REVIEW_OF
@@ -68,7 +68,7 @@ from models.year.rules.steps import (
     DateSource,
     StepMove,
     YearStep,
-    first_and_last_day,
+    compute_allowed_days,
 )
 from models.year.tables import CalendarStep
 
@@ -111,10 +111,10 @@ def propose_schedule(
     review = REVIEW_OF[code]
     access.seat_in(me, cluster_id)
     year = year or choose_meeting_year(session, cluster_id, review.kind, conference_at)
-    access.require(me, cluster_id, Right.MANAGE, year)
+    access.require_right(me, cluster_id, Right.MANAGE, year)
     _check_day(session, cluster_id, year, conference_at, now)
 
-    calendar = year_calendar(session, cluster_id, year, now)
+    calendar = load_year_calendar(session, cluster_id, year, now)
     link = calendar.state(review.conference).link
     move = {MeetingField.STARTS: conference_at}
     called = lock_meeting_for_changes(session, me, link.ref, move, now) if link else None
@@ -124,14 +124,14 @@ def propose_schedule(
     replaced = find_replaced_conference(calendar, review.conference, conference_at, now, instead_of)
 
     period = find_period(session, cluster_id, year, code)
-    is_told = bool(period or list_other_people(session, me, cluster_id, local_date(now)))
+    is_told = bool(period or list_other_people(session, me, cluster_id, get_local_date(now)))
     due = _Due(due_at, _find_known_deadline(calendar, code, is_told=is_told))
     plan = _Plan({})
-    if period or due_at or calendar.scores(code):
+    if period or due_at or calendar.is_scored(code):
         plan = _propose_remaining(calendar, code, period, conference_at, due, now)
-    day = local_date(conference_at)
+    day = get_local_date(conference_at)
     me_then = access.load_person_as_actor(session, me.person_id, day)
-    staying = {unit.unit_id for unit in member_units(session, cluster_id, day)}
+    staying = {unit.unit_id for unit in list_member_units(session, cluster_id, day)}
     moved = called if called and called.starts_at != conference_at else None
     return ScheduleProposal(
         year,
@@ -142,7 +142,8 @@ def propose_schedule(
         plan.recounted_due_at,
         moves_meeting=moved is not None,
         moves_period=period is not None and _changes_limits(period, plan.deadlines),
-        keeps_office=me_then is not None and access.may(me_then, cluster_id, Right.MANAGE, year),
+        keeps_office=me_then is not None
+        and access.holds_right(me_then, cluster_id, Right.MANAGE, year),
         leaving=tuple(name for unit, name in calendar.units.items() if unit not in staying),
         replaces=replaced,
         drops_roll=moved is not None and has_begun(moved, now),
@@ -153,13 +154,13 @@ def _check_day(session: Session, cluster_id: int, year: int, at: datetime, now: 
     if at <= now:
         raise DateInPast(at)
     beginning = load_beginning(session, cluster_id)
-    if year > max(beginning.year, beginning.year_kind.year_of(local_date(now))):
+    if year > max(beginning.year, beginning.year_kind.get_year(get_local_date(now))):
         raise ConferenceTooFar(at, year)
     if year < beginning.year - 1:
         raise UnknownButton
 
-    first, last = first_and_last_day(year, YearStep.YEAR_REVIEW, beginning.year_kind)
-    if not first <= local_date(at) <= last:
+    first, last = compute_allowed_days(year, YearStep.YEAR_REVIEW, beginning.year_kind)
+    if not first <= get_local_date(at) <= last:
         raise DateOutsideYear(year, first, last)
 
 
@@ -221,11 +222,11 @@ def _plan_sheets(
     due_at = due.typed or kept or shared[Milestone.SCORING]
 
     told_until = told.deadlines.get(Milestone.LATE)
-    told_days = max(0, days_between(known, told_until)) if known and told_until else 0
+    told_days = max(0, count_days_between(known, told_until)) if known and told_until else 0
     if told_until and due_at == known and (period or meeting_at == told.find_next_meeting(now)):
         wanted = max(told_until, due_at)
     elif period:
-        wanted = closes_at(due_at, told_days)
+        wanted = compute_end_of_grace(due_at, told_days)
     elif due.typed or kept or told_days:
         wanted = plan_late_sheets(due_at)
     else:
@@ -274,7 +275,7 @@ def _changes_limits(period: Period, deadlines: Deadlines) -> bool:
     """Say whether deadlines would change a limit that is running in a period."""
     if period.stage is not Stage.SCORING:
         return bool(deadlines)
-    until = accepted_until(period.due_at, period.grace_days, period.late_until)
+    until = compute_late_limit(period.due_at, period.grace_days, period.late_until)
     return (period.due_at, until) != (deadlines[Milestone.SCORING], deadlines[Milestone.LATE])
 
 
@@ -310,10 +311,10 @@ def adopt_schedule(
     if proposal.fingerprint != shown:
         raise ScheduleOutdated
 
-    calendar = year_calendar(session, cluster_id, year, now)
+    calendar = load_year_calendar(session, cluster_id, year, now)
     if proposal.replaces:
         drop_conference_dates(session, calendar, proposal.replaces)
-        calendar = year_calendar(session, cluster_id, year, now)
+        calendar = load_year_calendar(session, cluster_id, year, now)
     if code is PeriodCode.MID_YEAR:  # the closing review does not come next after all
         lock_year(session, cluster_id, year).closing_chosen_on = None
     if period and proposal.moves_period:
@@ -342,7 +343,7 @@ def move_review_deadline(
     session: Session, me: Actor, period_id: int, due_at: datetime, now: datetime
 ) -> None:
     """Do what `move_deadline` does, and derive the later stages of a planned review again."""
-    period = period_for(session, me, period_id, Right.MANAGE)
+    period = load_period(session, me, period_id, Right.MANAGE)
     lock_year(session, period.cluster_id, period.year)  # before the period, as when adopting
     with keep_stages_derived(session, period.cluster_id, period.year, now):
         move_deadline(session, me, period_id, due_at, now)
@@ -359,7 +360,7 @@ def _tell_members(
     cluster_id = before.cluster_id
     year = proposal.year
     conference_at = proposal.conference_at
-    people = list_other_people(session, me, cluster_id, local_date(now))
+    people = list_other_people(session, me, cluster_id, get_local_date(now))
     key = f"{cluster_id}:{proposal.fingerprint}:{now.isoformat()}"
     facts = {"cluster": cluster_id, "year": year, "code": code.value, "at": now.isoformat()}
 
@@ -390,7 +391,7 @@ def _move_limits(
             move_deadline(session, me, period_id, due_at, now)
         timer = Timer.SHEETS
         until = deadlines[Milestone.LATE]
-        if until == accepted_until(period.due_at, period.grace_days, period.late_until):
+        if until == compute_late_limit(period.due_at, period.grace_days, period.late_until):
             return  # a unit's extension need not be cut
     elif period.stage is Stage.APPRAISAL:
         timer = Timer.EXPLANATIONS
@@ -426,7 +427,7 @@ def _list_steps_around(
         steps[YearStep.CROSS] = deadlines.get(Milestone.APPRAISAL, plan[YearStep.CROSS])
         steps[YearStep.PREPARATORY] = deadlines[Milestone.OBJECTIONS]
     if deadlines or calendar.has_dossier_after_conference:
-        _, last_day = first_and_last_day(calendar.year, YearStep.DOSSIER, calendar.year_kind)
+        _, last_day = compute_allowed_days(calendar.year, YearStep.DOSSIER, calendar.year_kind)
         dossier = min(end_of_working_day(conference_at, DAYS_FOR_DOSSIER), end_of_day(last_day))
         steps[YearStep.DOSSIER] = dossier
         steps[YearStep.HANDOVER] = max(plan[YearStep.HANDOVER], dossier)

@@ -44,15 +44,15 @@ from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import Role
 from models.shared import audit_verbs
 from models.shared.audit import Audit
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import DateInPast
-from models.shared.text import many_lines, one_line
+from models.shared.text import clean_line, clean_lines
 
 # -- stays ----------------------------------------------------------------------------------------
 
 
 @dataclass(frozen=True, slots=True)
-class Noted:
+class NotedStay:
     """A unit's stay after a check-in or check-out. `new` is False if nothing changed."""
 
     presence_id: int
@@ -78,8 +78,8 @@ def lock_called_meeting(
     if right is None:
         access.seat_in(me, meeting.cluster_id)
     else:
-        me = me.as_chair_of(meeting_id)
-        access.require(me, meeting.cluster_id, right, meeting.year)
+        me = me.grant_meeting_chair_rights(meeting_id)
+        access.require_right(me, meeting.cluster_id, right, meeting.year)
     if meeting.called_at is None:
         raise MeetingNotCalled
     if meeting.cancelled_at is not None:
@@ -134,7 +134,7 @@ def begin_stay(
     now: datetime,
     *,
     own: bool,
-) -> Noted:
+) -> NotedStay:
     """Begin a unit's stay, unless it is present already. The caller has checked the right.
 
     `own` means that the actor checks in personally. `before` is the number of the unit's stays that
@@ -143,7 +143,7 @@ def begin_stay(
     opened_at, _ = find_check_in_window(meeting)
     stays = [row for row in list_stays(session, meeting.id) if row.unit_id == unit_id]
     if stays and (stays[-1].left_at is None or len(stays) != before):
-        return _noted(stays[-1], new=False)
+        return _describe_stay(stays[-1], new=False)
     # A clock that has stepped back must not bring anybody in before roll call, or before they left.
     came_at = max([now, opened_at, *(stay.left_at for stay in stays if stay.left_at)])
     stay = Presence(
@@ -159,12 +159,12 @@ def begin_stay(
     note_stay(session, me, meeting, stay, "came", now, new=serialize_stay(stay))
     # A unit that has come no longer needs to answer the invitation.
     recheck_reminders(session, meeting.cluster_id, now)
-    return _noted(stay, new=True)
+    return _describe_stay(stay, new=True)
 
 
 def end_stay(
     session: Session, me: Actor, meeting: Meeting, stay: Presence | None, now: datetime
-) -> Noted | None:
+) -> NotedStay | None:
     """End a stay; one that has ended keeps its time. Return None if `stay` is None.
 
     The caller has checked the right, and that the meeting has not ended.
@@ -172,14 +172,14 @@ def end_stay(
     if stay is None:
         return None
     if stay.left_at is not None:
-        return _noted(stay, new=False)
+        return _describe_stay(stay, new=False)
     stay.left_at = max(now, stay.came_at)  # the clock may have stepped back
     note_stay(session, me, meeting, stay, "left", now, new=serialize_stay(stay))
-    return _noted(stay, new=True)
+    return _describe_stay(stay, new=True)
 
 
-def _noted(stay: Presence, *, new: bool) -> Noted:
-    return Noted(stay.id, stay.name, stay.came_at, stay.left_at, new)
+def _describe_stay(stay: Presence, *, new: bool) -> NotedStay:
+    return NotedStay(stay.id, stay.name, stay.came_at, stay.left_at, new)
 
 
 def strike_stay(
@@ -238,7 +238,7 @@ def open_roll(
     until = min(until or last, last)
     if until <= now:
         raise DateInPast(until)
-    since = _since(session, me, meeting, now)
+    since = _begin_roll_call(session, me, meeting, now)
     if (meeting.roll_opened_at, meeting.roll_until) == (since, until):
         return
     old = meeting.roll_until
@@ -246,12 +246,12 @@ def open_roll(
     meeting.roll_opened_at = since
     meeting.roll_until = until
     _note_window(session, me, meeting, audit_verbs.ROLL_OPENED, old, now)
-    _tell(session, me, meeting, until, now)
+    _tell_absent_units(session, me, meeting, until, now)
     invalidate_meeting_screens(session, me, meeting)
     recheck_reminders(session, meeting.cluster_id, now)
 
 
-def _since(session: Session, me: Actor, meeting: Meeting, now: datetime) -> datetime:
+def _begin_roll_call(session: Session, me: Actor, meeting: Meeting, now: datetime) -> datetime:
     """Return when this roll call was first opened; delete the stays from before a postponement."""
     opened_at = meeting.roll_opened_at
     if opened_at is None or is_roll_current(opened_at, meeting.starts_at):
@@ -261,11 +261,13 @@ def _since(session: Session, me: Actor, meeting: Meeting, now: datetime) -> date
     return now
 
 
-def _tell(session: Session, me: Actor, meeting: Meeting, until: datetime, now: datetime) -> None:
+def _tell_absent_units(
+    session: Session, me: Actor, meeting: Meeting, until: datetime, now: datetime
+) -> None:
     """Tell the people of the absent units, except the actor, that the roll call is open."""
     invited = session.exec(select(Invitee).where(Invitee.meeting_id == meeting.id)).all()
-    units = frozenset(row.unit_id for row in invited) - _there(session, meeting)
-    today = local_date(now)
+    units = frozenset(row.unit_id for row in invited) - _list_present_unit_ids(session, meeting)
+    today = get_local_date(now)
     people = list_reachable_people(session, meeting.cluster_id, units, today, me.person_id)
     # A leader who has sent somebody would check the unit in from her office.
     if sending := {row.unit_id for row in invited if row.proxy_id in people}:
@@ -309,10 +311,10 @@ def end_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) -> 
     if now < compute_roll_call_start(meeting.starts_at):
         raise RollTooEarly(compute_roll_call_start(meeting.starts_at))
     # A clock that has stepped back must not end the meeting before what happened in it.
-    meeting.closed_at = max(now, _last_event(session, meeting) or now)
+    meeting.closed_at = max(now, _find_last_event(session, meeting) or now)
     if meeting.roll_until is not None:
         meeting.roll_until = min(meeting.roll_until, meeting.closed_at)
-    present = len(_there(session, meeting))
+    present = len(_list_present_unit_ids(session, meeting))
     new = {"at": meeting.closed_at.isoformat(), "present": present}
     if _was_left_open(session, meeting, now):
         new["was_left_open"] = True
@@ -362,7 +364,7 @@ def resume_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) 
 
 def check_in(
     session: Session, me: Actor, meeting_id: int, unit_id: int, before: int, now: datetime
-) -> Noted:
+) -> NotedStay:
     """Check the actor's unit in at a meeting.
 
     Who: anybody who speaks for an invited unit. When: the roll call is open. Does: begins the
@@ -371,7 +373,7 @@ def check_in(
     again. Refuses: NotYourCluster, NotInvited, MeetingNotCalled, MeetingCancelled, MeetingEnded,
     RollNotOpened, RollOver, TextTooLong.
     """
-    meeting = _my_meeting(session, me, meeting_id, unit_id)
+    meeting = _load_own_meeting(session, me, meeting_id, unit_id)
     _, until = find_check_in_window(meeting)
     if now >= until:
         raise RollOver(until)
@@ -385,21 +387,21 @@ def check_in(
 
 def check_out(
     session: Session, me: Actor, meeting_id: int, unit_id: int, presence_id: int, now: datetime
-) -> Noted | None:
+) -> NotedStay | None:
     """Check the actor's unit out before the meeting ends.
 
     Who: anybody who speaks for the unit. When: it is there, the meeting goes on. Does: ends that
     stay; a stay that has ended keeps its time. Refuses: NotYourCluster, NotInvited,
     MeetingNotCalled, MeetingCancelled, MeetingEnded, RollNotOpened.
     """
-    meeting = _my_meeting(session, me, meeting_id, unit_id)
+    meeting = _load_own_meeting(session, me, meeting_id, unit_id)
     find_check_in_window(meeting)
     stay = find_stay(session, meeting, presence_id)
     mine = stay if stay is not None and stay.unit_id == unit_id else None
     return end_stay(session, me, meeting, mine, now)
 
 
-def _my_meeting(session: Session, me: Actor, meeting_id: int, unit_id: int) -> Meeting:
+def _load_own_meeting(session: Session, me: Actor, meeting_id: int, unit_id: int) -> Meeting:
     meeting = lock_ongoing_meeting(session, me, meeting_id, None)
     mine = access.speaks_for(me, meeting.cluster_id, unit_id)
     if not mine or session.get(Invitee, (meeting_id, unit_id)) is None:
@@ -407,12 +409,12 @@ def _my_meeting(session: Session, me: Actor, meeting_id: int, unit_id: int) -> M
     return meeting
 
 
-def _there(session: Session, meeting: Meeting) -> set[int]:
+def _list_present_unit_ids(session: Session, meeting: Meeting) -> set[int]:
     stays = list_stays(session, meeting.id)
     return {stay.unit_id for stay in stays if stay.left_at is None}
 
 
-def _last_event(session: Session, meeting: Meeting) -> datetime | None:
+def _find_last_event(session: Session, meeting: Meeting) -> datetime | None:
     stays = list_stays(session, meeting.id)
     moments = [moment for stay in stays for moment in (stay.came_at, stay.left_at)]
     return max(filter(None, (*moments, meeting.roll_opened_at)), default=None)
@@ -445,7 +447,7 @@ NOTES_AT_MOST = 100
 
 def mark_unit_present(
     session: Session, me: Actor, meeting_id: int, unit_id: int, before: int, now: datetime
-) -> Noted:
+) -> NotedStay:
     """Record a unit as present, for example if it has no phone at hand or comes late.
 
     Who: the units of the cluster's head and secretary. When: the roll call has been opened once,
@@ -454,7 +456,7 @@ def mark_unit_present(
     NotYourCluster, NotKeepingRoll, NotInvited, MeetingNotCalled, MeetingCancelled, MeetingEnded,
     RollNotOpened.
     """
-    meeting = _kept(session, me, meeting_id)
+    meeting = _lock_called_meeting(session, me, meeting_id)
     invitee = session.get(Invitee, (meeting_id, unit_id))
     if invitee is None:
         raise NotInvited
@@ -465,13 +467,13 @@ def mark_unit_present(
 
 def mark_unit_departed(
     session: Session, me: Actor, meeting_id: int, presence_id: int, now: datetime
-) -> Noted | None:
+) -> NotedStay | None:
     """Record that a unit leaves before the end; a stay that has ended keeps its time.
 
     Who, when: as `mark_unit_present`. Refuses: NotYourCluster, NotKeepingRoll, MeetingNotCalled,
     MeetingCancelled, MeetingEnded, RollNotOpened.
     """
-    meeting = _kept(session, me, meeting_id)
+    meeting = _lock_called_meeting(session, me, meeting_id)
     return end_stay(session, me, meeting, find_stay(session, meeting, presence_id), now)
 
 
@@ -490,8 +492,8 @@ def name_guest(
     Who, when: as `mark_unit_present`. With `more`, the name is added to the existing ones.
     Refuses: as `mark_unit_departed`, and NothingTyped, TextTooLong, HiddenCharacters.
     """
-    meeting = _kept(session, me, meeting_id)
-    guest_name = one_line(name, NAME_LIMIT)
+    meeting = _lock_called_meeting(session, me, meeting_id)
+    guest_name = clean_line(name, NAME_LIMIT)
     stay = find_stay(session, meeting, presence_id)
     if stay is None:
         return False
@@ -500,7 +502,7 @@ def name_guest(
 
 
 def _add_guests(names: str, others: str) -> str:
-    return one_line(
+    return clean_line(
         "; ".join(dict.fromkeys((*split_guest_names(names), *split_guest_names(others)))),
         NAME_LIMIT,
     )
@@ -526,8 +528,8 @@ def add_discussion_note(
     Refuses: NotYourCluster, NotKeepingRoll, MeetingNotCalled,
     MeetingCancelled, RollNotOpened, NothingTyped, TextTooLong, TooManyNotes.
     """
-    meeting = _kept(session, me, meeting_id, lock_called_meeting)
-    remark = many_lines(text, NOTE_AT_MOST)
+    meeting = _lock_called_meeting(session, me, meeting_id, lock_called_meeting)
+    remark = clean_lines(text, NOTE_AT_MOST)
     if meeting.discussion[-1:] == [remark]:
         return
     if len(meeting.discussion) >= NOTES_AT_MOST:
@@ -545,7 +547,7 @@ def remove_discussion_note(
     Nothing changes unless there are still `number` notes, as were on screen. Rights and refusals
     are those of `add_discussion_note`.
     """
-    meeting = _kept(session, me, meeting_id, lock_called_meeting)
+    meeting = _lock_called_meeting(session, me, meeting_id, lock_called_meeting)
     if number != len(meeting.discussion) or not number:
         return
     old = meeting.discussion[-1]
@@ -561,7 +563,7 @@ def delete_stay(
 
     The audit log keeps it. Rights and refusals are those of `mark_unit_departed`.
     """
-    meeting = _kept(session, me, meeting_id)
+    meeting = _lock_called_meeting(session, me, meeting_id)
     stay = find_stay(session, meeting, presence_id)
     if stay is None:
         return False
@@ -570,7 +572,7 @@ def delete_stay(
     return True
 
 
-def _kept(
+def _lock_called_meeting(
     session: Session,
     me: Actor,
     meeting_id: int,

@@ -15,7 +15,7 @@ from models.people.rules.consent import ConsentKind
 from models.people.tables import ConsentRequest, Role
 from models.shared import audit_verbs
 from models.shared.audit import Audit
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 
 
 def put_requests_to_hall(session: Session, meeting: Meeting, now: datetime) -> None:
@@ -31,7 +31,7 @@ def put_requests_to_hall(session: Session, meeting: Meeting, now: datetime) -> N
     session.flush()  # the stays are read with the caller's change
     query = select(Presence).filter_by(meeting_id=meeting.id, left_at=None)
     stays = {stay.unit_id: stay for stay in session.exec(query)}
-    people = list_representatives(session, meeting.cluster_id, local_date(now))
+    people = list_representatives(session, meeting.cluster_id, get_local_date(now))
     known = _list_known_before(session, meeting, people)
     present = {
         person.person_id

@@ -14,7 +14,7 @@ from models.meetings.actions.rollcall import (
     open_roll,
     strike_stay,
 )
-from models.meetings.queries.meeting import find_unfinished, invited_ids, meeting_for
+from models.meetings.queries.meeting import find_unfinished, list_invited_ids, load_meeting
 from models.meetings.queries.meeting_year import choose_meeting_year
 from models.meetings.queries.rollcall import load_roll_call
 from models.meetings.refusals import MeetingOfNobody
@@ -23,7 +23,7 @@ from models.meetings.tables import MeetingKind
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.tables import Cluster
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 
 
 def start_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) -> None:
@@ -33,13 +33,13 @@ def start_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) -
     called. Once roll has been called, nothing changes. Refuses: MeetingOfNobody, and what
     `lock_ongoing_meeting` refuses.
     """
-    meeting = meeting_for(session, me, meeting_id, Right.RUN, lock=True)
-    if not invited_ids(session, meeting):
+    meeting = load_meeting(session, me, meeting_id, Right.RUN, lock=True)
+    if not list_invited_ids(session, meeting):
         raise MeetingOfNobody
     is_draft = meeting.called_at is None
     meeting.called_at = meeting.called_at or now
     lock_ongoing_meeting(session, me, meeting_id, Right.RUN)
-    if load_roll_call(session, me, meeting_id, local_date(now)).opened_at is not None:
+    if load_roll_call(session, me, meeting_id, get_local_date(now)).opened_at is not None:
         return
     if is_draft or not is_roll_time(meeting.starts_at, meeting.ends_at, now):
         log_meeting_change(session, me, meeting, "started", now, old=meeting.starts_at.isoformat())
@@ -60,7 +60,7 @@ def start_unplanned(
 
     Who: the head. Refuses: what `create_draft` and `start_meeting` refuse.
     """
-    access.require(me, cluster_id, Right.RUN, access.get_year_to_finish(me, cluster_id))
+    access.require_right(me, cluster_id, Right.RUN, access.get_year_to_finish(me, cluster_id))
     year = choose_meeting_year(session, cluster_id, kind, now)
     require_chair(me, cluster_id, kind, year)
     # Locked, so that two presses at one moment start one meeting.
@@ -80,7 +80,7 @@ def mark_all_units_present(session: Session, me: Actor, meeting_id: int, now: da
     `open_roll` and `mark_unit_present` refuse.
     """
     lock_ongoing_meeting(session, me, meeting_id, Right.REMIND)
-    units = load_roll_call(session, me, meeting_id, local_date(now)).units
+    units = load_roll_call(session, me, meeting_id, get_local_date(now)).units
     expected = {unit.unit_id for unit in units if unit.is_expected}
     mark_units_present(session, me, meeting_id, expected, now)
 
@@ -93,7 +93,7 @@ def mark_units_present(
     Who and refusals: as `mark_all_units_present`.
     """
     meeting = lock_ongoing_meeting(session, me, meeting_id, Right.REMIND)
-    attendance = load_roll_call(session, me, meeting_id, local_date(now))
+    attendance = load_roll_call(session, me, meeting_id, get_local_date(now))
     if attendance.opened_at is None:
         open_roll(session, me, meeting_id, None, now)
 

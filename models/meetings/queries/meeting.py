@@ -26,11 +26,11 @@ from models.meetings.tables import (
 )
 from models.people import access
 from models.people.access import Actor, Right
-from models.people.queries.members import Speaker, list_representatives, unit_names
+from models.people.queries.members import Speaker, list_representatives, map_unit_names
 from models.people.queries.year_kind import load_year_kind
-from models.people.tables import Cluster, ClusterKind, Membership, Person, valid_on
-from models.shared.dates import local_date, to_local_time
-from models.shared.tables import same_fields, select_columns
+from models.people.tables import Cluster, ClusterKind, Membership, Person, is_valid_on
+from models.shared.dates import convert_to_local, get_local_date
+from models.shared.tables import copy_fields, select_columns
 from models.shared.text import fold_text
 from models.year.queries.conferences import CONFERENCE_OF
 from models.year.tables import CalendarStep
@@ -89,13 +89,13 @@ class MeetingState:
         """Whether the meeting was cancelled, or its draft dropped."""
         return self.cancelled_at is not None
 
-    def started(self, now: datetime) -> bool:
+    def has_started(self, now: datetime) -> bool:
         """Return whether the start time has come, or the meeting was ended before it."""
         return now >= min(self.starts_at, self.closed_at or self.starts_at)
 
     def stands(self, now: datetime) -> bool:
         """Return whether it is called, not cancelled and still ahead, so open to answers."""
-        return not (self.is_draft or self.is_cancelled or self.started(now))
+        return not (self.is_draft or self.is_cancelled or self.has_started(now))
 
     def is_movable(self, now: datetime) -> bool:
         """Return whether it can be moved: also once it has begun, while its minutes are empty."""
@@ -103,12 +103,12 @@ class MeetingState:
 
     def is_cancellable(self, now: datetime) -> bool:
         """Return whether it can be cancelled: also after its time, until it is held."""
-        return not (self.is_cancelled or (self.is_held and self.started(now)))
+        return not (self.is_cancelled or (self.is_held and self.has_started(now)))
 
     def is_news(self, now: datetime) -> bool:
         """Return whether a letter about it matters: it is ahead, or was called off afterwards."""
-        is_cancelled_late = self.cancelled_at is not None and self.started(self.cancelled_at)
-        return is_cancelled_late or not self.started(now)
+        is_cancelled_late = self.cancelled_at is not None and self.has_started(self.cancelled_at)
+        return is_cancelled_late or not self.has_started(now)
 
 
 @dataclass(frozen=True, slots=True)
@@ -136,7 +136,7 @@ class ListedMeeting:
 # -- loading with a check of rights ----------------------------------------------------------------
 
 
-def meeting_for(
+def load_meeting(
     session: Session,
     me: Actor,
     meeting_id: int,
@@ -151,13 +151,15 @@ def meeting_for(
     meeting = session.get(Meeting, meeting_id)
     if meeting is not None and meeting.called_at is None:
         right = right or Right.RUN
-    me = me.as_chair_of(meeting_id)
-    return access.yearly_row_for(session, me, Meeting, meeting_id, right, lock=lock)
+    me = me.grant_meeting_chair_rights(meeting_id)
+    return access.load_yearly_row(session, me, Meeting, meeting_id, right, lock=lock)
 
 
 def may_in_meeting(me: Actor, meeting: Meeting, right: Right) -> bool:
     """Return whether the actor has a right over a meeting, by office or as its chair."""
-    return access.may(me.as_chair_of(meeting.id), meeting.cluster_id, right, meeting.year)
+    return access.holds_right(
+        me.grant_meeting_chair_rights(meeting.id), meeting.cluster_id, right, meeting.year
+    )
 
 
 def lock_movable_meeting(session: Session, me: Actor, meeting_id: int, now: datetime) -> Meeting:
@@ -165,7 +167,7 @@ def lock_movable_meeting(session: Session, me: Actor, meeting_id: int, now: date
 
     Raises MeetingCancelled; MeetingStarted once it has begun, and cannot begin afresh.
     """
-    meeting = meeting_for(session, me, meeting_id, Right.MANAGE, lock=True)
+    meeting = load_meeting(session, me, meeting_id, Right.MANAGE, lock=True)
     if meeting.cancelled_at is not None:
         raise MeetingCancelled
     if not has_begun(meeting, now):
@@ -232,21 +234,21 @@ def find_start_time(meeting: Meeting) -> datetime:
 # -- states -----------------------------------------------------------------------------------
 
 
-def meeting_state(session: Session, meeting: Meeting) -> MeetingState:
+def build_meeting_state(session: Session, meeting: Meeting) -> MeetingState:
     """Build the state that screens show of a meeting."""
     cluster = session.get_one(Cluster, meeting.cluster_id)
     return MeetingState(
-        **same_fields(MeetingState, meeting),
+        **copy_fields(MeetingState, meeting),
         meeting_id=meeting.id,
         cluster_name=cluster.name,
         cluster_kind=cluster.kind,
-        papers=_papers(session, meeting.id),
+        papers=_list_papers(session, meeting.id),
         is_held=is_meeting_held(meeting),
         can_undo_start=can_undo_start(session, meeting),
     )
 
 
-def _papers(session: Session, meeting_id: int) -> tuple[MeetingFile, ...]:
+def _list_papers(session: Session, meeting_id: int) -> tuple[MeetingFile, ...]:
     rows = session.execute(
         select_columns(MeetingPaper.id, MeetingPaper.name, MeetingPaper.kind, MeetingPaper.sha256)
         .where(col(MeetingPaper.meeting_id) == meeting_id)
@@ -266,12 +268,12 @@ def list_cluster_meetings(
 
     Drafts are included only with `runs`, and dropped drafts never.
     """
-    today = local_date(now)
-    last_year = load_year_kind(session, cluster_id).year_of(today) - 1
+    today = get_local_date(now)
+    last_year = load_year_kind(session, cluster_id).get_year(today) - 1
     members = col(Invitee.unit_id).in_(
         select_columns(Membership.unit_id).where(
             col(Membership.cluster_id) == cluster_id,
-            valid_on(Membership, today),
+            is_valid_on(Membership, today),
         )
     )
     query = (
@@ -284,14 +286,16 @@ def list_cluster_meetings(
     )
     if not runs:
         query = query.where(col(Meeting.called_at).is_not(None))
-    meetings = [_listed(session, *row) for row in session.execute(query).all()]
+    meetings = [_build_listed_meeting(session, *row) for row in session.execute(query).all()]
     ahead = [meeting for meeting in meetings if meeting.starts_at > now]
     return [*ahead, *(meeting for meeting in reversed(meetings) if meeting.starts_at <= now)]
 
 
-def _listed(session: Session, meeting: Meeting, answered: int, invited: int) -> ListedMeeting:
+def _build_listed_meeting(
+    session: Session, meeting: Meeting, answered: int, invited: int
+) -> ListedMeeting:
     return ListedMeeting(
-        **same_fields(ListedMeeting, meeting),
+        **copy_fields(ListedMeeting, meeting),
         meeting_id=meeting.id,
         is_draft=meeting.called_at is None,
         is_cancelled=meeting.cancelled_at is not None,
@@ -302,13 +306,19 @@ def _listed(session: Session, meeting: Meeting, answered: int, invited: int) -> 
     )
 
 
-def planned_day(session: Session, cluster_id: int, kind: MeetingKind, year: int) -> date | None:
+def find_planned_day(
+    session: Session, cluster_id: int, kind: MeetingKind, year: int
+) -> date | None:
     """Return the calendar's day for a meeting of this kind; None for a thematic one."""
     step = STEP_OF.get(kind)
     if step is None:
         return None
     row = session.get(CalendarStep, (cluster_id, year, step.value))
-    return local_date(row.at) if row else load_year_kind(session, cluster_id).usual_day(step, year)
+    return (
+        get_local_date(row.at)
+        if row
+        else load_year_kind(session, cluster_id).get_usual_day(step, year)
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -339,8 +349,8 @@ def suggest_repetition(
     last = next((row for row in rows if row.called_at is not None), None)
     if last is None or (kind in STEP_OF and any(row.year >= year for row in rows)):
         return None
-    hour = to_local_time(last.starts_at).time()
-    offers = suggest_start_times(planned_day(session, cluster_id, kind, year), now, hour)
+    hour = convert_to_local(last.starts_at).time()
+    offers = suggest_start_times(find_planned_day(session, cluster_id, kind, year), now, hour)
     return Repeated(last.id, kind, offers[0])
 
 
@@ -348,8 +358,8 @@ def find_next_repeatable_meeting(
     session: Session, cluster_id: int, years: Mapping[MeetingKind, int], now: datetime
 ) -> Repeated | None:
     """Return the calendar's next meeting that can be called like the last one of its kind."""
-    today = local_date(now)
-    days = {kind: planned_day(session, cluster_id, kind, years[kind]) for kind in STEP_OF}
+    today = get_local_date(now)
+    days = {kind: find_planned_day(session, cluster_id, kind, years[kind]) for kind in STEP_OF}
     ahead = [kind for kind, day in days.items() if day is not None and day > today]
     repetitions = (
         suggest_repetition(session, cluster_id, kind, years[kind], now) for kind in ahead
@@ -381,7 +391,9 @@ def find_unfinished(
         .order_by(col(Meeting.called_at).desc().nulls_last(), col(Meeting.id).desc())
     )
     for meeting in session.exec(query).all():
-        if kind is not MeetingKind.THEMATIC or local_date(meeting.starts_at) == local_date(now):
+        if kind is not MeetingKind.THEMATIC or get_local_date(meeting.starts_at) == get_local_date(
+            now
+        ):
             return meeting.id
     return None
 
@@ -432,7 +444,7 @@ class InvitedUnit:
         return self.stands and self.reply is Reply.SUBSTITUTE
 
 
-def invited_ids(session: Session, meeting: Meeting, *, waiting: bool = False) -> list[int]:
+def list_invited_ids(session: Session, meeting: Meeting, *, waiting: bool = False) -> list[int]:
     """Return the invited units' ids; with `waiting`, only those without a current answer."""
     query = select_columns(Invitee.unit_id).where(col(Invitee.meeting_id) == meeting.id)
     if waiting:
@@ -441,12 +453,14 @@ def invited_ids(session: Session, meeting: Meeting, *, waiting: bool = False) ->
     return list(session.scalars(query.order_by(col(Invitee.unit_id))).all())
 
 
-def invited_unit(session: Session, me: Actor, meeting: Meeting, unit_id: int | None = None) -> int:
+def choose_invited_unit(
+    session: Session, me: Actor, meeting: Meeting, unit_id: int | None = None
+) -> int:
     """Return the invited unit that the actor answers for: `unit_id`, else the active seat first.
 
     Raises NotInvited.
     """
-    units = _own_units(me, meeting.cluster_id, unit_id)
+    units = _list_own_units(me, meeting.cluster_id, unit_id)
     query = select_columns(Invitee.unit_id).where(
         col(Invitee.meeting_id) == meeting.id, col(Invitee.unit_id).in_(units)
     )
@@ -469,12 +483,12 @@ def list_invited_units(session: Session, meeting: Meeting, today: date) -> tuple
         .order_by(col(Invitee.unit_id))
     ).all()
     units = [row.unit_id for row, _ in rows]
-    names = unit_names(session, units, today)
+    names = map_unit_names(session, units, today)
     speakers_of = list_representatives(session, meeting.cluster_id, today)
     joined = {speaker.unit_id for speaker in speakers_of if speaker.reachable}
     return tuple(
         InvitedUnit(
-            **same_fields(InvitedUnit, row),
+            **copy_fields(InvitedUnit, row),
             name=names[row.unit_id][0],
             short_name=names[row.unit_id][1],
             proof=row.authorisation,
@@ -490,25 +504,25 @@ def list_invited_units(session: Session, meeting: Meeting, today: date) -> tuple
 
 def _is_member(meeting: Meeting, today: date) -> ColumnElement[bool]:
     """Build the condition that an invitee is a member today, or was on a past meeting's day."""
-    day = min(today, local_date(meeting.starts_at))
+    day = min(today, get_local_date(meeting.starts_at))
     mine = select_columns(Membership.id).where(
         col(Membership.cluster_id) == meeting.cluster_id,
         col(Membership.unit_id) == Invitee.unit_id,
-        valid_on(Membership, day),
+        is_valid_on(Membership, day),
     )
     return mine.exists()
 
 
-def own_invitation(
+def find_own_invitation(
     me: Actor, cluster_id: int, units: Sequence[InvitedUnit], unit_id: int | None = None
 ) -> InvitedUnit | None:
-    """Pick the invitation that the actor answers for, choosing as `invited_unit` does."""
+    """Pick the invitation that the actor answers for, choosing as `choose_invited_unit` does."""
     of_unit = {invitation.unit_id: invitation for invitation in units}
-    own = _own_units(me, cluster_id, unit_id)
+    own = _list_own_units(me, cluster_id, unit_id)
     return next((of_unit[own_unit_id] for own_unit_id in own if own_unit_id in of_unit), None)
 
 
-def _own_units(me: Actor, cluster_id: int, only: int | None) -> list[int]:
+def _list_own_units(me: Actor, cluster_id: int, only: int | None) -> list[int]:
     """List the actor's units in the cluster, the active seat's first; `only` keeps just one."""
     own = [seat for seat in (me.seat, *me.seats) if seat and seat.cluster_id == cluster_id]
     units = [seat.unit_id for seat in own if seat.unit_id is not None]

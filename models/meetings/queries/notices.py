@@ -6,8 +6,8 @@ from datetime import datetime
 from sqlmodel import Session, col, select
 
 from models.meetings.tables import Invitee, Meeting
-from models.people.queries.members import member_units
-from models.shared.dates import local_date
+from models.people.queries.members import list_member_units
+from models.shared.dates import get_local_date
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,7 +28,7 @@ def load_meeting_notice(session: Session, meeting_id: int) -> MeetingNotice:
     """Load the notice of a meeting."""
     meeting = session.get_one(Meeting, meeting_id)
     invited = set(session.exec(select(Invitee.unit_id).where(Invitee.meeting_id == meeting_id)))
-    members = member_units(session, meeting.cluster_id, local_date(meeting.starts_at))
+    members = list_member_units(session, meeting.cluster_id, get_local_date(meeting.starts_at))
     names = tuple(unit.short_name for unit in members if unit.unit_id in invited)
     return MeetingNotice(
         meeting_id=meeting.id,

@@ -5,10 +5,10 @@ from typing import NamedTuple
 
 from sqlmodel import Session, col, select
 
-from models.meetings.queries.meeting import meeting_for
+from models.meetings.queries.meeting import load_meeting
 from models.meetings.refusals import MeetingCancelled
 from models.meetings.tables import REVIEWED, Meeting, MeetingKind
-from models.people.access import Actor, Right, require
+from models.people.access import Actor, Right, require_right
 from models.shared.refusals import UnknownButton
 
 
@@ -33,9 +33,9 @@ def find_meeting_to_write_up(session: Session, me: Actor, occasion: Occasion) ->
     Raises NotForYou, NotYourCluster, UnknownButton, MeetingCancelled.
     """
     cluster_id, kind, year, meeting_id = occasion
-    require(me, cluster_id, Right.MANAGE, year if kind in REVIEWED else None)
+    require_right(me, cluster_id, Right.MANAGE, year if kind in REVIEWED else None)
     if meeting_id:
-        meeting = meeting_for(session, me, meeting_id, Right.MANAGE)
+        meeting = load_meeting(session, me, meeting_id, Right.MANAGE)
         if identify_occasion(meeting) != occasion:
             raise UnknownButton
         if meeting.cancelled_at is not None:

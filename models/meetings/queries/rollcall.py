@@ -15,10 +15,10 @@ from models.meetings.rules import (
     Quorum,
     Span,
     compute_roll_call_end,
+    count_minutes_late,
     is_among_guests,
     is_roll_current,
     may_have_lapsed,
-    minutes_late,
     split_guest_names,
 )
 from models.meetings.tables import (
@@ -33,13 +33,13 @@ from models.meetings.tables import (
 )
 from models.people import access
 from models.people.access import Actor, Right
-from models.people.queries.members import Speaker, list_representatives, unit_names
+from models.people.queries.members import Speaker, list_representatives, map_unit_names
 from models.people.refusals import NotYourCluster
-from models.people.tables import Membership, valid_on
+from models.people.tables import Membership, is_valid_on
 from models.shared.audit import Audit
 from models.shared.audit_verbs import MEETING_ENDED
-from models.shared.dates import local_date
-from models.shared.tables import fetch_prepared, same_fields, select_columns
+from models.shared.dates import get_local_date
+from models.shared.tables import copy_fields, fetch_prepared, select_columns
 
 
 @dataclass(frozen=True, slots=True)
@@ -198,7 +198,7 @@ _INVITED = (
         Membership,
         (col(Membership.cluster_id) == Meeting.cluster_id)
         & (col(Membership.unit_id) == Invitee.unit_id)
-        & valid_on(Membership, _DAY),
+        & is_valid_on(Membership, _DAY),
     )
     .where(col(Invitee.meeting_id) == bindparam("meeting"))
     .order_by(col(Membership.id), col(Invitee.unit_id))
@@ -224,7 +224,7 @@ _PRESENT = _PRESENT.where(
 ).distinct()
 
 
-def present_units(
+def list_present_units(
     session: Session, meeting_id: int, at: datetime, now: datetime | None = None
 ) -> frozenset[int]:
     """Return the ids of the units present at a moment; empty after the meeting's end.
@@ -251,15 +251,15 @@ def load_roll_call(session: Session, me: Actor, meeting_id: int, today: date) ->
     if meeting is None:
         raise NotYourCluster
     access.seat_in(me, meeting.cluster_id)
-    me = me.as_chair_of(meeting_id)
-    runs = access.may(me, meeting.cluster_id, Right.RUN, meeting.year)
+    me = me.grant_meeting_chair_rights(meeting_id)
+    runs = access.holds_right(me, meeting.cluster_id, Right.RUN, meeting.year)
     if meeting.called_at is None and not runs:
         raise MeetingNotCalled
     called = _is_called(meeting)
     units = list_roll_units(session, meeting, today)
     own = access.list_own_unit_ids(me, meeting.cluster_id)
     return Roll(
-        **same_fields(Roll, meeting),
+        **copy_fields(Roll, meeting),
         meeting_id=meeting_id,
         cluster_name=access.seat_in(me, meeting.cluster_id).cluster_name,
         share=meeting.quorum,
@@ -271,8 +271,8 @@ def load_roll_call(session: Session, me: Actor, meeting_id: int, today: date) ->
         mine=tuple(unit.unit_id for unit in units if unit.unit_id in own),
         reader_name=me.name,
         may_run=runs,
-        may_tick=access.may(me, meeting.cluster_id, Right.REMIND, meeting.year),
-        may_look=access.may(me, meeting.cluster_id, Right.SEE_BOARD, meeting.year),
+        may_tick=access.holds_right(me, meeting.cluster_id, Right.REMIND, meeting.year),
+        may_look=access.holds_right(me, meeting.cluster_id, Right.SEE_BOARD, meeting.year),
         is_closed_late=_is_closed_late(session, meeting),
         is_written_up=is_written_up(meeting),
     )
@@ -294,13 +294,13 @@ def _is_called(meeting: Meeting) -> bool:
 
 def list_roll_units(session: Session, meeting: Meeting, today: date) -> tuple[RollUnit, ...]:
     """List the invited units with their stays, without checking who asks."""
-    held_on = local_date(meeting.starts_at)
+    held_on = get_local_date(meeting.starts_at)
     called = _is_called(meeting)
     # Who has left the cluster before the meeting does not count for its quorum.
     day = min(today, held_on)
     given = {"meeting": meeting.id, "day": day}
     invited = {invitee.unit_id: invitee for invitee in session.scalars(_INVITED, given).all()}
-    names = unit_names(session, list(invited), held_on)
+    names = map_unit_names(session, list(invited), held_on)
     people = list_representatives(session, meeting.cluster_id, day)
     stays: dict[int, list[Presence]] = {}
     for row in session.scalars(_STAYS, {"meeting": meeting.id}).all() if called else ():
@@ -309,7 +309,7 @@ def list_roll_units(session: Session, meeting: Meeting, today: date) -> tuple[Ro
     first = min((rows[0].came_at for rows in stays.values()), default=meeting.starts_at)
     began_at = max(meeting.starts_at, meeting.roll_opened_at or first, first)
     units = tuple(
-        _unit(
+        _build_roll_unit(
             invitee,
             names.get(invitee.unit_id, ("", "")),
             stays.get(invitee.unit_id, ()),
@@ -344,7 +344,7 @@ def list_reopenings(
     return tuple((datetime.fromisoformat(entry.old), entry.at) for entry in entries)
 
 
-def _unit(
+def _build_roll_unit(
     invitee: Invitee,
     names: tuple[str, str],
     stays: Iterable[Presence],
@@ -369,9 +369,9 @@ def _unit(
         for row in stays
     )
     return RollUnit(
-        **same_fields(RollUnit, invitee),
+        **copy_fields(RollUnit, invitee),
         name=names[0],
         short_name=names[1],
         stays=unit_stays,
-        late=minutes_late(unit_stays[0].span.since, starts_at) if unit_stays else 0,
+        late=count_minutes_late(unit_stays[0].span.since, starts_at) if unit_stays else 0,
     )

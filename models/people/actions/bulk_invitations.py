@@ -11,13 +11,13 @@ from models.people.queries.logins import map_unused_code_expiries
 from models.people.queries.members import (
     MemberUnit,
     Speaker,
+    list_member_units,
     list_representatives,
-    member_units,
-    unit_names,
+    map_unit_names,
 )
 from models.people.rules.invitation_expiry import VALID_FOR
 from models.people.tables import Cluster, Office, Role
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,9 +67,9 @@ def invite_people(
 
     The operator does this. Earlier codes stay valid unless `end_others` is set.
     """
-    today = local_date(now)
+    today = get_local_date(now)
     cluster_id = cluster.id
-    units = {unit.unit_id: unit for unit in member_units(session, cluster_id, today)}
+    units = {unit.unit_id: unit for unit in list_member_units(session, cluster_id, today)}
     order = {unit_id: place for place, unit_id in enumerate(units)}
     out = map_unused_code_expiries(session, cluster_id, now)
     all_speakers = list_representatives(session, cluster_id, today, outside=True)
@@ -80,7 +80,7 @@ def invite_people(
             if speaker.role == Role.APPRAISER and speaker.unit_id
         }
     )
-    for unit_id, names in unit_names(session, bodies, today).items():
+    for unit_id, names in map_unit_names(session, bodies, today).items():
         units[unit_id] = MemberUnit(unit_id, *names, frozenset())
     people = sorted(all_speakers, key=lambda speaker: order.get(speaker.unit_id or 0, len(order)))
     made = []

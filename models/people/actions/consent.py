@@ -33,7 +33,7 @@ from models.people.queries.consent import (
     needs_seconding,
     opens_to_other_units,
 )
-from models.people.queries.members import office_people
+from models.people.queries.members import list_office_people
 from models.people.refusals import ConsentNeeded, NotYoursToConfirm, RequestOver
 from models.people.rules.consent import (
     BY_HALL,
@@ -44,10 +44,10 @@ from models.people.rules.consent import (
 )
 from models.people.tables import ConsentRequest, Mandate, Unit
 from models.shared.audit import write_audit_entry
-from models.shared.dates import local_date
-from models.shared.duties import duties_topic
+from models.shared.dates import get_local_date
+from models.shared.duties import make_duties_topic
 from models.shared.messaging_tables import Letter
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 
 _UNTIL_MORNING = timedelta(hours=8, seconds=1)
 
@@ -62,7 +62,7 @@ def require_consent(
     # Of two people who join a unit at once, the second must see the first.
     units = select(Unit.id).where(col(Unit.id).in_(change.units)).order_by(col(Unit.id))
     session.exec(units.with_for_update(key_share=True)).all()
-    guarded = list_guarded_units(session, change, local_date(now))
+    guarded = list_guarded_units(session, change, get_local_date(now))
     given = consent.units if consent and consent.state is ConsentState.GIVEN else []
     if not {*guarded} <= {*given}:
         raise ConsentNeeded(replace(change, units=guarded))
@@ -72,7 +72,7 @@ def call_for_second_office(
     me: Actor, cluster_id: int, kind: ConsentKind, details: dict[str, Any]
 ) -> ConsentNeeded:
     """Return the refusal that holds the actor's request for a second office."""
-    own_unit = access.unit_for(me, cluster_id) or 0
+    own_unit = access.find_own_unit(me, cluster_id) or 0
     return ConsentNeeded(SeatChange(kind, cluster_id, me.person_id, [own_unit], details=details))
 
 
@@ -91,16 +91,16 @@ def ask_consent(session: Session, change: SeatChange, now: datetime) -> ConsentR
     request = ConsentRequest.from_change(change, now)
     session.add(request)
     session.flush()  # the letters need its id
-    today = local_date(now)
+    today = get_local_date(now)
     told = list_people_to_ask(session, request, today)
     is_taking = change.kind is ConsentKind.TAKE
     if is_taking and is_administrator(session, change.asked_by):
-        told.update(office_people(session, change.cluster_id, today))
+        told.update(list_office_people(session, change.cluster_id, today))
     elif is_taking:
         told.add(change.asked_by)
-    _log(session, request, "consent-asked", change.asked_by, now)
+    _log_request(session, request, "consent-asked", change.asked_by, now)
     key = str(request.id)
-    params = _point_to(request)
+    params = _make_letter_params(request)
     if change.kind is not ConsentKind.CORRECTION:  # which is announced to everybody
         enqueue_letters(session, now, "consent-asked", key, sorted(told), **params)
     _schedule_later_letters(session, request, told, now)
@@ -112,14 +112,16 @@ def _schedule_later_letters(
 ) -> None:
     """Queue what is said if nobody answers: the question to other units, and the lapse."""
     key = str(request.id)
-    params = _point_to(request)
+    params = _make_letter_params(request)
     if opens_to_other_units(request):
         opens_at = compute_answer_deadline(request) + _UNTIL_MORNING
-        for person_id in sorted(list_people_to_ask(session, request, local_date(opens_at)) - told):
+        for person_id in sorted(
+            list_people_to_ask(session, request, get_local_date(opens_at)) - told
+        ):
             enqueue_letter_at(session, now, opens_at, "consent-overdue", key, person_id, params)
 
     if lapses_at := compute_lapse_time(request):
-        readers = set(office_people(session, request.cluster_id, local_date(now)))
+        readers = set(list_office_people(session, request.cluster_id, get_local_date(now)))
         for party in (request.asked_by, request.person_id):
             if party and has_joined(session, party):
                 readers.add(party)
@@ -136,7 +138,7 @@ def settle_request(
         request.decided_by = me.person_id if me else None
         session.add(request)
         session.flush()  # one that was not stored yet needs its id
-        _log(session, request, f"consent-{state}", request.decided_by, now)
+        _log_request(session, request, f"consent-{state}", request.decided_by, now)
 
 
 def widen_request(
@@ -146,14 +148,16 @@ def widen_request(
 
     Who: `put_requests_to_hall`. Does: writes to each of them once.
     """
-    today = local_date(now)
+    today = get_local_date(now)
     if present == set(list_hall_people(request, today)):
         return
     hall = {"day": today.isoformat(), "people": sorted(present)}
     request.details = {**request.details, "hall": hall}
-    _redraw(session, request)
+    _redraw_request(session, request)
     told = sorted(present.intersection(find_approvers(session, request, today)))
-    enqueue_letters(session, now, "consent-asked", str(request.id), told, **_point_to(request))
+    enqueue_letters(
+        session, now, "consent-asked", str(request.id), told, **_make_letter_params(request)
+    )
 
 
 def record_consent(
@@ -169,35 +173,37 @@ def record_consent(
     if me and _has_said_yes(session, me, request, now):  # pressed twice
         return None
     units = _require_approver(session, me, request, now)
-    is_backer = me is not None and me.person_id in list_backers(session, request, local_date(now))
+    is_backer = me is not None and me.person_id in list_backers(
+        session, request, get_local_date(now)
+    )
     if me and is_backer and not list_backing_units(request):
-        _back(session, me, request, now)
+        _endorse_request(session, me, request, now)
         return None
-    is_first = is_first_of_two(session, request, local_date(now))
+    is_first = is_first_of_two(session, request, get_local_date(now))
     if me and not is_backer and (is_first or needs_seconding(session, request, me)):
         endorse_request(session, me, request, now)
         return None
     request.awaited = [unit_id for unit_id in request.awaited if unit_id not in units]
-    _log(session, request, "consent-given", me.person_id if me else None, now)
+    _log_request(session, request, "consent-given", me.person_id if me else None, now)
     if request.awaited:
         return None
     request.given_as = BY_OTHER_UNITS if is_backer else _name_capacity(me, request, units, now)
-    _close(session, me, request, ConsentState.GIVEN, now)
+    _close_request(session, me, request, ConsentState.GIVEN, now)
     return request
 
 
 def _has_said_yes(session: Session, me: Actor, request: ConsentRequest, now: datetime) -> bool:
-    if awaits_seconding(session, request, me, local_date(now)):
+    if awaits_seconding(session, request, me, get_local_date(now)):
         return True
     if access.list_own_unit_ids(me, request.cluster_id).isdisjoint(list_backing_units(request)):
         return False
-    return me.person_id not in find_approvers(session, request, local_date(now))
+    return me.person_id not in find_approvers(session, request, get_local_date(now))
 
 
-def _back(session: Session, me: Actor, request: ConsentRequest, now: datetime) -> None:
+def _endorse_request(session: Session, me: Actor, request: ConsentRequest, now: datetime) -> None:
     units = sorted(access.list_own_unit_ids(me, request.cluster_id))
     request.details = {**request.details, "backed_by": units}
-    _log(session, request, "consent-endorsed", me.person_id, now)
+    _log_request(session, request, "consent-endorsed", me.person_id, now)
 
 
 def _name_capacity(
@@ -207,17 +213,19 @@ def _name_capacity(
         return "operator"
     if units <= access.list_own_unit_ids(me, request.cluster_id):
         return "unit"
-    is_in_room = me.person_id in list_hall_people(request, local_date(now))
-    has_office = access.may(me, request.cluster_id, access.Right.SEE_BOARD)
+    is_in_room = me.person_id in list_hall_people(request, get_local_date(now))
+    has_office = access.holds_right(me, request.cluster_id, access.Right.SEE_BOARD)
     return BY_HALL if is_in_room and not has_office else "office"
 
 
 def endorse_request(session: Session, me: Actor, request: ConsentRequest, now: datetime) -> None:
     """Note the first of two confirmations, and ask for the second. The caller checks the right."""
     request.endorsed_by = me.person_id
-    _log(session, request, "consent-endorsed", me.person_id, now)
-    seconders = sorted(find_approvers(session, request, local_date(now)))
-    enqueue_letters(session, now, "consent-asked", str(request.id), seconders, **_point_to(request))
+    _log_request(session, request, "consent-endorsed", me.person_id, now)
+    seconders = sorted(find_approvers(session, request, get_local_date(now)))
+    enqueue_letters(
+        session, now, "consent-asked", str(request.id), seconders, **_make_letter_params(request)
+    )
 
 
 def decline_request(session: Session, me: Actor, request_id: int, now: datetime) -> None:
@@ -232,8 +240,8 @@ def decline_request(session: Session, me: Actor, request_id: int, now: datetime)
         if me.person_id != request.endorsed_by:
             _require_approver(session, me, request, now)
         state = ConsentState.DECLINED
-    _log(session, request, f"consent-{state}", me.person_id, now)
-    _close(session, me, request, state, now)
+    _log_request(session, request, f"consent-{state}", me.person_id, now)
+    _close_request(session, me, request, state, now)
 
 
 def withdraw_requests(session: Session, mandate: Mandate, now: datetime) -> None:
@@ -241,7 +249,7 @@ def withdraw_requests(session: Session, mandate: Mandate, now: datetime) -> None
     for request in list_waiting(session, mandate.cluster_id, now):
         if request.mandate_id == mandate.id:
             request.state = ConsentState.WITHDRAWN
-            _redraw(session, request)
+            _redraw_request(session, request)
 
 
 def drop_requests(session: Session, mandate: Mandate, user_id: int, now: datetime) -> None:
@@ -260,7 +268,7 @@ def drop_requests_to_cancel(
     for request in list_waiting(session, cluster_id, now):
         if request.kind is ConsentKind.CANCEL and motion_id in request.details["motions"]:
             request.state = ConsentState.WITHDRAWN
-            _redraw(session, request)
+            _redraw_request(session, request)
 
 
 def drop_overtaken_requests(
@@ -270,14 +278,14 @@ def drop_overtaken_requests(
     for request in list_waiting(session, cluster_id, now) if kinds else ():
         if any(x["kind"] in kinds for x in request.details.get("differences", ())):
             request.state = ConsentState.WITHDRAWN
-            _redraw(session, request)
+            _redraw_request(session, request)
 
 
 def _lock_waiting(
     session: Session, me: Actor | None, request_id: int, now: datetime
 ) -> ConsentRequest:
     request = (
-        access.row_for(session, me, ConsentRequest, request_id, lock=True)
+        access.load_row(session, me, ConsentRequest, request_id, lock=True)
         if me
         else session.get(ConsentRequest, request_id, with_for_update=True)
     )
@@ -291,13 +299,13 @@ def _require_approver(
 ) -> set[int]:
     if me is None:
         return set(request.awaited)
-    units = find_approvers(session, request, local_date(now)).get(me.person_id)
+    units = find_approvers(session, request, get_local_date(now)).get(me.person_id)
     if not units:
         raise NotYoursToConfirm
     return units
 
 
-def _close(
+def _close_request(
     session: Session, me: Actor | None, request: ConsentRequest, state: ConsentState, now: datetime
 ) -> None:
     request.state = state
@@ -307,15 +315,20 @@ def _close(
     if state is not ConsentState.WITHDRAWN and not joined and has_joined(session, request.asked_by):
         key = str(request.id)
         enqueue_letters(
-            session, now, "consent-answered", key, [request.asked_by], **_point_to(request)
+            session,
+            now,
+            "consent-answered",
+            key,
+            [request.asked_by],
+            **_make_letter_params(request),
         )
 
 
-def _point_to(request: ConsentRequest) -> dict[str, int | None]:
+def _make_letter_params(request: ConsentRequest) -> dict[str, int | None]:
     return {"request": request.id, "cluster": request.cluster_id}
 
 
-def _log(
+def _log_request(
     session: Session, request: ConsentRequest, verb: str, person_id: int | None, now: datetime
 ) -> None:
     # The details of a request about a seat are personal, and so may be what a screen had kept.
@@ -330,10 +343,10 @@ def _log(
         cluster_id=request.cluster_id,
         person_id=person_id,
     )
-    _redraw(session, request)
+    _redraw_request(session, request)
 
 
-def _redraw(session: Session, request: ConsentRequest) -> None:
+def _redraw_request(session: Session, request: ConsentRequest) -> None:
     """Have the cards and the letters that show a request say how it stands now."""
     cluster_id = request.cluster_id
     people = session.exec(select(Mandate.person_id).where(Mandate.cluster_id == cluster_id))
@@ -343,4 +356,4 @@ def _redraw(session: Session, request: ConsentRequest) -> None:
         for kind in ("consent-asked", "consent-overdue")
     ]
     session.execute(update(Letter).where(col(Letter.key).in_(keys)).values(stale=True))
-    invalidate_screens(session, cluster_topic(cluster_id), duties_topic(cluster_id))
+    invalidate_screens(session, make_cluster_topic(cluster_id), make_duties_topic(cluster_id))

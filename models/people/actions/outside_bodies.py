@@ -6,7 +6,7 @@ from datetime import date, datetime, timedelta
 
 from sqlmodel import Session, col, select
 
-from models.people.access import Actor, Right, require
+from models.people.access import Actor, Right, require_right
 from models.people.actions.audit_log import log_action
 from models.people.actions.mandates import revoke_invitations, set_last_day
 from models.people.actions.seat_notices import (
@@ -14,7 +14,7 @@ from models.people.actions.seat_notices import (
     announce_end,
 )
 from models.people.outbox import invalidate_screens, recheck_reminders
-from models.people.queries.members import member_units, seated_bodies, unit_names
+from models.people.queries.members import list_member_units, list_seated_bodies, map_unit_names
 from models.people.refusals import MemberAlready
 from models.people.rules.unit_change import shorten_name
 from models.people.tables import (
@@ -24,11 +24,11 @@ from models.people.tables import (
     Role,
     Unit,
     UnitName,
-    valid_on,
+    is_valid_on,
 )
-from models.shared.dates import local_date
-from models.shared.text import fold_text, one_line
-from models.shared.topic_names import cluster_topic
+from models.shared.dates import get_local_date
+from models.shared.text import clean_line, fold_text
+from models.shared.topic_names import make_cluster_topic
 
 CALLED_AT_MOST = 200
 _BEGINNING = date(1900, 1, 1)
@@ -41,26 +41,28 @@ def name_body(
 
     The head or the operator (`me` is None) does this. The body starts without items. One that has
     scored here before is reused, whatever its case and accents. Raises NotForYou, NotYourCluster,
-    MemberAlready if a member has that name, and what `one_line` raises.
+    MemberAlready if a member has that name, and what `clean_line` raises.
     """
     if me is not None:
-        require(me, cluster_id, Right.RUN)
-    name = one_line(" ".join(typed.split()), CALLED_AT_MOST)
-    today = local_date(now)
-    for unit in member_units(session, cluster_id, today):
+        require_right(me, cluster_id, Right.RUN)
+    name = clean_line(" ".join(typed.split()), CALLED_AT_MOST)
+    today = get_local_date(now)
+    for unit in list_member_units(session, cluster_id, today):
         if fold_text(name) in (fold_text(unit.name), fold_text(unit.short_name)):
             raise MemberAlready(unit.name)
-    unit_id = _known(session, cluster_id, name, today) or create_unit(session, cluster_id, name)
+    unit_id = _find_known_body(session, cluster_id, name, today) or create_unit(
+        session, cluster_id, name
+    )
     if session.get(Charge, (cluster_id, year, unit_id)) is None:
         set_outside_body_items(session, me, cluster_id, year, unit_id, (), now)
     return unit_id
 
 
-def _known(session: Session, cluster_id: int, name: str, today: date) -> int | None:
+def _find_known_body(session: Session, cluster_id: int, name: str, today: date) -> int | None:
     """Find the id of the outside body with that name that scores or has scored here."""
     charged = session.exec(select(Charge.unit_id).where(Charge.cluster_id == cluster_id)).all()
-    ids = {*charged, *seated_bodies(session, cluster_id)}
-    names = unit_names(session, sorted(ids), today)
+    ids = {*charged, *list_seated_bodies(session, cluster_id)}
+    names = map_unit_names(session, sorted(ids), today)
     return next(
         (unit_id for unit_id in sorted(names) if fold_text(names[unit_id][0]) == fold_text(name)),
         None,
@@ -111,7 +113,7 @@ def set_outside_body_items(
         row = Charge(cluster_id=cluster_id, year=year, unit_id=unit_id)
         session.add(row)
     row.codes = list(codes)
-    _noted(session, me, "charged", cluster_id, unit_id, now, old=old, new=row.codes)
+    _log_body_change(session, me, "charged", cluster_id, unit_id, now, old=old, new=row.codes)
     return True
 
 
@@ -123,8 +125,8 @@ def release_body(
     Who: the cluster's head. When: any time. Does: its items are the head's again. A second time
     changes nothing. Refuses: NotForYou, NotYourCluster.
     """
-    require(me, cluster_id, Right.RUN)
-    today = local_date(now)
+    require_right(me, cluster_id, Right.RUN)
+    today = get_local_date(now)
     row = session.get(Charge, (cluster_id, year, unit_id))
     if row is not None:
         session.delete(row)
@@ -133,7 +135,7 @@ def release_body(
             Mandate.cluster_id == cluster_id,
             Mandate.unit_id == unit_id,
             Mandate.role == Role.APPRAISER,
-            valid_on(Mandate, today),
+            is_valid_on(Mandate, today),
         )
     ).all()
     for seat in seats:
@@ -142,10 +144,10 @@ def release_body(
     for seat in seats:
         announce_end(session, seat, Cause(now, me.person_id))
     if row is not None or seats:
-        _noted(session, me, "released", cluster_id, unit_id, now)
+        _log_body_change(session, me, "released", cluster_id, unit_id, now)
 
 
-def _noted(
+def _log_body_change(
     session: Session,
     me: Actor | None,
     verb: str,
@@ -156,5 +158,5 @@ def _noted(
 ) -> None:
     thing = f"cluster:{cluster_id}"
     log_action(session, me, cluster_id, thing, verb, now, unit_id=unit_id, **facts)
-    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat if me else None)
+    invalidate_screens(session, make_cluster_topic(cluster_id), but=me.chat if me else None)
     recheck_reminders(session, cluster_id, now)

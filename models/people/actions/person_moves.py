@@ -18,13 +18,13 @@ from models.people.actions.mandates import (
 from models.people.actions.seat_notices import Cause, announce_end, announce_start, has_joined
 from models.people.actions.single_seat import merge_seats
 from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
-from models.people.queries.members import member_units
+from models.people.queries.members import list_member_units
 from models.people.queries.seat_rights import holds_seat, load_mandate_to_hand_on
 from models.people.refusals import ConsentNeeded, MandateOver, NotYourCluster, SameUnit
 from models.people.rules.consent import ConsentKind, SeatChange
-from models.people.tables import Cluster, ConsentRequest, Mandate, Person, Role, valid_on
+from models.people.tables import Cluster, ConsentRequest, Mandate, Person, Role, is_valid_on
 from models.shared import audit_verbs
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 
 
 def move_person(
@@ -43,13 +43,13 @@ def move_person(
     code if they have joined, and is told. Refuses: NotForYou, NotYourCluster, MandateOver,
     SameUnit, ConsentNeeded (of both units, for somebody who has joined).
     """
-    old = access.row_for(session, me, Mandate, mandate_id, Right.INVITE, lock=True)
+    old = access.load_row(session, me, Mandate, mandate_id, Right.INVITE, lock=True)
     _require_current(old, today)
     if old.role in (Role.APPRAISER, Role.OBSERVER):
         raise NotYourCluster
     if old.unit_id == unit_id:
         raise SameUnit
-    if all(unit.unit_id != unit_id for unit in member_units(session, old.cluster_id, today)):
+    if all(unit.unit_id != unit_id for unit in list_member_units(session, old.cluster_id, today)):
         raise NotYourCluster
     if has_joined(session, old.person_id):
         units = [touched_unit_id for touched_unit_id in (old.unit_id, unit_id) if touched_unit_id]
@@ -95,7 +95,7 @@ def move_person(
     announce_end(session, old, cause, moved=True)
     if seat is new:
         announce_start(session, new, cause)
-    invalidate_screens(session, cluster_topic(old.cluster_id), but=me.chat)
+    invalidate_screens(session, make_cluster_topic(old.cluster_id), but=me.chat)
     recheck_reminders(session, old.cluster_id, now)
     return seat.id
 
@@ -121,7 +121,7 @@ def name_successor(
             end_mandate(session, me, mandate_id, now, today)
             replaces_id = old.replaces_id
 
-    named = select(Mandate).where(Mandate.replaces_id == mandate_id, valid_on(Mandate, today))
+    named = select(Mandate).where(Mandate.replaces_id == mandate_id, is_valid_on(Mandate, today))
     for earlier in session.exec(named).all():
         if session.get_one(Person, earlier.person_id).name == name:
             return earlier.id

@@ -4,20 +4,20 @@ from datetime import datetime
 
 from sqlmodel import Session, col, select
 
-from models.people.access import Actor, Right, require
+from models.people.access import Actor, Right, require_right
 from models.people.outbox import invalidate_screens
 from models.people.refusals import NotForYou
 from models.people.tables import NAME_AT_MOST, Cluster, Mandate, Person
 from models.shared import audit_verbs
 from models.shared.audit import write_audit_entry
 from models.shared.name_parsing import strip_name_courtesies
-from models.shared.text import one_line
-from models.shared.topic_names import cluster_topic
+from models.shared.text import clean_line
+from models.shared.topic_names import make_cluster_topic
 
 
 def read_name(typed: str) -> str:
-    """Clean a typed name into one line, without courtesies. Raises what `one_line` raises."""
-    return one_line(strip_name_courtesies(" ".join(typed.split())), NAME_AT_MOST)
+    """Clean a typed name into one line, without courtesies. Raises what `clean_line` raises."""
+    return clean_line(strip_name_courtesies(" ".join(typed.split())), NAME_AT_MOST)
 
 
 def change_own_name(session: Session, me: Actor, typed: str, now: datetime) -> None:
@@ -44,7 +44,7 @@ def correct_name(session: Session, me: Actor, person_id: int, typed: str, now: d
     if not theirs:
         raise NotForYou
     for cluster_id in theirs:
-        require(me, cluster_id, Right.RESPELL)
+        require_right(me, cluster_id, Right.RESPELL)
     rename_person(session, me, person_id, read_name(typed), now)
 
 
@@ -67,4 +67,4 @@ def rename_person(session: Session, me: Actor, person_id: int, name: str, now: d
         old={"name": old},
         new={"name": name},
     )
-    invalidate_screens(session, *map(cluster_topic, sorted(clusters)), but=me.chat)
+    invalidate_screens(session, *map(make_cluster_topic, sorted(clusters)), but=me.chat)

@@ -14,7 +14,7 @@ from models.people.tables import (
     Person,
 )
 from models.shared.refusals import UnknownButton
-from models.shared.topic_names import person_topic
+from models.shared.topic_names import make_person_topic
 
 
 def switch_active_seat(session: Session, me: Actor, mandate_id: int) -> None:
@@ -29,7 +29,7 @@ def switch_active_seat(session: Session, me: Actor, mandate_id: int) -> None:
     person.seat_id = mandate_id
     has_ended = any(seat.mandate_id == mandate_id for seat in me.former)
     person.former_seat_id = mandate_id if has_ended else None
-    _shown_elsewhere(session, me)
+    _redraw_other_chats(session, me)
 
 
 def switch_to_head_seat(session: Session, me: Actor, cluster_id: int) -> bool:
@@ -48,7 +48,7 @@ def choose_language(session: Session, me: Actor, locale: str) -> None:
     Who: anybody with a seat. Does: stores `vi` or `en`.
     """
     session.get_one(Person, me.person_id).locale = "en" if locale == "en" else "vi"
-    _shown_elsewhere(session, me)
+    _redraw_other_chats(session, me)
 
 
 def choose_loudness(session: Session, me: Actor, *, loud: bool) -> None:
@@ -57,7 +57,7 @@ def choose_loudness(session: Session, me: Actor, *, loud: bool) -> None:
     Who: anybody with a seat. Does: stores the choice.
     """
     session.get_one(Person, me.person_id).loud = loud
-    _shown_elsewhere(session, me)
+    _redraw_other_chats(session, me)
 
 
 def choose_quiet_hours(session: Session, me: Actor, quiet_from: int, quiet_to: int) -> None:
@@ -71,7 +71,7 @@ def choose_quiet_hours(session: Session, me: Actor, quiet_from: int, quiet_to: i
     person = session.get_one(Person, me.person_id)
     person.quiet_from = quiet_from
     person.quiet_to = quiet_to
-    _shown_elsewhere(session, me)
+    _redraw_other_chats(session, me)
 
 
 def choose_zone(session: Session, me: Actor, typed: str, now: datetime) -> None:
@@ -81,11 +81,11 @@ def choose_zone(session: Session, me: Actor, typed: str, now: datetime) -> None:
     reminders still to come follow it. Refuses: UnknownZone.
     """
     session.get_one(Person, me.person_id).zone = read_zone(typed)
-    _shown_elsewhere(session, me)
+    _redraw_other_chats(session, me)
     for cluster_id in sorted({seat.cluster_id for seat in me.everywhere}):
         recheck_reminders(session, cluster_id, now)
 
 
-def _shown_elsewhere(session: Session, me: Actor) -> None:
+def _redraw_other_chats(session: Session, me: Actor) -> None:
     """Redraw the actor's cards in their other chats."""
-    invalidate_screens(session, person_topic(me.person_id), but=me.chat)
+    invalidate_screens(session, make_person_topic(me.person_id), but=me.chat)

@@ -12,11 +12,15 @@ from sqlmodel import Session, select
 from models.people import access
 from models.people.outbox import enqueue_letters
 from models.people.queries.consent import find_admin_arrivals, is_administrator, list_past_holders
-from models.people.queries.members import joined_people, list_representatives, office_people
+from models.people.queries.members import (
+    list_joined_people,
+    list_office_people,
+    list_representatives,
+)
 from models.people.queries.year_kind import load_year_kind
 from models.people.tables import ConsentRequest, Mandate, Role, Unit, has_account
 from models.record.actions import append_entry
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 
 JOININGS_GATHERED = 4 * 3600
 """The seconds for which mail and Zalo gather the news of who has joined."""
@@ -46,7 +50,7 @@ def announce_start(
     """
     if not has_joined(session, mandate.person_id):
         return
-    day = max(mandate.from_on, local_date(cause.now))
+    day = max(mandate.from_on, get_local_date(cause.now))
     _tell_unit(session, mandate, cause, day, came=mandate.person_id, left=former)
     if _carries_vote(session, mandate, day) and (former or _had_other_leader(session, mandate)):
         how = "replaced" if former else "seated"
@@ -63,8 +67,8 @@ def announce_admin_codes(
     """
     cluster_id = mandate.cluster_id
     holder = mandate.person_id
-    today = local_date(cause.now)
-    heads = office_people(session, cluster_id, today)
+    today = get_local_date(cause.now)
+    heads = list_office_people(session, cluster_id, today)
     if heads == [holder]:
         earlier = find_admin_arrivals(session, cluster_id).keys() - {holder}
         people = list_representatives(session, cluster_id, today)
@@ -92,7 +96,7 @@ def announce_end(session: Session, mandate: Mandate, cause: Cause, *, moved: boo
 
     Who: the action that ended it. Does: writes to them; records the loss of a voter.
     """
-    today = local_date(cause.now)
+    today = get_local_date(cause.now)
     day = max((mandate.to_on or today) + timedelta(days=1), today)
     _tell_unit(session, mandate, cause, day, came=None, left=mandate.person_id)
     if not has_joined(session, mandate.person_id):
@@ -105,7 +109,7 @@ def announce_end(session: Session, mandate: Mandate, cause: Cause, *, moved: boo
 
 def notify_holder_of_end(session: Session, mandate: Mandate, cause: Cause, day: date) -> None:
     """Write to a mandate's holder that it is theirs no more from `day` on."""
-    facts = _describe(mandate, cause, day)
+    facts = _describe_seat(mandate, cause, day)
     key = f"{mandate.id}:{cause.now:%y%m%d%H%M%S}"
     enqueue_letters(session, cause.now, "seat-ended", key, [mandate.person_id], **facts)
 
@@ -114,7 +118,7 @@ def record_voter(
     session: Session, cluster_id: int, unit_id: int, how: str, day: date, cause: Cause
 ) -> None:
     """Add a change of a unit's voter to the record of today's year, naming nobody."""
-    today = local_date(cause.now)
+    today = get_local_date(cause.now)
     unasked = "none" if cause.by else "operator"
     facts = {
         "unit": session.get_one(Unit, unit_id).code,
@@ -123,7 +127,7 @@ def record_voter(
         "consent": cause.consent.given_as if cause.consent else unasked,
     }
     actor = access.load_person_as_actor(session, cause.by, today) if cause.by else None
-    year = load_year_kind(session, cluster_id).year_of(today)
+    year = load_year_kind(session, cluster_id).get_year(today)
     append_entry(session, cluster_id, year, "voter-changed", facts, cause.now, actor)
 
 
@@ -150,11 +154,13 @@ def _tell_unit(
     if mandate.unit_id is None:
         return
     now = cause.now
-    people = joined_people(session, mandate.cluster_id, local_date(now), unit_id=mandate.unit_id)
+    people = list_joined_people(
+        session, mandate.cluster_id, get_local_date(now), unit_id=mandate.unit_id
+    )
     if _is_arranged_by_unit(session, mandate, cause) and has_joined(session, mandate.person_id):
-        people += office_people(session, mandate.cluster_id, local_date(now))
+        people += list_office_people(session, mandate.cluster_id, get_local_date(now))
     told = sorted(set(people).difference((came, left, cause.by)))
-    facts = _describe(mandate, cause, day) | {"came": came, "left": left}
+    facts = _describe_seat(mandate, cause, day) | {"came": came, "left": left}
     enqueue_letters(
         session, now, "seat-changed", f"{mandate.id}:{came}:{now:%y%m%d%H%M%S}", told, **facts
     )
@@ -167,7 +173,7 @@ def _is_arranged_by_unit(session: Session, mandate: Mandate, cause: Cause) -> bo
     )
 
 
-def _describe(mandate: Mandate, cause: Cause, day: date) -> dict[str, object]:
+def _describe_seat(mandate: Mandate, cause: Cause, day: date) -> dict[str, object]:
     return {
         "mandate": mandate.id,
         "cluster": mandate.cluster_id,

@@ -7,8 +7,8 @@ from sqlmodel import Session, select
 
 from models.people.actions.mandates import close_mandate
 from models.people.actions.seat_notices import Cause
-from models.people.tables import Mandate, Person, Role, valid_on
-from models.shared.dates import local_date
+from models.people.tables import Mandate, Person, Role, is_valid_on
+from models.shared.dates import get_local_date
 
 _RANKS = {Role.LEADER: 2, Role.SUBSTITUTE: 1}
 """Orders the roles that may do more than the others."""
@@ -20,7 +20,7 @@ def merge_seats(session: Session, mandate: Mandate, cause: Cause) -> Mandate:
     Who: the action that has seated her. Does: keeps the highest role, so that no code costs a unit
     its voter. Of equal seats it keeps the one that lasts longest, and then the oldest.
     """
-    today = local_date(cause.now)
+    today = get_local_date(cause.now)
     seats = _list_seats_in_unit(session, mandate, mandate.person_id, today)
     if mandate not in seats:  # it begins on a later day
         return mandate
@@ -41,7 +41,7 @@ def end_remaining_seats(session: Session, mandate: Mandate, former_id: int, caus
     Who: the action that has seated her successor. Up to version 0.8.0, a person could get several.
     A higher role stays, since her successor does not take it.
     """
-    today = local_date(cause.now)
+    today = get_local_date(cause.now)
     for seat in _list_seats_in_unit(session, mandate, former_id, today):
         if _RANKS.get(seat.role, 0) <= _RANKS.get(mandate.role, 0):
             close_mandate(session, seat, cause, today)
@@ -53,4 +53,4 @@ def _list_seats_in_unit(
     seats = select(Mandate).filter_by(
         person_id=person_id, cluster_id=mandate.cluster_id, unit_id=mandate.unit_id
     )
-    return session.exec(seats.where(valid_on(Mandate, today))).all()
+    return session.exec(seats.where(is_valid_on(Mandate, today))).all()

@@ -181,14 +181,14 @@ def _load_rows(session: Session, cluster_id: int, units: Sequence[int]) -> dict[
     return rows
 
 
-def _dump(row: Table) -> dict[str, Any]:
+def _serialize_row(row: Table) -> dict[str, Any]:
     return row.model_dump(mode="json", exclude={"id", "named", "title"})
 
 
 def _dump_rows(
     session: Session, cluster_id: int, units: Sequence[int]
 ) -> dict[str, dict[str, Any]]:
-    return {key: _dump(row) for key, row in _load_rows(session, cluster_id, units).items()}
+    return {key: _serialize_row(row) for key, row in _load_rows(session, cluster_id, units).items()}
 
 
 def _make_edit(key: str, before: dict[str, Any] | None, after: dict[str, Any] | None) -> Edit:
@@ -205,7 +205,7 @@ def revert_edits(
     rows = _load_rows(session, cluster_id, units)
     for edit in edits:
         row = rows.get(edit["row"])
-        present = row and {column: _dump(row)[column] for column in edit["after"] or ()}
+        present = row and {column: _serialize_row(row)[column] for column in edit["after"] or ()}
         if present != edit["after"]:
             raise ChangeBuiltOn
     for edit in edits:
@@ -214,7 +214,7 @@ def revert_edits(
         if row is None:
             session.add(OfficeTerm.model_validate(before))  # a change deletes nothing else
         elif before:
-            restored = type(row).model_validate(_dump(row) | before)
+            restored = type(row).model_validate(_serialize_row(row) | before)
             row.sqlmodel_update({column: getattr(restored, column) for column in before})
         elif isinstance(row, Mandate):
             set_last_day(session, row, today - _DAY)  # invitations and the log may refer to it

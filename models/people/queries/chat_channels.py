@@ -4,7 +4,7 @@ from collections.abc import Collection
 
 from sqlmodel import Session, col, select
 
-from models.people.queries.zalo_consent import number_chat
+from models.people.queries.zalo_consent import get_chat_number
 from models.people.tables import Account, NotificationAddress
 
 
@@ -17,7 +17,7 @@ def list_chat_accounts(
 
     addresses = select(NotificationAddress).where(col(NotificationAddress.person_id).in_(people))
     zalo_chats = {
-        number_chat(address.kind, address.address)
+        get_chat_number(address.kind, address.address)
         for address in session.exec(addresses)
         if address.kind.value in channels
     }

@@ -7,14 +7,14 @@ from datetime import date, datetime, timedelta
 
 from sqlmodel import Session, col, select
 
-from models.people.access import Actor, Right, list_own_unit_ids, load_actor, may
+from models.people.access import Actor, Right, holds_right, list_own_unit_ids, load_actor
 from models.people.queries.lost_people import list_lost_people
 from models.people.queries.members import (
     MemberUnit,
     Speaker,
-    joined_people,
+    list_joined_people,
+    list_member_units,
     list_representatives,
-    member_units,
 )
 from models.people.queries.seat_rights import manages_within_unit
 from models.people.queries.unit_changes import find_last_day_with_unit, list_changes
@@ -32,7 +32,7 @@ from models.people.rules.unit_change import UnitRequest
 from models.people.tables import ConsentRequest, Invitation, Mandate, Office, Role, has_account
 from models.shared import audit_verbs
 from models.shared.audit import Audit
-from models.shared.dates import end_of_day, end_of_working_day, local_date
+from models.shared.dates import end_of_day, end_of_working_day, get_local_date
 
 
 def list_guarded_units(session: Session, change: SeatChange, today: date) -> list[int]:
@@ -47,7 +47,7 @@ def list_guarded_units(session: Session, change: SeatChange, today: date) -> lis
     if _is_units_own_change(session, change, today):
         return []
 
-    members = member_units(session, change.cluster_id, today)
+    members = list_member_units(session, change.cluster_id, today)
     heads = {member.unit_id for member in members if Office.HEAD in member.offices}
     askers = _map_seats(session, change.cluster_id, today)[change.asked_by]
     own = heads & askers
@@ -140,7 +140,7 @@ def list_backers(session: Session, request: ConsentRequest, today: date) -> set[
 
     cluster_id = request.cluster_id
     seats = _map_seats(session, cluster_id, today)
-    members = member_units(session, cluster_id, today)
+    members = list_member_units(session, cluster_id, today)
     barred_units = {
         *(member.unit_id for member in members if Office.HEAD in member.offices),
         *seats[request.asked_by],
@@ -166,7 +166,7 @@ def _is_open_to_backers(session: Session, request: ConsentRequest, today: date) 
     """Say whether the days for an answer are over, or there is nobody to wait for."""
     if not _may_be_backed(request):
         return False
-    is_overdue = today > local_date(compute_answer_deadline(request))
+    is_overdue = today > get_local_date(compute_answer_deadline(request))
     return is_overdue or not list_awaited_people(session, request, today)
 
 
@@ -237,14 +237,14 @@ def list_people_to_ask(session: Session, request: ConsentRequest, today: date) -
         return approvers
 
     # A further colleague is the unit's own business, as long as it has somebody to answer.
-    own = joined_people(session, request.cluster_id, today, unit_id=request.units[0])
+    own = list_joined_people(session, request.cluster_id, today, unit_id=request.units[0])
     return _list_reachable_approvers(session, request, today).intersection(own) or approvers
 
 
 def _find_direct_approvers(
     session: Session, request: ConsentRequest, today: date, me: Actor | None = None
 ) -> dict[int, set[int]]:
-    members = member_units(session, request.cluster_id, today)
+    members = list_member_units(session, request.cluster_id, today)
     heads = {member.unit_id for member in members if Office.HEAD in member.offices}
     offices = {member.unit_id for member in members if member.offices}
     seats = _map_seats(session, request.cluster_id, today, me)
@@ -303,7 +303,7 @@ def is_first_of_two(session: Session, request: ConsentRequest, today: date) -> b
 def _find_request_confirmers(
     session: Session, request: ConsentRequest, own: set[int], barred: list[int], today: date
 ) -> Confirmers:
-    is_overdue = today > local_date(compute_answer_deadline(request))
+    is_overdue = today > get_local_date(compute_answer_deadline(request))
     is_about_own_points = request.details.get("points_of") in own
     candidates = load_candidates(
         session,
@@ -346,7 +346,7 @@ def _list_admitted_by_hall(session: Session, cluster_id: int, at: datetime) -> l
 
 def find_hall_request(session: Session, me: Actor, now: datetime) -> ConsentRequest | None:
     """Find a newcomer's request that the actor can confirm from the room."""
-    today = local_date(now)
+    today = get_local_date(now)
     for cluster_id in sorted({seat.cluster_id for seat in me.seats}):
         for request in list_waiting(session, cluster_id, now):
             is_in_room = me.person_id in list_hall_people(request, today)
@@ -372,7 +372,9 @@ def list_second_offices(
         session, cluster_id, own, today, without_secretary=is_about_own_points
     )
     chosen = choose_confirmers(candidates, set(gaining)).units
-    return [unit for unit in member_units(session, cluster_id, today) if unit.unit_id in chosen]
+    return [
+        unit for unit in list_member_units(session, cluster_id, today) if unit.unit_id in chosen
+    ]
 
 
 def load_candidates(
@@ -385,7 +387,9 @@ def load_candidates(
     barred: Collection[int] = (),
 ) -> Candidates:
     """Load the units other than `own`, and their people except for those in `barred`."""
-    others = [unit for unit in member_units(session, cluster_id, today) if unit.unit_id not in own]
+    others = [
+        unit for unit in list_member_units(session, cluster_id, today) if unit.unit_id not in own
+    ]
     if without_secretary:
         others = [unit for unit in others if unit.offices != {Office.SECRETARY}]
 
@@ -501,7 +505,7 @@ def awaits_seconding(session: Session, request: ConsentRequest, me: Actor, today
 def _may_share_desk(session: Session, request: ConsentRequest, me: Actor) -> bool:
     return (
         is_administrator(session, request.asked_by)
-        and not may(me, request.cluster_id, Right.INVITE)
+        and not holds_right(me, request.cluster_id, Right.INVITE)
         and me.person_id in find_admin_arrivals(session, request.cluster_id)
     )
 
@@ -547,7 +551,7 @@ def _is_unsettled(session: Session, request: ConsentRequest, now: datetime) -> b
     if not request.mandate_id:
         return True
 
-    today = local_date(now)
+    today = get_local_date(now)
     last_day = session.get_one(Mandate, request.mandate_id).to_on
     if last_day is None or last_day >= today:
         return True

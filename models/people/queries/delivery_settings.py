@@ -20,7 +20,7 @@ from models.people.tables import (
 from models.shared import audit_verbs
 from models.shared.audit import Audit
 from models.shared.messaging_tables import IS_WAITING, Letter
-from models.shared.tables import fetch_prepared, same_fields, select_columns
+from models.shared.tables import copy_fields, fetch_prepared, select_columns
 
 _PEOPLE: BindParameter[Sequence[int]] = bindparam("people", expanding=True)
 _MANNERS = select_columns(Person.id, Person.zone, Person.quiet_from, Person.quiet_to).where(
@@ -102,7 +102,7 @@ def list_notification_addresses(session: Session, person_id: int) -> tuple[Addre
     ).all()
     return tuple(
         AddressState(
-            **same_fields(AddressState, row),
+            **copy_fields(AddressState, row),
             problem=row.trouble,
             undelivered=bool(row.asked) and row.due_at is None and row.code_until is None,
             on_its_way=row.due_at is not None and not row.asked,
@@ -150,7 +150,7 @@ class BotAccount:
     before: int | None
 
 
-def bot_account(session: Session) -> BotAccount | None:
+def find_bot_account(session: Session) -> BotAccount | None:
     """Return the bot's Telegram account as last recorded in the audit log."""
     row = session.execute(
         select_columns(Audit.new, Audit.old)

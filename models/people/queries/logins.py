@@ -13,9 +13,9 @@ from models.people.access import Actor
 from models.people.queries.members import (
     MemberUnit,
     Speaker,
+    list_member_units,
     list_representatives,
-    member_units,
-    unit_names,
+    map_unit_names,
 )
 from models.people.tables import (
     Account,
@@ -54,7 +54,7 @@ class InvitationState:
         return self.mandate_id, self.replaces_id
 
 
-def invitation_state(
+def find_invitation_state(
     session: Session, code_hash: str, now: datetime, today: date
 ) -> tuple[InvitationState, bool] | None:
     """Return a code's invitation and whether it is still valid; None for an unknown code."""
@@ -100,7 +100,7 @@ def _load_invitation(
     ).first()
     if row is None:
         return None
-    names = unit_names(session, [row.unit_id], today) if row.unit_id else {}
+    names = map_unit_names(session, [row.unit_id], today) if row.unit_id else {}
     return InvitationState(
         invitation_id=row.id,
         person_name=row.name,
@@ -149,7 +149,7 @@ def list_unrepresented_units(
             next(iter(people.get(unit.unit_id, ())), None),
             any(speaker.mandate_id in invited for speaker in people.get(unit.unit_id, ())),
         )
-        for unit in member_units(session, cluster_id, today)
+        for unit in list_member_units(session, cluster_id, today)
         if not any(speaker.joined for speaker in people.get(unit.unit_id, ()))
     )
 

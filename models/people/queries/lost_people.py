@@ -7,7 +7,7 @@ from sqlalchemy import ColumnElement, bindparam, case, func, or_
 from sqlmodel import Session, col
 from sqlmodel.sql.sqltypes import UTCDateTime
 
-from models.people.queries.members import list_representatives, office_people
+from models.people.queries.members import list_office_people, list_representatives
 from models.people.tables import (
     Account,
     AddressProblem,
@@ -19,7 +19,7 @@ from models.people.tables import (
     can_be_notified,
     has_account,
     holds_office_on,
-    valid_on,
+    is_valid_on,
 )
 from models.shared.dates import end_of_day
 from models.shared.tables import CLUSTERS, TODAY, fetch_prepared, select_columns
@@ -66,7 +66,7 @@ def _is_lost(person_id: Any) -> ColumnElement[bool]:
 
 _HAS_JOINED = (
     col(Mandate.cluster_id).in_(CLUSTERS),
-    valid_on(Mandate, TODAY),
+    is_valid_on(Mandate, TODAY),
     has_account(Mandate.person_id),
 )
 _LOST_PEOPLE = select_columns(Mandate.person_id).where(*_HAS_JOINED, _is_lost(Mandate.person_id))
@@ -107,7 +107,7 @@ def list_deputies_for_lost_head(
     """List the deputy's people, `but` one, if the head's are lost; else nobody."""
     if not is_head_lost(session, cluster_id, today):
         return []
-    deputies = office_people(session, cluster_id, today, Office.DEPUTY)
+    deputies = list_office_people(session, cluster_id, today, Office.DEPUTY)
     return [person_id for person_id in deputies if person_id != but]
 
 
@@ -120,14 +120,14 @@ def list_head_or_deputy_people(
     """
     if deputies := list_deputies_for_lost_head(session, cluster_id, today, but):
         return deputies
-    heads = office_people(session, cluster_id, today, Office.HEAD)
+    heads = list_office_people(session, cluster_id, today, Office.HEAD)
     return [person_id for person_id in heads if person_id != but]
 
 
 def list_stand_ins(session: Session, cluster_id: int, today: date) -> list[int]:
     """List who can call for help for a lost head: the deputy's people, or else all units'."""
     lost = list_lost_people(session, cluster_id, today)
-    deputies = set(office_people(session, cluster_id, today, Office.DEPUTY)) - lost
+    deputies = set(list_office_people(session, cluster_id, today, Office.DEPUTY)) - lost
     people = list_representatives(session, cluster_id, today)
     members = {person.person_id for person in people if person.reachable and person.unit_id}
     return sorted(deputies or members - lost)

@@ -22,8 +22,8 @@ from models.people.tables import (
     UnitName,
     can_be_notified,
     holds_office_on,
+    is_valid_on,
     speaks_in_review,
-    valid_on,
 )
 from models.people.visibility import list_kept_places
 from models.shared.tables import TODAY, fetch_prepared, select_columns
@@ -59,7 +59,7 @@ class Speaker:
 _CLUSTER = bindparam("cluster_id", type_=Integer())
 _MEMBERS = (
     select_columns(Membership.unit_id)
-    .where(col(Membership.cluster_id) == _CLUSTER, valid_on(Membership, TODAY))
+    .where(col(Membership.cluster_id) == _CLUSTER, is_valid_on(Membership, TODAY))
     .order_by(col(Membership.id))
 )
 _OFFICES = select_columns(OfficeTerm.unit_id, OfficeTerm.office).where(
@@ -91,18 +91,18 @@ _MANDATES = (
     .group_by(col(Mandate.id), col(Person.id))
     .order_by(col(Mandate.id))
 )
-_SPEAKERS = _MANDATES.where(valid_on(Mandate, TODAY))
+_SPEAKERS = _MANDATES.where(is_valid_on(Mandate, TODAY))
 _REVIEW_SPEAKERS = _MANDATES.where(speaks_in_review(TODAY), col(Mandate.role) != Role.APPRAISER)
 _SPEAKERS_OF_ALL = _SPEAKERS.where(col(Mandate.role) != Role.APPRAISER)
 _SPEAKERS_OF_ONE = _SPEAKERS.where(col(Mandate.unit_id) == bindparam("unit_id", type_=Integer()))
 
 
-def member_units(session: Session, cluster_id: int, today: date) -> tuple[MemberUnit, ...]:
+def list_member_units(session: Session, cluster_id: int, today: date) -> tuple[MemberUnit, ...]:
     """List the cluster's units on that day, in the order in which they became members."""
     rows = fetch_prepared(session, _MEMBERS, cluster_id=cluster_id, today=today)
     units = [row.unit_id for row in rows]
-    offices = _offices(session, cluster_id, today)
-    names = unit_names(session, units, today)
+    offices = _map_offices(session, cluster_id, today)
+    names = map_unit_names(session, units, today)
     return tuple(
         MemberUnit(unit_id, *names[unit_id], offices.get(unit_id, frozenset())) for unit_id in units
     )
@@ -110,7 +110,7 @@ def member_units(session: Session, cluster_id: int, today: date) -> tuple[Member
 
 def load_units(session: Session, unit_ids: Sequence[int], today: date) -> list[MemberUnit]:
     """Load present or former members under that day's names, without their offices."""
-    names = unit_names(session, unit_ids, today)
+    names = map_unit_names(session, unit_ids, today)
     return [MemberUnit(unit_id, *names[unit_id], frozenset()) for unit_id in unit_ids]
 
 
@@ -122,7 +122,10 @@ def list_leavers(session: Session, cluster_id: int, today: date) -> list[MemberU
 
 def list_members_and_leavers(session: Session, cluster_id: int, today: date) -> list[MemberUnit]:
     """List the cluster's units, and then those that have left but are still scored."""
-    return [*member_units(session, cluster_id, today), *list_leavers(session, cluster_id, today)]
+    return [
+        *list_member_units(session, cluster_id, today),
+        *list_leavers(session, cluster_id, today),
+    ]
 
 
 def list_former_speakers(session: Session, cluster_id: int, today: date) -> list[Speaker]:
@@ -132,7 +135,7 @@ def list_former_speakers(session: Session, cluster_id: int, today: date) -> list
     return [speaker for speaker in people if speaker.joined and speaker.unit_id in leavers]
 
 
-def unit_names(
+def map_unit_names(
     session: Session, unit_ids: Sequence[int], today: date
 ) -> dict[int, tuple[str, str]]:
     """Map each unit's id to its name and short name on that day."""
@@ -146,7 +149,7 @@ def map_unit_codes(session: Session, unit_ids: Sequence[int]) -> dict[int, str]:
     return {row.id: row.code for row in session.execute(query).all()}
 
 
-def _offices(session: Session, cluster_id: int, today: date) -> dict[int, frozenset[Office]]:
+def _map_offices(session: Session, cluster_id: int, today: date) -> dict[int, frozenset[Office]]:
     rows = fetch_prepared(session, _OFFICES, cluster_id=cluster_id, today=today)
     held: dict[int, frozenset[Office]] = {}
     for row in rows:
@@ -217,7 +220,7 @@ def _read_speaker(row: Row[Any]) -> Speaker:
     )
 
 
-def joined_people(
+def list_joined_people(
     session: Session, cluster_id: int, today: date, *, unit_id: int | None = None
 ) -> list[int]:
     """List the ids of reachable people, each once; observers only if no unit is named."""
@@ -227,13 +230,13 @@ def joined_people(
 
 def list_other_people(session: Session, me: Actor, cluster_id: int, today: date) -> list[int]:
     """List the ids of the cluster's reachable people other than the actor."""
-    person_ids = joined_people(session, cluster_id, today)
+    person_ids = list_joined_people(session, cluster_id, today)
     return [person for person in person_ids if person != me.person_id]
 
 
 def name_head_unit(session: Session, cluster_id: int, today: date) -> str:
     """Return the name of the unit that heads a cluster; a dash while none does."""
-    units = member_units(session, cluster_id, today)
+    units = list_member_units(session, cluster_id, today)
     return next((unit.name for unit in units if Office.HEAD in unit.offices), "–")
 
 
@@ -241,11 +244,11 @@ def list_year_heads(session: Session, cluster_id: int, year: int, today: date) -
     """Return the units that lead a year: the outgoing head while she does, else the present one."""
     if outgoing := map_outgoing_heads(session, [cluster_id], today).get((cluster_id, year)):
         return {outgoing}
-    held = _offices(session, cluster_id, today)
+    held = _map_offices(session, cluster_id, today)
     return {unit_id for unit_id, offices in held.items() if Office.HEAD in offices}
 
 
-def office_people(
+def list_office_people(
     session: Session,
     cluster_id: int,
     today: date,
@@ -262,9 +265,9 @@ def office_people(
     outgoing = year and map_outgoing_heads(session, [cluster_id], today).get((cluster_id, year))
     return [
         person_id
-        for unit in member_units(session, cluster_id, today)
+        for unit in list_member_units(session, cluster_id, today)
         if office in unit.offices or unit.unit_id in (outgoing, *acting)
-        for person_id in joined_people(session, cluster_id, today, unit_id=unit.unit_id)
+        for person_id in list_joined_people(session, cluster_id, today, unit_id=unit.unit_id)
     ]
 
 
@@ -277,11 +280,13 @@ def find_mandate_cluster_and_unit(
     ).first()
     if row is None:
         return None
-    names = unit_names(session, [row.unit_id], today) if row.unit_id else {}
+    names = map_unit_names(session, [row.unit_id], today) if row.unit_id else {}
     return row.cluster_id, names.get(row.unit_id, ("", ""))[0]
 
 
-def seated_bodies(session: Session, cluster_id: int, day: date | None = None) -> frozenset[int]:
+def list_seated_bodies(
+    session: Session, cluster_id: int, day: date | None = None
+) -> frozenset[int]:
     """Return the ids of the outside bodies with a seat on `day`; without a day, at any time."""
     query = select_columns(Mandate.unit_id).where(
         col(Mandate.cluster_id) == cluster_id,
@@ -289,7 +294,7 @@ def seated_bodies(session: Session, cluster_id: int, day: date | None = None) ->
         col(Mandate.unit_id).is_not(None),
     )
     if day is not None:
-        query = query.where(valid_on(Mandate, day))
+        query = query.where(is_valid_on(Mandate, day))
     return frozenset(session.scalars(query).all())
 
 

@@ -60,12 +60,12 @@ def list_signed_in_browsers(session: Session, person_id: int) -> tuple[PushDevic
         .order_by(col(Device.made_at))
     ).all()
     return tuple(
-        PushDevice(device.token_hash[:SHOWN], device.kind, _judge(subscription))
+        PushDevice(device.token_hash[:SHOWN], device.kind, _judge_subscription(subscription))
         for device, subscription in rows
     )
 
 
-def _judge(subscription: PushSubscription | None) -> PushState:
+def _judge_subscription(subscription: PushSubscription | None) -> PushState:
     if subscription is None:
         return PushState.OFF
     if subscription.confirmed:

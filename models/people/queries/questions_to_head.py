@@ -5,8 +5,8 @@ from datetime import date
 
 from sqlmodel import Session, col, select
 
-from models.people.access import Actor, Right, may, row_for, seat_in
-from models.people.queries.members import unit_names
+from models.people.access import Actor, Right, holds_right, load_row, seat_in
+from models.people.queries.members import map_unit_names
 from models.people.refusals import NotForYou
 from models.people.tables import Inquiry, Office, Person
 from models.shared.messaging_tables import Letter
@@ -34,8 +34,8 @@ def make_letter_key(row: Inquiry) -> str:
 
 def may_reply(session: Session, me: Actor, inquiry_id: int) -> bool:
     """Say whether the actor is the head, or a deputy who got the question in her place."""
-    row = row_for(session, me, Inquiry, inquiry_id)
-    if may(me, row.cluster_id, Right.RUN):
+    row = load_row(session, me, Inquiry, inquiry_id)
+    if holds_right(me, row.cluster_id, Right.RUN):
         return True
     if Office.DEPUTY not in seat_in(me, row.cluster_id).offices:
         return False
@@ -45,24 +45,24 @@ def may_reply(session: Session, me: Actor, inquiry_id: int) -> bool:
 
 def load_inquiry(session: Session, me: Actor, inquiry_id: int, today: date) -> InquiryState:
     """Return a question that the actor asked or may answer. Raises NotForYou."""
-    row = row_for(session, me, Inquiry, inquiry_id)
+    row = load_row(session, me, Inquiry, inquiry_id)
     if row.person_id != me.person_id and not may_reply(session, me, inquiry_id):
         raise NotForYou
-    return _describe(session, [row], today)[0]
+    return _describe_inquiries(session, [row], today)[0]
 
 
 def list_inquiries(session: Session, me: Actor, cluster_id: int, today: date) -> list[InquiryState]:
     """Return the actor's latest questions, or everybody's for the head; unanswered first."""
     seat_in(me, cluster_id)
     query = select(Inquiry).where(Inquiry.cluster_id == cluster_id)
-    if not may(me, cluster_id, Right.RUN):
+    if not holds_right(me, cluster_id, Right.RUN):
         query = query.where(Inquiry.person_id == me.person_id)
     query = query.order_by(col(Inquiry.replied_at).is_not(None), col(Inquiry.id).desc())
-    return _describe(session, list(session.exec(query.limit(LISTED_AT_MOST))), today)
+    return _describe_inquiries(session, list(session.exec(query.limit(LISTED_AT_MOST))), today)
 
 
-def _describe(session: Session, rows: list[Inquiry], today: date) -> list[InquiryState]:
-    units = unit_names(session, [row.unit_id for row in rows if row.unit_id], today)
+def _describe_inquiries(session: Session, rows: list[Inquiry], today: date) -> list[InquiryState]:
+    units = map_unit_names(session, [row.unit_id for row in rows if row.unit_id], today)
     return [
         InquiryState(
             inquiry_id=row.id,

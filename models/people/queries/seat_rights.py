@@ -31,20 +31,20 @@ def manages_within_unit(me: Actor, mandate: Mandate) -> bool:
 def require_right_to_add(me: Actor, cluster_id: int, unit_id: int, role: Role) -> None:
     """Check that the actor may add such a seat. Raises NotYourCluster, NotForYou."""
     if not is_own_staff(me, cluster_id, unit_id, role):
-        access.require(me, cluster_id, Right.INVITE)
+        access.require_right(me, cluster_id, Right.INVITE)
 
 
 def require_right_to_manage(me: Actor, mandate: Mandate) -> None:
     """Check that the actor may invite to a seat, or end it. Raises NotYourCluster, NotForYou."""
     if not manages_within_unit(me, mandate):
-        access.require(me, mandate.cluster_id, Right.INVITE)
+        access.require_right(me, mandate.cluster_id, Right.INVITE)
 
 
 def load_mandate_to_hand_on(
     session: Session, me: Actor, mandate_id: int, *, lock: bool = False
 ) -> Mandate:
     """Return a seat whose successor the actor may name. Raises NotYourCluster, NotForYou."""
-    mandate = access.row_for(session, me, Mandate, mandate_id, lock=lock)
+    mandate = access.load_row(session, me, Mandate, mandate_id, lock=lock)
     if not holds_seat(me, mandate_id):
         require_right_to_manage(me, mandate)
     return mandate

@@ -11,7 +11,7 @@ from models.people.queries.members import Speaker, list_representatives
 from models.people.tables import Invitation, Mandate, Person
 from models.shared import audit_verbs
 from models.shared.audit import Audit
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,7 +52,9 @@ def find_origin(session: Session, speaker: Speaker) -> SeatOrigin:
     )
     *_, began = log[0], *own
     return SeatOrigin(
-        speaker, local_date(began.at), name_person(session, _find_inviter(session, speaker, began))
+        speaker,
+        get_local_date(began.at),
+        name_person(session, _find_inviter(session, speaker, began)),
     )
 
 

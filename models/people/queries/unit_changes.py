@@ -5,16 +5,16 @@ from datetime import date, timedelta
 from sqlalchemy import or_
 from sqlmodel import Session, col, select
 
-from models.people.queries.members import MemberUnit, unit_names
+from models.people.queries.members import MemberUnit, map_unit_names
 from models.people.tables import (
     Cluster,
     Mandate,
     Membership,
     OfficeTerm,
     UnitChange,
+    has_left_lately,
     holds_office_on,
-    left_lately,
-    valid_on,
+    is_valid_on,
 )
 from models.shared.tables import TODAY, select_columns
 
@@ -60,8 +60,8 @@ def find_last_day_with_unit(session: Session, mandate_id: int, today: date) -> d
         col(Mandate.id) == mandate_id,
         col(Membership.cluster_id) == Mandate.cluster_id,
         col(Membership.unit_id) == Mandate.unit_id,
-        left_lately(TODAY),
-        valid_on(Mandate, Membership.to_on),
+        has_left_lately(TODAY),
+        is_valid_on(Mandate, Membership.to_on),
     )
     last_day: date | None = session.scalar(query, {"today": today})
     return last_day
@@ -74,5 +74,5 @@ def find_former_unit(
     member = load_memberships(session, cluster_id).get(unit_id)
     if member is None or member.to_on is None or member.to_on >= today:
         return None
-    names = unit_names(session, [unit_id], today)[unit_id]
+    names = map_unit_names(session, [unit_id], today)[unit_id]
     return MemberUnit(unit_id, *names, frozenset()), member.to_on + timedelta(days=1)

@@ -9,7 +9,7 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor, Right
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.people.queries.unit_changes import list_other_clusters, load_memberships
 from models.people.refusals import NotASpelling, NotYourCluster, UnitIsShared
 from models.people.rules.unit_change import read_unit_names
@@ -39,16 +39,16 @@ def check_respelling(
 ) -> Respelling:
     """Read a typed name as the right spelling of a unit's present one.
 
-    Raises NotForYou, NotYourCluster, UnitIsShared, NotASpelling, and what `one_line` raises.
+    Raises NotForYou, NotYourCluster, UnitIsShared, NotASpelling, and what `clean_line` raises.
     """
-    access.require(me, cluster_id, Right.RESPELL)
+    access.require_right(me, cluster_id, Right.RESPELL)
     members = list(load_memberships(session, cluster_id))
     if unit_id not in members:
         raise NotYourCluster
     elsewhere = list_other_clusters(session, cluster_id, unit_id, today)
-    if not all(access.may(me, other, Right.RESPELL) for other in elsewhere):
+    if not all(access.holds_right(me, other, Right.RESPELL) for other in elsewhere):
         raise UnitIsShared
-    old_name, old_short_name = unit_names(session, [unit_id], today)[unit_id]
+    old_name, old_short_name = map_unit_names(session, [unit_id], today)[unit_id]
     name, short_name = read_unit_names(typed)
     if not typed.partition(";")[2].strip():
         short_name = respell_short_name(old_short_name, old_name, name)

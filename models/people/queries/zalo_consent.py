@@ -11,7 +11,7 @@ from models.shared.messaging_tables import ZaloGuest
 ZALO_KINDS = (AddressKind.ZALO_BOT, AddressKind.ZALO_OA)
 
 
-def number_chat(kind: AddressKind, address: str) -> int:
+def get_chat_number(kind: AddressKind, address: str) -> int:
     """Return our number for a Zalo chat. Zalo's own ids are texts, and too long for a column."""
     digest = hashlib.sha256(f"{kind.value}/{address}".encode()).digest()
     return ZALO_NUMBERS + int.from_bytes(digest[:7])
@@ -41,7 +41,7 @@ def list_links(session: Session, number: int) -> tuple[ZaloLink, ...]:
         .order_by(col(NotificationAddress.kind))
     )
     return tuple(
-        ZaloLink(row.kind, row.address, number_chat(row.kind, row.address) in accounts)
+        ZaloLink(row.kind, row.address, get_chat_number(row.kind, row.address) in accounts)
         for row in address_rows
     )
 
@@ -49,7 +49,7 @@ def list_links(session: Session, number: int) -> tuple[ZaloLink, ...]:
 def find_link(session: Session, chat: int) -> ZaloLink | None:
     """Return where a Zalo chat is reached; None unless its person agrees to work there."""
     links = list_links(session, chat)
-    return next((x for x in links if number_chat(x.kind, x.address) == chat), None)
+    return next((x for x in links if get_chat_number(x.kind, x.address) == chat), None)
 
 
 def find_reply_address(session: Session, chat: int) -> ZaloLink | None:
@@ -71,4 +71,4 @@ def is_bound(session: Session, kind: AddressKind, address: str) -> bool:
 def is_reminded_in(session: Session, person_id: int, chat: int) -> bool:
     """Say whether one of a person's notification addresses is this Zalo chat."""
     rows = session.exec(select(NotificationAddress).filter_by(person_id=person_id))
-    return any(number_chat(row.kind, row.address) == chat for row in rows)
+    return any(get_chat_number(row.kind, row.address) == chat for row in rows)

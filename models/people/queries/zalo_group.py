@@ -7,7 +7,7 @@ from sqlalchemy import bindparam
 from sqlmodel import Session, col, select
 
 from models.people.rules.zalo_posts import PostTopic, read_topics
-from models.people.tables import Mandate, can_be_notified, valid_on
+from models.people.tables import Mandate, can_be_notified, is_valid_on
 from models.shared.messaging_tables import GroupProblem, ZaloGroup
 from models.shared.tables import TODAY, fetch_prepared, select_columns
 
@@ -51,7 +51,7 @@ def find_group_cluster(session: Session, address: str) -> int | None:
 
 _NOTIFIED = select_columns(Mandate.unit_id).where(
     col(Mandate.cluster_id) == bindparam("cluster"),
-    valid_on(Mandate, TODAY),
+    is_valid_on(Mandate, TODAY),
     can_be_notified(col(Mandate.person_id)),
 )
 

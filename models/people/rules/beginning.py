@@ -36,13 +36,13 @@ class Beginning:
         first, last = self.year_kind.span(self.year)
         return min(first, today), last
 
-    def as_of(self, today: date) -> "Beginning":
+    def narrow_to_day(self, today: date) -> "Beginning":
         """Return what is left of it: late in the year, only the closing review."""
         if self.year < propose_beginning(self.year_kind, FirstStep.START, today).year:
             return Beginning(self.year_kind, self.year, FirstStep.REVIEW)
         return self
 
-    def said(self, t: Language) -> Markup:
+    def describe(self, t: Language) -> Markup:
         """Name it as an answer to “What comes next?”."""
         t = t.for_years(self.year_kind)
         if self.step is FirstStep.REVIEW:
@@ -61,9 +61,9 @@ def list_beginnings(today: date) -> list[Beginning]:
 
 def propose_beginning(kind: YearKind, step: FirstStep, today: date) -> Beginning:
     """Return the year that can be started, or closed, today. They differ around a year's end."""
-    this_year = kind.year_of(today)
+    this_year = kind.get_year(today)
     for year in (this_year - 1, this_year):
-        first, last = kind.closing_season(year)
+        first, last = kind.get_closing_season(year)
         if first <= today <= last:
             return Beginning(kind, year if step is FirstStep.REVIEW else year + 1, step)
     return Beginning(kind, this_year, step)

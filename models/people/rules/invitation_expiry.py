@@ -2,11 +2,11 @@
 
 from datetime import date, datetime, timedelta
 
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 
 VALID_FOR = timedelta(days=14)
 
 
-def last_day(until: datetime) -> date:
+def get_last_valid_day(until: datetime) -> date:
     """Return the last full day of validity of a code that expires at `until`."""
-    return local_date(until) - timedelta(days=1)
+    return get_local_date(until) - timedelta(days=1)

@@ -19,14 +19,14 @@ def read_zone(text: str) -> str:
         UnknownZone: there is no zone of that name.
     """
     typed = "_".join(text.split())
-    zone = _zones().get(typed.casefold()) if len(typed) <= LONGEST else None
+    zone = _map_zone_names().get(typed.casefold()) if len(typed) <= LONGEST else None
     if zone is None:
         raise UnknownZone(text)
     return zone
 
 
 @cache
-def _zones() -> Mapping[str, str]:
+def _map_zone_names() -> Mapping[str, str]:
     """Map folded zone names to their spelling. Only places and UTC, as others vary by machine."""
     places = (name for name in available_timezones() if "/" in name or name == "UTC")
     return {name.casefold(): name for name in places}
@@ -45,7 +45,7 @@ def is_quiet_span(quiet_from: int, quiet_to: int) -> bool:
     )
 
 
-def local_moment(day: Any, hour: int, zone: ZoneInfo) -> datetime:
+def make_local_moment(day: Any, hour: int, zone: ZoneInfo) -> datetime:
     """Convert a local day and hour to UTC; an hour that summer time skips comes an hour later."""
     return datetime.combine(day, time(hour), zone).astimezone(UTC)
 
@@ -62,4 +62,4 @@ def skip_quiet_hours(at: datetime, zone: str, quiet_from: int, quiet_to: int) ->
     if not quiet:
         return at
     day = local.date() + timedelta(days=overnight and hour >= quiet_from)
-    return local_moment(day, quiet_to, ZoneInfo(zone))
+    return make_local_moment(day, quiet_to, ZoneInfo(zone))

@@ -15,9 +15,9 @@ from models.people.rules.beginning import (
 )
 from models.people.rules.unit_change import restore_cut_name
 from models.shared.document_validation import (
-    as_list,
-    as_mapping,
-    as_text,
+    coerce_list,
+    coerce_mapping,
+    coerce_text,
     read_number,
     read_setting,
     read_texts,
@@ -134,41 +134,41 @@ def read_roster(data: Data) -> Roster:
     A person without `from` speaks from the first day of the year, or of the unit's membership
     where that is later.
     """
-    cluster = _cluster(data["cluster"])
-    units = tuple(map(_unit, data["units"]))
-    new_year = cluster.year_kind.first_day(cluster.year)
-    beginnings = {unit.code: _beginning(unit, new_year) for unit in units}
+    cluster = _read_cluster(data["cluster"])
+    units = tuple(map(_read_unit, data["units"]))
+    new_year = cluster.year_kind.get_first_day(cluster.year)
+    beginnings = {unit.code: _compute_first_day(unit, new_year) for unit in units}
     return Roster(
         cluster=cluster,
         units=units,
-        offices=tuple(map(_office, data["offices"])),
+        offices=tuple(map(_read_office, data["offices"])),
         people=tuple(
-            _person(person, beginnings.get(as_text(person.get("unit")), new_year))
+            _read_person(person, beginnings.get(coerce_text(person.get("unit")), new_year))
             for person in data["people"]
         ),
-        targets=tuple(map(_target, as_list(data.get("targets")))),
-        outside=tuple(map(_body, as_list(data.get("outside")))),
+        targets=tuple(map(_read_target, coerce_list(data.get("targets")))),
+        outside=tuple(map(_read_body, coerce_list(data.get("outside")))),
     )
 
 
-def _beginning(unit: UnitEntry, new_year: date) -> date:
+def _compute_first_day(unit: UnitEntry, new_year: date) -> date:
     left_before = unit.to is not None and unit.to < new_year
     return unit.start if left_before else max(unit.start, new_year)
 
 
-def _cluster(data: Data) -> RosterCluster:
-    settings = as_mapping(data.get("settings"))
+def _read_cluster(data: Data) -> RosterCluster:
+    settings = coerce_mapping(data.get("settings"))
     return RosterCluster(
-        code=as_text(data["code"]),
+        code=coerce_text(data["code"]),
         kind=data["kind"],
         number=data.get("number"),
-        name=as_text(data["name"]),
-        short_name=as_text(data["short_name"]),
-        council=as_text(data["council"]),
-        standing_body=as_text(data.get("standing_body")),
-        province=as_text(data.get("province")),
+        name=coerce_text(data["name"]),
+        short_name=coerce_text(data["short_name"]),
+        council=coerce_text(data["council"]),
+        standing_body=coerce_text(data.get("standing_body")),
+        province=coerce_text(data.get("province")),
         year=data["year"],
-        theme=as_text(data.get("theme")) or None,
+        theme=coerce_text(data.get("theme")) or None,
         points_visible=read_setting(settings, "points_visible", "published"),
         language=read_setting(settings, "language", "vi"),
         year_kind=read_year_kind(data),
@@ -186,52 +186,52 @@ def read_first_step(cluster: Data) -> FirstStep | None:
     return next((step for step in FirstStep if step == cluster.get("next")), None)
 
 
-def _unit(data: Data) -> UnitEntry:
+def _read_unit(data: Data) -> UnitEntry:
     return UnitEntry(
-        code=as_text(data["code"]),
-        name=as_text(data["name"]),
+        code=coerce_text(data["code"]),
+        name=coerce_text(data["name"]),
         short_name=_read_short_name(data),
         start=data["from"],
         to=data.get("to"),
-        merged_into=as_text(data.get("merged_into")) or None,
+        merged_into=coerce_text(data.get("merged_into")) or None,
         former_names=tuple(
-            FormerName(as_text(former_name["name"]), former_name["until"])
-            for former_name in as_list(data.get("former_names"))
+            FormerName(coerce_text(former_name["name"]), former_name["until"])
+            for former_name in coerce_list(data.get("former_names"))
         ),
     )
 
 
 def _read_short_name(data: Data) -> str:
     """Return a unit's short name; files that earlier versions exported may hold a cut one."""
-    return restore_cut_name(as_text(data["name"]), as_text(data["short_name"]))
+    return restore_cut_name(coerce_text(data["name"]), coerce_text(data["short_name"]))
 
 
-def _office(data: Data) -> OfficeEntry:
-    return OfficeEntry(as_text(data["unit"]), data["office"], data["from"], data["to"])
+def _read_office(data: Data) -> OfficeEntry:
+    return OfficeEntry(coerce_text(data["unit"]), data["office"], data["from"], data["to"])
 
 
-def _person(data: Data, beginning: date) -> PersonEntry:
+def _read_person(data: Data, beginning: date) -> PersonEntry:
     to: date | None = data.get("to")
     return PersonEntry(
-        name=as_text(data["name"]),
-        unit=as_text(data.get("unit")) or None,
+        name=coerce_text(data["name"]),
+        unit=coerce_text(data.get("unit")) or None,
         role=data["role"],
-        title=as_text(data.get("title")),
+        title=coerce_text(data.get("title")),
         start=data.get("from") or min(beginning, to or beginning),
         to=to,
     )
 
 
-def _body(data: Data) -> BodyEntry:
+def _read_body(data: Data) -> BodyEntry:
     return BodyEntry(
-        code=as_text(data["code"]),
-        name=as_text(data["name"]),
+        code=coerce_text(data["code"]),
+        name=coerce_text(data["name"]),
         short_name=_read_short_name(data),
         scores=read_texts(data.get("scores")),
     )
 
 
-def _target(data: Data) -> TargetEntry:
+def _read_target(data: Data) -> TargetEntry:
     return TargetEntry(
-        as_text(data["unit"]), as_text(data["criterion"]), read_number(data, "value")
+        coerce_text(data["unit"]), coerce_text(data["criterion"]), read_number(data, "value")
     )

@@ -16,10 +16,10 @@ from models.shared.document_validation import (
     Fault,
     Path,
     abbreviate_value,
-    as_list,
-    as_mapping,
-    as_text,
     check_flag,
+    coerce_list,
+    coerce_mapping,
+    coerce_text,
     expect_amount,
     expect_choice,
     expect_integer,
@@ -51,13 +51,13 @@ def is_day(value: object) -> TypeGuard[date]:
     return isinstance(value, date) and not isinstance(value, datetime)
 
 
-def _day(path: Path, value: object) -> Iterator[Fault]:
+def _check_day(path: Path, value: object) -> Iterator[Fault]:
     if not is_day(value):
         shown = str(value) if isinstance(value, datetime) else abbreviate_value(value)
         yield Fault(path, "not_a_date", {"value": shown})
 
 
-def _matching(pattern: str, limit: int, code: str) -> Check:
+def _expect_match(pattern: str, limit: int, code: str) -> Check:
     one_line = expect_text(limit)
     shape = re.compile(pattern)
 
@@ -73,8 +73,8 @@ def _matching(pattern: str, limit: int, code: str) -> Check:
 YEAR = expect_integer(2000, 2100)
 _NAME = expect_text(200)
 _PERSON_NAME = expect_text(120)
-_SLUG = _matching(r"[a-z0-9]+(?:-[a-z0-9]+)*", 60, "bad_slug")
-_SIGN = _matching(r"[^\W_]+(?:[.-][^\W_]+)*", 10, "bad_short_name")
+_SLUG = _expect_match(r"[a-z0-9]+(?:-[a-z0-9]+)*", 60, "bad_slug")
+_SIGN = _expect_match(r"[^\W_]+(?:[.-][^\W_]+)*", 10, "bad_short_name")
 SHAPE = expect_record(
     {
         "cluster": expect_record(
@@ -104,11 +104,13 @@ SHAPE = expect_record(
         ),
         "units": expect_list(
             expect_record(
-                {"code": _SLUG, "name": _NAME, "short_name": _NAME, "from": _day},
+                {"code": _SLUG, "name": _NAME, "short_name": _NAME, "from": _check_day},
                 {
-                    "to": _day,
+                    "to": _check_day,
                     "merged_into": expect_text(60),
-                    "former_names": expect_list(expect_record({"name": _NAME, "until": _day}, {})),
+                    "former_names": expect_list(
+                        expect_record({"name": _NAME, "until": _check_day}, {})
+                    ),
                 },
             )
         ),
@@ -117,8 +119,8 @@ SHAPE = expect_record(
                 {
                     "unit": expect_text(60),
                     "office": expect_choice(OFFICES),
-                    "from": _day,
-                    "to": _day,
+                    "from": _check_day,
+                    "to": _check_day,
                 },
                 {},
             )
@@ -126,7 +128,12 @@ SHAPE = expect_record(
         "people": expect_list(
             expect_record(
                 {"name": _PERSON_NAME, "role": expect_choice(ROLES)},
-                {"unit": expect_text(60), "title": _PERSON_NAME, "from": _day, "to": _day},
+                {
+                    "unit": expect_text(60),
+                    "title": _PERSON_NAME,
+                    "from": _check_day,
+                    "to": _check_day,
+                },
             )
         ),
     },
@@ -190,70 +197,75 @@ def check_roster(data: object) -> list[Fault]:
 
     A roster with too many units is not checked any further.
     """
-    roster = as_mapping(data)
-    if (count := len(as_list(roster.get("units")))) > MOST_UNITS:
-        return [_size("too_many_units", count, MOST_UNITS)]
+    roster = coerce_mapping(data)
+    if (count := len(coerce_list(roster.get("units")))) > MOST_UNITS:
+        return [_make_size_fault("too_many_units", count, MOST_UNITS)]
 
-    spans = _memberships(roster)
+    spans = _map_memberships(roster)
     return [
         *SHAPE((), data),
-        *_units(roster),
-        *_mergers(roster),
-        *_offices(roster, spans),
-        *_heads(roster),
-        *_bodies(roster, spans),
-        *_people(roster, spans),
-        *_targets(roster, spans),
+        *_check_units(roster),
+        *_check_mergers(roster),
+        *_check_offices(roster, spans),
+        *_check_heads(roster),
+        *_check_bodies(roster, spans),
+        *_check_people(roster, spans),
+        *_check_targets(roster, spans),
     ]
 
 
 # -- reading what may be wrong ----------------------------------------------------------------
 
 
-def _entries(roster: Entry, part: str) -> Iterator[tuple[int, Entry]]:
+def _iterate_entries(roster: Entry, part: str) -> Iterator[tuple[int, Entry]]:
     """Yield the mappings in one of the roster's lists, with their indexes."""
-    listed = enumerate(as_list(roster.get(part)))
+    listed = enumerate(coerce_list(roster.get(part)))
     return ((index, entry) for index, entry in listed if isinstance(entry, Mapping))
 
 
-def _date(entry: Entry, key: str) -> date | None:
+def _read_date(entry: Entry, key: str) -> date | None:
     value = entry.get(key)
     return value if is_day(value) else None
 
 
-def _span(entry: Entry) -> DayRange | None:
+def _read_span(entry: Entry) -> DayRange | None:
     """Return an entry's range of days; None if it has no start or ends before it."""
-    start = _date(entry, "from")
-    to = _date(entry, "to")
+    start = _read_date(entry, "from")
+    to = _read_date(entry, "to")
     return DayRange(start, to) if start and (to is None or start <= to) else None
 
 
-def _memberships(roster: Entry) -> dict[str, DayRange | None]:
+def _map_memberships(roster: Entry) -> dict[str, DayRange | None]:
     """Map each unit's code to its days of membership, or to None if they are invalid."""
-    return {as_text(unit.get("code")): _span(unit) for _, unit in _entries(roster, "units")}
+    return {
+        coerce_text(unit.get("code")): _read_span(unit)
+        for _, unit in _iterate_entries(roster, "units")
+    }
 
 
-def _reversed(path: Path, entry: Entry) -> Iterator[Fault]:
-    start = _date(entry, "from")
-    to = _date(entry, "to")
+def _check_date_order(path: Path, entry: Entry) -> Iterator[Fault]:
+    start = _read_date(entry, "from")
+    to = _read_date(entry, "to")
     if start and to and to < start:
         yield Fault((*path, "to"), "dates_reversed", {"from": str(start), "to": str(to)})
 
 
-def _unknown(path: Path, value: object, units: Mapping[str, DayRange | None]) -> Iterator[Fault]:
-    code = as_text(value)
+def _check_known_unit(
+    path: Path, value: object, units: Mapping[str, DayRange | None]
+) -> Iterator[Fault]:
+    code = coerce_text(value)
     if code and code not in units:
         yield Fault(path, "unknown_unit", {"value": abbreviate_value(value)})
 
 
-def _outside(
+def _check_within_membership(
     path: Path, entry: Entry, units: Mapping[str, DayRange | None], code: str
 ) -> Iterator[Fault]:
     """Yield a fault if an entry begins or ends on a day when its unit is no member."""
-    unit = as_text(entry.get("unit"))
+    unit = coerce_text(entry.get("unit"))
     span = units.get(unit)
     for key in ("from", "to"):
-        day = _date(entry, key)
+        day = _read_date(entry, key)
         if span and day and not span.holds(day):
             yield Fault((*path, key), code, {"unit": unit, **span.params})
             return
@@ -262,27 +274,27 @@ def _outside(
 # -- the units --------------------------------------------------------------------------------
 
 
-def _units(roster: Entry) -> Iterator[Fault]:
+def _check_units(roster: Entry) -> Iterator[Fault]:
     listed = roster.get("units")
     if isinstance(listed, list | tuple) and len(listed) < FEWEST_UNITS:
-        yield _size("too_few_units", len(listed), FEWEST_UNITS)
-    yield from _repeated(roster, "code", "duplicate_unit_code")
-    yield from _repeated(roster, "name", "duplicate_unit_name")
-    yield from _repeated(roster, "short_name", "duplicate_unit_short_name")
-    for index, unit in _entries(roster, "units"):
-        yield from _reversed(("units", index), unit)
-        yield from _former_names(("units", index, "former_names"), unit)
+        yield _make_size_fault("too_few_units", len(listed), FEWEST_UNITS)
+    yield from _check_repeated_values(roster, "code", "duplicate_unit_code")
+    yield from _check_repeated_values(roster, "name", "duplicate_unit_name")
+    yield from _check_repeated_values(roster, "short_name", "duplicate_unit_short_name")
+    for index, unit in _iterate_entries(roster, "units"):
+        yield from _check_date_order(("units", index), unit)
+        yield from _check_former_names(("units", index, "former_names"), unit)
 
 
-def _size(code: str, count: int, limit: int) -> Fault:
+def _make_size_fault(code: str, count: int, limit: int) -> Fault:
     return Fault(("units",), code, {"count": str(count), "limit": str(limit)})
 
 
-def _repeated(roster: Entry, key: str, code: str) -> Iterator[Fault]:
+def _check_repeated_values(roster: Entry, key: str, code: str) -> Iterator[Fault]:
     """Yield a fault for each unit that repeats a value, in any case or without any accents."""
     earlier: dict[str, dict[str, str]] = {}
-    for index, unit in _entries(roster, "units"):
-        value = as_text(unit.get(key))
+    for index, unit in _iterate_entries(roster, "units"):
+        value = coerce_text(unit.get(key))
         name = make_spelling_key(value)
         alike = earlier.setdefault(fold_text(value), {})
         same = next(iter(alike), name) if name.isascii() else name
@@ -290,33 +302,33 @@ def _repeated(roster: Entry, key: str, code: str) -> Iterator[Fault]:
             yield Fault(
                 ("units", index, key), code, {"value": abbreviate_value(value), "unit": first}
             )
-        alike.setdefault(name, abbreviate_value(as_text(unit.get("code"))))
+        alike.setdefault(name, abbreviate_value(coerce_text(unit.get("code"))))
 
 
-def _former_names(path: Path, unit: Entry) -> Iterator[Fault]:
+def _check_former_names(path: Path, unit: Entry) -> Iterator[Fault]:
     above: date | None = None
-    for index, former_name in enumerate(as_list(unit.get("former_names"))):
-        until = _date(as_mapping(former_name), "until")
+    for index, former_name in enumerate(coerce_list(unit.get("former_names"))):
+        until = _read_date(coerce_mapping(former_name), "until")
         if above and until and until <= above:
             params = {"until": str(until), "above": str(above)}
             yield Fault((*path, index, "until"), "former_names_out_of_order", params)
         above = until or above
 
 
-def _mergers(roster: Entry) -> Iterator[Fault]:
-    units = _memberships(roster)
+def _check_mergers(roster: Entry) -> Iterator[Fault]:
+    units = _map_memberships(roster)
     into = {
-        as_text(unit.get("code")): as_text(unit.get("merged_into"))
-        for _, unit in _entries(roster, "units")
+        coerce_text(unit.get("code")): coerce_text(unit.get("merged_into"))
+        for _, unit in _iterate_entries(roster, "units")
     }
-    for index, unit in _entries(roster, "units"):
+    for index, unit in _iterate_entries(roster, "units"):
         path: Path = ("units", index, "merged_into")
-        code = as_text(unit.get("code"))
-        taker = as_text(unit.get("merged_into"))
-        yield from _unknown(path, taker, units)
+        code = coerce_text(unit.get("code"))
+        taker = coerce_text(unit.get("merged_into"))
+        yield from _check_known_unit(path, taker, units)
         if taker and taker == code:
             yield Fault(path, "merged_into_self", {})
-        elif taker and code in (circle := _chain(code, into)):
+        elif taker and code in (circle := _list_successors(code, into)):
             yield Fault(
                 path, "merged_in_a_circle", {"units": ", ".join(map(abbreviate_value, circle))}
             )
@@ -326,7 +338,7 @@ def _mergers(roster: Entry) -> Iterator[Fault]:
             )
 
 
-def _chain(code: str, into: Mapping[str, str]) -> list[str]:
+def _list_successors(code: str, into: Mapping[str, str]) -> list[str]:
     """List a unit's successors by merger, until the chain ends or repeats."""
     passed: list[str] = []
     while (code := into.get(code, "")) and code not in passed:
@@ -337,23 +349,23 @@ def _chain(code: str, into: Mapping[str, str]) -> list[str]:
 # -- the offices ------------------------------------------------------------------------------
 
 
-def _offices(roster: Entry, units: Mapping[str, DayRange | None]) -> Iterator[Fault]:
+def _check_offices(roster: Entry, units: Mapping[str, DayRange | None]) -> Iterator[Fault]:
     terms: dict[str, list[Term]] = defaultdict(list)
-    for index, entry in _entries(roster, "offices"):
+    for index, entry in _iterate_entries(roster, "offices"):
         path: Path = ("offices", index)
-        yield from _unknown((*path, "unit"), entry.get("unit"), units)
-        yield from _reversed(path, entry)
-        yield from _outside(path, entry, units, "office_outside_membership")
-        span = _span(entry)
-        office = as_text(entry.get("office"))
+        yield from _check_known_unit((*path, "unit"), entry.get("unit"), units)
+        yield from _check_date_order(path, entry)
+        yield from _check_within_membership(path, entry, units, "office_outside_membership")
+        span = _read_span(entry)
+        office = coerce_text(entry.get("office"))
         if span and span.to and office in OFFICES:
-            unit = abbreviate_value(as_text(entry.get("unit")))
+            unit = abbreviate_value(coerce_text(entry.get("unit")))
             terms[office].append(Term(span.start, span.to, index, unit))
     for office, held in terms.items():
-        yield from _overlaps(office, sorted(held))
+        yield from _check_overlaps(office, sorted(held))
 
 
-def _overlaps(office: str, terms: list[Term]) -> Iterator[Fault]:
+def _check_overlaps(office: str, terms: list[Term]) -> Iterator[Fault]:
     """Yield a fault for each term that overlaps an earlier one; `terms` are sorted by start."""
     farthest = terms[0]
     for term in terms[1:]:
@@ -364,83 +376,87 @@ def _overlaps(office: str, terms: list[Term]) -> Iterator[Fault]:
         farthest = max(farthest, term, key=lambda term: term.to)
 
 
-def _heads(roster: Entry) -> Iterator[Fault]:
+def _check_heads(roster: Entry) -> Iterator[Fault]:
     """Yield a fault for each part of the year that no head's term covers."""
-    year: Any = as_mapping(roster.get("cluster")).get("year")
+    year: Any = coerce_mapping(roster.get("cluster")).get("year")
     if list(YEAR((), year)) or not isinstance(roster.get("offices"), list | tuple):
         return
-    heads = [term for _, term in _entries(roster, "offices") if term.get("office") == "head"]
-    spans = sorted((span.start, span.to) for span in map(_span, heads) if span and span.to)
+    heads = [
+        term for _, term in _iterate_entries(roster, "offices") if term.get("office") == "head"
+    ]
+    spans = sorted((span.start, span.to) for span in map(_read_span, heads) if span and span.to)
     day, last = read_year_kind(roster["cluster"]).span(year)
     for start, to in spans:
         if day < start <= last:
-            yield _headless(day, start - timedelta(days=1))
+            yield _make_no_head_fault(day, start - timedelta(days=1))
         if to >= last:
             return
         day = max(day, to + timedelta(days=1))
-    yield _headless(day, last)
+    yield _make_no_head_fault(day, last)
 
 
-def _headless(start: date, to: date) -> Fault:
+def _make_no_head_fault(start: date, to: date) -> Fault:
     return Fault(("offices",), "no_head", DayRange(start, to).params)
 
 
 # -- the people, the targets ------------------------------------------------------------------
 
 
-def _bodies(roster: Entry, units: Mapping[str, DayRange | None]) -> Iterator[Fault]:
+def _check_bodies(roster: Entry, units: Mapping[str, DayRange | None]) -> Iterator[Fault]:
     """Yield a fault for each outside body that has the code of a unit or of another body."""
     seen = set(units)
-    for index, body in _entries(roster, "outside"):
-        code = as_text(body.get("code"))
+    for index, body in _iterate_entries(roster, "outside"):
+        code = coerce_text(body.get("code"))
         if code and code in seen:
             params = {"value": abbreviate_value(code), "unit": abbreviate_value(code)}
             yield Fault(("outside", index, "code"), "duplicate_unit_code", params)
         seen.add(code)
 
 
-def _people(roster: Entry, units: Mapping[str, DayRange | None]) -> Iterator[Fault]:
-    outside = {as_text(body.get("code")) for _, body in _entries(roster, "outside")}
+def _check_people(roster: Entry, units: Mapping[str, DayRange | None]) -> Iterator[Fault]:
+    outside = {coerce_text(body.get("code")) for _, body in _iterate_entries(roster, "outside")}
     units = {**dict.fromkeys(outside), **units}
     seen = set()
-    for index, person in _entries(roster, "people"):
+    for index, person in _iterate_entries(roster, "people"):
         path: Path = ("people", index)
-        yield from _of_a_unit((*path, "unit"), person, units)
-        unit = as_text(person.get("unit"))
+        yield from _check_persons_unit((*path, "unit"), person, units)
+        unit = coerce_text(person.get("unit"))
         if unit in units and (person.get("role") == APPRAISER) != (unit in outside):
             yield Fault((*path, "role"), "appraiser_misplaced", {"unit": abbreviate_value(unit)})
-        yield from _reversed(path, person)
-        yield from _outside(path, person, units, "person_outside_membership")
-        name = as_text(person.get("name"))
-        role = as_text(person.get("role"))
-        mandate = (name.lower(), role, as_text(person.get("unit")), _date(person, "from"))
+        yield from _check_date_order(path, person)
+        yield from _check_within_membership(path, person, units, "person_outside_membership")
+        name = coerce_text(person.get("name"))
+        role = coerce_text(person.get("role"))
+        mandate = (name.lower(), role, coerce_text(person.get("unit")), _read_date(person, "from"))
         if name and mandate in seen:
             yield Fault((*path, "name"), "duplicate_person", {"value": abbreviate_value(name)})
         seen.add(mandate)
 
 
-def _of_a_unit(path: Path, person: Entry, units: Mapping[str, DayRange | None]) -> Iterator[Fault]:
+def _check_persons_unit(
+    path: Path, person: Entry, units: Mapping[str, DayRange | None]
+) -> Iterator[Fault]:
     """Check that an observer has no unit, and that everybody else has a known one."""
-    role = as_text(person.get("role"))
+    role = coerce_text(person.get("role"))
     unit = person.get("unit")
     if role == OBSERVER:
         if unit is not None:
             yield Fault(path, "observer_with_unit", {})
     elif unit is not None:
-        yield from _unknown(path, unit, units)
+        yield from _check_known_unit(path, unit, units)
     elif role in ROLES:
         yield Fault(path, "unit_missing", {"role": role})
 
 
-def _targets(roster: Entry, units: Mapping[str, DayRange | None]) -> Iterator[Fault]:
+def _check_targets(roster: Entry, units: Mapping[str, DayRange | None]) -> Iterator[Fault]:
     seen = set()
-    for index, target in _entries(roster, "targets"):
+    for index, target in _iterate_entries(roster, "targets"):
         path: Path = ("targets", index)
-        yield from _unknown((*path, "unit"), target.get("unit"), units)
+        yield from _check_known_unit((*path, "unit"), target.get("unit"), units)
         if (target.get("value") is not None) == (target.get("not_assigned") is True):
             yield Fault(path, "target_undecided", {})
-        unit = as_text(target.get("unit"))
-        criterion = as_text(target.get("criterion"))
+        unit = coerce_text(target.get("unit"))
+        criterion = coerce_text(target.get("criterion"))
         if unit and criterion and (unit, criterion) in seen:
             params = {"unit": abbreviate_value(unit), "criterion": abbreviate_value(criterion)}
             yield Fault(path, "duplicate_target", params)

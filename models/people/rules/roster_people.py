@@ -79,7 +79,7 @@ def compare_people(
     `past` says that a later year's roster has been imported. With `same_people`, a similar name in
     the same seat counts as the same person.
     """
-    since = max(today, year_kind.first_day(year))  # next year's roster waits for new year
+    since = max(today, year_kind.get_first_day(year))  # next year's roster waits for new year
     eve = max(today, since - DAY)
     left = list(held)
     waiting = list(people)
@@ -105,7 +105,7 @@ def compare_people(
         return not over and (entry.to is None or entry.to >= mandate.start)
 
     def moved(entry: PersonEntry, mandate: StoredMandate) -> bool:
-        return _same_name(entry, mandate) and (entry.to is None or entry.to >= since)
+        return _has_same_name(entry, mandate) and (entry.to is None or entry.to >= since)
 
     def renamed(
         entry: PersonEntry, mandate: StoredMandate, fits: Callable[[str, str], bool]
@@ -115,14 +115,14 @@ def compare_people(
         return here and named and (lasts(mandate) or meets(entry, mandate))
 
     stays = pairs(
-        lambda entry, mandate: _same_seat(entry, mandate) and entry.start == mandate.start
+        lambda entry, mandate: _has_same_seat(entry, mandate) and entry.start == mandate.start
     )
-    stays += pairs(lambda entry, mandate: _same_seat(entry, mandate) and lasts(mandate))
-    stays += pairs(lambda entry, mandate: _same_seat(entry, mandate) and meets(entry, mandate))
+    stays += pairs(lambda entry, mandate: _has_same_seat(entry, mandate) and lasts(mandate))
+    stays += pairs(lambda entry, mandate: _has_same_seat(entry, mandate) and meets(entry, mandate))
     respelt = pairs(lambda entry, mandate: renamed(entry, mandate, _is_same_placeholder))
-    corrected = pairs(lambda entry, mandate: renamed(entry, mandate, _written_otherwise))
+    corrected = pairs(lambda entry, mandate: renamed(entry, mandate, _is_spelling_variant))
     if same_people:
-        corrected += pairs(lambda entry, mandate: renamed(entry, mandate, _alike))
+        corrected += pairs(lambda entry, mandate: renamed(entry, mandate, _is_possible_typo))
     stays += corrected + respelt
     # A placeholder never replaces the name that somebody has given since.
     corrected += [
@@ -136,7 +136,8 @@ def compare_people(
     open_still = [
         mandate
         for mandate in left
-        if mandate.start <= year_kind.last_day(year) and (mandate.to is None or mandate.to >= since)
+        if mandate.start <= year_kind.get_last_day(year)
+        and (mandate.to is None or mandate.to >= since)
     ]
     unlisted = [mandate for mandate in open_still if past or not mandate.listed]
     left = [mandate for mandate in open_still if mandate not in unlisted]
@@ -144,7 +145,7 @@ def compare_people(
     moves += pairs(moved)
     comes = tuple(waiting)
     ends = tuple(left)
-    alike = pairs(lambda entry, mandate: renamed(entry, mandate, _alike))
+    alike = pairs(lambda entry, mandate: renamed(entry, mandate, _is_possible_typo))
     return PeopleChanges(
         since,
         stays=tuple(stays),
@@ -158,11 +159,11 @@ def compare_people(
     )
 
 
-def _same_name(entry: PersonEntry, held: StoredMandate) -> bool:
-    return _plain(entry.name) in {_plain(held.name), _plain(held.called)}
+def _has_same_name(entry: PersonEntry, held: StoredMandate) -> bool:
+    return _normalize_name(entry.name) in {_normalize_name(held.name), _normalize_name(held.called)}
 
 
-def _plain(name: str) -> str:
+def _normalize_name(name: str) -> str:
     return " ".join(name.casefold().split())
 
 
@@ -170,18 +171,20 @@ def _is_same_placeholder(one: str, other: str) -> bool:
     return is_placeholder_name(one) and is_corrected_spelling(other, one)
 
 
-def _written_otherwise(one: str, other: str) -> bool:
+def _is_spelling_variant(one: str, other: str) -> bool:
     """Return whether two names differ only in where accents stand, or one has no accents.
 
     “Hoà” matches “Hòa” and “Hung” matches “Hùng”, but “Hưng” does not match “Hùng”.
     """
     unmarked = one.isascii() or other.isascii()
-    return _spelt(one) == _spelt(other) or (unmarked and fold_text(one) == fold_text(other))
+    return _split_accents(one) == _split_accents(other) or (
+        unmarked and fold_text(one) == fold_text(other)
+    )
 
 
-def _spelt(name: str) -> list[tuple[str, list[str]]]:
+def _split_accents(name: str) -> list[tuple[str, list[str]]]:
     """Split each word into its base letters and its accents, wherever these stand."""
-    words = [normalize("NFD", word) for word in _plain(name).split()]
+    words = [normalize("NFD", word) for word in _normalize_name(name).split()]
     return [
         (
             "".join(character for character in word if not combining(character)),
@@ -191,10 +194,10 @@ def _spelt(name: str) -> list[tuple[str, list[str]]]:
     ]
 
 
-def _alike(one: str, other: str) -> bool:
+def _is_possible_typo(one: str, other: str) -> bool:
     """Return whether two names differ so little that one may be a typo of the other."""
     return SequenceMatcher(None, fold_text(one), fold_text(other)).ratio() >= ALIKE
 
 
-def _same_seat(entry: PersonEntry, held: StoredMandate) -> bool:
-    return _same_name(entry, held) and (entry.unit, entry.role) == (held.unit, held.role)
+def _has_same_seat(entry: PersonEntry, held: StoredMandate) -> bool:
+    return _has_same_name(entry, held) and (entry.unit, entry.role) == (held.unit, held.role)

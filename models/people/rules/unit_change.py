@@ -7,8 +7,8 @@ from enum import StrEnum
 from hashlib import sha256
 from typing import Any
 
-from models.shared.dates import local_date, parse_day
-from models.shared.text import one_line
+from models.shared.dates import get_local_date, parse_day
+from models.shared.text import clean_line
 
 NAME_LIMIT = 200
 SHORT_NAME_LIMIT = 24
@@ -113,10 +113,10 @@ def restore_cut_name(name: str, short_name: str) -> str:
 def read_unit_names(text: str) -> tuple[str, str]:
     """Read a full name, and the short one that may follow a semicolon."""
     full, _, short = " ".join(text.split()).partition(";")
-    name = one_line(full, NAME_LIMIT)
-    return name, one_line(short, NAME_LIMIT) if short.strip() else shorten_name(name)
+    name = clean_line(full, NAME_LIMIT)
+    return name, clean_line(short, NAME_LIMIT) if short.strip() else shorten_name(name)
 
 
 def read_effective_day(text: str, now: datetime) -> date:
     """Read a day, past or future. Without a year it is at most nine months back or three ahead."""
-    return parse_day(text, local_date(now), _DAYS_BACK)
+    return parse_day(text, get_local_date(now), _DAYS_BACK)

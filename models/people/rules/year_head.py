@@ -30,7 +30,7 @@ def find_year_head(terms: Iterable[HeadTerm], year: int, year_kind: YearKind) ->
 
     The term may have ended earlier, since a head acts on until she is followed.
     """
-    begun = [term for term in terms if term.from_on <= year_kind.last_day(year)]
+    begun = [term for term in terms if term.from_on <= year_kind.get_last_day(year)]
     own = [x for x in begun if not is_successors_term(x.from_on, x.to_on, year, year_kind)]
     return max(own or begun, key=lambda term: term.from_on, default=None)
 
@@ -40,16 +40,16 @@ def is_successors_term(from_on: date, to_on: date, year: int, year_kind: YearKin
 
     Who comes before the last quarter, or only for the year's rest, takes the year over.
     """
-    is_late = from_on >= year_kind.closing_season(year)[0]
+    is_late = from_on >= year_kind.get_closing_season(year)[0]
     return is_late and to_on > year_kind.end_of_month(year + 1, 6)
 
 
 def list_years_headed(from_on: date, to_on: date, year_kind: YearKind) -> range:
     """List a term's years. One that ends in the first quarter only ran on until the election."""
-    last = year_kind.year_of(to_on)
-    if to_on <= year_kind.closing_season(last - 1)[1]:
+    last = year_kind.get_year(to_on)
+    if to_on <= year_kind.get_closing_season(last - 1)[1]:
         last -= 1
-    return range(year_kind.year_of(from_on), last + 1)
+    return range(year_kind.get_year(from_on), last + 1)
 
 
 def has_time_to_finish(left_on: date, today: date) -> bool:

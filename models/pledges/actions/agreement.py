@@ -14,10 +14,10 @@ from models.people.queries.year_kind import load_year_kind
 from models.people.tables import Cluster, Role
 from models.pledges.queries.agreement import (
     AgreementState,
-    agreement_for,
-    agreement_state,
+    build_agreement_state,
     find_agreement_by_key,
     find_current_agreement_id,
+    load_agreement,
     require_signing_leader,
 )
 from models.pledges.queries.ceremony import list_joint_signers
@@ -30,9 +30,9 @@ from models.pledges.refusals import (
 from models.pledges.rules.agreement import AgreementItem, serialize_contents
 from models.pledges.tables import Agreement, AgreementWord
 from models.record.rules import hash_value
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import DateInPast, UnknownButton
-from models.shared.text import checked_reason, many_lines
+from models.shared.text import clean_lines, require_reason
 from models.year.actions.calendar import store_step_mark
 from models.year.actions.change_log import log_duty_change, tell_others
 from models.year.rules.steps import YearStep
@@ -70,7 +70,7 @@ def publish_agreement(
         raise CommentsBeforeSigning(open_[1])
     cluster = session.get_one(Cluster, cluster_id, with_for_update=True)
     if find_current_agreement_id(session, cluster_id, year):  # only the head in office replaces it
-        access.require(me, cluster_id, Right.RUN)
+        access.require_right(me, cluster_id, Right.RUN)
     rows = serialize_contents(contents)
     named = {"format": FORMAT, "cluster": cluster.code, "year": year, "contents": rows}
     session.execute(
@@ -120,7 +120,7 @@ def sign_or_decline(
     changes nothing. Refuses: NotYourCluster, LeaderSigns, AgreementReplaced, SignedAlready,
     ReasonNeeded, TextTooLong.
     """
-    agreement = agreement_for(session, me, agreement_id, local_date(now))
+    agreement = load_agreement(session, me, agreement_id, get_local_date(now))
     mine = [seat for seat in me.seats if seat.unit_id == unit_id and seat.role in SIGNERS]
     if not any(seat.cluster_id == agreement.cluster_id for seat in mine):
         agreement.unit(unit_id)
@@ -129,10 +129,10 @@ def sign_or_decline(
         raise AgreementReplaced
     words = ""
     if not signed:
-        words = checked_reason(text)
+        words = require_reason(text)
     elif text.strip():
-        words = many_lines(text)
-    _keep(session, me, agreement, unit_id, now, signed=signed, text=words)
+        words = clean_lines(text)
+    _store_word(session, me, agreement, unit_id, now, signed=signed, text=words)
 
 
 def record_paper_signature(
@@ -150,11 +150,11 @@ def record_paper_signature(
     0, one for each of `list_joint_signers`. Refuses: NotForYou, NotYourCluster, AgreementReplaced,
     SignedAlready.
     """
-    agreement = agreement_for(session, me, agreement_id, local_date(now))
+    agreement = load_agreement(session, me, agreement_id, get_local_date(now))
     require_signing_leader(me, agreement.cluster_id, agreement.year)
     joint = () if unit_id else list_joint_signers(session, agreement, local_date(now))
     for signer_id in [unit_id] if unit_id else [unit.unit_id for unit in joint]:
-        _keep(
+        _store_word(
             session, me, agreement, signer_id, now, signed=True, sha256=sha256, file_name=file_name
         )
 
@@ -168,7 +168,7 @@ def delete_paper_signature(
     again; a signature that it gave in the bot stays. Repeating it changes nothing. Refuses:
     NotForYou, NotYourCluster, AgreementReplaced.
     """
-    agreement = agreement_for(session, me, agreement_id, local_date(now))
+    agreement = load_agreement(session, me, agreement_id, get_local_date(now))
     require_signing_leader(me, agreement.cluster_id, agreement.year)
     _lock_current(session, agreement_id)
     word = session.get(AgreementWord, (agreement_id, unit_id), populate_existing=True)
@@ -195,7 +195,7 @@ def _lock_current(session: Session, agreement_id: int) -> Agreement:
     return row
 
 
-def _keep(
+def _store_word(
     session: Session,
     me: Actor,
     agreement: AgreementState,
@@ -229,8 +229,8 @@ def _keep(
     word.file_name = file_name
     session.add(word)
     session.flush()  # the query below must see this answer
-    if agreement_state(session, row, local_date(now)).complete:
-        _completed(session, me, agreement, unit_id, now)
+    if build_agreement_state(session, row, get_local_date(now)).complete:
+        _complete_signing(session, me, agreement, unit_id, now)
     verb = "signed" if signed else "declined"
     log_duty_change(session, me, row.cluster_id, f"agreement:{row.id}", verb, now, unit_id=unit_id)
 
@@ -240,15 +240,15 @@ def settle_agreement(session: Session, me: Actor, cluster_id: int, now: datetime
 
     Called by actions that change the membership. It has the effect of the last signature, once.
     """
-    today = local_date(now)
-    year = load_year_kind(session, cluster_id).year_of(today)
+    today = get_local_date(now)
+    year = load_year_kind(session, cluster_id).get_year(today)
     if agreement_id := find_current_agreement_id(session, cluster_id, year):
-        agreement = agreement_for(session, me, agreement_id, today)
+        agreement = load_agreement(session, me, agreement_id, today)
         if agreement.complete:
-            _completed(session, me, agreement, agreement.units[0].unit_id, now)
+            _complete_signing(session, me, agreement, agreement.units[0].unit_id, now)
 
 
-def _completed(
+def _complete_signing(
     session: Session, me: Actor, agreement: AgreementState, unit_id: int, now: datetime
 ) -> None:
     """Mark the calendar's signing step as done, and tell everybody that all units have signed."""

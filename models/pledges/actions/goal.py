@@ -14,9 +14,9 @@ from models.pledges.refusals import TellFirst
 from models.pledges.rules.goal import GoalStanding, read_standing, read_verdict
 from models.pledges.tables import GoalReport
 from models.scoring.actions.sheets.evidence import NewEvidence
-from models.scoring.rules.evidence import shown_name
+from models.scoring.rules.evidence import clean_file_name
 from models.shared.audit import write_audit_entry
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import RemindedToday
 from models.year.actions.change_log import log_change
 from models.year.refusals import NotAMember, NothingPending
@@ -34,7 +34,7 @@ def report_progress(
     no for a target without a figure. Repeating it changes nothing until the next reporting step.
     Refuses: NotYourCluster, NotAMember, UnknownButton, and what `read_standing` raises.
     """
-    goal = _mine(session, me, place, key, now)
+    goal = _load_own_goal(session, me, place, key, now)
     verdict = read_verdict(typed) if goal.planned is None else None
     if verdict is not None:
         set_target_reached(session, me, place, key, now, done=verdict)
@@ -44,7 +44,7 @@ def report_progress(
     if goal.planned is None and goal.told is not None and not goal.is_awaited:
         # A remark does not undo the chosen answer.
         standing = replace(standing, done=goal.told.done, is_under_way=goal.told.says_under_way)
-    _keep(session, me, place, goal, standing, now)
+    _store_progress(session, me, place, goal, standing, now)
 
 
 def set_target_reached(
@@ -55,13 +55,13 @@ def set_target_reached(
     The unit's remark stays, unless it explained the opposite answer or was written for an earlier
     review. Otherwise like `report_progress`. Refuses: NotYourCluster, NotAMember, UnknownButton.
     """
-    goal = _mine(session, me, place, key, now)
+    goal = _load_own_goal(session, me, place, key, now)
     earlier = _get_standing(goal)
     standing = replace(earlier, done=done, is_under_way=not done)
     is_reversed = earlier.is_under_way if done else earlier.done
     if is_reversed or goal.is_awaited:
         standing = replace(standing, said="")
-    _keep(session, me, place, goal, standing, now)
+    _store_progress(session, me, place, goal, standing, now)
 
 
 def attach_progress_file(
@@ -73,10 +73,10 @@ def attach_progress_file(
     that report with the file; earlier reports keep their files. Refuses: NotYourCluster,
     NotAMember, UnknownButton, TellFirst.
     """
-    goal = _mine(session, me, place, key, now)
+    goal = _load_own_goal(session, me, place, key, now)
     if goal.told is None:
         raise TellFirst
-    _keep(session, me, place, goal, _get_standing(goal), now, file)
+    _store_progress(session, me, place, goal, _get_standing(goal), now, file)
 
 
 def remind_units(session: Session, me: Actor, cluster_id: int, year: int, now: datetime) -> int:
@@ -86,9 +86,9 @@ def remind_units(session: Session, me: Actor, cluster_id: int, year: int, now: d
     everybody who speaks for such a unit, outside their quiet hours. Refuses: NotForYou,
     NotYourCluster, NothingPending, RemindedToday.
     """
-    access.require(me, cluster_id, Right.RUN)
+    access.require_right(me, cluster_id, Right.RUN)
     goals = load_goals(session, me, cluster_id, year, now)
-    today = local_date(now)
+    today = get_local_date(now)
     silent = frozenset(unit.unit_id for unit in goals.units if unit.untold)
     if not silent:
         raise NothingPending
@@ -111,12 +111,12 @@ def remind_units(session: Session, me: Actor, cluster_id: int, year: int, now: d
     return told
 
 
-def _mine(session: Session, me: Actor, place: Place, key: str, now: datetime) -> Goal:
+def _load_own_goal(session: Session, me: Actor, place: Place, key: str, now: datetime) -> Goal:
     cluster_id, year, unit_id = place
     goals = load_goals(session, me, cluster_id, year, now)
     if unit_id not in list_own_unit_ids(me, cluster_id):
         raise NotAMember
-    return goals.unit(unit_id).goal(key)
+    return goals.unit(unit_id).get_goal(key)
 
 
 def _get_standing(goal: Goal) -> GoalStanding:
@@ -126,7 +126,7 @@ def _get_standing(goal: Goal) -> GoalStanding:
     return GoalStanding(told.amount, told.actual, told.done, told.said, told.says_under_way)
 
 
-def _keep(
+def _store_progress(
     session: Session,
     me: Actor,
     place: Place,
@@ -152,7 +152,7 @@ def _keep(
             is_under_way=standing.is_under_way,
             said=standing.said,
             sha256=file.sha256 if file else "",
-            file_name=shown_name(file.name) if file else "",
+            file_name=clean_file_name(file.name) if file else "",
             file_kind=file.kind.value if file else "",
             file_size=file.size if file else 0,
             by=me.person_id,

@@ -12,7 +12,7 @@ from models.pledges.queries.goal_items import GoalOffer, get_linkable_item, list
 from models.pledges.tables import GoalItem
 from models.scoring.actions.sheets import evidence, sheet
 from models.scoring.actions.sheets.evidence import NewEvidence
-from models.scoring.actions.sheets.sheet import Saved
+from models.scoring.actions.sheets.sheet import SavedAnswer
 from models.scoring.refusals import EvidenceFull
 from models.scoring.tables import Entry, EvidenceKind
 from models.shared.refusals import UnknownButton
@@ -29,7 +29,7 @@ def link_item(
     answer; existing answers stay. Repeating it changes nothing. Refuses: NotForYou, NotYourCluster,
     UnknownButton.
     """
-    access.require(me, cluster_id, Right.RUN)
+    access.require_right(me, cluster_id, Right.RUN)
     goals = load_goals(session, me, cluster_id, year, now)
     item = get_linkable_item(list_linkable_items(session, goals), code)
     before = item.key
@@ -66,7 +66,7 @@ def copy_result_to_item(
     offer: GoalOffer,
     expected_version: int,
     now: datetime,
-) -> Saved:
+) -> SavedAnswer:
     """Answer an item with a target's result or a count of practices, with remark and files.
 
     Who: anybody who speaks for the unit. When: an answer could be typed. Does: attaches the files,
@@ -85,4 +85,4 @@ def copy_result_to_item(
     entry = session.get(Entry, (sheet_id, code))
     if offer.said and entry is not None and not entry.note:
         sheet.set_note(session, me, sheet_id, code, offer.said, now)
-    return Saved(saved.code, saved.had_one)  # without its rows, which lack the note
+    return SavedAnswer(saved.code, saved.had_one)  # without its rows, which lack the note

@@ -6,7 +6,7 @@ from datetime import datetime
 from sqlmodel import Session, col, select
 
 from models.people import access
-from models.people.access import Actor, Right, draft_key, list_own_unit_ids, may
+from models.people.access import Actor, Right, draft_key, holds_right, list_own_unit_ids
 from models.people.outbox import enqueue_daytime_letters
 from models.people.queries.members import list_representatives
 from models.pledges.queries.registration import (
@@ -19,11 +19,11 @@ from models.pledges.refusals import LeaderConfirms, RegistrationChanged
 from models.pledges.rules.agreement import AgreementItem, serialize_contents
 from models.pledges.rules.registration import WHY_AT_MOST
 from models.pledges.tables import Registration
-from models.scoring.rules.evidence import shown_name
-from models.shared.dates import local_date
+from models.scoring.rules.evidence import clean_file_name
+from models.shared.dates import get_local_date
 from models.shared.refusals import NothingTyped
 from models.shared.tables import insert_new
-from models.shared.text import checked_reason
+from models.shared.text import require_reason
 from models.year.actions.calendar import store_step_mark
 from models.year.actions.change_log import log_duty_change
 from models.year.refusals import NotAMember
@@ -40,19 +40,21 @@ def may_confirm(me: Actor, cluster_id: int, unit_id: int) -> bool:
 
 def may_type(me: Actor, cluster_id: int, unit: UnitRegistration) -> bool:
     """Return whether the actor speaks for the unit, or is the head copying its signed page."""
-    return unit.unit_id in list_own_unit_ids(me, cluster_id) or _copies(me, cluster_id, unit)
+    return unit.unit_id in list_own_unit_ids(me, cluster_id) or _is_copying_from_paper(
+        me, cluster_id, unit
+    )
 
 
-def _copies(me: Actor, cluster_id: int, unit: UnitRegistration) -> bool:
+def _is_copying_from_paper(me: Actor, cluster_id: int, unit: UnitRegistration) -> bool:
     """Return whether the actor is the head, copying another unit's registration from paper."""
     on_paper = unit.last is not None and unit.last.sha256
     mine = unit.unit_id in list_own_unit_ids(me, cluster_id)
-    return bool(on_paper) and not mine and may(me, cluster_id, Right.RUN)
+    return bool(on_paper) and not mine and holds_right(me, cluster_id, Right.RUN)
 
 
 def counts_at_once(me: Actor, cluster_id: int, unit: UnitRegistration) -> bool:
     """Return whether a registration that the actor types for the unit needs no confirmation."""
-    return may_confirm(me, cluster_id, unit.unit_id) or _copies(me, cluster_id, unit)
+    return may_confirm(me, cluster_id, unit.unit_id) or _is_copying_from_paper(me, cluster_id, unit)
 
 
 def record_paper_registration(
@@ -71,7 +73,7 @@ def record_paper_registration(
     RegistrationChanged.
     """
     cluster_id, year, unit_id = place
-    access.require(me, cluster_id, Right.RUN)
+    access.require_right(me, cluster_id, Right.RUN)
     unit = load_registrations(session, me, cluster_id, year, now).unit(unit_id)
     if unit.confirmed is not None and not unit.confirmed.sha256:
         raise RegistrationChanged
@@ -79,11 +81,16 @@ def record_paper_registration(
         return
     titles_and_targets = unit.last.said if unit.last else ((), ())
     key = f"{unit_id}:{year}:{sha256[:32]}"
-    page = {"sha256": sha256, "file_name": shown_name(file_name)}
-    _count(session, me, _keep(session, me, place, key, titles_and_targets, "", page, now), now)
+    page = {"sha256": sha256, "file_name": clean_file_name(file_name)}
+    _confirm_version(
+        session,
+        me,
+        _insert_version(session, me, place, key, titles_and_targets, "", page, now),
+        now,
+    )
 
 
-def _keep(
+def _insert_version(
     session: Session,
     me: Actor,
     place: tuple[int, int, int],
@@ -151,16 +158,18 @@ def register_unit(
         return unit.last.registration_id
     if expected_version not in (None, unit.last.registration_id if unit.last else 0):
         raise RegistrationChanged
-    why = checked_reason(why, WHY_AT_MOST) if needs_reason(me, cluster_id, unit, now) else ""
+    why = require_reason(why, WHY_AT_MOST) if needs_reason(me, cluster_id, unit, now) else ""
     page = {"sha256": "", "file_name": ""}
-    if unit.last is not None and _copies(me, cluster_id, unit):
+    if unit.last is not None and _is_copying_from_paper(me, cluster_id, unit):
         page = {"sha256": unit.last.sha256, "file_name": unit.last.file_name}
-    row = _keep(session, me, (cluster_id, year, unit_id), key, titles_and_targets, why, page, now)
+    row = _insert_version(
+        session, me, (cluster_id, year, unit_id), key, titles_and_targets, why, page, now
+    )
     if counts_at_once(me, cluster_id, unit):
-        _count(session, me, row, now)
+        _confirm_version(session, me, row, now)
     else:
         _ask_leader(session, cluster_id, unit, row.id, now)
-        _noted(session, me, row, "typed", now)
+        _log_registration_change(session, me, row, "typed", now)
     return row.id
 
 
@@ -170,7 +179,7 @@ def needs_reason(me: Actor, cluster_id: int, unit: UnitRegistration, now: dateti
     That is so for a confirmed one after the deadline, unless the head is copying the signed page.
     """
     late = unit.confirmed is not None and now > unit.due_at and not unit.is_suggested
-    return late and not _copies(me, cluster_id, unit)
+    return late and not _is_copying_from_paper(me, cluster_id, unit)
 
 
 def _ask_leader(
@@ -179,7 +188,7 @@ def _ask_leader(
     leaders = [
         speaker.person_id
         for speaker in list_representatives(
-            session, cluster_id, local_date(now), unit_id=unit.unit_id
+            session, cluster_id, get_local_date(now), unit_id=unit.unit_id
         )
         if speaker.joined and speaker.role in CONFIRM
     ]
@@ -196,7 +205,7 @@ def confirm_registration(session: Session, me: Actor, registration_id: int, now:
     on, and the unit's part of the calendar's step is done. Repeating it changes nothing. Refuses:
     NotYourCluster, LeaderConfirms, RegistrationChanged.
     """
-    row = access.row_for(session, me, Registration, registration_id, lock=True)
+    row = access.load_row(session, me, Registration, registration_id, lock=True)
     if not may_confirm(me, row.cluster_id, row.unit_id):
         raise LeaderConfirms
     if row.confirmed_at is not None:
@@ -209,10 +218,10 @@ def confirm_registration(session: Session, me: Actor, registration_id: int, now:
     )
     if session.exec(newer).first() is not None:
         raise RegistrationChanged
-    _count(session, me, row, now)
+    _confirm_version(session, me, row, now)
 
 
-def _count(session: Session, me: Actor, row: Registration, now: datetime) -> None:
+def _confirm_version(session: Session, me: Actor, row: Registration, now: datetime) -> None:
     """Mark the version as confirmed, and the unit's registration step as done."""
     if row.confirmed_at is not None:
         return
@@ -220,10 +229,12 @@ def _count(session: Session, me: Actor, row: Registration, now: datetime) -> Non
     row.confirmed_at = now
     step = (row.cluster_id, row.year, YearStep.REGISTRATION, row.unit_id)
     store_step_mark(session, me, step, done=True, now=now)
-    _noted(session, me, row, "registered", now)
+    _log_registration_change(session, me, row, "registered", now)
 
 
-def _noted(session: Session, me: Actor, row: Registration, verb: str, now: datetime) -> None:
+def _log_registration_change(
+    session: Session, me: Actor, row: Registration, verb: str, now: datetime
+) -> None:
     counts = {"titles": len(row.titles), "targets": len(row.targets)}
     log_duty_change(
         session,

@@ -9,16 +9,21 @@ from sqlmodel import Session, col, select
 from models.consultation.queries import load_published_articles
 from models.consultation.rules.consultation import ConsultedKind
 from models.people import access
-from models.people.access import Actor, Right, get_chaired_meeting, may, require
-from models.people.queries.members import member_units, unit_names
+from models.people.access import Actor, Right, get_chaired_meeting, holds_right, require_right
+from models.people.queries.members import list_member_units, map_unit_names
 from models.people.refusals import NotYourCluster
 from models.people.tables import Cluster, Person
-from models.pledges.queries.registration import joined_on
-from models.pledges.rules.agreement import AgreementItem, as_contents, read_contents, sign_until
+from models.pledges.queries.registration import map_joining_days
+from models.pledges.rules.agreement import (
+    AgreementItem,
+    deserialize_contents,
+    read_contents,
+    sign_until,
+)
 from models.pledges.tables import Agreement, AgreementWord
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import Refusal
-from models.shared.tables import fetch_prepared, same_fields, select_columns
+from models.shared.tables import copy_fields, fetch_prepared, select_columns
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,15 +85,17 @@ class AgreementState:
         raise NotYourCluster
 
 
-def agreement_for(session: Session, me: Actor, agreement_id: int, today: date) -> AgreementState:
+def load_agreement(session: Session, me: Actor, agreement_id: int, today: date) -> AgreementState:
     """Load an agreement; raise NotYourCluster unless the actor has a seat in its cluster."""
-    return agreement_state(session, access.row_for(session, me, Agreement, agreement_id), today)
+    return build_agreement_state(
+        session, access.load_row(session, me, Agreement, agreement_id), today
+    )
 
 
-def agreement_state(session: Session, row: Agreement, today: date) -> AgreementState:
+def build_agreement_state(session: Session, row: Agreement, today: date) -> AgreementState:
     """Build an agreement's state with today's members, or those at the end of a past year."""
     cluster = session.get_one(Cluster, row.cluster_id)
-    day = min(today, cluster.year_kind.last_day(row.year))
+    day = min(today, cluster.year_kind.get_last_day(row.year))
     words = {
         word.unit_id: (word, name)
         for word, name in session.exec(
@@ -97,13 +104,15 @@ def agreement_state(session: Session, row: Agreement, today: date) -> AgreementS
             .where(AgreementWord.agreement_id == row.id)
         )
     }
-    members = [unit.unit_id for unit in member_units(session, row.cluster_id, day)]
+    members = [unit.unit_id for unit in list_member_units(session, row.cluster_id, day)]
     gone = [unit for unit, (word, _) in words.items() if word.signed and unit not in members]
-    names = unit_names(session, [*members, *gone], today)
-    signed_on = {unit: local_date(word.at) for unit, (word, _) in words.items() if word.signed}
+    names = map_unit_names(session, [*members, *gone], today)
+    signed_on = {unit: get_local_date(word.at) for unit, (word, _) in words.items() if word.signed}
     for then in {*signed_on.values()} - {today}:  # a signature keeps the name of its day
-        names |= unit_names(session, [unit for unit, on in signed_on.items() if on == then], then)
-    joined = joined_on(session, row.cluster_id)
+        names |= map_unit_names(
+            session, [unit for unit, on in signed_on.items() if on == then], then
+        )
+    joined = map_joining_days(session, row.cluster_id)
 
     def said(unit_id: int) -> UnitWord:
         unit = (unit_id, *names[unit_id], sign_until(row.sign_by, row.at, joined[unit_id]))
@@ -126,10 +135,10 @@ def agreement_state(session: Session, row: Agreement, today: date) -> AgreementS
         col(Agreement.id) < row.id,
     )
     return AgreementState(
-        **same_fields(AgreementState, row),
+        **copy_fields(AgreementState, row),
         agreement_id=row.id,
         cluster_name=cluster.name,
-        contents=as_contents(row.contents),
+        contents=deserialize_contents(row.contents),
         replaced=row.replaced_at is not None,
         renewed=session.scalars(earlier.limit(1)).first() is not None,
         units=tuple(map(said, members)),
@@ -152,12 +161,16 @@ _CONTENTS = _PRESENT.add_columns(col(Agreement.contents))
 
 def may_lead_signing(me: Actor, cluster_id: int, year: int) -> bool:
     """Say whether the actor may put up a year's agreement, and record signatures on paper."""
-    return may(me.as_chair(), cluster_id, Right.RUN, get_signing_year(me, cluster_id, year))
+    return holds_right(
+        me.grant_chair_rights(), cluster_id, Right.RUN, get_signing_year(me, cluster_id, year)
+    )
 
 
 def require_signing_leader(me: Actor, cluster_id: int, year: int) -> None:
     """Admit whoever `may_lead_signing`. Raises NotYourCluster, NotForYou."""
-    require(me.as_chair(), cluster_id, Right.RUN, get_signing_year(me, cluster_id, year))
+    require_right(
+        me.grant_chair_rights(), cluster_id, Right.RUN, get_signing_year(me, cluster_id, year)
+    )
 
 
 def get_signing_year(me: Actor, cluster_id: int, year: int) -> int:
@@ -177,7 +190,7 @@ def find_current_agreement_id(session: Session, cluster_id: int, year: int) -> i
     return rows[0].id if rows else None
 
 
-def first_draft(session: Session, cluster_id: int, year: int) -> tuple[AgreementItem, ...]:
+def load_first_draft(session: Session, cluster_id: int, year: int) -> tuple[AgreementItem, ...]:
     """Return the contents that a new text of the agreement starts from.
 
     These are the year's current text, else the draft on which the units commented, else last year's
@@ -191,11 +204,15 @@ def first_draft(session: Session, cluster_id: int, year: int) -> tuple[Agreement
     rows = session.execute(query.order_by(col(Agreement.id)))
     contents_by_year = {row.year: row.contents for row in rows}
     if year in contents_by_year:
-        return as_contents(contents_by_year[year])
-    return _consulted(session, cluster_id, year) or as_contents(contents_by_year.get(year - 1, ()))
+        return deserialize_contents(contents_by_year[year])
+    return _load_consulted_contents(session, cluster_id, year) or deserialize_contents(
+        contents_by_year.get(year - 1, ())
+    )
 
 
-def _consulted(session: Session, cluster_id: int, year: int) -> tuple[AgreementItem, ...]:
+def _load_consulted_contents(
+    session: Session, cluster_id: int, year: int
+) -> tuple[AgreementItem, ...]:
     """Return the consulted draft's articles as contents; empty if they exceed the limits."""
     articles = load_published_articles(session, cluster_id, year, ConsultedKind.AGREEMENT)
     rows = [" ".join(article.text.split()) for article in articles if article.label]
@@ -215,4 +232,4 @@ def load_current_contents(
 ) -> tuple[AgreementItem, ...]:
     """Return the contents of the year's current agreement, signed or not; empty without one."""
     rows = fetch_prepared(session, _CONTENTS, cluster=cluster_id, year=year)
-    return as_contents(rows[0].contents) if rows and rows[0].contents else ()
+    return deserialize_contents(rows[0].contents) if rows and rows[0].contents else ()

@@ -14,7 +14,7 @@ from models.people.queries.year_kind import load_year_kind
 from models.people.rules.year_head import list_years_headed
 from models.people.tables import Office, OfficeTerm
 from models.pledges.queries.agreement import AgreementState, UnitWord
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,7 +31,7 @@ class Ceremony:
 def load_ceremony(session: Session, agreement: AgreementState, today: date) -> Ceremony:
     """Load the day, venue and head of an agreement's signing."""
     meeting = _find_signing_meeting(session, agreement, today)
-    day = local_date(find_start_time(meeting) if meeting else agreement.at)
+    day = get_local_date(find_start_time(meeting) if meeting else agreement.at)
     # Until a meeting is called, its details are the head's draft.
     venue = meeting.place if meeting and meeting.called_at else ""
     is_at_year_end = meeting is not None and meeting.kind is MeetingKind.YEAR_END
@@ -82,16 +82,16 @@ def _is_in_write_up(agreement: AgreementState, meeting: Meeting) -> bool:
 
 def _is_signed_at(agreement: AgreementState, meeting: Meeting, today: date) -> bool:
     """Say whether units have signed on a meeting's day, or are still to sign then."""
-    day = local_date(find_start_time(meeting))
-    if day < local_date(agreement.at) and not _is_in_write_up(agreement, meeting):
+    day = get_local_date(find_start_time(meeting))
+    if day < get_local_date(agreement.at) and not _is_in_write_up(agreement, meeting):
         return False
 
-    answers = [(local_date(unit.at), bool(unit.sha256)) for unit in agreement.units if unit.at]
+    answers = [(get_local_date(unit.at), bool(unit.sha256)) for unit in agreement.units if unit.at]
     # A page that was signed in the hall may be scanned days later.
     if any(on == day or (is_paper and on > day) for on, is_paper in answers):
         return True
 
-    has_ended_before = agreement.signed > 0 and local_date(agreement.sign_by) < day
+    has_ended_before = agreement.signed > 0 and get_local_date(agreement.sign_by) < day
     return today <= day and len(answers) < len(agreement.units) and not has_ended_before
 
 
@@ -103,8 +103,8 @@ def _find_office_day(
     terms = select(OfficeTerm).filter_by(cluster_id=agreement.cluster_id, office=Office.HEAD)
     for term in session.exec(terms.order_by(col(OfficeTerm.from_on))).all():
         if agreement.year in list_years_headed(term.from_on, term.to_on, year_kind):
-            return max(day, term.from_on, year_kind.first_day(agreement.year))
+            return max(day, term.from_on, year_kind.get_first_day(agreement.year))
 
     # Once the time for an election has passed, a head whom nobody follows acts on.
-    is_election_ahead = is_at_year_end or day < year_kind.first_day(agreement.year)
+    is_election_ahead = is_at_year_end or day < year_kind.get_first_day(agreement.year)
     return None if is_election_ahead else day

@@ -11,23 +11,23 @@ from models.movements.rules import COMES_NEAR, find_current_report_day
 from models.people import access
 from models.people.access import Actor, list_own_unit_ids
 from models.people.queries.features import load_features
-from models.people.queries.members import member_units
+from models.people.queries.members import list_member_units
 from models.people.refusals import NotYourCluster
 from models.people.rules.features import Feature
 from models.people.tables import Person
 from models.pledges.queries.agreement import load_current_contents
-from models.pledges.queries.registration import registered_targets
+from models.pledges.queries.registration import map_registered_targets
 from models.pledges.rules.agreement import AgreementItem
 from models.pledges.rules.goal import compute_percent_done, make_target_key, parse_planned_figure
 from models.pledges.tables import GoalReport
 from models.scoring.queries.period import find_period
 from models.scoring.tables import PeriodCode
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import UnknownButton
-from models.shared.tables import same_fields
-from models.year.queries.calendar import year_calendar
+from models.shared.tables import copy_fields
+from models.year.queries.calendar import load_year_calendar
 from models.year.queries.calendar_state import STEP_OF
-from models.year.queries.half_years import Half
+from models.year.queries.half_years import HalfYear
 from models.year.rules.steps import YearStep
 
 TOLD_BEFORE = (YearStep.MID_REPORT, YearStep.YEAR_REPORT)
@@ -117,7 +117,7 @@ class UnitGoals:
         """The targets that the unit has not reported on for the current reporting step."""
         return tuple(goal for goal in self.goals if goal.is_awaited)
 
-    def goal(self, key: str) -> Goal:
+    def get_goal(self, key: str) -> Goal:
         """Return the target with that key; raise UnknownButton if it no longer exists."""
         for goal in self.goals:
             if goal.key == key:
@@ -157,19 +157,19 @@ def load_goals(
     With `span`, only the progress that was reported within it is loaded.
     """
     access.seat_in(me, cluster_id)
-    calendar = year_calendar(session, cluster_id, year, now)
+    calendar = load_year_calendar(session, cluster_id, year, now)
     steps = [calendar.state(step).at for step in TOLD_BEFORE]
-    days = [local_date(moment) for moment in steps]
+    days = [get_local_date(moment) for moment in steps]
     common = [
         Goal(make_target_key(content), content, common=True)
         for content in load_current_contents(session, cluster_id, year)
     ]
-    own = registered_targets(session, cluster_id, year)
-    told = _told(session, cluster_id, year, span)
+    own = map_registered_targets(session, cluster_id, year)
+    told = _map_latest_progress(session, cluster_id, year, span)
     mid_year_at = max(calendar.state(step).at for step in _MID_YEAR)
 
     def add_progress(goal: Goal, progress: GoalProgress | None) -> Goal:
-        goal = _with_told(goal, progress, days, local_date(now))
+        goal = _add_progress(goal, progress, days, get_local_date(now))
         is_recent = progress is not None and progress.at > mid_year_at
         return replace(goal, stays_reached=goal.done and is_recent)
 
@@ -193,13 +193,13 @@ def load_goals(
         min((moment for moment in steps if moment > now), default=None),
         tuple(
             UnitGoals(unit.unit_id, unit.name, unit.short_name, goals(unit.unit_id))
-            for unit in member_units(session, cluster_id, local_date(now))
+            for unit in list_member_units(session, cluster_id, get_local_date(now))
         ),
     )
 
 
 def load_review_goals(
-    session: Session, me: Actor, review: Half, until: datetime, now: datetime
+    session: Session, me: Actor, review: HalfYear, until: datetime, now: datetime
 ) -> GoalsState:
     """Load all units' targets, each with its latest report up to `until` if that still counts.
 
@@ -211,7 +211,7 @@ def load_review_goals(
 
     def drop_expired(goal: Goal) -> Goal:
         is_reached = goal.done if review.code is PeriodCode.MID_YEAR else goal.stays_reached
-        if is_reached or goal.told is None or local_date(goal.told.at) >= first_day:
+        if is_reached or goal.told is None or get_local_date(goal.told.at) >= first_day:
             return goal
         return replace(goal, told=None, fresh=False)
 
@@ -219,13 +219,13 @@ def load_review_goals(
     return replace(state, units=tuple(units))
 
 
-def find_first_report_day(session: Session, review: Half, now: datetime) -> date:
+def find_first_report_day(session: Session, review: HalfYear, now: datetime) -> date:
     """Return the day from which progress is reported for a review.
 
     That is when its reporting step comes near, or when its self-scoring opens if that is earlier.
     """
-    calendar = year_calendar(session, review.cluster_id, review.year, now)
-    comes_near_on = local_date(calendar.state(STEP_OF[review.code]).at) - COMES_NEAR
+    calendar = load_year_calendar(session, review.cluster_id, review.year, now)
+    comes_near_on = get_local_date(calendar.state(STEP_OF[review.code]).at) - COMES_NEAR
     period = find_period(session, *review)
     if period is None:
         return comes_near_on
@@ -234,7 +234,7 @@ def find_first_report_day(session: Session, review: Half, now: datetime) -> date
     is_open_at_mid_year = period.opened_at <= calendar.state(YearStep.MID_REPORT).at
     if review.code is PeriodCode.YEAR_END and is_open_at_mid_year:
         return comes_near_on
-    return min(comes_near_on, local_date(period.opened_at))
+    return min(comes_near_on, get_local_date(period.opened_at))
 
 
 def count_unreported_targets(
@@ -249,22 +249,22 @@ def count_unreported_targets(
     if Feature.REGISTRATION not in load_features(session, cluster_id):
         return 0
     mine = list_own_unit_ids(me, cluster_id) if unit_id is None else frozenset({unit_id})
-    own = registered_targets(session, cluster_id, year)
+    own = map_registered_targets(session, cluster_id, year)
     if not (mine & own.keys() or load_current_contents(session, cluster_id, year)):
         return 0  # most screens that ask need not read the whole year for it
     goals = load_goals(session, me, cluster_id, year, now)
     return sum(len(unit.untold) for unit in goals.units if unit.unit_id in mine)
 
 
-def _with_told(goal: Goal, told: GoalProgress | None, days: Sequence[date], today: date) -> Goal:
+def _add_progress(goal: Goal, told: GoalProgress | None, days: Sequence[date], today: date) -> Goal:
     if told is None:
         return goal
     wanted = find_current_report_day(days, date.min, today)
-    fresh = find_current_report_day(days, date.min, local_date(told.at)) == wanted
+    fresh = find_current_report_day(days, date.min, get_local_date(told.at)) == wanted
     return replace(goal, told=told, fresh=fresh)
 
 
-def _told(
+def _map_latest_progress(
     session: Session, cluster_id: int, year: int, span: Span | None
 ) -> dict[tuple[int, str], GoalProgress]:
     """Load the latest progress report for each unit id and target key."""
@@ -276,7 +276,7 @@ def _told(
     ).all()
     return {
         (row.unit_id, row.goal): GoalProgress(
-            **same_fields(GoalProgress, row),
+            **copy_fields(GoalProgress, row),
             actual=Decimal(row.actual) if row.actual else None,
             by=name,
         )
@@ -287,4 +287,4 @@ def _told(
 
 def _is_within(moment: datetime, span: Span) -> bool:
     first_day, until = span
-    return first_day <= local_date(moment) and moment <= until
+    return first_day <= get_local_date(moment) and moment <= until

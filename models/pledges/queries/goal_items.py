@@ -21,10 +21,10 @@ from models.pledges.rules.goal_items import (
     PRACTICES,
     asks_contents,
     asks_practices,
+    format_practice_answer,
+    format_result_answer,
     guess_practice_source,
     names_match,
-    practice_answer,
-    result_answer,
     share_answer,
     takes_target,
 )
@@ -66,7 +66,7 @@ class GoalOffer:
 
 
 @dataclass(frozen=True, slots=True)
-class Bound:
+class BoundItem:
     """A linkable criteria item, with its current link and the possible ones."""
 
     item: Item
@@ -97,7 +97,7 @@ def collect_planned_goals(goals: GoalsState) -> dict[str, Goal]:
     return {goal.key: goal for goal in every if goal.planned is not None}
 
 
-def list_linkable_items(session: Session, state: GoalsState) -> tuple[Bound, ...]:
+def list_linkable_items(session: Session, state: GoalsState) -> tuple[BoundItem, ...]:
     """List the linkable items of the year's criteria table; empty without a table."""
     row = find_current(session, state.cluster_id, state.year)
     if row is None:
@@ -106,23 +106,23 @@ def list_linkable_items(session: Session, state: GoalsState) -> tuple[Bound, ...
     bound = map_item_links(session, state.cluster_id, state.year)
     goals = collect_planned_goals(state)
     return tuple(
-        _bound(item, bound.get(item.code, ""), goals.values(), state)
+        _bind_item(item, bound.get(item.code, ""), goals.values(), state)
         for item in items
         if takes_target(item) or asks_practices(item)
     )
 
 
-def _bound(item: Item, key: str, goals: Iterable[Goal], state: GoalsState) -> Bound:
-    alike = tuple(_alike(item, goals, state))
+def _bind_item(item: Item, key: str, goals: Iterable[Goal], state: GoalsState) -> BoundItem:
+    alike = tuple(_iterate_alike_keys(item, goals, state))
     fits = [*alike]
     if takes_target(item):
         fits += [*(goal.key for goal in goals), *([CONTENTS] if state.common else [])]
     if asks_practices(item):
         fits += [PRACTICES, COMMENDED]
-    return Bound(item, key, alike, tuple(dict.fromkeys(fits)))
+    return BoundItem(item, key, alike, tuple(dict.fromkeys(fits)))
 
 
-def _alike(item: Item, goals: Iterable[Goal], state: GoalsState) -> Iterator[str]:
+def _iterate_alike_keys(item: Item, goals: Iterable[Goal], state: GoalsState) -> Iterator[str]:
     if asks_practices(item) and (likely := guess_practice_source(item)):
         yield likely
     if asks_contents(item) and state.common:
@@ -131,7 +131,7 @@ def _alike(item: Item, goals: Iterable[Goal], state: GoalsState) -> Iterator[str
         yield from (goal.key for goal in goals if names_match(item, goal.content))
 
 
-def get_linkable_item(items: Sequence[Bound], code: str) -> Bound:
+def get_linkable_item(items: Sequence[BoundItem], code: str) -> BoundItem:
     """Return the item with that code; raise UnknownButton if the table no longer has it."""
     for bound_item in items:
         if bound_item.item.code == code:
@@ -157,34 +157,40 @@ def offer_for(
     if key is None or feature not in load_features(session, cluster_id):
         return None
     if key in (PRACTICES, COMMENDED) and asks_practices(item):
-        return _of_practices(session, place, item, assigned, commended=key == COMMENDED)
+        return _offer_practices(session, place, item, assigned, commended=key == COMMENDED)
     if not takes_target(item):
         return None
     unit = load_goals(session, me, cluster_id, year, now).unit(unit_id)
     if key == CONTENTS:
-        return _of_contents(item, assigned, [goal for goal in unit.goals if goal.common])
+        return _offer_contents(item, assigned, [goal for goal in unit.goals if goal.common])
     goal = next((goal for goal in unit.goals if goal.key == key), None)
-    return None if goal is None else _of_goal(item, assigned, goal)
+    return None if goal is None else _offer_goal(item, assigned, goal)
 
 
-def _of_goal(item: Item, assigned: Decimal | None, goal: Goal) -> GoalOffer | None:
+def _offer_goal(item: Item, assigned: Decimal | None, goal: Goal) -> GoalOffer | None:
     if goal.planned is None:
         return None
     plan = goal.planned
-    at_plan = result_answer(item, assigned, goal.content, plan, plan) if plan else None
+    at_plan = format_result_answer(item, assigned, goal.content, plan, plan) if plan else None
     stated = (at_plan or "").partition("/")[2]
     target = Decimal(stated) if stated else None
     if goal.told is None or goal.told.actual is None or goal.is_awaited:
         return GoalOffer(goal.content.text, None, goal.key, target=target)
-    answer = result_answer(item, assigned, goal.content, goal.told.actual, goal.planned)
+    answer = format_result_answer(item, assigned, goal.content, goal.told.actual, goal.planned)
     if answer is None:
         return None
     return GoalOffer(
-        goal.content.text, answer, said=goal.told.said, files=_files([goal.told]), target=target
+        goal.content.text,
+        answer,
+        said=goal.told.said,
+        files=_list_files([goal.told]),
+        target=target,
     )
 
 
-def _of_contents(item: Item, assigned: Decimal | None, goals: Sequence[Goal]) -> GoalOffer | None:
+def _offer_contents(
+    item: Item, assigned: Decimal | None, goals: Sequence[Goal]
+) -> GoalOffer | None:
     if not goals:
         return None
     untold = next((goal.key for goal in goals if goal.is_awaited or not goal.has_verdict), "")
@@ -192,10 +198,10 @@ def _of_contents(item: Item, assigned: Decimal | None, goals: Sequence[Goal]) ->
         return GoalOffer("", None, untold)
     answer = share_answer(item, assigned, sum(goal.done for goal in goals), len(goals))
     told = [goal.told for goal in goals if goal.told]
-    return None if answer is None else GoalOffer("", answer, files=_files(told))
+    return None if answer is None else GoalOffer("", answer, files=_list_files(told))
 
 
-def _of_practices(
+def _offer_practices(
     session: Session,
     place: tuple[int, int, int],
     item: Item,
@@ -204,16 +210,16 @@ def _of_practices(
     commended: bool,
 ) -> GoalOffer | None:
     told = list_unit_practices(session, *place, commended=commended)
-    answer = practice_answer(item, assigned, len(told))
+    answer = format_practice_answer(item, assigned, len(told))
     if answer is None or (commended and not told):
         return None
     names = "; ".join(practice.name for practice in told)[:NOTE_LIMIT]
     return GoalOffer(
-        names, answer if told else None, said=names, files=_files(told), practices=True
+        names, answer if told else None, said=names, files=_list_files(told), practices=True
     )
 
 
-def _files(told: Sequence[GoalProgress] | Sequence[Practice]) -> tuple[ProgressFile, ...]:
+def _list_files(told: Sequence[GoalProgress] | Sequence[Practice]) -> tuple[ProgressFile, ...]:
     return tuple(
         ProgressFile(report.sha256, report.file_name, report.file_kind, report.file_size)
         for report in told

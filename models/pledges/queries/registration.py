@@ -8,16 +8,16 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor
-from models.people.queries.members import list_representatives, member_units
+from models.people.queries.members import list_member_units, list_representatives
 from models.people.refusals import NotYourCluster
 from models.people.tables import Membership, Person, Role
-from models.pledges.rules.agreement import AgreementItem, as_contents
+from models.pledges.rules.agreement import AgreementItem, deserialize_contents
 from models.pledges.rules.registration import RegistrationDifference, compare_registrations
 from models.pledges.tables import Registration
-from models.shared.dates import local_date
-from models.shared.tables import same_fields, select_columns
-from models.year.queries.calendar import year_calendar
-from models.year.rules.steps import YearStep, due_for
+from models.shared.dates import get_local_date
+from models.shared.tables import copy_fields, select_columns
+from models.year.queries.calendar import load_year_calendar
+from models.year.rules.steps import YearStep, compute_unit_deadline
 
 CONFIRM = (Role.LEADER, Role.SUBSTITUTE)
 """The roles that may confirm a unit's registration."""
@@ -76,7 +76,7 @@ class UnitRegistration:
         """The version to show: the one awaiting confirmation, else the confirmed one."""
         return self.waiting or self.confirmed
 
-    def changed_from(self, text: Registered) -> RegistrationDifference | None:
+    def compare_with_previous(self, text: Registered) -> RegistrationDifference | None:
         """Compare a version with the confirmed one before it; None if there is none."""
         earlier = self.texts[: self.texts.index(text)]
         before = [version for version in earlier if version.confirmed_at and any(version.said)]
@@ -122,11 +122,11 @@ def load_registrations(
     Raises NotYourCluster unless the actor has a seat in the cluster.
     """
     access.seat_in(me, cluster_id)
-    calendar = year_calendar(session, cluster_id, year, now)
+    calendar = load_year_calendar(session, cluster_id, year, now)
     step = calendar.state(YearStep.REGISTRATION)
     is_suggested = step.is_suggested and calendar.planned_at is not None
-    texts = _texts(session, cluster_id, year)
-    joined = joined_on(session, cluster_id)
+    texts = _map_registered_texts(session, cluster_id, year)
+    joined = map_joining_days(session, cluster_id)
     return RegistrationState(
         cluster_id=cluster_id,
         cluster_name=calendar.cluster_name,
@@ -138,18 +138,18 @@ def load_registrations(
                 unit.unit_id,
                 unit.name,
                 unit.short_name,
-                due_for(step.at, joined[unit.unit_id]),
+                compute_unit_deadline(step.at, joined[unit.unit_id]),
                 tuple(texts.get(unit.unit_id, ())),
                 told=unit.unit_id in step.done_by,
                 is_suggested=is_suggested,
             )
-            for unit in member_units(session, cluster_id, local_date(now))
+            for unit in list_member_units(session, cluster_id, get_local_date(now))
         ),
         is_suggested=is_suggested,
     )
 
 
-def joined_on(session: Session, cluster_id: int) -> dict[int, date]:
+def map_joining_days(session: Session, cluster_id: int) -> dict[int, date]:
     """Map each unit's id to the day on which it last became a member."""
     query = (
         select_columns(Membership.unit_id, Membership.from_on)
@@ -167,7 +167,9 @@ def has_leader(session: Session, cluster_id: int, unit_id: int, today: date) -> 
     )
 
 
-def _texts(session: Session, cluster_id: int, year: int) -> dict[int, list[Registered]]:
+def _map_registered_texts(
+    session: Session, cluster_id: int, year: int
+) -> dict[int, list[Registered]]:
     rows = session.exec(
         select(Registration)
         .where(Registration.cluster_id == cluster_id, Registration.year == year)
@@ -179,10 +181,10 @@ def _texts(session: Session, cluster_id: int, year: int) -> dict[int, list[Regis
     texts: dict[int, list[Registered]] = defaultdict(list)
     for row in rows:
         text = Registered(
-            **same_fields(Registered, row)
+            **copy_fields(Registered, row)
             | {
                 "titles": tuple(row.titles),
-                "targets": as_contents(row.targets),
+                "targets": deserialize_contents(row.targets),
                 "by": names[row.by],
                 "confirmed_by": names.get(row.confirmed_by or 0, ""),
             },
@@ -201,11 +203,11 @@ def find_registration_by_draft_key(session: Session, key: str) -> int | None:
 
 def locate_registration(session: Session, me: Actor, registration_id: int) -> tuple[int, int, int]:
     """Return a registration's cluster id, year and unit id. Raises NotYourCluster."""
-    row = access.row_for(session, me, Registration, registration_id)
+    row = access.load_row(session, me, Registration, registration_id)
     return row.cluster_id, row.year, row.unit_id
 
 
-def registered_targets(
+def map_registered_targets(
     session: Session, cluster_id: int, year: int
 ) -> dict[int, tuple[AgreementItem, ...]]:
     """Map each unit's id to the targets of its latest confirmed registration."""
@@ -218,4 +220,4 @@ def registered_targets(
         )
         .order_by(col(Registration.id))
     )
-    return {row.unit_id: as_contents(row.targets) for row in session.execute(query)}
+    return {row.unit_id: deserialize_contents(row.targets) for row in session.execute(query)}

@@ -6,11 +6,11 @@ from dataclasses import dataclass
 from datetime import date, datetime
 
 from models.pledges.refusals import TooManyContents
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import NothingTyped
 from models.shared.spaced_cells import SPACED_TAB, has_spaced_cells, restore_tabs
-from models.shared.text import fold_text, one_line, says_something
-from models.year.rules.steps import due_for
+from models.shared.text import clean_line, fold_text, says_something
+from models.year.rules.steps import compute_unit_deadline
 
 CONTENTS_AT_MOST = 60
 CONTENT_AT_MOST = 500
@@ -50,7 +50,7 @@ def read_contents(typed: str) -> tuple[AgreementItem, ...]:
     Leading numbers and dashes are dropped, because the agreement numbers its contents itself.
     Raises NothingTyped, TextTooLong, HiddenCharacters, TooManyContents.
     """
-    contents = tuple(_contents(typed))
+    contents = tuple(_parse_lines(typed))
     if not contents:
         raise NothingTyped
     if len(contents) > CONTENTS_AT_MOST:
@@ -58,25 +58,27 @@ def read_contents(typed: str) -> tuple[AgreementItem, ...]:
     return contents
 
 
-def _contents(typed: str) -> Iterator[AgreementItem]:
+def _parse_lines(typed: str) -> Iterator[AgreementItem]:
     for line in _restore_table(typed).splitlines():
-        if target := _phrased(line.strip()):
+        if target := _parse_phrased_target(line.strip()):
             yield target
             continue
-        cells = _filled([cell if says_something(cell) else "" for cell in _CELLS.split(line)])
+        cells = _strip_empty_cells(
+            [cell if says_something(cell) else "" for cell in _CELLS.split(line)]
+        )
         if len(cells) > 1 and _is_heading(cells[0]):
             continue  # skip a pasted table's header row
         if len(cells) > 1 and cells[0].strip(" .)").isdecimal():
-            cells = _filled(cells[1:])
+            cells = _strip_empty_cells(cells[1:])
         if not cells:
             continue
         match cells:
             case [text, amount] if match := _AMOUNT.fullmatch(amount):
-                yield _target(text, match[2], match[1])
+                yield _build_target(text, match[2], match[1])
                 continue
-        text = one_line(_NUMBER.sub("", cells[0]), CONTENT_AT_MOST)
+        text = clean_line(_NUMBER.sub("", cells[0]), CONTENT_AT_MOST)
         measure, plan = (
-            one_line(cell, TARGET_AT_MOST) if cell else ""
+            clean_line(cell, TARGET_AT_MOST) if cell else ""
             for cell in (cells[1] if len(cells) > 1 else "", "; ".join(cells[2:]))
         )
         yield AgreementItem(text, measure, plan)
@@ -93,27 +95,27 @@ def _is_heading(cell: str) -> bool:
     return fold_text(cell).strip(" .:") in _HEADINGS
 
 
-def _filled(cells: list[str]) -> list[str]:
+def _strip_empty_cells(cells: list[str]) -> list[str]:
     """Strip the empty cells from both ends of a row; those between others stay."""
     places = [place for place, cell in enumerate(cells) if cell]
     return cells[places[0] : places[-1] + 1] if places else []
 
 
-def _phrased(line: str) -> AgreementItem | None:
+def _parse_phrased_target(line: str) -> AgreementItem | None:
     """Parse a target without `|`, which is hard to type on a phone: `Trees planted: 500 trees`."""
     if _CELLS.search(line):
         return None
     if match := _PARTED.fullmatch(line):
-        return _target(*match.groups())
+        return _build_target(*match.groups())
     text, _, rest = line.rpartition(":")
     match = _AMOUNT.fullmatch(rest)
     if not match or not says_something(text) or (text[-1].isdecimal() and rest[0].isdecimal()):
         return None  # no amount, or a share such as 80:20
-    return _target(text, match[2], match[1])
+    return _build_target(text, match[2], match[1])
 
 
-def _target(text: str, measure: str, plan: str) -> AgreementItem:
-    text = one_line(_NUMBER.sub("", text.strip()), CONTENT_AT_MOST)
+def _build_target(text: str, measure: str, plan: str) -> AgreementItem:
+    text = clean_line(_NUMBER.sub("", text.strip()), CONTENT_AT_MOST)
     return AgreementItem(text, measure.strip(), plan)
 
 
@@ -122,11 +124,15 @@ def serialize_contents(contents: Sequence[AgreementItem]) -> list[list[str]]:
     return [[content.text, content.measure, content.plan] for content in contents]
 
 
-def as_contents(rows: Sequence[Sequence[str]]) -> tuple[AgreementItem, ...]:
+def deserialize_contents(rows: Sequence[Sequence[str]]) -> tuple[AgreementItem, ...]:
     """Rebuild the contents that `serialize_contents` serialized."""
     return tuple(AgreementItem(*row) for row in rows)
 
 
 def sign_until(sign_by: datetime, put_up_at: datetime, joined_on: date) -> datetime:
     """Return a unit's signing deadline, which may be later if it joined after the text went up."""
-    return sign_by if joined_on <= local_date(put_up_at) else due_for(sign_by, joined_on)
+    return (
+        sign_by
+        if joined_on <= get_local_date(put_up_at)
+        else compute_unit_deadline(sign_by, joined_on)
+    )

@@ -9,7 +9,7 @@ from unicodedata import normalize
 from models.pledges.rules.agreement import AgreementItem
 from models.shared.points import LARGEST, strip_hidden_characters
 from models.shared.refusals import NotANumber, NumberTooLarge
-from models.shared.text import fold_text, many_lines
+from models.shared.text import clean_lines, fold_text
 from models.shared.vocabulary import CLOSING, OPENING
 
 KEY = 12
@@ -73,12 +73,12 @@ def parse_planned_figure(content: AgreementItem) -> Decimal | None:
     plan = _YEAR.sub("", content.plan)
     if _AT_MOST.search(fold_text(plan)):
         return None
-    number_and_rest = _number(
+    number_and_rest = _split_number(
         plan[(digit.start() if (digit := re.search(r"[0-9]", plan)) else len(plan)) :]
     )
     if number_and_rest is None or re.search(r"[0-9]", number_and_rest[1]):
         return None
-    value, _ = _in_measure(*number_and_rest, content.measure)
+    value, _ = _convert_to_measure(*number_and_rest, content.measure)
     return value or None
 
 
@@ -94,18 +94,18 @@ def read_standing(content: AgreementItem, typed: str) -> GoalStanding:
     “96%” for a target that is not measured in per cent means that share of the plan. Raises
     NotANumber, NumberTooLarge, NothingTyped, TextTooLong.
     """
-    text = many_lines(typed, SAID_AT_MOST)
+    text = clean_lines(typed, SAID_AT_MOST)
     plan = parse_planned_figure(content)
     counted = plan is not None or content.measure
-    number_and_rest = _number(text) if counted else None
+    number_and_rest = _split_number(text) if counted else None
     if number_and_rest is None:
         if plan is not None:
             raise NotANumber(strip_hidden_characters(text))
         return GoalStanding(said=text)
     rest = number_and_rest[1].lstrip()
     if rest.startswith("/"):  # the plan was typed too, as in 480/500
-        whole = _number(rest[1:].lstrip())
-        if whole is None or _in_measure(*whole, content.measure)[0] != plan:
+        whole = _split_number(rest[1:].lstrip())
+        if whole is None or _convert_to_measure(*whole, content.measure)[0] != plan:
             raise NotANumber(strip_hidden_characters(text))
         text = text[: len(text) - len(number_and_rest[1])].rstrip() + whole[1]
         number_and_rest = (number_and_rest[0], whole[1])
@@ -115,7 +115,7 @@ def read_standing(content: AgreementItem, typed: str) -> GoalStanding:
         value = number_and_rest[0] * plan / 100
         words = number_and_rest[1].lstrip()[1:]
     else:
-        value, words = _in_measure(*number_and_rest, content.measure)
+        value, words = _convert_to_measure(*number_and_rest, content.measure)
     if value > LARGEST:
         raise NumberTooLarge(LARGEST)
     amount = text[: len(text) - len(words)].strip(_PARTING)[:AMOUNT_AT_MOST]
@@ -132,7 +132,7 @@ def read_verdict(typed: str) -> bool | None:
     return False if _NOT_REACHED.fullmatch(words) else None
 
 
-def _number(text: str) -> tuple[Decimal, str] | None:
+def _split_number(text: str) -> tuple[Decimal, str] | None:
     """Split a text into its leading number and the rest; None if that is missing or ambiguous."""
     match = _GROUPED.match(text) or _PLAIN.match(text)
     if match is None or _THOUSANDS_OR_NOT.fullmatch(match[0]):
@@ -143,7 +143,7 @@ def _number(text: str) -> tuple[Decimal, str] | None:
     return Decimal(digits.replace(",", ".")), text[match.end() :]
 
 
-def _in_measure(value: Decimal, rest: str, measure: str) -> tuple[Decimal, str]:
+def _convert_to_measure(value: Decimal, rest: str, measure: str) -> tuple[Decimal, str]:
     """Convert a value to the target's unit, and return it with the text after the typed unit.
 
     For example, “950 triệu” is 0.95 of “tỷ đồng”.

@@ -7,7 +7,7 @@ from models.criteria.rules.answers import PERCENT
 from models.criteria.rules.kinds import MEASURED, RuleKind
 from models.criteria.rules.table import Item
 from models.pledges.rules.agreement import AgreementItem
-from models.shared.points import half_up, round_points
+from models.shared.points import round_half_up, round_points
 from models.shared.text import fold_text
 
 CONTENTS = "contents"
@@ -34,7 +34,7 @@ def takes_target(item: Item) -> bool:
 
 
 def _share_of_points(item: Item, share: Fraction) -> str:
-    return format_as_typed(half_up(min(share, Fraction(1)) * Fraction(item.max)))
+    return format_as_typed(round_half_up(min(share, Fraction(1)) * Fraction(item.max)))
 
 
 def names_match(item: Item, content: AgreementItem) -> bool:
@@ -66,7 +66,7 @@ def guess_practice_source(item: Item) -> str:
     return COMMENDED if " cum " in name or " khoi " in name else ""
 
 
-def practice_answer(item: Item, assigned: Decimal | None, count: int) -> str | None:
+def format_practice_answer(item: Item, assigned: Decimal | None, count: int) -> str | None:
     """Format a count of practices as the item's answer; None if the item lacks a needed target."""
     if asks_result(item) and item.target is None and assigned is None:
         return None
@@ -80,11 +80,11 @@ def share_answer(item: Item, assigned: Decimal | None, part: int, whole: int) ->
     target = item.target if assigned is None else assigned
     if item.unit != PERCENT or not whole or target not in (None, FULL):
         return None
-    share = format_as_typed(half_up(Fraction(100 * part, whole)))
+    share = format_as_typed(round_half_up(Fraction(100 * part, whole)))
     return share if target else f"{share}/100"
 
 
-def result_answer(
+def format_result_answer(
     item: Item, assigned: Decimal | None, content: AgreementItem, actual: Decimal, plan: Decimal
 ) -> str | None:
     """Format a target's result as the item's answer; None if it does not fit the item.
@@ -107,7 +107,7 @@ def result_answer(
         )
     if item.unit != PERCENT or target not in (None, FULL):
         return None
-    share = format_as_typed(half_up(Fraction(actual) / Fraction(plan) * 100))
+    share = format_as_typed(round_half_up(Fraction(actual) / Fraction(plan) * 100))
     return share if target else f"{share}/100"
 
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from models.pledges.refusals import TitleUnread, TooManyContents, TooManyTargets, TooManyTitles
 from models.pledges.rules.agreement import AgreementItem, read_contents
 from models.shared.refusals import TextTooLong
-from models.shared.text import fold_text, one_line
+from models.shared.text import clean_line, fold_text
 
 TITLES_AT_MOST = 8
 TITLE_AT_MOST = 100
@@ -36,23 +36,23 @@ def read_targets(typed: str, before: int = 0) -> tuple[AgreementItem, ...]:
 def read_titles(typed: str, offered: Sequence[str]) -> tuple[str, ...]:
     """Parse one title per line; one that is offered takes its offered spelling.
 
-    Raises TitleUnread for a line without a word, and what `with_titles` raises.
+    Raises TitleUnread for a line without a word, and what `append_titles` raises.
     """
-    titles = with_titles((), typed)
+    titles = append_titles((), typed)
     if not titles or not all(map(_WORD.search, titles)):
         raise TitleUnread
     spellings = {fold_text(title): title for title in offered}
     return tuple(spellings.get(fold_text(title), title) for title in titles)
 
 
-def with_titles(titles: Sequence[str], typed: str) -> tuple[str, ...]:
+def append_titles(titles: Sequence[str], typed: str) -> tuple[str, ...]:
     """Return `titles` with the typed ones appended, one per line, skipping duplicates.
 
     Raises NothingTyped, TextTooLong, HiddenCharacters, TooManyTitles.
     """
     all_titles = list(titles)
     for line in typed.strip().splitlines() or [typed]:
-        title = one_line(line.strip(" .;-–•*+"), TITLE_AT_MOST) if line.strip() else ""
+        title = clean_line(line.strip(" .;-–•*+"), TITLE_AT_MOST) if line.strip() else ""
         if title and fold_text(title) not in map(fold_text, all_titles):
             all_titles.append(title[:1].upper() + title[1:])
     if len(all_titles) > TITLES_AT_MOST:

@@ -14,11 +14,11 @@ from models.people.queries.zalo_consent import ZALO_KINDS
 from models.people.tables import Account, Cluster
 from models.reminders.requested import UNITS_REMINDER, is_promised_now, read_timing
 from models.scoring.actions.period_helpers import list_period_heads
-from models.scoring.queries.sheet_deadlines import sheet_closes_at, sheet_due
+from models.scoring.queries.sheet_deadlines import compute_sheet_closing, get_sheet_deadline
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Sheet, SheetState
 from models.shared.audit import Audit
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.hearing import PROGRAM, Gap, find_last_heartbeat, forget_hearings
 from models.shared.messaging_tables import IS_WAITING, Card, Letter, LetterState
 from models.shared.restores import Restore
@@ -99,7 +99,7 @@ def _report_missed_sheet_deadlines(session: Session, gap: Gap) -> None:
         .where(Period.stage == Stage.SCORING, Sheet.state != SheetState.SUBMITTED)
     )
     for sheet, period in session.exec(unsubmitted).all():
-        ends = (sheet_due(sheet, period), sheet_closes_at(sheet, period))
+        ends = (get_sheet_deadline(sheet, period), compute_sheet_closing(sheet, period))
         missed = next((end.isoformat() for end in ends if gap.since < end <= gap.until), "")
         if missed and _has_shut_out(session, gap, period.cluster_id, sheet.unit_id):
             heads = list_period_heads(session, period, gap.until)
@@ -110,7 +110,9 @@ def _report_missed_sheet_deadlines(session: Session, gap: Gap) -> None:
 def _has_shut_out(session: Session, gap: Gap, cluster_id: int, unit_id: int) -> bool:
     if gap.channel == PROGRAM:
         return True
-    people = list_reachable_people(session, cluster_id, frozenset({unit_id}), local_date(gap.until))
+    people = list_reachable_people(
+        session, cluster_id, frozenset({unit_id}), get_local_date(gap.until)
+    )
     return bool(list_chat_accounts(session, people, [gap.channel]))
 
 
@@ -217,6 +219,6 @@ def _return_late_announcements(session: Session, since: datetime, now: datetime)
     for letter in session.exec(due.filter_by(kind=UNITS_REMINDER).with_for_update()).all():
         if read_timing(letter):  # its words were not written for one particular day
             continue
-        is_same_day = local_date(letter.not_before) == local_date(now)
+        is_same_day = get_local_date(letter.not_before) == get_local_date(now)
         if letter.params["text"] and not (is_same_day and is_promised_now(letter, now)):
             letter.params = {"reminded": None, "is_late": True, **letter.params}

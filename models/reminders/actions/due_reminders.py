@@ -36,8 +36,8 @@ from models.reminders.rules.plan import (
     find_step_to_pass_on,
     has_step_for_head,
 )
-from models.shared.dates import local_date
-from models.shared.duties import duties_topic
+from models.shared.dates import get_local_date
+from models.shared.duties import make_duties_topic
 from models.shared.messaging_tables import Alarm, Letter, LetterState
 from models.shared.tables import CLUSTERS, fetch_prepared, insert_all_new, select_columns
 
@@ -52,7 +52,7 @@ _LETTERS_WITH_OPEN_DUTIES = select_columns(Letter.id, Letter.tells).where(
 )
 
 
-def due_clusters(
+def list_due_clusters(
     session: Session, now: datetime, most: int = 100, but: Collection[int] = ()
 ) -> list[int]:
     """Return the ids of at most `most` clusters whose alarm is due, except those in `but`."""
@@ -214,7 +214,7 @@ def _make_by_hand_lists(
                 reminded.setdefault(person, step_at)
 
         if step_at:
-            key = f"{snapshot.cluster_id}:{local_date(step_at)}"
+            key = f"{snapshot.cluster_id}:{get_local_date(step_at)}"
             yield _make_letter_row(
                 "pass-on", key, person, step_at, now, cluster=snapshot.cluster_id, people=[]
             )
@@ -267,7 +267,7 @@ def _mark_outdated_letters(session: Session, snapshots: Mapping[int, ReminderSna
     marking = update(Letter).where(col(Letter.id).in_(free)).values(stale=True)
     marked = session.scalars(marking.returning(col(Letter.id))).all()
     if len(marked) < len(stale):
-        invalidate_screens(session, *map(duties_topic, snapshots))
+        invalidate_screens(session, *map(make_duties_topic, snapshots))
 
 
 def _select_finished(

@@ -4,7 +4,7 @@ from datetime import datetime
 
 from sqlmodel import Session
 
-from models.people.access import Actor, Right, require
+from models.people.access import Actor, Right, require_right
 from models.people.actions.features import set_features
 from models.people.rules.features import Feature
 from models.reminders.actions.schedules import note_change
@@ -19,7 +19,7 @@ def switch_feature(
 
     Who: the cluster's head. Refuses: NotForYou, NotYourCluster, and as `check_can_hide`.
     """
-    require(me, cluster_id, Right.RUN)
+    require_right(me, cluster_id, Right.RUN)
     if not set_features(session, cluster_id, feature, on=on):
         return
     if not on:

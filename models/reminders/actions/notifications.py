@@ -14,7 +14,7 @@ from models.people.queries.delivery_settings import find_quiet_hours_ends
 from models.people.tables import AddressProblem, NotificationAddress
 from models.reminders.queries import load_snapshots
 from models.reminders.rules.plan import Recipient, ReminderSnapshot
-from models.shared.dates import local_date, to_local_time
+from models.shared.dates import convert_to_local, get_local_date
 from models.shared.messaging_tables import (
     IS_WAITING,
     NOT_NOTIFIED,
@@ -155,9 +155,9 @@ def ask_to_tell_by_hand(
     """
     round_at = round_at or now
     failing_since = _find_first_failure(session, person_id) or round_at
-    day_began = to_local_time(round_at).replace(hour=0, minute=0)
+    day_began = convert_to_local(round_at).replace(hour=0, minute=0)
     listed_since = max(failing_since, day_began)
-    today = local_date(now)
+    today = get_local_date(now)
     person = access.load_person_as_actor(session, person_id, today)
     clusters = {seat.cluster_id for seat in person.everywhere if seat.unit_id} if person else set()
     for cluster_id, book in sorted(load_snapshots(session, sorted(clusters), now).items()):

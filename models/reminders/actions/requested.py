@@ -9,12 +9,12 @@ from typing import Any
 
 from sqlmodel import Session, select
 
-from models.announcements.actions import ToSend, send_announcement
+from models.announcements.actions import NewAnnouncement, send_announcement
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.actions.audit_log import log_action
 from models.people.outbox import enqueue_daytime_letters, enqueue_letter_at
-from models.people.queries.members import member_units
+from models.people.queries.members import list_member_units
 from models.people.tables import Office
 from models.reminders.actions.schedules import enqueue_manual_reminder
 from models.reminders.meeting_reminders import find_people_reminded_at, list_meeting_duties
@@ -29,10 +29,10 @@ from models.reminders.requested import (
     read_addressees,
 )
 from models.reminders.rules.timing import ReviewOffset, Timing, serialize_timing
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Letter, LetterState
 from models.shared.refusals import DateInPast
-from models.shared.text import many_lines
+from models.shared.text import clean_lines
 
 MOST_PENDING = 10
 """Reminders that one person may have waiting, besides the snooze of their duties."""
@@ -53,7 +53,7 @@ def schedule_own_reminder(
     changes nothing. Refuses: NothingTyped, TextTooLong, DateInPast, TooManyReminders,
     NotYourCluster.
     """
-    text = many_lines(text, LONGEST_TEXT)
+    text = clean_lines(text, LONGEST_TEXT)
     if standing := _find_standing(session, me, text, None, timing, now):
         return standing
     return _enqueue_promised(session, me, "own-reminder", at, now, {"text": text}, timing)
@@ -74,9 +74,9 @@ def schedule_units_reminder(
     Who: the cluster's head; without a text also its secretary. Repeating it changes nothing.
     Refuses: NotForYou, NotYourCluster, NothingTyped, TextTooLong, DateInPast, TooManyReminders.
     """
-    access.require(me, addressees.cluster, get_needed_right(text))
+    access.require_right(me, addressees.cluster, get_needed_right(text))
     if text or not (addressees.things or addressees.matter or addressees.meeting):
-        text = many_lines(text, LONGEST_TEXT)
+        text = clean_lines(text, LONGEST_TEXT)
     addressees = replace(addressees, units=tuple(sorted(addressees.units)))
     if standing := _find_standing(session, me, text, addressees, timing, now):
         return standing
@@ -166,11 +166,11 @@ def carry_out_units_reminder(session: Session, letter: Letter, now: datetime) ->
         things = list_owed_things(session, letter.params["cluster"], matter, now)
         letter.params = {**letter.params, "things": things}
 
-    me = access.load_actor(session, letter.person_id or 0, local_date(now))
+    me = access.load_actor(session, letter.person_id or 0, get_local_date(now))
     addressees = read_addressees(letter)
     text = letter.params["text"]
     units = None
-    may_remind = access.may(me, addressees.cluster, get_needed_right(text))
+    may_remind = access.holds_right(me, addressees.cluster, get_needed_right(text))
     if may_remind and addressees.meeting:
         units = _remind_of_meeting(session, me, letter, now)
     elif may_remind:
@@ -210,7 +210,7 @@ def _remind_of_meeting(session: Session, me: Actor, letter: Letter, now: datetim
 
 
 def _find_office(me: Actor, cluster_id: int) -> Office:
-    return Office.HEAD if access.may(me, cluster_id, Right.RUN) else Office.SECRETARY
+    return Office.HEAD if access.holds_right(me, cluster_id, Right.RUN) else Office.SECRETARY
 
 
 def _log_reminder(
@@ -228,8 +228,8 @@ def remind_units(
     Who: the cluster's head; without a text also its secretary. Refuses: NotForYou, NotYourCluster.
     """
     cluster_id = addressees.cluster
-    access.require(me, cluster_id, get_needed_right(text))
-    members = {unit.unit_id for unit in member_units(session, cluster_id, local_date(now))}
+    access.require_right(me, cluster_id, get_needed_right(text))
+    members = {unit.unit_id for unit in list_member_units(session, cluster_id, get_local_date(now))}
     units = members.intersection(addressees.units or members)
     if addressees.things or addressees.matter:
         book = load_snapshot(session, cluster_id, now)
@@ -244,6 +244,6 @@ def remind_units(
                 )
     _log_reminder(session, me, cluster_id, units, now)
     if units and text:
-        draft = ToSend(stamp, text, units=frozenset(units))
+        draft = NewAnnouncement(stamp, text, units=frozenset(units))
         send_announcement(session, me, cluster_id, draft, now)
     return sorted(units)

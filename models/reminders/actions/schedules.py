@@ -20,7 +20,7 @@ from models.people.rules.quiet_hours import skip_quiet_hours
 from models.people.tables import Office, Person
 from models.reminders.duties.scoring import list_thing_names
 from models.reminders.forecast import load_forecast
-from models.reminders.queries import load_snapshot, own_duties
+from models.reminders.queries import load_own_duties, load_snapshot
 from models.reminders.refusals import ReminderAlreadySent, SnoozeOver
 from models.reminders.requested import PUT_OFF, find_waiting_snooze, list_duties_to_snooze
 from models.reminders.rules.plan import (
@@ -38,12 +38,12 @@ from models.reminders.rules.schedule import (
     parse_reminder_schedule,
 )
 from models.reminders.tables import ReminderHold, ScheduleSetting
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.duties import DutyKind
 from models.shared.messaging_tables import Letter
 from models.shared.refusals import RemindedToday
 from models.shared.tables import insert_new
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 from models.year.refusals import NothingPending
 
 
@@ -62,14 +62,14 @@ def change_reminder_schedule(
     Refuses: NotForYou, NotYourCluster, and what `edit` raises: ScheduleLimits, ScheduleEmpty,
     StaleCard, UnknownButton.
     """
-    access.require(me, cluster_id, Right.RUN)
-    row = _held(session, me, cluster_id, kind, now)
+    access.require_right(me, cluster_id, Right.RUN)
+    row = _lock_schedule(session, me, cluster_id, kind, now)
     before = parse_reminder_schedule(row.rungs, row.after_days, daily=row.daily)
     after = edit(before)
     if after == USUAL[kind]:
         session.delete(row)
     elif after != before:
-        row.rungs = after.stored()
+        row.rungs = after.serialize()
         row.after_days = after.after_days
         row.daily = after.daily
         row.by = me.person_id
@@ -79,7 +79,7 @@ def change_reminder_schedule(
         note_change(session, me, cluster_id, "ladder changed", now, **change)
 
 
-def _held(
+def _lock_schedule(
     session: Session, me: Actor, cluster_id: int, kind: DutyKind, now: datetime
 ) -> ScheduleSetting:
     """Lock and return the cluster's schedule row, creating it from the default if needed."""
@@ -89,7 +89,7 @@ def _held(
         ScheduleSetting,
         cluster_id=cluster_id,
         kind=kind.value,
-        rungs=usual.stored(),
+        rungs=usual.serialize(),
         after_days=usual.after_days,
         daily=usual.daily,
         by=me.person_id,
@@ -106,7 +106,7 @@ def reset_reminder_schedule(
 
     Who: the cluster's head. Refuses: NotForYou, NotYourCluster.
     """
-    access.require(me, cluster_id, Right.RUN)
+    access.require_right(me, cluster_id, Right.RUN)
     row = session.get(ScheduleSetting, (cluster_id, kind.value), with_for_update=True)
     if row is None:
         return
@@ -121,7 +121,7 @@ def _describe_change(
 ) -> dict[str, Any]:
     """Return the audit log's columns for a change of a schedule."""
     old, new = (
-        {"rungs": schedule.stored(), "after": schedule.after_days, "daily": schedule.daily}
+        {"rungs": schedule.serialize(), "after": schedule.after_days, "daily": schedule.daily}
         for schedule in (before, after)
     )
     return {"part": kind.value, "old": old, "new": new}
@@ -132,7 +132,7 @@ def note_change(
 ) -> None:
     """Log a change to what a cluster is reminded of, and update its screens and reminders."""
     log_action(session, me, cluster_id, f"cluster:{cluster_id}", verb, now, **facts)
-    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
+    invalidate_screens(session, make_cluster_topic(cluster_id), but=me.chat)
     recheck_reminders(session, cluster_id, now)
 
 
@@ -144,7 +144,7 @@ def hold_reminder(
     Who: the cluster's head. When: before it goes out. Repeating it changes nothing. Refuses:
     NotForYou, NotYourCluster, ReminderAlreadySent, ReminderGone.
     """
-    access.require(me, cluster_id, Right.RUN)
+    access.require_right(me, cluster_id, Right.RUN)
     if at <= now:
         raise ReminderAlreadySent(at)
     reminder = require_planned_reminder(
@@ -171,7 +171,7 @@ def release_reminder(
     Who: the cluster's head. When: its moment lies ahead. Does: forgets the hold; one that is not
     held changes nothing. Refuses: NotForYou, NotYourCluster, ReminderGone.
     """
-    access.require(me, cluster_id, Right.RUN)
+    access.require_right(me, cluster_id, Right.RUN)
     reminder = require_planned_reminder(
         load_forecast(session, cluster_id, now), at, thing_mark, now
     )
@@ -193,7 +193,7 @@ def remind_now(
     letter to the leader and the officers of each such unit, outside their quiet hours. Refuses:
     NotForYou, NotYourCluster, NothingPending, RemindedToday.
     """
-    access.require(me, cluster_id, Right.RUN)
+    access.require_right(me, cluster_id, Right.RUN)
     book = load_snapshot(session, cluster_id, now)
     owing = [duty for duty in book.duties if hash_duty_subject(duty.thing) == thing_mark]
     if not owing:
@@ -201,7 +201,7 @@ def remind_now(
     units = {duty.unit_id for duty in owing}
     asked = [person for person in book.people if person.unit_id in units]
     things = [owing[0].thing]
-    key = f"now:{cluster_id}:{thing_mark}:{local_date(now).isoformat()}"
+    key = f"now:{cluster_id}:{thing_mark}:{get_local_date(now).isoformat()}"
     told = [
         person
         for person in asked
@@ -253,7 +253,7 @@ def snooze_duties(session: Session, me: Actor, how_long: Snooze, now: datetime) 
     SnoozeOver.
     """
     until = find_snooze_end(session, me, how_long, now)
-    if any(now < duty.due_at <= until for duty in own_duties(session, me, now)):
+    if any(now < duty.due_at <= until for duty in load_own_duties(session, me, now)):
         raise SnoozeOver
     snooze_duties_until(session, me, until, now)
     return until
@@ -284,11 +284,11 @@ def snooze_duties_until(session: Session, me: Actor, until: datetime, now: datet
 def find_snooze_end(session: Session, me: Actor, how_long: Snooze, now: datetime) -> datetime:
     """Return when a snooze would end, outside the actor's quiet hours."""
     person = session.get_one(Person, me.person_id)
-    until = _until(how_long, person.zone, now)
+    until = _compute_snooze_end(how_long, person.zone, now)
     return skip_quiet_hours(until, person.zone, person.quiet_from, person.quiet_to)
 
 
-def _until(how_long: Snooze, zone: str, now: datetime) -> datetime:
+def _compute_snooze_end(how_long: Snooze, zone: str, now: datetime) -> datetime:
     """Return the snooze's end, rounded to a quarter hour so that a second press gives the same."""
     if how_long is Snooze.HOURS:
         later = now + timedelta(hours=HOURS)

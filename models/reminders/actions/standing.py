@@ -11,7 +11,7 @@ from sqlalchemy import bindparam
 from sqlmodel import Session, col, select
 
 from models.people import access
-from models.people.queries.members import office_people
+from models.people.queries.members import list_office_people
 from models.reminders.actions.requested import carry_out_units_reminder
 from models.reminders.meeting_reminders import list_meeting_duties
 from models.reminders.requested import (
@@ -24,7 +24,7 @@ from models.reminders.requested import (
     read_timing,
 )
 from models.reminders.rules.timing import ReviewOffset, Rhythm
-from models.shared.dates import ZONE, end_of_day, is_working, local_date, working_day_from
+from models.shared.dates import ZONE, end_of_day, find_working_day_from, get_local_date, is_working
 from models.shared.messaging_tables import IS_WAITING, Letter, LetterState
 from models.year.queries.named_reviews import load_review_date
 
@@ -55,7 +55,7 @@ def _follow_review(session: Session, letter: Letter, offset: ReviewOffset, now: 
     review = load_review_date(session, offset.cluster, offset.year, offset.step, now)
     at = UNDATED if review.is_called_off else offset.count_from(review.at)
     if at != datetime.fromisoformat(letter.params["promised"]):
-        _reschedule(letter, at, now)
+        _reschedule_letter(letter, at, now)
 
 
 def carry_out_reminder(session: Session, letter: Letter, now: datetime) -> Letter | None:
@@ -89,15 +89,17 @@ def _advance_series(
     session: Session, series: Letter, rhythm: Rhythm, now: datetime
 ) -> Letter | None:
     """Move a due series on, and return its one copy for all the times that have passed."""
-    today = local_date(now)
+    today = get_local_date(now)
     is_for_units = series.kind == UNITS_REMINDER
     if is_for_units and not is_working(today):  # it is late, or a holiday was decreed meanwhile
-        _reschedule(series, datetime.combine(working_day_from(today), rhythm.hour, ZONE), now)
+        _reschedule_letter(
+            series, datetime.combine(find_working_day_from(today), rhythm.hour, ZONE), now
+        )
         return None
 
     params = {key: value for key, value in series.params.items() if key not in _OF_SERIES}
     next_at = rhythm.find_next(end_of_day(today), on_working_days=is_for_units)
-    _reschedule(series, next_at, now)
+    _reschedule_letter(series, next_at, now)
     owner = _find_owner(session, series, now)
     if owner is None or (is_for_units and _is_nothing_owed(session, series, now)):
         return None
@@ -118,7 +120,7 @@ def _advance_series(
     return copy
 
 
-def _reschedule(letter: Letter, at: datetime, now: datetime) -> None:
+def _reschedule_letter(letter: Letter, at: datetime, now: datetime) -> None:
     letter.not_before = max(at, now)
     letter.params = {**letter.params, "promised": at.isoformat()}
 
@@ -128,17 +130,17 @@ def _find_owner(session: Session, letter: Letter, now: datetime) -> int | None:
 
     That is who asked for it. One for units falls to the head once the asker has lost the right.
     """
-    today = local_date(now)
+    today = get_local_date(now)
     asker = access.load_actor(session, letter.person_id or 0, today)
     if letter.kind != UNITS_REMINDER:
         return asker.person_id if asker.everywhere else None
 
     cluster_id = letter.params["cluster"]
     right = get_needed_right(letter.params["text"])
-    if access.may(asker, cluster_id, right):
+    if access.holds_right(asker, cluster_id, right):
         return asker.person_id
-    for person_id in office_people(session, cluster_id, today):
-        if access.may(access.load_actor(session, person_id, today), cluster_id, right):
+    for person_id in list_office_people(session, cluster_id, today):
+        if access.holds_right(access.load_actor(session, person_id, today), cluster_id, right):
             return person_id
     return None
 

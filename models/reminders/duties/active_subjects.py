@@ -29,7 +29,7 @@ from models.people.tables import (
     Inquiry,
     Membership,
     Office,
-    valid_on,
+    is_valid_on,
 )
 from models.pledges.tables import Agreement, AgreementWord
 from models.scoring.queries.score_table.reopening import IS_IN_CORRECTION
@@ -44,7 +44,7 @@ from models.scoring.tables import (
     Sheet,
     SheetState,
 )
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.tables import CLUSTERS, TODAY, YEARS, fetch_prepared, select_columns
 from models.voting.rules.motion import VotingForm
 from models.voting.tables import HandCheck, Motion, MotionState
@@ -55,12 +55,12 @@ from models.year.queries.current_review import list_nearby_years
 from models.year.queries.review_deadlines import Schedules, build_schedules
 
 
-def _select(table: Any, *conditions: Any) -> Select[Any]:
+def _select_cluster_ids(table: Any, *conditions: Any) -> Select[Any]:
     return select_columns(table.cluster_id).where(table.cluster_id.in_(CLUSTERS), *conditions)
 
 
 def _select_in_periods(table: Any, *conditions: Any) -> Select[Any]:
-    return _select(Period, *conditions).join(table, table.period_id == Period.id)
+    return _select_cluster_ids(Period, *conditions).join(table, table.period_id == Period.id)
 
 
 _APPRAISED = col(Period.stage) == Stage.APPRAISAL
@@ -75,52 +75,54 @@ _PROBES = {
         col(Period.stage).in_((Stage.SCORING, Stage.APPRAISAL)),
         col(Sheet.state) != SheetState.SUBMITTED,
     ),
-    "appraisal": _select(Period, _APPRAISED),
+    "appraisal": _select_cluster_ids(Period, _APPRAISED),
     "appointment": _select_in_periods(Appointment, _APPRAISED),
-    "charge": _select(Charge),
+    "charge": _select_cluster_ids(Charge),
     "exchange": _select_in_periods(Exchange, col(Exchange.answered_at).is_(None)),
     "cross_round": _select_in_periods(
         CrossRound, col(CrossRound.closed_at).is_(None), NOT_CANCELLED
     ),
-    "calendar": _select(
+    "calendar": _select_cluster_ids(
         EmulationYear,
         col(EmulationYear.year).in_(YEARS),
         col(EmulationYear.planned_at).is_not(None),
     ),
-    "handover": _select(Handover, col(Handover.year).in_(YEARS)),
-    "meeting": _select(
+    "handover": _select_cluster_ids(Handover, col(Handover.year).in_(YEARS)),
+    "meeting": _select_cluster_ids(
         Meeting, col(Meeting.closed_at).is_(None), col(Meeting.starts_at) > bindparam("now")
     ),
-    "movement": _select(
+    "movement": _select_cluster_ids(
         Movement,
         col(Movement.ended_at).is_(None),
         col(Movement.ends_on) >= bindparam("ended_since"),
         col(Cluster.features).contains(Feature.MOVEMENTS.value),
     ).join(Cluster, col(Cluster.id) == Movement.cluster_id),
-    "unsigned_agreement": _select(
+    "unsigned_agreement": _select_cluster_ids(
         Agreement,
         col(Agreement.replaced_at).is_(None),
-        valid_on(Membership, TODAY),
+        is_valid_on(Membership, TODAY),
         ~_ANSWERED.exists(),
     ).join(Membership, col(Membership.cluster_id) == Agreement.cluster_id),
-    "consultation": _select(
+    "consultation": _select_cluster_ids(
         Consultation, col(Consultation.ended_at).is_(None), col(ConsultedDraft.at).is_not(None)
     ).join(ConsultedDraft, col(ConsultedDraft.consultation_id) == Consultation.id),
-    "open_vote": _select(Motion, col(Motion.state) == MotionState.OPEN),
-    "paper_vote": _select(
+    "open_vote": _select_cluster_ids(Motion, col(Motion.state) == MotionState.OPEN),
+    "paper_vote": _select_cluster_ids(
         Motion, col(Motion.state) == MotionState.OPEN, col(Motion.form) == VotingForm.PAPER
     ),
-    "closed_vote": _select(Motion, col(Motion.state) == MotionState.CLOSED),
-    "provisional": _select(Motion, col(HandCheck.is_pending)).join(
+    "closed_vote": _select_cluster_ids(Motion, col(Motion.state) == MotionState.CLOSED),
+    "provisional": _select_cluster_ids(Motion, col(HandCheck.is_pending)).join(
         HandCheck, col(HandCheck.motion_id) == Motion.id
     ),
-    "revote": _select(
+    "revote": _select_cluster_ids(
         Motion, col(Motion.replaces_id).is_not(None) | (col(Motion.state) == MotionState.VOID)
     ),
-    "inquiry": _select(Inquiry, AWAITS_REPLY),
-    "announcement": _select(Announcement),
-    "seat_request": _select(ConsentRequest, col(ConsentRequest.state) == ConsentState.WAITING),
-    "correction": _select(Period, col(Period.year).in_(YEARS), IS_IN_CORRECTION),
+    "inquiry": _select_cluster_ids(Inquiry, AWAITS_REPLY),
+    "announcement": _select_cluster_ids(Announcement),
+    "seat_request": _select_cluster_ids(
+        ConsentRequest, col(ConsentRequest.state) == ConsentState.WAITING
+    ),
+    "correction": _select_cluster_ids(Period, col(Period.year).in_(YEARS), IS_IN_CORRECTION),
     "corrected_honour": _select_in_periods(
         Reopening, col(Period.year).in_(YEARS), col(Reopening.confirmed_at) >= HonourProposal.at
     ).join(
@@ -148,12 +150,12 @@ class Survey:
     @property
     def years(self) -> list[int]:
         """The years that can have duties, in a cluster with either kind of year."""
-        return list_nearby_years(local_date(self.now))
+        return list_nearby_years(get_local_date(self.now))
 
     @cached_property
     def has(self) -> Row[Any]:
         """For each name in `_PROBES`, whether any of the clusters has such a thing."""
-        today = local_date(self.now)
+        today = get_local_date(self.now)
         seats = self.reader.seats if self.reader else ()
         return fetch_prepared(
             self.session,
@@ -169,7 +171,7 @@ class Survey:
     @cached_property
     def records(self) -> YearRecords:
         """The rows behind the clusters' calendars."""
-        return load_records(self.session, self.cluster_ids, self.years, local_date(self.now))
+        return load_records(self.session, self.cluster_ids, self.years, get_local_date(self.now))
 
     @cached_property
     def schedules(self) -> Schedules:
@@ -185,11 +187,11 @@ class Survey:
     def calendars(self) -> dict[tuple[int, int], YearCalendar]:
         """The calendars with dates, by cluster and year. Duties take their dates from these."""
         clusters = self.records_by_cluster
-        today = local_date(self.now)
+        today = get_local_date(self.now)
         keys = (
             (row.cluster_id, row.year)
             for row in self.records.planned
-            if row.year >= row.year_kind.year_of(today) - 1
+            if row.year >= row.year_kind.get_year(today) - 1
         )
         return {key: build_calendar(clusters[key[0]], *key, self.now) for key in keys}
 
@@ -209,7 +211,7 @@ class Survey:
     @cached_property
     def outgoing_heads(self) -> dict[tuple[int, int], int]:
         """For a cluster and year, the unit that still leads it after its term."""
-        today = local_date(self.now)
+        today = get_local_date(self.now)
         if all(term.to_on >= today for term in self.records.heads):
             return {}
         return map_outgoing_heads(self.session, self.cluster_ids, today)

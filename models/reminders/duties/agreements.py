@@ -8,11 +8,11 @@ from sqlalchemy import Row, exists
 from sqlalchemy.orm import aliased
 from sqlmodel import Session, col
 
-from models.people.tables import Cluster, Membership, valid_on
+from models.people.tables import Cluster, Membership, is_valid_on
 from models.pledges.rules.agreement import sign_until
 from models.pledges.tables import Agreement, AgreementWord
 from models.reminders.duties.active_subjects import Survey
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, TODAY, fetch_prepared, select_columns
 from models.year.rules.steps import YearStep
@@ -47,7 +47,7 @@ _OPEN = (
         col(Agreement.cluster_id).in_(CLUSTERS),
         col(Agreement.replaced_at).is_(None),
         col(AgreementWord.unit_id).is_(None),
-        valid_on(Membership, TODAY),
+        is_valid_on(Membership, TODAY),
     )
 )
 
@@ -58,11 +58,11 @@ def list_duties(
     """List the duties to sign an agreement; a unit that joined after its year has none."""
     if survey and not survey.has.unsigned_agreement:
         return []
-    rows = fetch_prepared(session, _OPEN, clusters=cluster_ids, today=local_date(now))
-    return [_duty(row) for row in rows if row.from_on <= row.year_kind.last_day(row.year)]
+    rows = fetch_prepared(session, _OPEN, clusters=cluster_ids, today=get_local_date(now))
+    return [_build_duty(row) for row in rows if row.from_on <= row.year_kind.get_last_day(row.year)]
 
 
-def _duty(row: Row[Any]) -> Duty:
+def _build_duty(row: Row[Any]) -> Duty:
     due_at = sign_until(row.sign_by, row.at, row.from_on)
     about = {"agreement": row.id, "code": YearStep.SIGNING.value, "year": row.year}
     return Duty(

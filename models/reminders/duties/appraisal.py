@@ -9,12 +9,12 @@ from sqlalchemy import Row, func
 from sqlmodel import Session, col
 
 from models.criteria.queries import get_cached_table
-from models.criteria.rules.parts import items_under
+from models.criteria.rules.parts import collect_item_codes
 from models.criteria.tables import CriteriaSet
-from models.people.queries.members import joined_people
-from models.people.tables import Charge, Membership, Office, Unit, left_lately, valid_on
+from models.people.queries.members import list_joined_people
+from models.people.tables import Charge, Membership, Office, Unit, has_left_lately, is_valid_on
 from models.reminders.duties.active_subjects import Survey
-from models.scoring.queries.outside_bodies import appraised_codes
+from models.scoring.queries.outside_bodies import map_appraised_codes
 from models.scoring.queries.sent_appraisals import IS_UNSENT
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import (
@@ -26,7 +26,7 @@ from models.scoring.tables import (
     Sheet,
     SheetState,
 )
-from models.shared.dates import end_of_working_day, local_date
+from models.shared.dates import end_of_working_day, get_local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, TODAY, fetch_prepared, select_columns
 from models.year.queries.review_deadlines import Schedules, find_deadline
@@ -41,7 +41,7 @@ _SUCCESSOR = (
     .where(
         col(Unit.id) == Sheet.unit_id,
         col(Membership.cluster_id) == Period.cluster_id,
-        left_lately(TODAY),
+        has_left_lately(TODAY),
     )
     .limit(1)
     .correlate(Sheet, Period)
@@ -98,7 +98,7 @@ _JUDGES = (  # an appraiser's unit that is still a member answers for what it ha
     .where(
         col(Membership.cluster_id) == Period.cluster_id,
         col(Membership.unit_id) == Appraisal.unit_id,
-        valid_on(Membership, TODAY),
+        is_valid_on(Membership, TODAY),
     )
     .exists()
 )
@@ -141,7 +141,7 @@ def list_duties(
     """List the duties to appraise sheets, and to answer questions, explanations and objections."""
     survey = survey or Survey(session, cluster_ids, now)
     has = survey.has
-    today = local_date(now)
+    today = get_local_date(now)
     appraises = survey.concerns(Office.HEAD, Office.DEPUTY) or has.appointment or has.charge
     untold = (
         fetch_prepared(session, _UNTOLD, clusters=cluster_ids, today=today)
@@ -156,8 +156,8 @@ def list_duties(
     offices = _Offices(survey)
     bodies = _Bodies(survey, untold)
     return [
-        *_to_appraise(survey, untold, offices, bodies),
-        *_to_answer(survey, waiting, offices, bodies),
+        *_iterate_appraisal_duties(survey, untold, offices, bodies),
+        *_iterate_answer_duties(survey, waiting, offices, bodies),
     ]
 
 
@@ -179,18 +179,18 @@ class _Bodies:
         for row in charges:
             if row.period_id in sets:
                 table = get_cached_table(session, sets[row.period_id], row.content_hash).table
-                self._items[row.period_id][row.unit_id] = items_under(table, row.codes)
+                self._items[row.period_id][row.unit_id] = collect_item_codes(table, row.codes)
                 self._all[row.period_id] = frozenset(table.codes)
-        self._done = appraised_codes(session, sorted(self._items)) if self._items else {}
+        self._done = map_appraised_codes(session, sorted(self._items)) if self._items else {}
 
-    def owing(self, row: Row[Any]) -> list[int]:
+    def list_owing_bodies(self, row: Row[Any]) -> list[int]:
         """Return the bodies that have not finished their part of this sheet."""
         done = self._done.get(row.sheet_id, frozenset())
         return [unit_id for unit_id, items in self._items[row.id].items() if items - done]
 
     def leave_something(self, row: Row[Any]) -> bool:
         """Return whether the appraisers have work on this sheet besides waiting for bodies."""
-        if not self.owing(row):
+        if not self.list_owing_bodies(row):
             return True
         theirs = frozenset[str]().union(*self._items[row.id].values())
         return bool(self._all[row.id] - theirs - self._done.get(row.sheet_id, frozenset()))
@@ -209,7 +209,7 @@ class _Offices:
         """Return whether a unit heads the cluster."""
         return unit_id in self._held[cluster_id, Office.HEAD]
 
-    def judges(self, cluster_id: int, year: int, unit_id: int) -> list[int]:
+    def list_judges(self, cluster_id: int, year: int, unit_id: int) -> list[int]:
         """Return who appraises a unit's sheet: the head's unit, or the deputy's for the head's."""
         outgoing = self._outgoing.get((cluster_id, year))
         if outgoing and outgoing != unit_id:
@@ -218,7 +218,7 @@ class _Offices:
         return self._held[cluster_id, Office.DEPUTY] if unit_id in heads else heads
 
 
-def _to_appraise(
+def _iterate_appraisal_duties(
     survey: Survey, rows: Sequence[Row[Any]], offices: _Offices, bodies: _Bodies
 ) -> Iterator[Duty]:
     """Yield one duty for each appraising unit, with the number of sheets that wait for it."""
@@ -228,16 +228,19 @@ def _to_appraise(
             named[row.period_id].add(row.unit_id)
     counts: dict[tuple[int, int], int] = defaultdict(int)
     for row in rows:
-        whole = {*offices.judges(row.cluster_id, row.year, row.owner_id), *named[row.id]}
-        for judge in (*(whole if bodies.leave_something(row) else ()), *bodies.owing(row)):
+        whole = {*offices.list_judges(row.cluster_id, row.year, row.owner_id), *named[row.id]}
+        for judge in (
+            *(whole if bodies.leave_something(row) else ()),
+            *bodies.list_owing_bodies(row),
+        ):
             if judge != row.unit_id:
                 counts[row.id, judge] += 1
     periods = {row.id: row for row in rows}
     for (period_id, judge), count in counts.items():
-        yield _appraisal(periods[period_id], judge, count, survey.schedules)
+        yield _build_appraisal_duty(periods[period_id], judge, count, survey.schedules)
 
 
-def _appraisal(row: Row[Any], unit_id: int, count: int, schedules: Schedules) -> Duty:
+def _build_appraisal_duty(row: Row[Any], unit_id: int, count: int, schedules: Schedules) -> Duty:
     schedule = schedules[row.cluster_id, row.year, row.code]
     due_at = find_deadline(schedule, Milestone.APPRAISAL, row) or row.closed_at
     return Duty(
@@ -253,22 +256,24 @@ def _appraisal(row: Row[Any], unit_id: int, count: int, schedules: Schedules) ->
     )
 
 
-def _to_answer(
+def _iterate_answer_duties(
     survey: Survey, rows: Sequence[Row[Any]], offices: _Offices, bodies: _Bodies
 ) -> Iterator[Duty]:
     """Yield one duty per sheet, kind and answering unit; the oldest exchange sets the deadline."""
     first: dict[tuple[int, ExchangeKind, int], Row[Any]] = {}
     counts: dict[tuple[int, ExchangeKind, int], int] = defaultdict(int)
     for row in rows:
-        for unit_id in _answerers(survey, row, offices, bodies):
+        for unit_id in _list_answering_units(survey, row, offices, bodies):
             key = row.sheet_id, row.kind, unit_id
             first.setdefault(key, row)
             counts[key] += 1
     for key, row in first.items():
-        yield _answer(row, key[2], counts[key], survey.schedules)
+        yield _build_answer_duty(row, key[2], counts[key], survey.schedules)
 
 
-def _answerers(survey: Survey, row: Row[Any], offices: _Offices, bodies: _Bodies) -> Sequence[int]:
+def _list_answering_units(
+    survey: Survey, row: Row[Any], offices: _Offices, bodies: _Bodies
+) -> Sequence[int]:
     """Return the units that must answer an exchange; none if it belongs to another stage."""
     if (row.kind == ExchangeKind.OBJECTION) != (row.stage is Stage.REVIEW):
         return ()
@@ -278,11 +283,11 @@ def _answerers(survey: Survey, row: Row[Any], offices: _Offices, bodies: _Bodies
     if row.kind == ExchangeKind.EXPLANATION and there:
         return (row.judge,)
     is_hers = row.kind == ExchangeKind.OBJECTION and offices.is_head(row.cluster_id, row.owner_id)
-    today = local_date(survey.now)
+    today = get_local_date(survey.now)
     judges = [
         unit_id
-        for unit_id in offices.judges(row.cluster_id, row.year, row.owner_id)
-        if not is_hers or joined_people(survey.session, row.cluster_id, today, unit_id=unit_id)
+        for unit_id in offices.list_judges(row.cluster_id, row.year, row.owner_id)
+        if not is_hers or list_joined_people(survey.session, row.cluster_id, today, unit_id=unit_id)
     ]
     # Without a deputy who has joined, the head's points are left to the units that she appointed.
     judges = judges or [
@@ -294,7 +299,7 @@ def _answerers(survey: Survey, row: Row[Any], offices: _Offices, bodies: _Bodies
     return judges or ([row.owner_id] if is_hers else [])
 
 
-def _answer(row: Row[Any], unit_id: int, count: int, schedules: Schedules) -> Duty:
+def _build_answer_duty(row: Row[Any], unit_id: int, count: int, schedules: Schedules) -> Duty:
     due_at = end_of_working_day(row.at, DAYS_TO_ANSWER)
     if row.kind == ExchangeKind.OBJECTION and row.review_due_at:
         due_at = max(due_at, row.review_due_at)

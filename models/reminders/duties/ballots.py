@@ -73,10 +73,12 @@ def list_duties(
     for row in fetch_prepared(session, _ASKED, clusters=list(cluster_ids), now=now):
         if row.terms["absent"] == Absent.CAST or row.present:
             rows_by_opening.setdefault((row.session_id, row.opening, row.unit_id), []).append(row)
-    return [_duty(rows) for rows in rows_by_opening.values() if not all(row.voted for row in rows)]
+    return [
+        _build_duty(rows) for rows in rows_by_opening.values() if not all(row.voted for row in rows)
+    ]
 
 
-def _duty(rows: Sequence[Row[Any]]) -> Duty:
+def _build_duty(rows: Sequence[Row[Any]]) -> Duty:
     left = [row for row in rows if not row.voted]
     first = left[0]
     return Duty(

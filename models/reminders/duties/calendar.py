@@ -11,13 +11,13 @@ from sqlmodel import Session, col
 from models.elections.tables import Handover
 from models.people.tables import EmulationYear, Office, OfficeTerm, holds_office_on
 from models.reminders.duties.active_subjects import Survey
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import end_of_day, get_local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, TODAY, YEARS, fetch_prepared, select_columns
 from models.year.queries.calendar_rows import YearRecords
 from models.year.queries.calendar_state import StepState, YearCalendar
 from models.year.queries.progress import find_succession
-from models.year.rules.steps import YearStep, due_for
+from models.year.rules.steps import YearStep, compute_unit_deadline
 
 ASKED_AFTER = timedelta(days=30)
 """How long after its deadline people are reminded of a step."""
@@ -61,18 +61,18 @@ def list_duties(
         key = (calendar.cluster_id, calendar.year)
         if state.by_units:
             return {
-                unit_id: due_for(state.at, joined[key[0], unit_id])
+                unit_id: compute_unit_deadline(state.at, joined[key[0], unit_id])
                 for unit_id in calendar.units
                 if unit_id not in state.done_by
-                and joined[key[0], unit_id] <= calendar.year_kind.last_day(calendar.year)
+                and joined[key[0], unit_id] <= calendar.year_kind.get_last_day(calendar.year)
             }
         if state.step is YearStep.HANDOVER and key in givers:
             return {givers[key]: state.at}
-        last = min(state.at, end_of_day(calendar.year_kind.last_day(calendar.year)))
+        last = min(state.at, end_of_day(calendar.year_kind.get_last_day(calendar.year)))
         return dict.fromkeys(list_responsible_heads(survey.list_heads(*key), last), state.at)
 
     return [
-        _duty(calendar, state, unit_id, due_at)
+        _build_duty(calendar, state, unit_id, due_at)
         for calendar in survey.calendars.values()
         for state in calendar.steps
         if _is_owed(calendar, state, now)
@@ -107,7 +107,7 @@ def _has_subject(records: YearRecords, calendar: YearCalendar, state: StepState)
     return state.step is not YearStep.PLAN  # last year's table and dates stand
 
 
-def _duty(calendar: YearCalendar, state: StepState, unit_id: int, due_at: datetime) -> Duty:
+def _build_duty(calendar: YearCalendar, state: StepState, unit_id: int, due_at: datetime) -> Duty:
     year = calendar.year
     code = state.step.value
     return Duty(
@@ -141,4 +141,4 @@ def map_head_units(
 
 def list_responsible_heads(heads: Heads, due_at: datetime) -> list[int]:
     """Return the heads responsible for a step: those whose term had begun by its deadline."""
-    return [unit_id for unit_id, since in heads if since <= local_date(due_at)]
+    return [unit_id for unit_id, since in heads if since <= get_local_date(due_at)]

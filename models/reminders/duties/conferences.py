@@ -12,7 +12,7 @@ from sqlmodel import Session
 from models.people.rules.year_head import find_year_head
 from models.reminders.rules.duty_times import Schedules
 from models.reminders.rules.schedule import USUAL
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.duties import Duty, DutyKind
 from models.year.queries.calendar import build_calendar
 from models.year.queries.calendar_rows import YearRecords, load_records
@@ -20,7 +20,7 @@ from models.year.queries.calendar_state import StepState, YearCalendar
 from models.year.queries.coming_meetings import list_meetings_to_call, list_running_years
 from models.year.queries.conferences import CONFERENCE_OF
 from models.year.queries.current_review import list_nearby_years
-from models.year.rules.steps import YearStep, usual_moment
+from models.year.rules.steps import YearStep, compute_usual_moment
 
 LOOKED_AHEAD = timedelta(days=40)
 """Long enough for a cluster's weekly check to come before the first reminder, even around Tết."""
@@ -38,7 +38,7 @@ def list_uncalled_conferences(
     A conference is near sooner in a cluster whose `schedules` remind of it sooner.
     """
     schedules = schedules or {}
-    today = local_date(now)
+    today = get_local_date(now)
     records = load_records(session, cluster_ids, list_nearby_years(today), today)
     return [
         duty
@@ -51,7 +51,7 @@ def list_uncalled_conferences(
 
 def list_coming_conferences(session: Session, cluster_id: int, now: datetime) -> list[Duty]:
     """List the same duties for one cluster, however far ahead the conferences are."""
-    today = local_date(now)
+    today = get_local_date(now)
     records = load_records(session, [cluster_id], list_nearby_years(today), today)
     years = list_running_years(records, today)
     return [duty for year in years for duty in _list_for_year(records, year, now)]
@@ -66,7 +66,7 @@ def _choose_horizon(schedules: Schedules) -> timedelta:
 def _has_near_date(records: YearRecords, year: int, now: datetime, horizon: timedelta) -> bool:
     """Tell from the rows alone whether the year's calendar is worth building."""
     year_kind = records.clusters[0].year_kind
-    dates = {step.value: usual_moment(step, year, year_kind) for step in _CONFERENCES}
+    dates = {step.value: compute_usual_moment(step, year, year_kind) for step in _CONFERENCES}
     dates |= {x.code: x.at for x in records.dates if x.year == year and x.code in CONFERENCE_OF}
     return any(now < at <= now + horizon for at in dates.values())
 

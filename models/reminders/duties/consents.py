@@ -17,7 +17,7 @@ from models.people.queries.consent import (
 from models.people.queries.members import list_representatives
 from models.people.rules.consent import ConsentState
 from models.people.tables import ConsentRequest
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.duties import Duty, DutyKind
 
 
@@ -48,7 +48,7 @@ def make_consent_duties(
 
 
 def _make_duties(session: Session, request: ConsentRequest, now: datetime) -> Iterator[Duty]:
-    today = local_date(now)
+    today = get_local_date(now)
     lapses_at = compute_lapse_time(request)
     due_at = compute_answer_deadline(request)
     if lapses_at and now > due_at:  # other units have only just been asked, and are not late

@@ -9,10 +9,10 @@ from sqlalchemy import BindParameter, Row, bindparam
 from sqlmodel import Session, col
 
 from models.consultation.tables import Consultation, ConsultedDraft, DraftWord
-from models.people.tables import Membership, valid_on
+from models.people.tables import Membership, is_valid_on
 from models.reminders.duties.active_subjects import Survey
 from models.reminders.duties.calendar import map_head_units
-from models.shared.dates import end_of_working_day, local_date
+from models.shared.dates import end_of_working_day, get_local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, TODAY, fetch_prepared, select_columns
 from models.year.rules.steps import YearStep
@@ -52,7 +52,7 @@ _SILENT = (
     .where(
         col(ConsultedDraft.id).in_(_DRAFTS),
         col(DraftWord.unit_id).is_(None),
-        valid_on(Membership, TODAY),
+        is_valid_on(Membership, TODAY),
     )
 )
 
@@ -66,24 +66,24 @@ def list_duties(
     drafts = {row.draft_id: row for row in fetch_prepared(session, _OPEN, clusters=cluster_ids)}
     if not drafts:
         return []
-    today = local_date(now)
+    today = get_local_date(now)
     silent = fetch_prepared(session, _SILENT, drafts=list(drafts), today=today)
     heads = map_head_units(session, cluster_ids, today)
     return [
         *(
-            _duty(drafts[row.draft_id], row.unit_id)
+            _build_duty(drafts[row.draft_id], row.unit_id)
             for row in silent
             if row.unit_id != drafts[row.draft_id].unit_id
         ),
         *(
-            _to_end(row, unit)
+            _build_ending_duty(row, unit)
             for row in drafts.values()
             for unit, _ in heads.get(row.cluster_id, ())
         ),
     ]
 
 
-def _duty(row: Row[Any], unit_id: int) -> Duty:
+def _build_duty(row: Row[Any], unit_id: int) -> Duty:
     return Duty(
         kind=DutyKind.DOCUMENT,
         thing=f"consultation:{row.draft_id}",
@@ -97,9 +97,9 @@ def _duty(row: Row[Any], unit_id: int) -> Duty:
     )
 
 
-def _to_end(row: Row[Any], unit_id: int) -> Duty:
+def _build_ending_duty(row: Row[Any], unit_id: int) -> Duty:
     due_at = end_of_working_day(row.comment_by, TO_ANSWER)
-    comment = _duty(row, unit_id)
+    comment = _build_duty(row, unit_id)
     return replace(
         comment,
         thing=f"consultation-end:{row.draft_id}",

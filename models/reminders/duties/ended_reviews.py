@@ -5,14 +5,14 @@ from datetime import datetime
 
 from models.reminders.duties.active_subjects import Survey
 from models.scoring.tables import PeriodCode
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import end_of_day, get_local_date
 from models.shared.duties import Duty, DutyKind
 from models.year.queries.calendar import build_calendar
 from models.year.queries.calendar_state import STEP_OF
 from models.year.queries.current_review import WAITS_FOR_HEAD
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.review_deadlines import Schedule
-from models.year.rules.steps import usual_moment
+from models.year.rules.steps import compute_usual_moment
 
 _REVIEW_OF_CODE = {
     name: code for code, step in STEP_OF.items() for name in (code.value, step.value)
@@ -25,7 +25,9 @@ def silence_ended_reviews(survey: Survey, duties: list[Duty]) -> list[Duty]:
     reviews = [_find_review(duty) for duty in duties]
     ends = {review: find_review_end(survey, *review) for review in set(reviews) if review}
     return [
-        _silence(_excuse(duty, survey.schedules[review]), ends[review], survey.now)
+        _silence_duty(
+            _excuse_earlier_stages(duty, survey.schedules[review]), ends[review], survey.now
+        )
         if review
         else duty
         for duty, review in zip(duties, reviews, strict=True)
@@ -37,7 +39,7 @@ def _find_review(duty: Duty) -> tuple[int, int, PeriodCode] | None:
     return (duty.cluster_id, duty.about["year"], code) if code else None
 
 
-def _excuse(duty: Duty, schedule: Schedule) -> Duty:
+def _excuse_earlier_stages(duty: Duty, schedule: Schedule) -> Duty:
     """Keep a conference's new day from making the head's earlier stages overdue again."""
     is_heads_stage = duty.kind is DutyKind.APPRAISAL or duty.to_begin is not None
     if is_heads_stage and schedule.has_lapsed(duty.due_at):
@@ -45,7 +47,7 @@ def _excuse(duty: Duty, schedule: Schedule) -> Duty:
     return duty
 
 
-def _silence(duty: Duty, ended_at: datetime | None, now: datetime) -> Duty:
+def _silence_duty(duty: Duty, ended_at: datetime | None, now: datetime) -> Duty:
     """Keep the reminders only of what somebody has asked for beyond the review's end."""
     if ended_at is None:
         return duty
@@ -66,8 +68,8 @@ def find_review_end(
     stored_at = survey.schedules[cluster_id, year, code].conference_at
     if stored_at is None:  # a review also ends with the day of a cancelled conference
         stored_at = next((x.at for x in records.dates if (x.year, x.code) == (year, step)), None)
-    at = stored_at or usual_moment(step, year, records.get_year_kind(cluster_id))
-    ended_at = end_of_day(local_date(at))
+    at = stored_at or compute_usual_moment(step, year, records.get_year_kind(cluster_id))
+    ended_at = end_of_day(get_local_date(at))
     if survey.now <= ended_at:  # most of the year, this saves building the calendar
         return None
 

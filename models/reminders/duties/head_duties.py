@@ -19,8 +19,8 @@ from models.reminders.duties.active_subjects import Survey
 from models.reminders.duties.calendar import ASKED_AFTER, list_responsible_heads
 from models.scoring.queries.period import is_self_scored
 from models.scoring.queries.sent_appraisals import IS_UNSENT
-from models.scoring.queries.sheet_deadlines import accepted_until
-from models.scoring.rules.periods import A_WEEK, usual_due
+from models.scoring.queries.sheet_deadlines import compute_late_limit
+from models.scoring.rules.periods import A_WEEK, compute_usual_deadline
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import (
     NOT_CANCELLED,
@@ -35,11 +35,11 @@ from models.scoring.tables import (
     Submission,
 )
 from models.shared.dates import (
+    add_working_days,
     end_of_day,
     end_of_working_day,
-    local_date,
-    working_day_by,
-    working_days_after,
+    find_working_day_by,
+    get_local_date,
 )
 from models.shared.duties import Duty, DutyKind
 from models.shared.period_days import find_period_days
@@ -55,7 +55,7 @@ from models.year.queries.scored_periods import (
     map_derived_periods,
 )
 from models.year.rules.review_deadlines import Milestone, Schedule
-from models.year.rules.steps import DateSource, YearStep, appraisal_due
+from models.year.rules.steps import DateSource, YearStep, compute_appraisal_deadline
 
 UNITS_ARE_CALLED = timedelta(days=7)
 """How long before a conference the units should be invited."""
@@ -63,7 +63,7 @@ DAYS_TO_DERIVE = 2
 """Working days for opening a derived period, from the lock of its last part."""
 
 
-class Begin(StrEnum):
+class StageToBegin(StrEnum):
     """What the head has to begin."""
 
     PERIOD = "period"
@@ -150,7 +150,7 @@ def list_duties(
             continue
         opened = {x.code: x.due_at for x in periods if (x.cluster_id, x.year) == key}
         duties += _list_openings(survey, row, opened)
-    return [*duties, *(duty for row in periods for duty in _of_period(survey, row))]
+    return [*duties, *(duty for row in periods for duty in _iterate_period_duties(survey, row))]
 
 
 _GOING_ON = _PERIODS.where(col(Period.stage).in_((Stage.SCORING, Stage.REVIEW)))
@@ -161,18 +161,18 @@ def find_next_duty_times(
 ) -> dict[int, datetime]:
     """Map each cluster to when a deadline next passes, which gives its head a new duty."""
     moments: dict[int, datetime] = {}
-    years = list_nearby_years(local_date(now))
+    years = list_nearby_years(get_local_date(now))
     for row in fetch_prepared(session, _GOING_ON, clusters=cluster_ids, years=years):
-        ends = _last_moment(row) if row.stage is Stage.SCORING else row.review_due_at
+        ends = _compute_last_moment(row) if row.stage is Stage.SCORING else row.review_due_at
         if ends is not None and ends >= now:
             near = ends + timedelta(seconds=1)
             moments[row.cluster_id] = min(near, moments.get(row.cluster_id, near))
     return moments
 
 
-def _last_moment(row: Row[Any]) -> datetime:
+def _compute_last_moment(row: Row[Any]) -> datetime:
     """Return until when the period accepts sheets, including returned ones with a later day."""
-    return accepted_until(
+    return compute_late_limit(
         max(row.due_at, row.last_due or row.due_at), row.grace_days, row.late_until
     )
 
@@ -189,7 +189,7 @@ def _list_openings(
     derived = map_derived_periods(survey.session, records, row.year)
 
     def address(
-        what: Begin, code: str, due_at: datetime, until: datetime, *, is_suggested: bool
+        what: StageToBegin, code: str, due_at: datetime, until: datetime, *, is_suggested: bool
     ) -> Iterator[Duty]:
         for unit_id in list_responsible_heads(survey.list_heads(row.cluster_id, row.year), due_at):
             yield Duty(
@@ -214,7 +214,7 @@ def _list_openings(
             due_at = _count_back(calendar, state, UNITS_ARE_CALLED)
             # Only advice, because the invitations may have gone on paper.
             yield from address(
-                Begin.MEETING, state.step.value, due_at, state.starts_at, is_suggested=True
+                StageToBegin.MEETING, state.step.value, due_at, state.starts_at, is_suggested=True
             )
 
     for step, code in PERIOD_OF.items():
@@ -223,7 +223,7 @@ def _list_openings(
         if is_awaited and _is_left_to_head(survey.session, records, calendar, state):
             due_at = _count_back(calendar, state, UNITS_SCORE)
             duties = address(
-                Begin.PERIOD,
+                StageToBegin.PERIOD,
                 step.value,
                 due_at,
                 state.at + ASKED_AFTER,
@@ -233,7 +233,7 @@ def _list_openings(
 
     for code, due_at, at in _list_missing_periods(row, scored, opened):
         duties = address(
-            Begin.PERIOD, code.value, due_at, at + ASKED_AFTER, is_suggested=row.is_tentative
+            StageToBegin.PERIOD, code.value, due_at, at + ASKED_AFTER, is_suggested=row.is_tentative
         )
         yield from _wait_for_parts(duties, code, derived)
 
@@ -266,9 +266,9 @@ def _count_back(calendar: YearCalendar, state: StepState, needed: timedelta) -> 
     """Return by when a step has to be begun. Nothing is overdue on the day that it is planned."""
     is_mid_year = state.step in (YearStep.MID_REPORT, YearStep.MID_REVIEW)
     review = calendar.reviews[PeriodCode.MID_YEAR if is_mid_year else PeriodCode.YEAR_END]
-    day = working_day_by(local_date(state.at - needed))
+    day = find_working_day_by(get_local_date(state.at - needed))
     if planned_at := review.adopted_at or calendar.planned_at:
-        day = max(day, local_date(planned_at))
+        day = max(day, get_local_date(planned_at))
     return min(end_of_day(day), state.at)
 
 
@@ -287,28 +287,32 @@ def _list_missing_periods(
     for code in scored:
         if code in REVIEWS or code in opened or code.is_week:
             continue
-        ends = end_of_day(working_day_by(find_period_days(code, row.year, row.year_kind)[1]))
+        ends = end_of_day(find_working_day_by(find_period_days(code, row.year, row.year_kind)[1]))
         if ends > row.planned_at:
-            yield code, ends, usual_due(code, row.year, row.year_kind)
+            yield code, ends, compute_usual_deadline(code, row.year, row.year_kind)
 
 
-def _of_period(survey: Survey, row: Row[Any]) -> Iterator[Duty]:
+def _iterate_period_duties(survey: Survey, row: Row[Any]) -> Iterator[Duty]:
     """Yield the head's duty to begin a period's next stage, once nothing blocks it."""
     schedule = survey.schedules[row.cluster_id, row.year, row.code]
     now = survey.now
-    next_stage = _next_stage(row, schedule, now)
+    next_stage = _find_next_stage(row, schedule, now)
     if next_stage is None:
         return
     what, due_at = next_stage
-    if what is Begin.AGREE and schedule.preparatory_at:
+    if what is StageToBegin.AGREE and schedule.preparatory_at:
         if schedule.awaits_preparatory(now):
             return
         due_at = max(due_at, end_of_working_day(schedule.preparatory_at, 1))
-    if what is not Begin.OPEN and schedule.conference_at and row.due_at < schedule.conference_at:
+    if (
+        what is not StageToBegin.OPEN
+        and schedule.conference_at
+        and row.due_at < schedule.conference_at
+    ):
         due_at = min(due_at, _find_latest(what, row, schedule.conference_at) or due_at)
 
     # Opening the vote on a review's table closes the scoring and shows the table.
-    is_done_by_vote = row.code in REVIEWS and what in (Begin.CLOSE, Begin.OPEN)
+    is_done_by_vote = row.code in REVIEWS and what in (StageToBegin.CLOSE, StageToBegin.OPEN)
     about = {
         "year": row.year,
         "code": row.code.value,
@@ -316,7 +320,7 @@ def _of_period(survey: Survey, row: Row[Any]) -> Iterator[Duty]:
         "has_sheets": row.submitted_at is not None,
     }
     reminder_days = None
-    if is_done_by_vote and what is Begin.OPEN:
+    if is_done_by_vote and what is StageToBegin.OPEN:
         reminder_days = _list_days_to_open_table(row, schedule, due_at)
     elif is_done_by_vote and row.to_appraise:
         about["appraise_by"] = _find_appraisal_day(schedule, due_at)
@@ -346,14 +350,16 @@ def _list_days_to_open_table(
     if row.awaits_reply:
         return ()
     ready_at = max(filter(None, (row.closed_at, row.appraised_at, row.replied_at)))
-    first = max(working_day_by(local_date(due_at)), working_days_after(local_date(ready_at), 1))
+    first = max(
+        find_working_day_by(get_local_date(due_at)), add_working_days(get_local_date(ready_at), 1)
+    )
     return list_days_to_ask(first, schedule.find_next_meeting(ready_at))
 
 
 def list_days_to_ask(first: date, meeting_at: datetime | None) -> tuple[date, ...]:
     """Return a day to ask the head, and the next working day unless the meeting has come."""
-    second = working_days_after(first, 1)
-    if meeting_at and second >= local_date(meeting_at):
+    second = add_working_days(first, 1)
+    if meeting_at and second >= get_local_date(meeting_at):
         return (first,)
     return first, second
 
@@ -362,7 +368,7 @@ def _find_appraisal_day(schedule: Schedule, closed_at: datetime) -> datetime | N
     """Return by when to appraise if scoring is closed then; None if the conference is no later."""
     if schedule.conference_at and schedule.conference_at <= closed_at:
         return None
-    usual = appraisal_due(closed_at, schedule.appraisal_at)
+    usual = compute_appraisal_deadline(closed_at, schedule.appraisal_at)
     return schedule.propose_deadline(Milestone.APPRAISAL, usual, closed_at)
 
 
@@ -378,31 +384,35 @@ def _advise_appraising(closing: Duty) -> Iterator[Duty]:
     due_at = closing.about.get("appraise_by")
     if due_at is None:
         return
-    eve = working_day_by(local_date(due_at) - timedelta(days=1))
-    day = max(eve, working_days_after(local_date(closing.due_at), 1))
-    if day <= local_date(due_at):
+    eve = find_working_day_by(get_local_date(due_at) - timedelta(days=1))
+    day = max(eve, add_working_days(get_local_date(closing.due_at), 1))
+    if day <= get_local_date(due_at):
         yield replace(
             closing,
-            thing=f"begin:{closing.ref}:{Begin.APPRAISE.value}",
+            thing=f"begin:{closing.ref}:{StageToBegin.APPRAISE.value}",
             due_at=due_at,
             quiet_after=min(due_at, closing.quiet_after or due_at),
-            about={**closing.about, "begin": Begin.APPRAISE.value},
+            about={**closing.about, "begin": StageToBegin.APPRAISE.value},
             is_suggested=True,
             reminder_days=(day,),
         )
 
 
-def _find_latest(what: Begin, row: Row[Any], conference_at: datetime) -> datetime | None:
+def _find_latest(what: StageToBegin, row: Row[Any], conference_at: datetime) -> datetime | None:
     """Return the latest start of a stage for the conference; None if the last one runs past it."""
-    if what is Begin.CLOSE:
-        return conference_at if not row.missing or _last_moment(row) < conference_at else None
-    evening = end_of_day(local_date(conference_at))  # the table may be agreed in the hall
+    if what is StageToBegin.CLOSE:
+        return (
+            conference_at if not row.missing or _compute_last_moment(row) < conference_at else None
+        )
+    evening = end_of_day(get_local_date(conference_at))  # the table may be agreed in the hall
     return evening if row.review_due_at < evening else None
 
 
-def _next_stage(row: Row[Any], schedule: Schedule, now: datetime) -> tuple[Begin, datetime] | None:
+def _find_next_stage(
+    row: Row[Any], schedule: Schedule, now: datetime
+) -> tuple[StageToBegin, datetime] | None:
     if row.stage is Stage.SCORING:
-        last = _last_moment(row)
+        last = _compute_last_moment(row)
         if row.missing and now <= last:
             return None
         complete_at = max(row.due_at, row.submitted_at or row.due_at)
@@ -411,11 +421,11 @@ def _next_stage(row: Row[Any], schedule: Schedule, now: datetime) -> tuple[Begin
         appraisal_at = schedule.deadlines.get(Milestone.APPRAISAL, schedule.appraisal_at)
         if appraisal_at and appraisal_at > ended_at:  # appraising begins with the closing
             due_at = min(due_at, appraisal_at)
-        return Begin.CLOSE, due_at
+        return StageToBegin.CLOSE, due_at
     if row.stage is Stage.APPRAISAL and row.closed_at and not row.to_appraise:
-        return Begin.OPEN, find_deadline(schedule, Milestone.TABLE, row) or now
+        return StageToBegin.OPEN, find_deadline(schedule, Milestone.TABLE, row) or now
     if row.stage is Stage.REVIEW and row.review_due_at and not row.objections:
         if now <= row.review_due_at:
             return None
-        return Begin.AGREE, end_of_working_day(row.review_due_at, 2)
+        return StageToBegin.AGREE, end_of_working_day(row.review_due_at, 2)
     return None

@@ -12,7 +12,7 @@ from models.people.tables import Inquiry, Office
 from models.reminders.duties.active_subjects import Survey
 from models.reminders.duties.appraisal import DAYS_TO_ANSWER
 from models.reminders.duties.calendar import ASKED_AFTER
-from models.shared.dates import end_of_working_day, local_date
+from models.shared.dates import end_of_working_day, get_local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, fetch_prepared, select_columns
 
@@ -51,5 +51,5 @@ def _make_duty(row: Row[Any], unit_id: int) -> Duty:
         about={"what": "inquiry", "unit": row.unit_id},
         since=row.at,
         is_suggested=True,
-        reminder_days=(local_date(due_at),),
+        reminder_days=(get_local_date(due_at),),
     )

@@ -10,9 +10,9 @@ from sqlmodel import Session, col
 
 from models.meetings.rules import is_roll_current
 from models.meetings.tables import Invitee, Meeting, Presence, Reply
-from models.people.tables import Membership, valid_on
+from models.people.tables import Membership, is_valid_on
 from models.reminders.duties.active_subjects import Survey
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, TODAY, fetch_prepared, select_columns
 
@@ -36,7 +36,7 @@ _INVITED = (
     .join(Membership, col(Membership.unit_id) == Invitee.unit_id)
     .where(
         col(Membership.cluster_id) == Meeting.cluster_id,
-        valid_on(Membership, TODAY),
+        is_valid_on(Membership, TODAY),
         col(Meeting.cluster_id).in_(CLUSTERS),
         col(Meeting.called_at).is_not(None),
         col(Meeting.cancelled_at).is_(None),
@@ -65,29 +65,31 @@ def list_duties(
     """
     if survey and not survey.has.meeting:
         return []
-    today = local_date(now)
+    today = get_local_date(now)
     rows = fetch_prepared(session, _INVITED, clusters=list(cluster_ids), now=now, today=today)
-    return [duty for row in rows for duty in _duties(row)]
+    return [duty for row in rows for duty in _list_duties_of_meeting(row)]
 
 
 def list_invited_units(session: Session, cluster_id: int, now: datetime) -> list[Duty]:
     """List a duty to attend for each unit that is invited to a coming meeting, whatever it said."""
-    rows = fetch_prepared(session, _INVITED, clusters=[cluster_id], now=now, today=local_date(now))
-    return [_meeting(row) for row in rows]
+    rows = fetch_prepared(
+        session, _INVITED, clusters=[cluster_id], now=now, today=get_local_date(now)
+    )
+    return [_build_meeting_duty(row) for row in rows]
 
 
-def _duties(row: Row[Any]) -> list[Duty]:
+def _list_duties_of_meeting(row: Row[Any]) -> list[Duty]:
     duties = []
     has_come = row.came_at is not None and is_roll_current(row.came_at, row.starts_at)
     if not has_come and (row.reply is None or row.seen_version < row.time_version):
-        newcomer = row.from_on > local_date(row.answer_by)
+        newcomer = row.from_on > get_local_date(row.answer_by)
         due_at = row.starts_at if newcomer else row.answer_by
         asked = make_invitation_duty(
             row.cluster_id, row.id, row.unit_id, row.title, row.starts_at, due_at
         )
         duties.append(replace(asked, since=row.called_at))  # the invitation itself has just come
     if row.reply in (Reply.COMES, Reply.SUBSTITUTE):
-        duties.append(_meeting(row))
+        duties.append(_build_meeting_duty(row))
     return duties
 
 
@@ -108,11 +110,11 @@ def make_invitation_duty(
         unit_id=unit_id,
         due_at=answer_by,
         until=starts_at,
-        about=_about(title, starts_at),
+        about=_describe_meeting(title, starts_at),
     )
 
 
-def _meeting(row: Row[Any]) -> Duty:
+def _build_meeting_duty(row: Row[Any]) -> Duty:
     return Duty(
         kind=DutyKind.MEETING,
         thing=f"meeting:{row.id}",
@@ -121,11 +123,11 @@ def _meeting(row: Row[Any]) -> Duty:
         unit_id=row.unit_id,
         due_at=row.starts_at,
         until=row.starts_at,
-        about=_about(row.title, row.starts_at) | {"place": row.place},
+        about=_describe_meeting(row.title, row.starts_at) | {"place": row.place},
         since=row.called_at,
         accepted_at=row.replied_at,
     )
 
 
-def _about(title: str, starts_at: datetime) -> dict[str, str]:
+def _describe_meeting(title: str, starts_at: datetime) -> dict[str, str]:
     return {"title": title, "starts": starts_at.isoformat()}

@@ -12,9 +12,9 @@ from models.movements.queries import parse_report_days
 from models.movements.rules import COMES_NEAR, STILL_TAKEN, find_current_report_day
 from models.movements.tables import Movement, MovementReport, MovementUnit
 from models.people.rules.features import Feature
-from models.people.tables import Membership, valid_on
+from models.people.tables import Membership, is_valid_on
 from models.reminders.duties.active_subjects import Survey
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import end_of_day, get_local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, TODAY, fetch_prepared, select_columns
 from models.year.rules.steps import NEWCOMERS_HAVE
@@ -49,7 +49,7 @@ _UNITS = (
         (col(MovementReport.movement_id) == Movement.id)
         & (col(MovementReport.unit_id) == Membership.unit_id),
     )
-    .where(_OPEN, valid_on(Membership, TODAY))
+    .where(_OPEN, is_valid_on(Membership, TODAY))
 )
 """Selects a row for each report of a unit, and one for a unit without any."""
 
@@ -61,7 +61,7 @@ def list_duties(
     survey = survey or Survey(session, cluster_ids, now)
     if not survey.has.movement:
         return []
-    today = local_date(now)
+    today = get_local_date(now)
     rows = fetch_prepared(
         session,
         _UNITS,
@@ -71,7 +71,7 @@ def list_duties(
     )
     reported = {(row.id, row.unit_id, row.reported_for) for row in rows}
     units = {(row.id, row.unit_id): row for row in rows}
-    return [duty for row in units.values() for duty in _duties(row, reported, today)]
+    return [duty for row in units.values() for duty in _iterate_duties(row, reported, today)]
 
 
 _AHEAD = select_columns(Movement.cluster_id, Movement.report_on).where(_OPEN)
@@ -82,7 +82,7 @@ def find_next_duty_times(
 ) -> dict[int, datetime]:
     """Map each cluster to when its next movement report comes near and so becomes a duty."""
     moments: dict[int, datetime] = {}
-    for row in fetch_prepared(session, _AHEAD, clusters=cluster_ids, since=local_date(now)):
+    for row in fetch_prepared(session, _AHEAD, clusters=cluster_ids, since=get_local_date(now)):
         for day in parse_report_days(row.report_on):
             near = end_of_day(day - COMES_NEAR - timedelta(days=1)) + timedelta(seconds=1)
             if near > now:
@@ -90,22 +90,22 @@ def find_next_duty_times(
     return moments
 
 
-def _duties(row: Row[Any], reported: set[tuple[Any, ...]], today: date) -> Iterator[Duty]:
+def _iterate_duties(row: Row[Any], reported: set[tuple[Any, ...]], today: date) -> Iterator[Duty]:
     if row.at is None:
         if today <= row.ends_on:
             due_on = row.register_by
             if row.from_on > due_on:
                 due_on = min(row.from_on + NEWCOMERS_HAVE, row.ends_on)
-            join = _duty(row, "join", f"join:{row.id}", due_on, row.ends_on)
+            join = _build_duty(row, "join", f"join:{row.id}", due_on, row.ends_on)
             yield replace(join, since=row.launched_at)
         return
-    day = find_current_report_day(parse_report_days(row.report_on), local_date(row.at), today)
+    day = find_current_report_day(parse_report_days(row.report_on), get_local_date(row.at), today)
     if day is None or (row.id, row.unit_id, day) in reported or today > day + STILL_TAKEN:
         return
-    yield _duty(row, "report", f"report:{row.id}:{day.isoformat()}", day, day + STILL_TAKEN)
+    yield _build_duty(row, "report", f"report:{row.id}:{day.isoformat()}", day, day + STILL_TAKEN)
 
 
-def _duty(row: Row[Any], what: str, thing: str, due_on: date, until: date) -> Duty:
+def _build_duty(row: Row[Any], what: str, thing: str, due_on: date, until: date) -> Duty:
     return Duty(
         kind=DutyKind.MOVEMENT,
         thing=thing,

@@ -12,7 +12,7 @@ from models.reminders.duties.active_subjects import Survey
 from models.reminders.duties.calendar import PLANNED
 from models.scoring.queries.period_units import list_period_units, plan_review
 from models.scoring.tables import PeriodCode
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import end_of_day, get_local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.period_days import find_period_days
 from models.shared.tables import fetch_prepared
@@ -44,14 +44,14 @@ def list_duties(
     held = {(row.cluster_id, row.year, row.kind) for row in records.meetings if row.closed_at}
     given = {(row.cluster_id, row.year, row.period, row.unit_id) for row in records.reports}
     return [
-        _duty(survey, calendar, state, row.unit_id)
+        _build_duty(survey, calendar, state, row.unit_id)
         for calendar, state, code in _list_reports(survey)
         if _find_start(state) <= now <= state.at + STILL_ASKED
         and (key := (calendar.cluster_id, calendar.year)) not in sent
         and (*key, REVIEW_OF[code].kind) not in held
         for row in records.members
         if row.cluster_id == calendar.cluster_id
-        and row.from_on <= local_date(state.at)
+        and row.from_on <= get_local_date(state.at)
         and (*key, code, row.unit_id) not in given
         and _is_unit_of_review(survey, calendar, code, row)
     ]
@@ -64,7 +64,7 @@ def _is_unit_of_review(
     if member.from_on <= find_period_days(code, calendar.year, calendar.year_kind)[1]:
         return True
     review = plan_review(calendar.cluster_id, calendar.year, code)
-    return member.unit_id in list_period_units(survey.session, review, local_date(survey.now))
+    return member.unit_id in list_period_units(survey.session, review, get_local_date(survey.now))
 
 
 def find_next_duty_times(
@@ -94,7 +94,7 @@ def _list_reports(survey: Survey) -> Iterator[tuple[YearCalendar, StepState, Per
 
 def _find_start(state: StepState) -> datetime:
     """Return the moment at which a report becomes a duty."""
-    return end_of_day(local_date(state.at) - COMES_NEAR) + timedelta(seconds=1)
+    return end_of_day(get_local_date(state.at) - COMES_NEAR) + timedelta(seconds=1)
 
 
 def _waits_for_scoring(survey: Survey, calendar: YearCalendar, state: StepState) -> bool:
@@ -121,7 +121,7 @@ def _find_time_told(survey: Survey, calendar: YearCalendar, state: StepState) ->
     return max(start, calendar.planned_at or start, *openings)
 
 
-def _duty(survey: Survey, calendar: YearCalendar, state: StepState, unit_id: int) -> Duty:
+def _build_duty(survey: Survey, calendar: YearCalendar, state: StepState, unit_id: int) -> Duty:
     year = calendar.year
     code = PERIOD_OF[state.step]
     return Duty(

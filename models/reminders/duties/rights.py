@@ -14,7 +14,7 @@ from models.reminders.duties.calendar import map_head_units
 from models.scoring.queries.sent_appraisals import list_accepted_sheets
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Appraisal, Exchange, ExchangeKind, Period, Sheet, SheetState
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, fetch_prepared, select_columns
 from models.voting.queries.full_turnout import HAS_VOTED
@@ -88,7 +88,7 @@ def list_running_rights(session: Session, cluster_ids: Sequence[int], now: datet
     rows = fetch_prepared(session, _RUNNING, clusters=cluster_ids, now=now)
     changed = [row.sheet_id for row in rows if row.stage is Stage.APPRAISAL]
     accepted = list_accepted_sheets(session, changed) if changed else ()
-    heads = map_head_units(session, cluster_ids, local_date(now)) if rows else {}
+    heads = map_head_units(session, cluster_ids, get_local_date(now)) if rows else {}
     return [
         _make_right(row)
         for row in rows

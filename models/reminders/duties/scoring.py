@@ -16,7 +16,7 @@ from models.criteria.queries import get_cached_table
 from models.criteria.tables import CriteriaSet
 from models.reminders.duties import appraisal
 from models.reminders.duties.active_subjects import Survey
-from models.scoring.queries.sheet_deadlines import accepted_until, item_due
+from models.scoring.queries.sheet_deadlines import compute_late_limit, find_item_deadline
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import (
     NOT_EXCUSED,
@@ -27,7 +27,7 @@ from models.scoring.tables import (
     Sheet,
     SheetState,
 )
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, fetch_prepared, select_columns
 
@@ -130,7 +130,7 @@ def _list_sheet_duties(
 
     for row in rows:
         due_at = max(row.own_due, row.due_at) if row.own_due else row.due_at
-        until = accepted_until(due_at, row.grace_days, row.late_until)
+        until = compute_late_limit(due_at, row.grace_days, row.late_until)
         if now > until:
             continue
 
@@ -179,7 +179,7 @@ def _list_item_duties(session: Session, rows: Sequence[Row[Any]], now: datetime)
         labels = [loaded.items[code].label for code in codes]
         yield Duty(
             kind=DutyKind.SHEET,
-            thing=f"items:{row.id}:{local_date(due_at)}",
+            thing=f"items:{row.id}:{get_local_date(due_at)}",
             ref=str(row.sheet_id),
             cluster_id=row.cluster_id,
             unit_id=row.unit_id,
@@ -193,7 +193,7 @@ def _list_item_duties(session: Session, rows: Sequence[Row[Any]], now: datetime)
 def _map_item_deadlines(session: Session, row: Row[Any], now: datetime) -> dict[str, datetime]:
     """Map item codes to their own deadlines, where these lie ahead and before the sheet's."""
     items = get_cached_table(session, row.criteria_set_id, row.content_hash).table.dated
-    deadlines = {item.code: item_due(item, row.opened_at) for item in items}
+    deadlines = {item.code: find_item_deadline(item, row.opened_at) for item in items}
     return {code: at for code, at in deadlines.items() if at and now <= at < row.due_at}
 
 

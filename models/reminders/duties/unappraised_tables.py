@@ -6,9 +6,9 @@ These duties are only reminded of. Her lists go on showing the step that she has
 from collections.abc import Iterable, Iterator
 
 from models.reminders.duties.active_subjects import Survey
-from models.reminders.duties.head_duties import Begin, list_days_to_ask
+from models.reminders.duties.head_duties import StageToBegin, list_days_to_ask
 from models.scoring.tables import PeriodCode
-from models.shared.dates import local_date, working_day_by
+from models.shared.dates import find_working_day_by, get_local_date
 from models.shared.duties import Duty, DutyKind
 from models.year.rules.review_deadlines import Milestone
 
@@ -20,7 +20,7 @@ def list_unappraised_tables(survey: Survey, duties: Iterable[Duty]) -> list[Duty
 
 
 def _holds_up_table(duty: Duty) -> bool:
-    if duty.to_begin == Begin.CLOSE:
+    if duty.to_begin == StageToBegin.CLOSE:
         return bool(duty.about["has_sheets"])
     return duty.kind is DutyKind.APPRAISAL
 
@@ -34,11 +34,11 @@ def _ask_for_table(survey: Survey, skipped: Duty) -> Iterator[Duty]:
     if due_at is None or due_at <= scoring_ends_at:
         return
 
-    day = working_day_by(local_date(due_at))
+    day = find_working_day_by(get_local_date(due_at))
     for unit_id, _ in survey.list_heads(skipped.cluster_id, year):
         yield Duty(
             kind=DutyKind.DOCUMENT,
-            thing=f"begin:{skipped.ref}:{Begin.OPEN.value}",
+            thing=f"begin:{skipped.ref}:{StageToBegin.OPEN.value}",
             ref=skipped.ref,
             cluster_id=skipped.cluster_id,
             unit_id=unit_id,
@@ -47,9 +47,9 @@ def _ask_for_table(survey: Survey, skipped: Duty) -> Iterator[Duty]:
             about={
                 "year": year,
                 "code": code,
-                "begin": Begin.OPEN.value,
+                "begin": StageToBegin.OPEN.value,
                 "has_sheets": True,
-                "must_close": skipped.to_begin == Begin.CLOSE,
+                "must_close": skipped.to_begin == StageToBegin.CLOSE,
             },
             quiet_after=skipped.quiet_after,
             is_suggested=True,

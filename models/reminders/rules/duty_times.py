@@ -15,7 +15,7 @@ from models.reminders.rules.schedule import (
     list_reminder_times,
     list_times_on,
 )
-from models.shared.dates import days_between, is_working, local_date
+from models.shared.dates import count_days_between, get_local_date, is_working
 from models.shared.duties import Duty, DutyKind
 
 JUST_TOLD = timedelta(hours=12)
@@ -52,8 +52,8 @@ def list_duty_times(duty: Duty, schedules: Schedules, zone: str) -> tuple[Remind
 
 def _note_day_off(slot: ReminderTime, duty: Duty, schedule: ReminderSchedule) -> ReminderTime:
     """Note the chosen day of a reminder that a day off has brought forward."""
-    chosen = local_date(duty.due_at) - timedelta(days=slot.days)
-    is_moved = slot.days >= 0 and days_between(slot.at, duty.due_at) not in schedule.days
+    chosen = get_local_date(duty.due_at) - timedelta(days=slot.days)
+    is_moved = slot.days >= 0 and count_days_between(slot.at, duty.due_at) not in schedule.days
     return replace(slot, day_off=chosen) if is_moved and not is_working(chosen) else slot
 
 
@@ -69,7 +69,7 @@ def _list_scheduled_times(duty: Duty, schedules: Schedules, zone: str) -> tuple[
     schedule = schedules.get(duty.kind, USUAL[duty.kind])
     steps = list_reminder_times(schedule, duty.due_at, zone)
     if schedule is USUAL[DutyKind.DOCUMENT] and not duty.is_members:
-        return _thin_out(steps)
+        return _thin_out_steps(steps)
     if duty.until and duty.kind is DutyKind.SHEET and schedule.after_days:
         last_call = list_last_call(duty.until, zone, schedule.steps[-1].hour)
         return _add_late_steps(duty, steps, last_call)
@@ -77,7 +77,7 @@ def _list_scheduled_times(duty: Duty, schedules: Schedules, zone: str) -> tuple[
         meeting = schedules.get(DutyKind.MEETING, USUAL[DutyKind.MEETING])
         before_meeting = list_reminder_times(meeting, duty.until, zone)
         steps = _add_late_steps(duty, steps, before_meeting)
-        if steps and before_meeting and days_between(before_meeting[0].at, steps[0].at) > 0:
+        if steps and before_meeting and count_days_between(before_meeting[0].at, steps[0].at) > 0:
             return (before_meeting[0], *steps)
     return steps
 
@@ -91,7 +91,7 @@ def _drop_needless_times(
         early = (
             slot
             for slot in needed[:-1]
-            if days_between(accepted_at, slot.at) > DAYS_AFTER_ACCEPTING
+            if count_days_between(accepted_at, slot.at) > DAYS_AFTER_ACCEPTING
         )
         return (*early, *needed[-1:])
     if schedule is USUAL[DutyKind.BALLOT] and duty.since:
@@ -112,12 +112,12 @@ def _pick_advice(duty: Duty, in_time: tuple[ReminderTime, ...]) -> tuple[Reminde
     if duty.is_members:
         return in_time
     if duty.to_begin == "period":  # no unit can score until she has opened it
-        return _thin_out(in_time)
+        return _thin_out_steps(in_time)
     # The last sheet may come in only after the first slot.
     return in_time[-1:] if duty.is_done_by_vote else in_time[:1]
 
 
-def _thin_out(steps: Sequence[ReminderTime]) -> tuple[ReminderTime, ...]:
+def _thin_out_steps(steps: Sequence[ReminderTime]) -> tuple[ReminderTime, ...]:
     """Keep the first step, the last one in time and the last of all: the head has many duties."""
     in_time = [slot for slot in steps if slot.days >= 0]
     return tuple(dict.fromkeys((*in_time[:1], *in_time[-1:], *steps[-1:])))
@@ -128,8 +128,8 @@ def _add_late_steps(
 ) -> tuple[ReminderTime, ...]:
     """Add those of the `late` steps that come after the deadline, on a day without a step."""
     added = (
-        replace(slot, days=min(-1, days_between(slot.at, duty.due_at)))
+        replace(slot, days=min(-1, count_days_between(slot.at, duty.due_at)))
         for slot in late
-        if slot.at > duty.due_at and all(days_between(slot.at, step.at) for step in steps)
+        if slot.at > duty.due_at and all(count_days_between(slot.at, step.at) for step in steps)
     )
     return tuple(sorted((*steps, *added), key=lambda slot: slot.at))

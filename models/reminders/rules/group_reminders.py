@@ -58,7 +58,7 @@ def _plan_for_duty(
         return
     if is_announced(duty) and now < duty.due_at:
         yield PlannedPost("due", f"{duty.thing}:new", now, {"thing": duty.thing})
-    for step in _choose_steps(duty, book.steps(duty, zone)):
+    for step in _choose_steps(duty, book.list_steps(duty, zone)):
         if since < step.at <= now:
             yield PlannedPost("due", f"{duty.thing}:{step.at:%F %R}", now, {"thing": duty.thing})
 

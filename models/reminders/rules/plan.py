@@ -17,9 +17,9 @@ from models.reminders.rules.schedule import (
     ReminderTime,
     Tone,
     find_last_due_reminder,
-    next_after,
+    find_next_time,
 )
-from models.shared.dates import ZONE, days_between
+from models.shared.dates import ZONE, count_days_between
 from models.shared.duties import Duty, DutyKind
 
 LATE = timedelta(hours=1)
@@ -87,7 +87,7 @@ class ReminderSnapshot:
         """The zones of all its people; Vietnam's, if there is nobody."""
         return frozenset(person.zone for person in self.people) or frozenset({ZONE.key})
 
-    def steps(self, duty: Duty, zone: str) -> tuple[ReminderTime, ...]:
+    def list_steps(self, duty: Duty, zone: str) -> tuple[ReminderTime, ...]:
         """Return a duty's reminder slots, except held ones."""
         duty_slots = list_duty_times(duty, self.schedules, zone)
         if not self.held:
@@ -101,8 +101,8 @@ class ReminderSnapshot:
 
     def list_later_today(self, duty: Duty, zone: str, now: datetime) -> list[ReminderTime]:
         """List the duty's slots that are still to come on the day of `now`."""
-        later = (slot for slot in self.steps(duty, zone) if slot.at > now)
-        return [slot for slot in later if not days_between(now, slot.at)]
+        later = (slot for slot in self.list_steps(duty, zone) if slot.at > now)
+        return [slot for slot in later if not count_days_between(now, slot.at)]
 
     def is_at_desk(self, person_id: int) -> bool:
         """Say whether a person belongs to the head's or the secretary's unit."""
@@ -114,7 +114,7 @@ class ReminderSnapshot:
         unit = self.of_unit.get(duty.unit_id, [])
         return [person for person in unit if duty.person_id in (None, person.person_id)]
 
-    def addressed(self, duty: Duty, slot: ReminderTime) -> Iterator[tuple[Recipient, bool]]:
+    def iterate_addressed(self, duty: Duty, slot: ReminderTime) -> Iterator[tuple[Recipient, bool]]:
         """Yield each person reminded at that slot, and whether the duty is their unit's."""
         unit = self.reached(duty)
         has_officer = any(not person.is_leader for person in unit)
@@ -164,16 +164,16 @@ def list_reminder_items(
         for duty in book.duties if zones else ():
             slot = book.present(duty, min(zones), now)
             if (book.cluster_id, duty.thing) in asked:
-                slot = _by_hand(slot, now)
+                slot = _make_manual_slot(slot, now)
             later = book.list_later_today(duty, min(zones), now) if is_at_desk else []
             for step in filter(None, (slot, *later)):
-                for person, own in book.addressed(duty, step):
+                for person, own in book.iterate_addressed(duty, step):
                     if person.person_id == person_id and (own or duty.key not in items):
                         items[duty.key] = ReminderItem(duty, step, own)
     return sorted(items.values(), key=lambda item: (not item.own, item.duty.due_at, item.duty.key))
 
 
-def _by_hand(slot: ReminderTime | None, now: datetime) -> ReminderTime:
+def _make_manual_slot(slot: ReminderTime | None, now: datetime) -> ReminderTime:
     """Return the slot of a manual reminder: to the whole unit, audible, and no less urgent."""
     if slot is None:
         return ReminderTime(now, 0, Tone.PLAIN, UNIT)
@@ -192,10 +192,10 @@ def find_latest_reminders(
     moments: dict[Recipient, datetime] = {}
     for duty in book.duties:
         for zone in book.zones:
-            slot = _find_due_step(duty, book.steps(duty, zone), since, now)
+            slot = _find_due_step(duty, book.list_steps(duty, zone), since, now)
             if slot is None:
                 continue
-            for person, _own in book.addressed(duty, slot):
+            for person, _own in book.iterate_addressed(duty, slot):
                 if person.zone == zone:
                     moments[person] = max(slot.at, moments.get(person, slot.at))
     return moments
@@ -215,7 +215,9 @@ def find_just_reminded(
 
 
 def _notifies_unit(book: ReminderSnapshot, duty: Duty, slot: ReminderTime) -> bool:
-    return any(own and person.has_notifications for person, own in book.addressed(duty, slot))
+    return any(
+        own and person.has_notifications for person, own in book.iterate_addressed(duty, slot)
+    )
 
 
 def is_unreached(book: ReminderSnapshot, duty: Duty, slot: ReminderTime) -> bool:
@@ -227,7 +229,7 @@ def is_unreached(book: ReminderSnapshot, duty: Duty, slot: ReminderTime) -> bool
 def has_step_for_head(book: ReminderSnapshot, since: datetime, now: datetime) -> bool:
     """Return whether a step has come after `since` that the head should act on or know of."""
     for duty in book.duties:
-        slot = _find_due_step(duty, book.steps(duty, min(book.zones)), since, now)
+        slot = _find_due_step(duty, book.list_steps(duty, min(book.zones)), since, now)
         if slot and (duty.unit_id in book.desk or Audience.HEAD in slot.audience):
             return True
     return False
@@ -241,7 +243,7 @@ def find_step_to_pass_on(book: ReminderSnapshot, since: datetime, now: datetime)
     """
     moments = []
     for duty in book.duties:
-        steps = book.steps(duty, min(book.zones))
+        steps = book.list_steps(duty, min(book.zones))
         slot = _find_due_step(duty, steps, since, now)
         if slot is None:
             continue
@@ -262,7 +264,7 @@ def list_unreached(
         if slot is None or not duty.is_members:
             continue
         named = any(
-            own and person.person_id in people for person, own in book.addressed(duty, slot)
+            own and person.person_id in people for person, own in book.iterate_addressed(duty, slot)
         )
         if named or is_unreached(book, duty, slot):
             duties.append(duty)
@@ -271,7 +273,11 @@ def list_unreached(
 
 def find_next_check_time(book: ReminderSnapshot, now: datetime) -> datetime:
     """Return when to check the cluster again: at its next slot or duty, or in a week."""
-    steps = [next_after(book.steps(duty, zone), now) for duty in book.duties for zone in book.zones]
+    steps = [
+        find_next_time(book.list_steps(duty, zone), now)
+        for duty in book.duties
+        for zone in book.zones
+    ]
     ahead = (at for at in (book.more_at, *steps) if at is not None and at > now)
     return min([now + AT_LEAST, *ahead])
 
@@ -292,10 +298,12 @@ def sort_by_urgency(items: Iterable[ReminderItem], now: datetime) -> list[Remind
 
     def rank(item: ReminderItem) -> tuple[tuple[bool, ...], datetime]:
         duty = item.duty
-        is_today = days_between(now, duty.due_at) == 0 and not duty.is_suggested
+        is_today = count_days_between(now, duty.due_at) == 0 and not duty.is_suggested
         is_sheet_today = is_today and duty.kind is DutyKind.SHEET
-        is_repeated = days_between(item.slot.at, now) > 0
-        gives_way = duty.is_optional and any(days_between(at, duty.due_at) >= 0 for at in deadlines)
+        is_repeated = count_days_between(item.slot.at, now) > 0
+        gives_way = duty.is_optional and any(
+            count_days_between(at, duty.due_at) >= 0 for at in deadlines
+        )
         flags = gives_way, not is_sheet_today, not is_today, is_repeated, not item.own
         return flags, duty.due_at
 
@@ -334,7 +342,7 @@ class Planned:
     @property
     def days(self) -> int:
         """The actual days before the deadline (negative after it), allowing for days off."""
-        return days_between(self.at, self.duties[0].due_at)
+        return count_days_between(self.at, self.duties[0].due_at)
 
     @property
     def people(self) -> int:
@@ -344,7 +352,7 @@ class Planned:
     @property
     def units(self) -> tuple[int, ...]:
         """The ids of the units that are reminded or reported; others may have the duty too."""
-        return _units(self.duties)
+        return _list_unit_ids(self.duties)
 
 
 @dataclass(frozen=True, slots=True)
@@ -372,7 +380,7 @@ def plan_reminders(book: ReminderSnapshot, now: datetime) -> tuple[Planned, ...]
     for reminder in _list_planned_reminders(ignore_holds(book), now):
         groups[reminder.slot.at, reminder.duty.thing].append(reminder)
     return tuple(
-        _planned(reminders, held=(thing, at) in book.held)
+        _build_planned(reminders, held=(thing, at) in book.held)
         for (at, thing), reminders in sorted(groups.items(), key=lambda group: group[0])
     )
 
@@ -412,10 +420,10 @@ class _PlannedReminder:
 def _list_planned_reminders(book: ReminderSnapshot, now: datetime) -> Iterator[_PlannedReminder]:
     for duty in book.duties:
         for zone in book.zones:
-            for slot in book.steps(duty, zone):
+            for slot in book.list_steps(duty, zone):
                 if slot.at <= now or _is_over(duty, slot.at):
                     continue
-                for person, own in book.addressed(duty, slot):
+                for person, own in book.iterate_addressed(duty, slot):
                     if person.zone == zone:
                         yield _PlannedReminder(slot, duty, person.person_id, own)
 
@@ -424,10 +432,10 @@ def _is_over(duty: Duty, at: datetime) -> bool:
     return any(at > end for end in (duty.until, duty.quiet_after) if end)
 
 
-def _planned(reminders: list[_PlannedReminder], *, held: bool) -> Planned:
+def _build_planned(reminders: list[_PlannedReminder], *, held: bool) -> Planned:
     duties = {reminder.duty.key: reminder.duty for reminder in reminders}
     own = frozenset(reminder.person_id for reminder in reminders if reminder.own)
-    told = _units(reminder.duty for reminder in reminders if reminder.own)
+    told = _list_unit_ids(reminder.duty for reminder in reminders if reminder.own)
     desk = frozenset(reminder.person_id for reminder in reminders if not reminder.own)
     return Planned(
         slot=reminders[0].slot,
@@ -439,14 +447,14 @@ def _planned(reminders: list[_PlannedReminder], *, held: bool) -> Planned:
     )
 
 
-def _units(duties: Iterable[Duty]) -> tuple[int, ...]:
+def _list_unit_ids(duties: Iterable[Duty]) -> tuple[int, ...]:
     return tuple(dict.fromkeys(duty.unit_id for duty in duties))
 
 
 def list_unreachable_units(book: ReminderSnapshot, thing: str) -> tuple[int, ...]:
     """Return the units that have this duty but nobody who can be reached."""
     owing = (duty for duty in book.duties if duty.thing == thing)
-    return _units(duty for duty in owing if not book.reached(duty))
+    return _list_unit_ids(duty for duty in owing if not book.reached(duty))
 
 
 def pick_example_recipient(

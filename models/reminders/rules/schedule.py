@@ -9,9 +9,9 @@ from functools import lru_cache
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from models.people.rules.quiet_hours import local_moment, skip_quiet_hours
+from models.people.rules.quiet_hours import make_local_moment, skip_quiet_hours
 from models.reminders.refusals import NotAReminderHour, ScheduleEmpty, ScheduleLimits
-from models.shared.dates import days_between, working_day_by, working_day_from
+from models.shared.dates import count_days_between, find_working_day_by, find_working_day_from
 from models.shared.duties import DutyKind
 from models.shared.refusals import StaleCard, UnknownButton
 from models.shared.text import fold_text
@@ -79,7 +79,7 @@ class ReminderSchedule:
         """How many days before the deadline each step comes."""
         return tuple(step.days for step in self.steps)
 
-    def stored(self) -> list[dict[str, Any]]:
+    def serialize(self) -> list[dict[str, Any]]:
         """Serialize the steps for the database."""
         return [
             {
@@ -181,7 +181,7 @@ def _compute_times(
 ) -> Iterator[ReminderTime]:
     due_on = due_at.astimezone(zone).date()
     for step in sorted(schedule.steps, key=lambda step: -step.days):
-        day = working_day_by(due_on - timedelta(days=step.days))
+        day = find_working_day_by(due_on - timedelta(days=step.days))
         at = _place_on_day(day, step.hour, due_at, zone)
         if at < due_at:
             yield ReminderTime(at, step.days, step.tone, step.audience)
@@ -192,9 +192,9 @@ def _compute_times(
     day = due_on
     overdue_days = list_overdue_days(schedule.after_days, daily=schedule.daily)
     for count in range(1, schedule.after_days + 1):
-        day = working_day_from(day + timedelta(days=1))
+        day = find_working_day_from(day + timedelta(days=1))
         if count in overdue_days:
-            at = local_moment(day, last.hour, zone)
+            at = make_local_moment(day, last.hour, zone)
             yield ReminderTime(at, (due_on - day).days, last.tone, last.audience)
 
 
@@ -204,13 +204,13 @@ def _place_on_day(day: date, hour: int, due_at: datetime, zone: ZoneInfo) -> dat
     Only an hour that the head has chosen moves. The default one leaves an earlier deadline to the
     reminder on its eve.
     """
-    at = local_moment(day, hour, zone)
+    at = make_local_moment(day, hour, zone)
     local_due = due_at.astimezone(zone)
     if at < due_at or day != local_due.date() or hour == MORNING_HOUR:
         return at
 
     earlier_hour = min(MORNING_HOUR, local_due.hour - 1)
-    return local_moment(day, max(earlier_hour, EARLIEST_HOUR), zone)
+    return make_local_moment(day, max(earlier_hour, EARLIEST_HOUR), zone)
 
 
 def list_times_on(
@@ -219,14 +219,16 @@ def list_times_on(
     """Return a reminder to the whole unit on each of these days, at the schedule's hour."""
     hour = schedule.steps[-1].hour if schedule.steps else MORNING_HOUR
     moments = (_place_on_day(day, hour, due_at, ZoneInfo(zone)) for day in days)
-    return tuple(ReminderTime(at, days_between(at, due_at), Tone.PLAIN, UNIT) for at in moments)
+    return tuple(
+        ReminderTime(at, count_days_between(at, due_at), Tone.PLAIN, UNIT) for at in moments
+    )
 
 
 def list_last_call(
     until: datetime, zone: str, hour: int = MORNING_HOUR
 ) -> tuple[ReminderTime, ...]:
     """Return the one reminder of something optional that can be done only until `until`."""
-    times = list_reminder_times(with_hour(LAST_CALL, hour), until - TIME_TO_ACT, zone)
+    times = list_reminder_times(change_hour(LAST_CALL, hour), until - TIME_TO_ACT, zone)
     at_that_hour = tuple(time for time in times if time.at.astimezone(ZoneInfo(zone)).hour == hour)
     return at_that_hour[-1:]
 
@@ -244,10 +246,10 @@ def fit_to_vote(
         return tuple(steps)
 
     at = _move_into_office_hours(at, zone, not_before=opened_at + margin)
-    earlier = tuple(step for step in steps if days_between(step.at, at) > 0)
+    earlier = tuple(step for step in steps if count_days_between(step.at, at) > 0)
     if at + TIME_TO_VOTE > closes_at:
         return earlier
-    return (*earlier, ReminderTime(at, days_between(at, closes_at), Tone.URGENT, EVERYBODY))
+    return (*earlier, ReminderTime(at, count_days_between(at, closes_at), Tone.URGENT, EVERYBODY))
 
 
 def _move_into_office_hours(at: datetime, zone: str, not_before: datetime) -> datetime:
@@ -257,11 +259,11 @@ def _move_into_office_hours(at: datetime, zone: str, not_before: datetime) -> da
     day = local.date()
     if local.hour < _OFFICE_HOURS.start:
         day -= timedelta(days=1)
-    day = working_day_by(day)
+    day = find_working_day_by(day)
     if day == local.date() and local.hour in _OFFICE_HOURS:
         return at
 
-    afternoon = local_moment(day, _OFFICE_HOURS[-1], time_zone)
+    afternoon = make_local_moment(day, _OFFICE_HOURS[-1], time_zone)
     if afternoon < not_before:
         return skip_quiet_hours(at, zone, LATEST_HOUR + 1, EARLIEST_HOUR)
     return afternoon
@@ -270,8 +272,8 @@ def _move_into_office_hours(at: datetime, zone: str, not_before: datetime) -> da
 def find_next_morning(now: datetime, zone: str) -> datetime:
     """Return the morning of the next working day, on which a snooze ends."""
     time_zone = ZoneInfo(zone)
-    day = working_day_from(now.astimezone(time_zone).date() + timedelta(days=1))
-    return local_moment(day, MORNING_HOUR, time_zone)
+    day = find_working_day_from(now.astimezone(time_zone).date() + timedelta(days=1))
+    return make_local_moment(day, MORNING_HOUR, time_zone)
 
 
 def list_overdue_days(after_days: int, *, daily: bool = False) -> tuple[int, ...]:
@@ -288,7 +290,7 @@ def find_last_due_reminder(steps: Sequence[ReminderTime], now: datetime) -> Remi
     return next((step for step in reversed(steps) if step.at <= now), None)
 
 
-def next_after(steps: Sequence[ReminderTime], now: datetime) -> datetime | None:
+def find_next_time(steps: Sequence[ReminderTime], now: datetime) -> datetime | None:
     """Return the time of the next reminder; None after the last."""
     return next((step.at for step in steps if step.at > now), None)
 
@@ -343,7 +345,7 @@ def require_reminder_hour(at: time | None) -> int:
     return at.hour
 
 
-def with_days(schedule: ReminderSchedule, days: Collection[int]) -> ReminderSchedule:
+def change_days(schedule: ReminderSchedule, days: Collection[int]) -> ReminderSchedule:
     """Return the schedule with steps on these days; a new step copies the nearest old one."""
     steps = (_copy_nearest_step(schedule, day_count) for day_count in sorted(days, reverse=True))
     return replace(schedule, steps=tuple(steps))
@@ -357,7 +359,7 @@ def _find_nearest_step(schedule: ReminderSchedule, days: int) -> ReminderStep:
     return min(schedule.steps, key=lambda step: (abs(step.days - days), step.days))
 
 
-def with_chosen_days(
+def choose_days(
     schedule: ReminderSchedule, days: Collection[int], usual: ReminderSchedule
 ) -> ReminderSchedule:
     """Return the schedule with steps on these days, and with the safeguards of the `usual` one.
@@ -366,7 +368,7 @@ def with_chosen_days(
     rings, reaches leaders and tells the head who is behind, whatever its day. A tone or audience
     that the cluster has set itself stays.
     """
-    *early_steps, last_step = with_days(schedule, days).steps
+    *early_steps, last_step = change_days(schedule, days).steps
     steps = [_fit_early_step(step, schedule, usual) for step in early_steps]
     return replace(schedule, steps=(*steps, _fit_last_step(last_step, schedule, usual)))
 
@@ -406,14 +408,14 @@ def _is_set_by_cluster(
     return all((step.tone, step.audience) != (model.tone, model.audience) for model in models)
 
 
-def with_hour(schedule: ReminderSchedule, hour: int) -> ReminderSchedule:
+def change_hour(schedule: ReminderSchedule, hour: int) -> ReminderSchedule:
     """Return the schedule with all steps at that hour; raise UnknownButton if out of range."""
     if not EARLIEST_HOUR <= hour <= LATEST_HOUR:
         raise UnknownButton
     return replace(schedule, steps=tuple(replace(step, hour=hour) for step in schedule.steps))
 
 
-def with_overdue_days(schedule: ReminderSchedule, days: int) -> ReminderSchedule:
+def change_overdue_days(schedule: ReminderSchedule, days: int) -> ReminderSchedule:
     """Return the schedule with reminders for that many working days after the deadline.
 
     Raises UnknownButton if `days` is out of range.
@@ -423,17 +425,17 @@ def with_overdue_days(schedule: ReminderSchedule, days: int) -> ReminderSchedule
     return replace(schedule, after_days=days)
 
 
-def with_daily(schedule: ReminderSchedule, *, daily: bool) -> ReminderSchedule:
+def change_daily(schedule: ReminderSchedule, *, daily: bool) -> ReminderSchedule:
     """Return the schedule with daily reminders after the deadline, or with weekly ones."""
     return replace(schedule, daily=daily)
 
 
-def with_tone(schedule: ReminderSchedule, days: int, tone: Tone) -> ReminderSchedule:
+def change_tone(schedule: ReminderSchedule, days: int, tone: Tone) -> ReminderSchedule:
     """Return the schedule with one step's tone changed; raise StaleCard if that step is gone."""
     return _replace_step(schedule, replace(_get_step(schedule, days), tone=tone))
 
 
-def with_audience(
+def change_audience(
     schedule: ReminderSchedule, days: int, audience: frozenset[Audience]
 ) -> ReminderSchedule:
     """Return the schedule with one step's audience changed. Raises ScheduleEmpty, StaleCard."""

@@ -9,7 +9,7 @@ from typing import Any
 from apscheduler.triggers.combining import OrTrigger
 from apscheduler.triggers.cron import CronTrigger
 
-from models.shared.dates import ZONE, local_date, working_day_by, working_day_from
+from models.shared.dates import ZONE, find_working_day_by, find_working_day_from, get_local_date
 from models.year.rules.steps import YearStep
 
 LAST_DAY = 31
@@ -69,7 +69,7 @@ class Rhythm:
         Earlier is better, since a deadline usually follows. A week of holidays has none.
         """
         period = "%G-%V" if self.frequency is Frequency.WEEKLY else "%Y-%m"
-        for working_day in (working_day_by(day), working_day_from(day)):
+        for working_day in (find_working_day_by(day), find_working_day_from(day)):
             if working_day.strftime(period) == day.strftime(period):
                 return working_day
         return None
@@ -96,7 +96,7 @@ class ReviewOffset:
         """Return the reminder's time if the review is at that moment."""
         if self.minutes:
             return (review_at - timedelta(minutes=self.minutes)).astimezone(UTC)
-        day = local_date(review_at) - timedelta(days=self.days)
+        day = get_local_date(review_at) - timedelta(days=self.days)
         return datetime.combine(day, self.hour, ZONE).astimezone(UTC)
 
 

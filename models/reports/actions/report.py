@@ -15,15 +15,15 @@ from models.scoring.queries.period import find_period
 from models.scoring.queries.progress_board import find_sheet_id
 from models.shared.refusals import UnknownButton
 from models.shared.tables import insert_new
-from models.shared.text import many_lines
-from models.shared.topic_names import sheet_topic
+from models.shared.text import clean_lines
+from models.shared.topic_names import make_sheet_topic
 from models.year.actions.change_log import log_change
-from models.year.queries.half_years import Half, find_dossier_sent_day
+from models.year.queries.half_years import HalfYear, find_dossier_sent_day
 from models.year.refusals import NotAMember
 
 
 def set_report_part(
-    session: Session, me: Actor, half: Half, unit_id: int, part: str, text: str, now: datetime
+    session: Session, me: Actor, half: HalfYear, unit_id: int, part: str, text: str, now: datetime
 ) -> None:
     """Set one part of the unit's report; an empty text clears it.
 
@@ -34,19 +34,19 @@ def set_report_part(
     """
     if part not in PARTS:
         raise UnknownButton
-    row = _open(session, me, half, unit_id, now)
-    words = many_lines(text, PART_AT_MOST) if text else ""
-    _change(session, me, row, now, **{part: words})
+    row = _lock_report(session, me, half, unit_id, now)
+    words = clean_lines(text, PART_AT_MOST) if text else ""
+    _log_report_change(session, me, row, now, **{part: words})
 
 
 def append_to_part(
-    session: Session, me: Actor, half: Half, unit_id: int, part: str, text: str, now: datetime
+    session: Session, me: Actor, half: HalfYear, unit_id: int, part: str, text: str, now: datetime
 ) -> None:
     """Append text to a part of the report, as a long pasted text arrives in several messages.
 
     Rights and refusals are those of `set_report_part`.
     """
-    row = _open(session, me, half, unit_id, now)
+    row = _lock_report(session, me, half, unit_id, now)
     if part not in PARTS:
         raise UnknownButton
     before = getattr(row, part)
@@ -56,7 +56,7 @@ def append_to_part(
 def attach_report_file(
     session: Session,
     me: Actor,
-    half: Half,
+    half: HalfYear,
     unit_id: int,
     sha256: str,
     file_name: str,
@@ -66,8 +66,8 @@ def attach_report_file(
 
     Rights and refusals are those of `set_report_part`.
     """
-    row = _open(session, me, half, unit_id, now)
-    _change(
+    row = _lock_report(session, me, half, unit_id, now)
+    _log_report_change(
         session,
         me,
         row,
@@ -79,28 +79,30 @@ def attach_report_file(
 
 
 def remove_report_file(
-    session: Session, me: Actor, half: Half, unit_id: int, now: datetime
+    session: Session, me: Actor, half: HalfYear, unit_id: int, now: datetime
 ) -> None:
     """Remove the report's file; the report stays handed in only if its results are typed.
 
     Rights and refusals are those of `set_report_part`.
     """
-    row = _open(session, me, half, unit_id, now)
+    row = _lock_report(session, me, half, unit_id, now)
     left = row.handed_in_at if row.results else None
-    _change(session, me, row, now, sha256="", file_name="", handed_in_at=left)
+    _log_report_change(session, me, row, now, sha256="", file_name="", handed_in_at=left)
 
 
-def hand_in(session: Session, me: Actor, half: Half, unit_id: int, now: datetime) -> None:
+def hand_in(session: Session, me: Actor, half: HalfYear, unit_id: int, now: datetime) -> None:
     """Hand in the typed report, which ends its reminders; it can still be changed.
 
     Repeating it changes nothing. Rights and refusals are those of `set_report_part`, including
     ReportEmpty.
     """
-    row = _open(session, me, half, unit_id, now)
-    _change(session, me, row, now, handed_in_at=row.handed_in_at or now)
+    row = _lock_report(session, me, half, unit_id, now)
+    _log_report_change(session, me, row, now, handed_in_at=row.handed_in_at or now)
 
 
-def _open(session: Session, me: Actor, half: Half, unit_id: int, now: datetime) -> UnitReport:
+def _lock_report(
+    session: Session, me: Actor, half: HalfYear, unit_id: int, now: datetime
+) -> UnitReport:
     """Check the actor's right, then lock and return the unit's report, creating it if needed."""
     access.seat_in(me, half.cluster_id)
     if unit_id not in list_own_unit_ids(me, half.cluster_id):
@@ -115,7 +117,9 @@ def _open(session: Session, me: Actor, half: Half, unit_id: int, now: datetime) 
     )
 
 
-def _change(session: Session, me: Actor, row: UnitReport, now: datetime, **values: object) -> None:
+def _log_report_change(
+    session: Session, me: Actor, row: UnitReport, now: datetime, **values: object
+) -> None:
     old = {name: getattr(row, name) for name in values}
     if old == values:
         return
@@ -137,5 +141,5 @@ def _change(session: Session, me: Actor, row: UnitReport, now: datetime, **value
     log_change(session, me, row.cluster_id, thing, verb, now, **facts)
     period = find_period(session, row.cluster_id, row.year, row.code)
     if period and (sheet_id := find_sheet_id(session, period.id, row.unit_id)):
-        invalidate_screens(session, sheet_topic(sheet_id), but=me.chat)  # they list the report
+        invalidate_screens(session, make_sheet_topic(sheet_id), but=me.chat)  # they list the report
     recheck_reminders(session, row.cluster_id, now)

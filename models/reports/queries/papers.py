@@ -10,12 +10,12 @@ from sqlmodel import Session
 
 from models.criteria.rules.settings import EvidenceType
 from models.people.queries.features import load_features
-from models.people.queries.members import member_units
+from models.people.queries.members import list_member_units
 from models.people.rules.features import Feature
 from models.people.tables import EmulationYear
 from models.reports.tables import UnitReport
 from models.scoring.queries.sheets.proxy import list_files
-from models.scoring.queries.sheets.sheet import SheetStatus, SheetView
+from models.scoring.queries.sheets.sheet import SheetDetails, SheetStatus
 from models.scoring.rules.sheet_papers import SIGNED, is_outdated, names_report, names_sheet
 from models.scoring.tables import REVIEWS, SheetFile
 from models.year.queries.half_years import find_dossier_sent_day
@@ -63,7 +63,7 @@ class SheetPaper:
         )
 
 
-def list_papers(session: Session, view: SheetView, today: date | None) -> tuple[SheetPaper, ...]:
+def list_papers(session: Session, view: SheetDetails, today: date | None) -> tuple[SheetPaper, ...]:
     """List a sheet's papers for its own unit: the report, the signed copy, then the others.
 
     The report and the signed copy are listed once, whoever asks for them and by whatever name.
@@ -110,10 +110,12 @@ def _is_report_kept_apart(session: Session, status: SheetStatus, today: date | N
     row = session.get(UnitReport, (period.cluster_id, period.year, period.code, status.unit_id))
     if today is None or (row and row.handed_in_at):
         return True
-    return any(x.unit_id == status.unit_id for x in member_units(session, period.cluster_id, today))
+    return any(
+        x.unit_id == status.unit_id for x in list_member_units(session, period.cluster_id, today)
+    )
 
 
-def _list_asked(view: SheetView, files: Sequence[SheetFile]) -> Iterator[SheetPaper]:
+def _list_asked(view: SheetDetails, files: Sequence[SheetFile]) -> Iterator[SheetPaper]:
     table = view.loaded.table
     sent = {file.paper for file in files}
     for position, piece in enumerate(table.package, start=1):

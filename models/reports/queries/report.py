@@ -11,17 +11,17 @@ from sqlmodel import Session, col, select
 from models.movements.queries import list_cluster_movements, list_unit_progress
 from models.people import access
 from models.people.access import Actor, Right, has_right, list_own_unit_ids
-from models.people.queries.members import MemberUnit, load_units, member_units
+from models.people.queries.members import MemberUnit, list_member_units, load_units
 from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import Cluster, Person
-from models.pledges.queries.agreement import agreement_state, find_current_agreement_id
+from models.pledges.queries.agreement import build_agreement_state, find_current_agreement_id
 from models.pledges.tables import Agreement
 from models.reports.rules import PARTS, Words
 from models.reports.tables import UnitReport
 from models.scoring.queries.period_units import list_period_units, plan_review
 from models.scoring.tables import NOT_CANCELLED, Period, Sheet, SheetState
 from models.shared.tables import select_columns
-from models.year.queries.half_years import Half, find_dossier_sent_day
+from models.year.queries.half_years import HalfYear, find_dossier_sent_day
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,7 +44,7 @@ class UnitFacts:
 class ReportState:
     """A unit's report, handed in or being written."""
 
-    half: Half
+    half: HalfYear
     cluster_name: str
     unit_id: int
     unit_name: str
@@ -74,7 +74,7 @@ class ReportState:
 class Reports:
     """The reports of all units, as far as the reader may see them."""
 
-    half: Half
+    half: HalfYear
     cluster_name: str
     units: tuple[ReportState, ...]
     sent_on: date | None
@@ -104,7 +104,7 @@ class Reports:
         return unit
 
 
-def load_reports(session: Session, me: Actor, half: Half, today: date) -> Reports:
+def load_reports(session: Session, me: Actor, half: HalfYear, today: date) -> Reports:
     """Load all units' reports; raise NotYourCluster unless the actor has a seat in that review."""
     places = (place for seat in me.former for place in seat.places)
     former = frozenset(x.unit_id for x in places if (x.cluster_id, x.year, x.code) == half)
@@ -126,7 +126,7 @@ def load_reports(session: Session, me: Actor, half: Half, today: date) -> Report
 
 
 def list_unit_reports(
-    session: Session, half: Half, today: date, own: Collection[int] = ()
+    session: Session, half: HalfYear, today: date, own: Collection[int] = ()
 ) -> tuple[ReportState, ...]:
     """List the reports and facts of a review's units in the roster's order; no right is checked.
 
@@ -145,20 +145,20 @@ def list_unit_reports(
             )
         )
     }
-    members = [unit.unit_id for unit in member_units(session, half.cluster_id, today)]
+    members = [unit.unit_id for unit in list_member_units(session, half.cluster_id, today)]
     reviewed = list_period_units(session, plan_review(*half), today)
     handed_in = {unit_id for unit_id, (row, _) in rows.items() if row.handed_in_at}
     later = (unit_id for unit_id in members if unit_id in handed_in or unit_id in own)
     unit_ids = list(dict.fromkeys([*reviewed, *later]))
     units = load_units(session, unit_ids, today)
-    known = _known(session, half, units, today)
-    states = (_state(half, name, x, rows.get(x.unit_id), known[x.unit_id]) for x in units)
+    known = _map_unit_facts(session, half, units, today)
+    states = (_build_state(half, name, x, rows.get(x.unit_id), known[x.unit_id]) for x in units)
     asked = set(reviewed).intersection(members)
     return tuple(replace(state, is_asked=state.unit_id in asked) for state in states)
 
 
-def _state(
-    half: Half,
+def _build_state(
+    half: HalfYear,
     cluster: str,
     unit: MemberUnit,
     report_and_author: tuple[UnitReport, str] | None,
@@ -183,8 +183,8 @@ def _state(
 # -- other facts about each unit -------------------------------------------------------------------
 
 
-def _known(
-    session: Session, half: Half, units: Sequence[MemberUnit], today: date
+def _map_unit_facts(
+    session: Session, half: HalfYear, units: Sequence[MemberUnit], today: date
 ) -> Mapping[int, UnitFacts]:
     sheets = {
         row.unit_id: row
@@ -201,8 +201,8 @@ def _known(
             )
         )
     }
-    signed = _signed(session, half, today)
-    moving = _moving(session, half, today)
+    signed = _map_signatures(session, half, today)
+    moving = _map_movements(session, half, today)
     facts_by_unit: dict[int, UnitFacts] = defaultdict(UnitFacts)
     for unit in units:
         sheet = sheets.get(unit.unit_id)
@@ -219,16 +219,16 @@ def _known(
     return facts_by_unit
 
 
-def _signed(session: Session, half: Half, today: date) -> Mapping[int, bool]:
+def _map_signatures(session: Session, half: HalfYear, today: date) -> Mapping[int, bool]:
     agreement_id = find_current_agreement_id(session, half.cluster_id, half.year)
     if agreement_id is None:
         return {}
-    agreement = agreement_state(session, session.get_one(Agreement, agreement_id), today)
+    agreement = build_agreement_state(session, session.get_one(Agreement, agreement_id), today)
     return {unit.unit_id: unit.signed is True for unit in agreement.units}
 
 
-def _moving(
-    session: Session, half: Half, today: date
+def _map_movements(
+    session: Session, half: HalfYear, today: date
 ) -> defaultdict[int, list[tuple[str, int | None]]]:
     movements_by_unit: defaultdict[int, list[tuple[str, int | None]]] = defaultdict(list)
     for movement in reversed(list_cluster_movements(session, half.cluster_id)):

@@ -7,7 +7,7 @@ from datetime import datetime
 
 from sqlmodel import Session
 
-from models.people.access import Actor, Right, yearly_row_for
+from models.people.access import Actor, Right, load_yearly_row
 from models.people.outbox import enqueue_group_news, enqueue_letters
 from models.people.queries.members import list_other_people
 from models.scoring import access
@@ -25,7 +25,7 @@ from models.scoring.queries.returned_sheets import can_undo_return, find_undoabl
 from models.scoring.refusals import PeriodExists, ReturnStands
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, SheetState
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 
 
 def cancel_period(session: Session, me: Actor, period_id: int, now: datetime) -> None:
@@ -41,7 +41,7 @@ def cancel_period(session: Session, me: Actor, period_id: int, now: datetime) ->
     lock_sheets(session, period)
     log_change(session, me, period, "cancelled", now, old={"stage": period.stage.value})
     period.stage = Stage.CANCELLED
-    people = list_other_people(session, me, period.cluster_id, local_date(now))
+    people = list_other_people(session, me, period.cluster_id, get_local_date(now))
     enqueue_letters(
         session, now, "period-cancelled", f"{period_id}:{now.isoformat()}", people, period=period_id
     )
@@ -56,14 +56,14 @@ def restore_period(session: Session, me: Actor, period_id: int, now: datetime) -
     Who: the cluster's head. When: no other period has taken its place. Does: tells everybody.
     Repeating it changes nothing. Refuses: NotForYou, NotYourCluster, PeriodExists.
     """
-    period = yearly_row_for(session, me, Period, period_id, Right.MANAGE, lock=True)
+    period = load_yearly_row(session, me, Period, period_id, Right.MANAGE, lock=True)
     if period.stage is not Stage.CANCELLED:
         return
     if find_period(session, period.cluster_id, period.year, period.code) is not None:
         raise PeriodExists
     period.stage = Stage.APPRAISAL if period.closed_at else Stage.SCORING
     log_change(session, me, period, "restored", now, new={"stage": period.stage.value})
-    people = list_other_people(session, me, period.cluster_id, local_date(now))
+    people = list_other_people(session, me, period.cluster_id, get_local_date(now))
     enqueue_letters(
         session, now, "period-restored", f"{period_id}:{now.isoformat()}", people, period=period_id
     )
@@ -82,7 +82,7 @@ def undo_return(session: Session, me: Actor, sheet_id: int, now: datetime) -> No
     ReturnStands.
     """
     access.hold_period(session, sheet_id, alone=True)
-    open_sheet = access.load_sheet_for_head(session, me, sheet_id, local_date(now), lock=True)
+    open_sheet = access.load_sheet_for_head(session, me, sheet_id, get_local_date(now), lock=True)
     sheet = open_sheet.sheet
     period = open_sheet.period
     require_running(period)

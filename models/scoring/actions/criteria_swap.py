@@ -7,12 +7,12 @@ from typing import Any
 from sqlmodel import Session, col, select
 
 from models.criteria.queries import load_targets
-from models.criteria.rules.answers import from_json, to_json
+from models.criteria.rules.answers import deserialize_answer, serialize_answer
 from models.criteria.tables import SetState
-from models.people.access import Actor, Right, require
+from models.people.access import Actor, Right, require_right
 from models.people.outbox import enqueue_letters
 from models.scoring import access
-from models.scoring.actions.period import late_terms
+from models.scoring.actions.period import get_late_terms
 from models.scoring.actions.period_helpers import (
     list_recipients,
     lock_sheets,
@@ -24,8 +24,8 @@ from models.scoring.actions.sheets.proxy import discard_entry
 from models.scoring.actions.sheets.submission import compute_leaders
 from models.scoring.actions.sheets.superseding import drop_outdated_appraisals
 from models.scoring.queries.criteria_swap import Swap, plan_swap
-from models.scoring.queries.progress_board import Targets, period_sheets
-from models.scoring.queries.sheet_deadlines import sheet_due
+from models.scoring.queries.progress_board import Targets, load_period_sheets
+from models.scoring.queries.sheet_deadlines import get_sheet_deadline
 from models.scoring.refusals import SwapChanged
 from models.scoring.rules.proxy import ProxyEntry
 from models.scoring.rules.stages import Stage
@@ -40,7 +40,7 @@ from models.scoring.tables import (
     SheetState,
 )
 from models.shared import audit_verbs
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import DateInPast
 
 
@@ -65,7 +65,7 @@ def swap_table(
     `same` is as in `plan_swap`.
     """
     period = access.lock_period_with_right(session, me, period_id, Right.RUN)
-    require(me, period.cluster_id, Right.RUN)  # new criteria are not an outgoing head's
+    require_right(me, period.cluster_id, Right.RUN)  # new criteria are not an outgoing head's
     sheets = lock_sheets(session, period)
     plan = plan_swap(session, period, same=same)
     if plan is None:
@@ -88,12 +88,12 @@ def swap_table(
         discard_entry(
             session,
             me,
-            access.load_sheet_for_head(session, me, sheet_id, local_date(now), lock=True),
+            access.load_sheet_for_head(session, me, sheet_id, get_local_date(now), lock=True),
             now,
         )
         del entries[sheet_id]
     period.criteria_set_id = plan.criteria.id
-    period.late_per_day, period.late_cap = late_terms(session, period.cluster_id, period.year)
+    period.late_per_day, period.late_cap = get_late_terms(session, period.cluster_id, period.year)
     for sheet in sheets:
         _move_sheet(session, me, period, sheet, plan.swap, entries.get(sheet.id), now)
         outcome = plan.sheets.get(sheet.id)
@@ -102,7 +102,7 @@ def swap_table(
         if outcome.goes_back:
             sheet.state = SheetState.RETURNED
             sheet.returned_why = why
-            sheet.due_at = max(due_at, sheet_due(sheet, period))
+            sheet.due_at = max(due_at, get_sheet_deadline(sheet, period))
             sheet.appraised_at = None
             sheet.time_asked_why = ""
             include_late_evidence(session, sheet.id)
@@ -189,14 +189,16 @@ def _move_entries(session: Session, sheet: Sheet, swap: Swap, targets: Targets) 
     lost = set()
     for row in entries:
         answer = (
-            None if row.answer is None else swap.carry(row.code, from_json(row.answer), targets)
+            None
+            if row.answer is None
+            else swap.carry(row.code, deserialize_answer(row.answer), targets)
         )
         if row.answer is not None and answer is None:
             lost.add(row.code)
         if row.code in swap.matches:
             moved: dict[str, Any] = {
                 "code": swap.matches[row.code],
-                "answer": answer and to_json(answer),
+                "answer": answer and serialize_answer(answer),
             }
             moved["batch"] = row.batch if answer else None
             kept.append(Entry(**_read_row(row) | moved | {"version": version}))
@@ -207,7 +209,7 @@ def _move_entries(session: Session, sheet: Sheet, swap: Swap, targets: Targets) 
 def _move_proxy(row: ProxySheet, entry: ProxyEntry, swap: Swap, targets: Targets) -> None:
     carried = {code: swap.carry(code, answer, targets) for code, answer in entry.answers.items()}
     row.answers = {
-        swap.matches[code]: to_json(answer) for code, answer in carried.items() if answer
+        swap.matches[code]: serialize_answer(answer) for code, answer in carried.items() if answer
     }
     row.notes = {new: entry.notes[old] for old, new in swap.matches.items() if old in entry.notes}
 
@@ -228,9 +230,9 @@ def _replace_rows(
 def _update_totals(
     session: Session, period: Period, sheets: Sequence[Sheet], now: datetime
 ) -> None:
-    all_sheets = period_sheets(session, period)
+    all_sheets = load_period_sheets(session, period)
     for sheet in sheets:
-        totals = all_sheets.totals(sheet)
+        totals = all_sheets.compute_totals(sheet)
         sheet.answered = totals.answered
         sheet.countable = totals.countable
         sheet.points = totals.final

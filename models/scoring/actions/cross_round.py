@@ -31,9 +31,9 @@ from models.scoring.refusals import (
 from models.scoring.rules.cross_assignment import FEWEST, is_assignment_valid
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import CrossRound, CrossTask, Period, Sheet
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import DateInPast, RemindedToday
-from models.shared.topic_names import cluster_topic, cross_task_topic
+from models.shared.topic_names import make_cluster_topic, make_cross_task_topic
 
 
 def lock_period_for_cross_scoring(session: Session, me: Actor, period_id: int) -> Period:
@@ -41,7 +41,7 @@ def lock_period_for_cross_scoring(session: Session, me: Actor, period_id: int) -
 
     Raises NotForYou, NotYourCluster, WrongStage, ComesOfPeriods.
     """
-    access.period_for(session, me, period_id, Right.MANAGE)
+    access.load_period(session, me, period_id, Right.MANAGE)
     # Reread the period: another request may have changed it during the wait for the lock.
     period = session.get(Period, period_id, with_for_update=True, populate_existing=True)
     if period is None:
@@ -84,7 +84,7 @@ def open_round(
         raise RoundExists
     if due_at <= now:
         raise DateInPast(due_at)
-    setup = load_round_setup(session, period, now, local_date(now))
+    setup = load_round_setup(session, period, now, get_local_date(now))
     if not setup.asked:
         raise NothingAsked
     if len(setup.units) < FEWEST:
@@ -122,7 +122,7 @@ def map_sheet_ids(session: Session, period: Period) -> dict[int, int]:
 
 def list_unit_people(session: Session, period: Period, unit_id: int, now: datetime) -> list[int]:
     """List the ids of the people who have joined for a unit."""
-    return list_review_people(session, period.cluster_id, local_date(now), unit_id=unit_id)
+    return list_review_people(session, period.cluster_id, get_local_date(now), unit_id=unit_id)
 
 
 def move_round(
@@ -178,7 +178,7 @@ def remind_raters(session: Session, me: Actor, period_id: int, now: datetime) ->
 def _remind_unit(session: Session, period: Period, unit_id: int, now: datetime) -> bool:
     """Send a unit's people today's reminder; return whether any of them had not had it yet."""
     people = list_unit_people(session, period, unit_id, now)
-    key = f"{period.id}:{unit_id}:{local_date(now).isoformat()}"
+    key = f"{period.id}:{unit_id}:{get_local_date(now).isoformat()}"
     return (
         enqueue_letters(session, now, "cross-reminder", key, people, period=period.id, unit=unit_id)
         > 0
@@ -212,7 +212,7 @@ def close_round(
         enqueue_letters(
             session, now, "cross-closed", f"{period_id}:{unit_id}", people, period=period_id
         )
-    invalidate_screens(session, cluster_topic(period.cluster_id), but=me.chat)
+    invalidate_screens(session, make_cluster_topic(period.cluster_id), but=me.chat)
     recheck_reminders(session, period.cluster_id, now)
     return len(missing)
 
@@ -239,7 +239,7 @@ def note_crossing(
     log_change(session, me, period, verb, now, **facts)
     invalidate_screens(
         session,
-        cluster_topic(period.cluster_id),
-        *(cross_task_topic(task.id) for task in tasks),
+        make_cluster_topic(period.cluster_id),
+        *(make_cross_task_topic(task.id) for task in tasks),
         but=me.chat,
     )

@@ -19,7 +19,7 @@ from models.scoring.actions.cross_round import (
     map_sheet_ids,
     note_crossing,
 )
-from models.scoring.queries.cross_scores import CrossItem, TaskView, task_view
+from models.scoring.queries.cross_scores import CrossItem, TaskDetails, load_task_details
 from models.scoring.refusals import (
     CommentNeeded,
     CrossHandedIn,
@@ -33,10 +33,10 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import CrossConflict, CrossRound, CrossScore, CrossTask, Period
 from models.shared import audit_verbs
 from models.shared.audit import write_audit_entry
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import UnknownButton
-from models.shared.text import checked_reason, many_lines, says_something
-from models.shared.topic_names import cluster_topic, cross_task_topic
+from models.shared.text import clean_lines, require_reason, says_something
+from models.shared.topic_names import make_cluster_topic, make_cross_task_topic
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,7 +47,7 @@ class CrossDesk:
     me: Actor
     task: CrossTask
     cluster_id: int
-    view: TaskView
+    view: TaskDetails
     now: datetime
 
 
@@ -58,12 +58,12 @@ def open_task(session: Session, me: Actor, task_id: int, now: datetime) -> Cross
     appraised, and the round is open and not past its deadline. Refuses: NotYourTask, OwnUnit,
     WrongStage, CrossOver.
     """
-    today = local_date(now)
+    today = get_local_date(now)
     open_cross_task = require_own_cross_task(session, me, task_id, today, lock=True)
     period = open_cross_task.found.period
     if period.stage is not Stage.APPRAISAL:
         raise WrongStage(period.stage)
-    view = task_view(session, open_cross_task, now, today)
+    view = load_task_details(session, open_cross_task, now, today)
     if view.over_at is not None:
         raise CrossOver(view.over_at)
     return CrossDesk(
@@ -76,7 +76,7 @@ def open_task(session: Session, me: Actor, task_id: int, now: datetime) -> Cross
     )
 
 
-def _to_score(session: Session, me: Actor, task_id: int, now: datetime) -> CrossDesk:
+def _open_desk_for_scoring(session: Session, me: Actor, task_id: int, now: datetime) -> CrossDesk:
     """Open a task for scoring: it must not be submitted, and its sheet must be."""
     desk = open_task(session, me, task_id, now)
     if desk.task.submitted_at is not None:
@@ -95,9 +95,9 @@ def accept_declared_points(
     stores the declared points (0 without an answer). Repeating it changes nothing. Refuses: what
     `open_task` refuses, CrossHandedIn, SheetNotHandedIn, UnknownItem, NotAsked, ChangedMeanwhile.
     """
-    desk = _to_score(session, me, task_id, now)
-    item = desk.view.by_key(key)
-    _put(desk, item, item.declared, "", expected_version)
+    desk = _open_desk_for_scoring(session, me, task_id, now)
+    item = desk.view.get_by_key(key)
+    _put_score(desk, item, item.declared, "", expected_version)
     return item.code
 
 
@@ -118,10 +118,10 @@ def give_points(
     screen. Refuses: what `accept_declared_points` refuses, what `parse_cross_points` refuses,
     CommentNeeded where they are far from the declared ones, ReasonNeeded, TextTooLong.
     """
-    desk = _to_score(session, me, task_id, now)
-    item = desk.view.by_key(key)
+    desk = _open_desk_for_scoring(session, me, task_id, now)
+    item = desk.view.get_by_key(key)
     points = parse_cross_points(item, typed)
-    _put(desk, item, points, _comment(item, points, why), expected_version)
+    _put_score(desk, item, points, _clean_comment(item, points, why), expected_version)
     return item.code
 
 
@@ -132,12 +132,12 @@ def agree_rest(session: Session, me: Actor, task_id: int, now: datetime) -> int:
     `accept_declared_points`, for each. Nothing that is scored is touched. Refuses: what
     `accept_declared_points` refuses of the task.
     """
-    desk = _to_score(session, me, task_id, now)
+    desk = _open_desk_for_scoring(session, me, task_id, now)
     waiting = desk.view.missing
     there = session.exec(select(CrossScore).where(CrossScore.task_id == task_id))
     rows = {row.code: row for row in there}
     for item in waiting:
-        _write(desk, item.code, rows.get(item.code), item.declared, "")
+        _write_version(desk, item.code, rows.get(item.code), item.declared, "")
     if waiting:
         _mark_cards(desk)
     return len(waiting)
@@ -148,31 +148,31 @@ def parse_cross_points(item: CrossItem, typed: str) -> Decimal:
     return parse_given_points(item.state.item, typed)
 
 
-def _comment(item: CrossItem, points: Decimal, why: str) -> str:
+def _clean_comment(item: CrossItem, points: Decimal, why: str) -> str:
     """Return the cleaned comment, which is required for points far from the declared ones."""
     if item.needs_comment(points):
         if not says_something(why):
             raise CommentNeeded(item.label)
-        return checked_reason(why)
-    return many_lines(why) if why.strip() else ""
+        return require_reason(why)
+    return clean_lines(why) if why.strip() else ""
 
 
-def _put(
+def _put_score(
     desk: CrossDesk, item: CrossItem, points: Decimal, comment: str, expected_version: int | None
 ) -> None:
     row = desk.session.get(CrossScore, (desk.task.id, item.code))
     if row is not None and not item.stale and (row.points, row.comment) == (points, comment):
         return
     check_expected_version(desk.session, desk.me, row, expected_version, item.label)
-    _write(desk, item.code, row, points, comment)
+    _write_version(desk, item.code, row, points, comment)
     _mark_cards(desk)
 
 
-def _write(
+def _write_version(
     desk: CrossDesk, code: str, row: CrossScore | None, points: Decimal, comment: str
 ) -> None:
     """Write the next version of an item's cross-score, and add it to the audit log."""
-    old = _kept(row) if row is not None else None
+    old = _serialize_for_audit(row) if row is not None else None
     if row is None:
         row = CrossScore(
             task_id=desk.task.id,
@@ -188,10 +188,12 @@ def _write(
     row.version = row.version + 1
     row.by = desk.me.person_id
     row.at = desk.now
-    _audit(desk, audit_verbs.CROSS_SCORED, code, old=old, new=_kept(row), why=comment)
+    _audit_task(
+        desk, audit_verbs.CROSS_SCORED, code, old=old, new=_serialize_for_audit(row), why=comment
+    )
 
 
-def _kept(row: CrossScore) -> dict[str, Any]:
+def _serialize_for_audit(row: CrossScore) -> dict[str, Any]:
     return {"points": str(row.points), "comment": row.comment, "version": row.version}
 
 
@@ -211,7 +213,7 @@ def submit_cross_scores(session: Session, me: Actor, task_id: int, now: datetime
         raise CrossMissing(tuple(item.label for item in missing))
     desk.task.submitted_at = now
     desk.task.submitted_by = me.person_id
-    _note(desk, "cross-submitted", new={"items": len(desk.view.items)})
+    _log_task_change(desk, "cross-submitted", new={"items": len(desk.view.items)})
     recheck_reminders(session, desk.cluster_id, now)
 
 
@@ -225,17 +227,17 @@ def withdraw_cross_scores(session: Session, me: Actor, task_id: int, now: dateti
     if desk.task.submitted_at is None:
         return
     desk.task.submitted_at = desk.task.submitted_by = None
-    _note(desk, "cross-withdrawn")
+    _log_task_change(desk, "cross-withdrawn")
     recheck_reminders(session, desk.cluster_id, now)
 
 
-def _note(desk: CrossDesk, verb: str, **facts: Any) -> None:
+def _log_task_change(desk: CrossDesk, verb: str, **facts: Any) -> None:
     """Add a line to the audit log, and invalidate the screens that show the task's progress."""
-    _audit(desk, verb, "", **facts)
+    _audit_task(desk, verb, "", **facts)
     _mark_cards(desk)
 
 
-def _audit(desk: CrossDesk, verb: str, code: str, **facts: Any) -> None:
+def _audit_task(desk: CrossDesk, verb: str, code: str, **facts: Any) -> None:
     task = desk.task
     me = desk.me.person_id
     write_audit_entry(
@@ -254,7 +256,10 @@ def _audit(desk: CrossDesk, verb: str, code: str, **facts: Any) -> None:
 def _mark_cards(desk: CrossDesk) -> None:
     task = desk.task
     invalidate_screens(
-        desk.session, cross_task_topic(task.id), cluster_topic(desk.cluster_id), but=desk.me.chat
+        desk.session,
+        make_cross_task_topic(task.id),
+        make_cluster_topic(desk.cluster_id),
+        but=desk.me.chat,
     )
 
 
@@ -277,7 +282,7 @@ def declare_conflict(
     sheet_of = map_sheet_ids(session, period)
     if one == other or not {one, other} <= sheet_of.keys():
         raise UnknownButton
-    reason = checked_reason(why)
+    reason = require_reason(why)
     first, second = sorted((one, other))
     row = session.get(CrossConflict, (period_id, first, second))
     if row is None:
@@ -326,7 +331,7 @@ def _end_task(
         old=old,
         why=why,
     )
-    invalidate_screens(session, cross_task_topic(task_id), but=me.chat)
+    invalidate_screens(session, make_cross_task_topic(task_id), but=me.chat)
     people = list_unit_people(session, period, rater, now)
     enqueue_letters(
         session, now, "cross-ended", str(task_id), people, period=period.id, unit=scored

@@ -16,13 +16,13 @@ from models.scoring.actions.period_helpers import (
     require_running,
 )
 from models.scoring.queries.period import is_of_periods
-from models.scoring.queries.progress_board import period_sheets
-from models.scoring.queries.sheet_deadlines import sheet_due
+from models.scoring.queries.progress_board import load_period_sheets
+from models.scoring.queries.sheet_deadlines import get_sheet_deadline
 from models.scoring.refusals import AnsweredAlready, ComesOfPeriods, NeedsNoTime, NoMoreTime
 from models.scoring.tables import SheetState
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import DateInPast
-from models.shared.text import checked_reason
+from models.shared.text import require_reason
 
 
 def require_extendable(open_sheet: OpenSheet) -> None:
@@ -47,16 +47,16 @@ def ask_for_time(session: Session, me: Actor, sheet_id: int, why: str, now: date
 
     Who: anybody who speaks for the unit. When: the sheet is not handed in and the table not open,
     even after the deadline. Does: stores the request and tells the head; while one waits, another
-    changes nothing. Refuses: NotYourUnit, what `require_extendable` and `checked_reason` refuse.
+    changes nothing. Refuses: NotYourUnit, what `require_extendable` and `require_reason` refuse.
     """
     access.hold_period(session, sheet_id)
-    open_sheet = access.own_sheet(session, me, sheet_id, local_date(now), lock=True)
+    open_sheet = access.load_own_sheet(session, me, sheet_id, get_local_date(now), lock=True)
     sheet = open_sheet.sheet
     period = open_sheet.period
     require_extendable(open_sheet)
     if sheet.time_asked_why:
         return
-    sheet.time_asked_why = checked_reason(why)
+    sheet.time_asked_why = require_reason(why)
     log_change(session, me, period, "asked-time", now, sheet, why=sheet.time_asked_why)
     heads = list_period_heads(session, period, now)
     enqueue_letters(
@@ -73,7 +73,7 @@ def grant_time(
     Who: the cluster's head. When: the sheet is not handed in and the table not open, even after
     self-scoring was closed. Does: lateness and reminders follow the new deadline; the unit is told
     why. Repeating it changes nothing. Refuses: NotForYou, NotYourCluster, what
-    `require_extendable`, `require_later` and `checked_reason` refuse.
+    `require_extendable`, `require_later` and `require_reason` refuse.
     """
     open_sheet = _lock_sheet(session, me, sheet_id, now)
     sheet = open_sheet.sheet
@@ -81,12 +81,12 @@ def grant_time(
     if sheet.due_at == due_at and not sheet.time_asked_why:
         return
     require_later(open_sheet, due_at, now)
-    why = checked_reason(why)
-    old, new = sheet_due(sheet, period).isoformat(), due_at.isoformat()
+    why = require_reason(why)
+    old, new = get_sheet_deadline(sheet, period).isoformat(), due_at.isoformat()
     sheet.due_at = due_at
     sheet.time_asked_why = ""
     if sheet.answered:  # its running total may hold a deduction for days that are no longer late
-        sheet.points = period_sheets(session, period).totals(sheet).final
+        sheet.points = load_period_sheets(session, period).compute_totals(sheet).final
     log_change(session, me, period, "granted-time", now, sheet, old=old, new=new, why=why)
     people = list_recipients(session, me, period, [sheet.unit_id], now)
     key = f"{sheet_id}:{new}:{now.isoformat()}"
@@ -109,13 +109,13 @@ def decline_time(session: Session, me: Actor, sheet_id: int, now: datetime) -> N
     log_change(session, me, period, "declined-time", now, sheet)
     people = list_recipients(session, me, period, [sheet.unit_id], now)
     key = f"{sheet_id}:{now.isoformat()}"
-    due = sheet_due(sheet, period).isoformat()
+    due = get_sheet_deadline(sheet, period).isoformat()
     enqueue_letters(session, now, "time-declined", key, people, sheet=sheet_id, due=due)
     refresh_period(session, me, period, now)
 
 
 def _lock_sheet(session: Session, me: Actor, sheet_id: int, now: datetime) -> OpenSheet:
     access.hold_period(session, sheet_id)
-    open_sheet = access.load_sheet_for_head(session, me, sheet_id, local_date(now), lock=True)
+    open_sheet = access.load_sheet_for_head(session, me, sheet_id, get_local_date(now), lock=True)
     require_extendable(open_sheet)
     return open_sheet

@@ -7,9 +7,9 @@ from decimal import Decimal
 from sqlalchemy import func
 from sqlmodel import Session, select
 
-from models.criteria.queries import current_set, read_table_document, serialize_table
-from models.criteria.rules.answers import Answer, to_json
-from models.criteria.rules.derived_periods import Data, raise_highest, table_of_periods
+from models.criteria.queries import load_current_criteria, read_table_document, serialize_table
+from models.criteria.rules.answers import Answer, serialize_answer
+from models.criteria.rules.derived_periods import Data, build_derived_table, raise_highest
 from models.criteria.rules.settings import AVERAGE
 from models.criteria.rules.table import CriteriaTable, Item
 from models.criteria.tables import CriteriaSet, SetState
@@ -26,13 +26,13 @@ from models.scoring.queries.derived_periods import (
 )
 from models.scoring.queries.period import find_period
 from models.scoring.queries.period_units import list_period_units
-from models.scoring.queries.progress_board import period_sheets, table_for
+from models.scoring.queries.progress_board import load_period_criteria, load_period_sheets
 from models.scoring.refusals import PeriodExists, PeriodNotInTable, PeriodsNotAgreed
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Appraisal, Entry, Period, PeriodCode, Sheet, SheetState
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.points import ZERO
-from models.shared.topic_names import cluster_topic, group_topic
+from models.shared.topic_names import make_cluster_topic, make_group_topic
 
 
 def add_up(
@@ -45,7 +45,7 @@ def add_up(
     is then opened, agreed and published as usual. Refuses: NotForYou, NotYourCluster, NoCriteria,
     PeriodExists, PeriodNotInTable, PeriodsNotAgreed.
     """
-    access.require(me, cluster_id, Right.MANAGE, year)
+    access.require_right(me, cluster_id, Right.MANAGE, year)
     if find_period(session, cluster_id, year, code) is not None:
         raise PeriodExists
     parts = load_source_periods(session, cluster_id, year, code)
@@ -69,7 +69,7 @@ def add_up(
     )
     session.add(period)
     session.flush()  # the sheets need the period's id
-    for unit_id in list_period_units(session, period, local_date(now)):
+    for unit_id in list_period_units(session, period, get_local_date(now)):
         sheet = Sheet(
             period_id=period.id,
             unit_id=unit_id,
@@ -86,7 +86,9 @@ def add_up(
         now,
         new={"code": period.code.value, "from_periods": [part.value for part in parts.agreed]},
     )
-    invalidate_screens(session, cluster_topic(cluster_id), group_topic(cluster_id), but=me.chat)
+    invalidate_screens(
+        session, make_cluster_topic(cluster_id), make_group_topic(cluster_id), but=me.chat
+    )
     recheck_reminders(session, cluster_id, now)
     return period.id
 
@@ -112,7 +114,7 @@ def reload_results(session: Session, period: Period, person_id: int, now: dateti
     The caller holds the period's lock, and its table is not locked.
     """
     parts = reload_source_periods(session, period)
-    items = table_for(session, period).table.items
+    items = load_period_criteria(session, period).table.items
     if any(item.highest < _fit_to_item(parts, item, parts.highest) for item in items):
         document = read_table_document(session.get_one(CriteriaSet, period.criteria_set_id))
         raised = raise_highest(document, parts.highest, parts.weights)
@@ -123,9 +125,9 @@ def reload_results(session: Session, period: Period, person_id: int, now: dateti
 def _build_table(
     session: Session, cluster_id: int, year: int, code: PeriodCode, parts: PeriodParts
 ) -> Data:
-    source = read_table_document(current_set(session, cluster_id, year))
+    source = read_table_document(load_current_criteria(session, cluster_id, year))
     worth = {part.value: points for part, points in parts.worth.items()}
-    return table_of_periods(source, code, parts.how, worth, parts.highest, parts.weights)
+    return build_derived_table(source, code, parts.how, worth, parts.highest, parts.weights)
 
 
 def _store_table(
@@ -161,12 +163,12 @@ def _store_results(
 
     The sheet of a unit that has no total at all stays a draft.
     """
-    stored = period_sheets(session, period)
-    table = table_for(session, period).table
+    stored = load_period_sheets(session, period)
+    table = load_period_criteria(session, period).table
     has_changed = False
     for sheet in stored.sheets:
         answers = _map_answers(parts, table, sheet.unit_id)
-        earlier = stored.answers_of(sheet)
+        earlier = stored.get_answers(sheet)
         changed = [part for part in parts.agreed if answers.get(part) != earlier.get(part)]
         if not changed:
             continue
@@ -182,9 +184,9 @@ def _store_results(
         sheet.appraised_at = (sheet.appraised_at or now) if answers else None
 
     session.flush()  # their points are added up from what is stored
-    sheets = period_sheets(session, period)
+    sheets = load_period_sheets(session, period)
     for sheet in sheets.sheets:
-        sheet.points = max(sheets.totals(sheet).final, ZERO)
+        sheet.points = max(sheets.compute_totals(sheet).final, ZERO)
     return has_changed
 
 
@@ -218,7 +220,7 @@ def _store_answer(
 ) -> None:
     key = (sheet.id, code)
     entry = session.get(Entry, key) or Entry(sheet_id=sheet.id, code=code, by=person_id, at=now)
-    entry.answer = None if answer is None else to_json(answer)
+    entry.answer = None if answer is None else serialize_answer(answer)
     entry.version += 1
     entry.by = person_id
     entry.at = now

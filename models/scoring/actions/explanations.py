@@ -6,7 +6,7 @@ from sqlmodel import Session, col, select
 
 from models.people.access import Actor
 from models.people.outbox import enqueue_letters, recheck_reminders
-from models.people.queries.members import joined_people, office_people
+from models.people.queries.members import list_joined_people, list_office_people
 from models.people.refusals import NotYourCluster
 from models.people.tables import Charge, Office
 from models.scoring import access
@@ -40,8 +40,8 @@ from models.scoring.refusals import (
 from models.scoring.rules.answer_outcomes import Outcome
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Appointment, Exchange, ExchangeKind
-from models.shared.dates import local_date
-from models.shared.text import checked_reason, many_lines, one_line
+from models.shared.dates import get_local_date
+from models.shared.text import clean_line, clean_lines, require_reason
 
 # -- the appraiser asks, the unit answers -----------------------------------------------------
 
@@ -57,7 +57,9 @@ def ask_question(
     """
     desk = open_appraisal(session, me, sheet_id, now)
     item = desk.item(key)
-    question = _keep(desk, item.code, ExchangeKind.QUESTION, many_lines(text), desk.my_unit)
+    question = _store_exchange(
+        desk, item.code, ExchangeKind.QUESTION, clean_lines(text), desk.my_unit
+    )
     note_appraisal(desk, "asked", item.code, why=question.said)
     people = list_sheet_people(session, desk.found, now)
     enqueue_letters(session, now, "asked", str(question.id), people, exchange=question.id)
@@ -74,10 +76,10 @@ def answer_question(
     answer. Does: stores the answer, tells the person who asked. Refuses: NotYourCluster,
     NotYourUnit, WrongStage, AnsweredAlready, NothingTyped, TextTooLong.
     """
-    question = _exchange(session, exchange_id, ExchangeKind.QUESTION)
-    desk = _own(session, me, question.sheet_id, now)
+    question = _load_exchange(session, exchange_id, ExchangeKind.QUESTION)
+    desk = _open_own_desk(session, me, question.sheet_id, now)
     _require_unanswered(session, question)
-    question.answer = many_lines(text)
+    question.answer = clean_lines(text)
     question.answered_by = me.person_id
     question.answered_at = now
     note_appraisal(desk, "replied", question.code, why=question.answer)
@@ -98,30 +100,32 @@ def explain_item(
     appraises no more. Refuses: NotYourUnit, WrongStage, NotTold, ExplanationLate, UnknownItem,
     NothingDiffers, ExplainedAlready, NothingTyped, TextTooLong.
     """
-    desk = _own(session, me, sheet_id, now)
-    item = _explained(desk, key)
-    explanation = many_lines(text)
-    alone = not desk.view.waiting(ExchangeKind.EXPLANATION)
-    given = _keep(desk, item.code, ExchangeKind.EXPLANATION, explanation, desk.found.sheet.unit_id)
+    desk = _open_own_desk(session, me, sheet_id, now)
+    item = _require_explainable_item(desk, key)
+    explanation = clean_lines(text)
+    alone = not desk.view.list_waiting(ExchangeKind.EXPLANATION)
+    given = _store_exchange(
+        desk, item.code, ExchangeKind.EXPLANATION, explanation, desk.found.sheet.unit_id
+    )
     note_appraisal(desk, "explained", item.code, why=explanation)
     if alone and item.judgement is not None:
         # Only the first of several waiting explanations sends a letter; the overview counts all.
-        appraisers = _appraisers(desk, item.judgement.unit_id)
+        appraisers = _list_appraisers(desk, item.judgement.unit_id)
         enqueue_letters(session, now, "explained", str(given.id), appraisers, sheet=sheet_id)
     recheck_reminders(session, desk.found.period.cluster_id, now)
     return item.code
 
 
-def _appraisers(desk: AppraisalDesk, unit_id: int) -> list[int]:
+def _list_appraisers(desk: AppraisalDesk, unit_id: int) -> list[int]:
     """List the people of the unit that appraised an item, or the offices if it no longer does.
 
     The letter itself is dropped for whoever may not appraise that sheet.
     """
     period = desk.found.period
-    today = local_date(desk.now)
-    people = joined_people(desk.session, period.cluster_id, today, unit_id=unit_id)
+    today = get_local_date(desk.now)
+    people = list_joined_people(desk.session, period.cluster_id, today, unit_id=unit_id)
     heads = list_period_heads(desk.session, period, desk.now)
-    deputies = office_people(desk.session, period.cluster_id, today, Office.DEPUTY)
+    deputies = list_office_people(desk.session, period.cluster_id, today, Office.DEPUTY)
     offices = list(dict.fromkeys([*heads, *deputies]))
     named = desk.session.get(Appointment, (period.id, unit_id)) or desk.session.get(
         Charge, (period.cluster_id, period.year, unit_id)
@@ -145,10 +149,10 @@ def attach_explanation_evidence(
     declared points stay as they are. Repeating the same file changes nothing. Refuses: as
     `explain_item`, EvidenceFull.
     """
-    desk = _own(session, me, sheet_id, now)
+    desk = _open_own_desk(session, me, sheet_id, now)
     item = desk.item(key)
     if not item.waits:
-        item = _explained(desk, key)
+        item = _require_explainable_item(desk, key)
     add_evidence(session, me, desk.found, item.code, given, caption, now, later=True)
     return item.code
 
@@ -160,7 +164,7 @@ def accept_appraisal(session: Session, me: Actor, sheet_id: int, now: datetime) 
     appraised. Does: notes the agreement, for what it was told last, in the audit log. Repeating it
     changes nothing. Refuses: NotYourUnit, WrongStage, NotTold.
     """
-    desk = _own(session, me, sheet_id, now)
+    desk = _open_own_desk(session, me, sheet_id, now)
     if desk.view.told_at is None or desk.view.changed_since_told:
         raise NotTold
     if not desk.view.accepted:
@@ -177,17 +181,17 @@ def answer_explanation(
     Refuses: NotYourCluster, what `open_appraisal` and `parse_recognition` refuse, UnknownItem,
     AnsweredAlready, ReasonNeeded, TextTooLong.
     """
-    explanation = _exchange(session, exchange_id, ExchangeKind.EXPLANATION)
+    explanation = _load_exchange(session, exchange_id, ExchangeKind.EXPLANATION)
     desk = open_appraisal(session, me, explanation.sheet_id, now)
     item = desk.item(explanation.code)  # refuses a body from outside that does not score this item
     _require_unanswered(session, explanation)
-    reason = checked_reason(why)
+    reason = require_reason(why)
     given = parse_recognition(item, typed) if typed else None
     outcome = weigh_recognition(session, desk.view, item, given)
 
     record_explanation_answer(desk, explanation, reason, accepted=outcome is Outcome.ACCEPTED)
     if outcome is Outcome.CHANGED_OTHERWISE:
-        explanation.typed = one_line(typed, TYPED_AT_MOST)
+        explanation.typed = clean_line(typed, TYPED_AT_MOST)
     if given and outcome is not Outcome.KEPT:
         enter_judgement(desk, item, given, check_change_reason(item, given, reason), None)
 
@@ -195,17 +199,17 @@ def answer_explanation(
 # -- shared helpers --------------------------------------------------------------------------------
 
 
-def _own(session: Session, me: Actor, sheet_id: int, now: datetime) -> AppraisalDesk:
+def _open_own_desk(session: Session, me: Actor, sheet_id: int, now: datetime) -> AppraisalDesk:
     """Lock the actor's own sheet during the appraisal, and return its desk."""
     access.hold_period(session, sheet_id)
-    open_sheet = access.own_sheet(session, me, sheet_id, local_date(now), lock=True)
+    open_sheet = access.load_own_sheet(session, me, sheet_id, get_local_date(now), lock=True)
     if open_sheet.period.stage is not Stage.APPRAISAL:
         raise WrongStage(open_sheet.period.stage)
     view = load_appraisal_view(session, me, open_sheet, now)
     return AppraisalDesk(session, me, open_sheet, view, now)
 
 
-def _explained(desk: AppraisalDesk, key: str) -> AppraisedItem:
+def _require_explainable_item(desk: AppraisalDesk, key: str) -> AppraisedItem:
     """Return the item if the unit can explain it now, else raise the refusal."""
     view = desk.view
     if view.told_at is None or view.explain_until is None:
@@ -213,14 +217,16 @@ def _explained(desk: AppraisalDesk, key: str) -> AppraisedItem:
     if desk.now > view.explain_until:
         raise ExplanationLate(view.explain_until)
     item = desk.item(key)
-    if item.of_kind(ExchangeKind.EXPLANATION):
+    if item.list_exchanges(ExchangeKind.EXPLANATION):
         raise ExplainedAlready(item.label)
     if item.mark is not AppraisalMark.CHANGED:
         raise NothingDiffers(item.label)
     return item
 
 
-def _keep(desk: AppraisalDesk, code: str, kind: ExchangeKind, text: str, unit_id: int) -> Exchange:
+def _store_exchange(
+    desk: AppraisalDesk, code: str, kind: ExchangeKind, text: str, unit_id: int
+) -> Exchange:
     row = Exchange(
         period_id=desk.found.period.id,
         sheet_id=desk.sheet_id,
@@ -236,7 +242,7 @@ def _keep(desk: AppraisalDesk, code: str, kind: ExchangeKind, text: str, unit_id
     return row
 
 
-def _exchange(session: Session, exchange_id: int, kind: ExchangeKind) -> Exchange:
+def _load_exchange(session: Session, exchange_id: int, kind: ExchangeKind) -> Exchange:
     row = session.exec(
         select(Exchange).where(col(Exchange.id) == exchange_id, col(Exchange.kind) == kind)
     ).first()

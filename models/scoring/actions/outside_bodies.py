@@ -10,19 +10,19 @@ from datetime import datetime
 
 from sqlmodel import Session, col, select
 
-from models.criteria.queries import current_set, get_cached_table
-from models.criteria.rules.parts import items_under
-from models.people.access import Actor, Right, require
+from models.criteria.queries import get_cached_table, load_current_criteria
+from models.criteria.rules.parts import collect_item_codes
+from models.people.access import Actor, Right, require_right
 from models.people.actions.outside_bodies import set_outside_body_items
 from models.people.outbox import enqueue_letters, invalidate_screens
-from models.people.queries.members import joined_people
+from models.people.queries.members import list_joined_people
 from models.people.refusals import NotYourCluster
 from models.people.tables import Charge
 from models.scoring.refusals import UnknownItem
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period
-from models.shared.dates import local_date
-from models.shared.topic_names import cluster_topic
+from models.shared.dates import get_local_date
+from models.shared.topic_names import make_cluster_topic
 
 
 def assign_items(
@@ -40,14 +40,14 @@ def assign_items(
     its people see only these items, of all units, and are notified if appraisal is under way.
     Existing scores stay. Refuses: NotForYou, NotYourCluster, NoCriteria, UnknownItem.
     """
-    require(me, cluster_id, Right.RUN)
+    require_right(me, cluster_id, Right.RUN)
     if session.get(Charge, (cluster_id, year, unit_id)) is None:
         raise NotYourCluster
-    row = current_set(session, cluster_id, year)
+    row = load_current_criteria(session, cluster_id, year)
     table = get_cached_table(session, row.id, row.content_hash).table
     wanted = list(dict.fromkeys(map(table.find_code, codes)))
     for code in wanted:
-        if not items_under(table, {code}):
+        if not collect_item_codes(table, {code}):
             raise UnknownItem(code)
     if not set_outside_body_items(session, me, cluster_id, year, unit_id, wanted, now):
         return
@@ -59,9 +59,9 @@ def assign_items(
         )
     ).all()
     for period in periods:
-        invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
+        invalidate_screens(session, make_cluster_topic(cluster_id), but=me.chat)
         if wanted:
-            _tell(session, period, unit_id, now)
+            _tell_body(session, period, unit_id, now)
 
 
 def notify_outside_bodies(session: Session, period: Period, now: datetime) -> None:
@@ -71,9 +71,9 @@ def notify_outside_bodies(session: Session, period: Period, now: datetime) -> No
     ).all()
     for row in rows:
         if row.codes:
-            _tell(session, period, row.unit_id, now)
+            _tell_body(session, period, row.unit_id, now)
 
 
-def _tell(session: Session, period: Period, unit_id: int, now: datetime) -> None:
-    people = joined_people(session, period.cluster_id, local_date(now), unit_id=unit_id)
+def _tell_body(session: Session, period: Period, unit_id: int, now: datetime) -> None:
+    people = list_joined_people(session, period.cluster_id, get_local_date(now), unit_id=unit_id)
     enqueue_letters(session, now, "charged", f"{period.id}:{unit_id}", people, period=period.id)

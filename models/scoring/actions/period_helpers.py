@@ -10,16 +10,21 @@ from models.people.access import Actor
 from models.people.actions.audit_log import log_action
 from models.people.outbox import invalidate_screens, recheck_reminders
 from models.people.queries.members import (
+    list_office_people,
     list_review_people,
     list_review_speakers,
-    office_people,
 )
 from models.scoring.access import OpenSheet
-from models.scoring.queries.progress_board import sheets_in
+from models.scoring.queries.progress_board import list_sheets
 from models.scoring.refusals import WrongStage
 from models.scoring.tables import Period, Sheet
-from models.shared.dates import local_date
-from models.shared.topic_names import board_topic, cluster_topic, group_topic, sheet_topic
+from models.shared.dates import get_local_date
+from models.shared.topic_names import (
+    make_board_topic,
+    make_cluster_topic,
+    make_group_topic,
+    make_sheet_topic,
+)
 
 
 def require_running(period: Period) -> None:
@@ -42,7 +47,7 @@ def list_recipients(
 ) -> list[int]:
     """List the ids of the people who have joined for these units, without the actor."""
     units = set(unit_ids)
-    everybody = list_review_speakers(session, period.cluster_id, local_date(now))
+    everybody = list_review_speakers(session, period.cluster_id, get_local_date(now))
     people = {
         speaker.person_id for speaker in everybody if speaker.joined and speaker.unit_id in units
     }
@@ -53,7 +58,7 @@ def list_sheet_people(session: Session, open_sheet: OpenSheet, now: datetime) ->
     """List the ids of the people who have joined for the sheet's unit."""
     cluster_id = open_sheet.period.cluster_id
     unit_id = open_sheet.sheet.unit_id
-    return list_review_people(session, cluster_id, local_date(now), unit_id=unit_id)
+    return list_review_people(session, cluster_id, get_local_date(now), unit_id=unit_id)
 
 
 def log_change(
@@ -74,26 +79,30 @@ def log_change(
 
 def list_period_heads(session: Session, period: Period, now: datetime) -> list[int]:
     """List the ids of the head's people, and of whoever finishes or chairs that review for her."""
-    return office_people(
+    return list_office_people(
         session,
         period.cluster_id,
-        local_date(now),
+        get_local_date(now),
         year=period.year,
-        concerns=lambda meeting: meeting.reviews(period.year, period.code),
+        concerns=lambda meeting: meeting.reviews_period(period.year, period.code),
     )
 
 
 def list_period_topics(period: Period) -> list[str]:
     """List the topics of the screens that show a whole period, without those of its sheets."""
     cluster_id = period.cluster_id
-    return [board_topic(period.id), cluster_topic(cluster_id), group_topic(cluster_id)]
+    return [
+        make_board_topic(period.id),
+        make_cluster_topic(cluster_id),
+        make_group_topic(cluster_id),
+    ]
 
 
 def refresh_period(session: Session, me: Actor | None, period: Period, now: datetime) -> None:
     """Have every card about the period redrawn and its reminders planned again. Call it last."""
     invalidate_screens(
         session,
-        *(sheet_topic(sheet.id) for sheet in sheets_in(session, period)),
+        *(make_sheet_topic(sheet.id) for sheet in list_sheets(session, period)),
         *list_period_topics(period),
         but=me.chat if me else None,
     )

@@ -37,9 +37,9 @@ from models.scoring.queries.score_table.ranking import serialize_score_table
 from models.scoring.queries.score_table.reopening import (
     describe_request,
     find_consent_request,
+    find_waiting_reopening,
     may_confirm,
     require_say_in_request,
-    waiting_reopening,
 )
 from models.scoring.queries.score_table.unfinished_work import (
     count_unanswered,
@@ -71,10 +71,10 @@ from models.scoring.tables import (
     TableVersion,
 )
 from models.shared import audit_verbs
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import DateInPast
-from models.shared.text import checked_reason
-from models.shared.topic_names import sheet_topic
+from models.shared.text import require_reason
+from models.shared.topic_names import make_sheet_topic
 
 # -- the agreed table in the record ----------------------------------------------------------------
 
@@ -112,7 +112,9 @@ def store_agreed_table(
         {"unit": codes[unit["unit"]], **{name: unit[name] for name in ("final", "rank", "grade")}}
         for unit in units
     ]
-    facts = _about(period, content) | {"units": sorted(lines, key=lambda unit: unit["unit"])}
+    facts = _describe_version(period, content) | {
+        "units": sorted(lines, key=lambda unit: unit["unit"])
+    }
     append_entry(session, period.cluster_id, period.year, "table-agreed", facts, now, me)
 
 
@@ -151,19 +153,19 @@ def _is_recorded(session: Session, period: Period, facts: Mapping[str, Any]) -> 
     return any(facts.items() <= json.loads(body)["facts"].items() for body in bodies)
 
 
-def _about(period: Period, content: Mapping[str, Any]) -> dict[str, Any]:
+def _describe_version(period: Period, content: Mapping[str, Any]) -> dict[str, Any]:
     return {"period": period.id, "version": content["version"], "digest": hash_value(content)}
 
 
 # -- changing stages -------------------------------------------------------------------------------
 
 
-def _period(session: Session, me: Actor, period_id: int, *stages: Stage) -> Period:
+def _lock_period_in_stage(session: Session, me: Actor, period_id: int, *stages: Stage) -> Period:
     """Lock and return the period for its head. Raises WrongStage outside `stages`."""
-    return _at(access.period_to_finish(session, me, period_id, lock=True), *stages)
+    return _require_stage(access.load_period_to_finish(session, me, period_id, lock=True), *stages)
 
 
-def _at(period: Period, *stages: Stage) -> Period:
+def _require_stage(period: Period, *stages: Stage) -> Period:
     if period.stage not in stages:
         raise WrongStage(period.stage)
     return period
@@ -178,14 +180,14 @@ def close_scoring(
     the points that compare all units, tells everybody. Refuses: NotForYou, NotYourCluster,
     WrongStage, StillScoring.
     """
-    period = _period(session, me, period_id, Stage.SCORING)
+    period = _lock_period_in_stage(session, me, period_id, Stage.SCORING)
     if awaited := list_limits(session, period, Timer.SHEETS, now):
         raise StillScoring(max(limit.until for limit in awaited))
     period.stage = Stage.APPRAISAL
     period.closed_at = now
     compute_leaders(session, period, now)
     delivery = {} if announces_appraisal else {"without_appraisal": 1}
-    _moved(session, me, period, "closed", now, delivery=delivery)
+    _announce_stage(session, me, period, "closed", now, delivery=delivery)
     notify_outside_bodies(session, period, now)
 
 
@@ -215,7 +217,7 @@ def open_table(
     NotYourCluster, WrongStage, DateInPast, CrossOpen, SheetsAwaited, NotAppraised,
     ExplanationsWaiting.
     """
-    period = _period(session, me, period_id, Stage.APPRAISAL)
+    period = _lock_period_in_stage(session, me, period_id, Stage.APPRAISAL)
     if unappraised := list_unappraised_returns(session, period):
         raise NotAppraised(len(unappraised))
     if until <= now:
@@ -232,7 +234,7 @@ def open_table(
     period.stage = Stage.REVIEW
     period.review_due_at = until
     begin_version(session, period, now)
-    _moved(
+    _announce_stage(
         session,
         me,
         period,
@@ -251,7 +253,7 @@ def close_and_open_table(
     Who: the cluster's head. When: no unit has time left for its sheet. Refuses: what
     `close_scoring` and `open_table` refuse.
     """
-    period = access.period_to_finish(session, me, period_id, lock=True)
+    period = access.load_period_to_finish(session, me, period_id, lock=True)
     if period.stage is Stage.SCORING:
         close_scoring(session, me, period_id, now)
     if not period.stage.is_open:
@@ -276,18 +278,18 @@ def lock_agreed_table(
 
     `delivery` has the parameters with which the letter edits the last one about the period.
     """
-    period = access.period_to_finish(session, me, period_id, lock=True)
+    period = access.load_period_to_finish(session, me, period_id, lock=True)
     if period.is_locked_as_voted:  # its count has done this
         return
 
-    _at(period, Stage.REVIEW)
+    _require_stage(period, Stage.REVIEW)
     access.require_head_or_vote(me, period, is_approved=is_approved)
     if period.review_due_at is not None and now <= period.review_due_at:
         raise ObjectionsUntil(period.review_due_at)
     if waiting := count_unanswered(session, period_id, ExchangeKind.OBJECTION):
         raise ObjectionsWaiting(waiting)
     lock_present_points(session, me, period, now)
-    _moved(session, me, period, "agreed", now, delivery=delivery)
+    _announce_stage(session, me, period, "agreed", now, delivery=delivery)
 
 
 def lock_voted_table(
@@ -306,7 +308,7 @@ def lock_voted_table(
     """
     lock_present_points(session, me, period, now, mover_id)
     period.review_due_at = min(period.review_due_at or now, now)
-    _moved(session, me, period, "agreed", now, delivery=delivery, informed=informed)
+    _announce_stage(session, me, period, "agreed", now, delivery=delivery, informed=informed)
 
 
 def lock_present_points(
@@ -337,7 +339,7 @@ def publish_table(
     Who: the cluster's head. When: the table is agreed and locked. Does: publishes, tells everybody.
     Refuses: NotForYou, NotYourCluster, WrongStage, ChairNeedsVote.
     """
-    period = _period(session, me, period_id, Stage.LOCKED)
+    period = _lock_period_in_stage(session, me, period_id, Stage.LOCKED)
     access.require_head_or_vote(me, period, is_approved=is_approved)
     mark_published(session, me, period, now, delivery)
 
@@ -353,7 +355,7 @@ def mark_published(
     period.stage = Stage.PUBLISHED
     period.published_at = now
     record_step(session, me, period, "table-published", now)
-    _moved(session, me, period, audit_verbs.TABLE_PUBLISHED, now, delivery=delivery)
+    _announce_stage(session, me, period, audit_verbs.TABLE_PUBLISHED, now, delivery=delivery)
 
 
 def ask_reopening(session: Session, me: Actor, period_id: int, why: str, now: datetime) -> None:
@@ -364,8 +366,8 @@ def ask_reopening(session: Session, me: Actor, period_id: int, why: str, now: da
     TextTooLong, ReopeningWaits.
     """
     period = access.lock_period_with_right(session, me, period_id, Right.RUN)
-    _at(period, Stage.LOCKED, Stage.PUBLISHED)
-    request = Reopening(period_id=period_id, why=checked_reason(why), by=me.person_id, at=now)
+    _require_stage(period, Stage.LOCKED, Stage.PUBLISHED)
+    request = Reopening(period_id=period_id, why=require_reason(why), by=me.person_id, at=now)
     file_request(session, me, period, request)
 
 
@@ -376,22 +378,22 @@ def file_request(
 
     `gaining` are the units that its change favours. Raises WrongStage, ReopeningWaits.
     """
-    _at(period, Stage.REVIEW, Stage.LOCKED, Stage.PUBLISHED)
-    if waiting_reopening(session, period.id) is not None:
+    _require_stage(period, Stage.REVIEW, Stage.LOCKED, Stage.PUBLISHED)
+    if find_waiting_reopening(session, period.id) is not None:
         raise ReopeningWaits
     session.add(request)
     session.flush()  # the letter's key needs the id
     ask_consent(session, describe_request(session, me, period, request, gaining), request.at)
-    _note(session, me, period, "asked-reopening", request.at, why=request.why)
-    people = list_review_people(session, period.cluster_id, local_date(request.at))
+    _log_period_change(session, me, period, "asked-reopening", request.at, why=request.why)
+    people = list_review_people(session, period.cluster_id, get_local_date(request.at))
     enqueue_letters(session, request.at, "reopening", str(request.id), people, period=period.id)
-    _mark(session, period, me)
+    _invalidate_period_screens(session, period, me)
 
 
 def lock_period_to_answer(session: Session, me: Actor, period_id: int, now: datetime) -> Period:
     """Lock a period for somebody who answers its request. Raises NotForYou, NotYourCluster."""
     period = access.lock_period_with_right(session, me, period_id, None)
-    require_say_in_request(session, me, period, local_date(now))
+    require_say_in_request(session, me, period, get_local_date(now))
     return period
 
 
@@ -399,8 +401,8 @@ def record_second_office(
     session: Session, me: Actor, period: Period, request: Reopening, now: datetime
 ) -> None:
     """Note the actor as the second office of a request. Raises NotForYou, OtherOfficeNeeded."""
-    require_say_in_request(session, me, period, local_date(now))
-    if not may_confirm(session, me, period, request, local_date(now)):
+    require_say_in_request(session, me, period, get_local_date(now))
+    if not may_confirm(session, me, period, request, get_local_date(now)):
         raise OtherOfficeNeeded
     consent = find_consent_request(session, period, request)
     settle_request(session, me, consent, ConsentState.GIVEN, now)
@@ -424,8 +426,8 @@ def lock_corrected(session: Session, me: Actor, period: Period, why: str, now: d
     period.locked_at = now
     period.published_at = None
     store_agreed_table(session, me, period, serialize_score_table(session, period, now), now)
-    _note(session, me, period, "corrected", now, why)
-    _refresh(session, me, period, now)
+    _log_period_change(session, me, period, "corrected", now, why)
+    _refresh_period(session, me, period, now)
 
 
 def confirm_reopening(
@@ -438,12 +440,12 @@ def confirm_reopening(
     the record; everybody is told. Refuses: NotForYou, NotYourCluster, WrongStage, NoReopening,
     OtherOfficeNeeded, DateInPast.
     """
-    period = _at(
+    period = _require_stage(
         lock_period_to_answer(session, me, period_id, now),
         Stage.LOCKED,
         Stage.PUBLISHED,
     )
-    asked = waiting_reopening(session, period_id)
+    asked = find_waiting_reopening(session, period_id)
     if asked is None or asked.sheet_id is not None:
         raise NoReopening
     record_second_office(session, me, period, asked, now)
@@ -465,7 +467,9 @@ def unlock_table(
     if is_of_periods(period):  # its parts may have been corrected while it was locked
         reload_results(session, period, me.person_id, now)
     begin_version(session, period, now)
-    _moved(session, me, period, audit_verbs.TABLE_REOPENED, now, why=why, until=until.isoformat())
+    _announce_stage(
+        session, me, period, audit_verbs.TABLE_REOPENED, now, why=why, until=until.isoformat()
+    )
 
 
 def drop_reopening(session: Session, me: Actor, period_id: int, now: datetime) -> None:
@@ -476,7 +480,7 @@ def drop_reopening(session: Session, me: Actor, period_id: int, now: datetime) -
     NotYourCluster, NoReopening.
     """
     period = lock_period_to_answer(session, me, period_id, now)
-    asked = waiting_reopening(session, period_id)
+    asked = find_waiting_reopening(session, period_id)
     if asked is None:
         raise NoReopening
     drop_request(session, me, period, asked, now)
@@ -493,11 +497,11 @@ def drop_reopening(session: Session, me: Actor, period_id: int, now: datetime) -
         by=me.person_id,
         is_withdrawn=asked.by == me.person_id,
     )
-    _note(session, me, period, "dropped-reopening", now)
-    _mark(session, period, me)
+    _log_period_change(session, me, period, "dropped-reopening", now)
+    _invalidate_period_screens(session, period, me)
 
 
-def _note(
+def _log_period_change(
     session: Session,
     me: Actor | None,
     period: Period,
@@ -517,7 +521,7 @@ def _note(
     )
 
 
-def _moved(
+def _announce_stage(
     session: Session,
     me: Actor | None,
     period: Period,
@@ -530,8 +534,8 @@ def _moved(
     **new: str,
 ) -> None:
     """Log a change of stage, notify everybody else, and update screens and reminders."""
-    _note(session, me, period, verb, now, why, **new)
-    joined = list_review_people(session, period.cluster_id, local_date(now))
+    _log_period_change(session, me, period, verb, now, why, **new)
+    joined = list_review_people(session, period.cluster_id, get_local_date(now))
     others = [person for person in joined if me is None or person != me.person_id]
     people = [person for person in others if person not in informed]
     key = f"{verb}:{period.id}:{period.version}"
@@ -552,7 +556,7 @@ def _moved(
         **checkpoint,
     )
     _tell_groups(session, period, key, checkpoint, now)
-    _refresh(session, me, period, now)
+    _refresh_period(session, me, period, now)
 
 
 def _make_checkpoint_params(session: Session, period: Period) -> dict[str, Any]:
@@ -578,14 +582,14 @@ def _tell_groups(
         enqueue_group_letter(session, now, "ranking", key, cluster_id, **params)
 
 
-def _refresh(session: Session, me: Actor | None, period: Period, now: datetime) -> None:
+def _refresh_period(session: Session, me: Actor | None, period: Period, now: datetime) -> None:
     sheets = session.exec(select(Sheet.id).where(Sheet.period_id == period.id))
     invalidate_screens(
-        session, *(sheet_topic(sheet_id) for sheet_id in sheets), but=me.chat if me else None
+        session, *(make_sheet_topic(sheet_id) for sheet_id in sheets), but=me.chat if me else None
     )
-    _mark(session, period, me)
+    _invalidate_period_screens(session, period, me)
     recheck_reminders(session, period.cluster_id, now)
 
 
-def _mark(session: Session, period: Period, me: Actor | None) -> None:
+def _invalidate_period_screens(session: Session, period: Period, me: Actor | None) -> None:
     invalidate_screens(session, *list_period_topics(period), but=me.chat if me else None)

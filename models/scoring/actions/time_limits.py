@@ -15,7 +15,7 @@ from models.scoring.actions.period_helpers import (
     refresh_period,
 )
 from models.scoring.actions.stage_changes import close_scoring
-from models.scoring.queries.sheet_deadlines import get_lateness_start, sheet_due
+from models.scoring.queries.sheet_deadlines import get_lateness_start, get_sheet_deadline
 from models.scoring.queries.time_limits import Timer, get_chosen_deadline, list_limits
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Sheet
@@ -32,7 +32,7 @@ def set_timer(
     comes forward with it: all units are told, and lateness still counts from the old deadline.
     Refuses: NotForYou, NotYourCluster, WrongStage, DateInPast.
     """
-    period = access.period_to_finish(session, me, period_id, lock=True)
+    period = access.load_period_to_finish(session, me, period_id, lock=True)
     if until <= now:
         raise DateInPast(until)
     _change_limit(session, me, period, timer, until, now)
@@ -45,7 +45,7 @@ def end_timer(session: Session, me: Actor, period_id: int, timer: Timer, now: da
     the sheets also closes self-scoring. What was sent before still needs its answer. Repeating it
     changes nothing. Refuses: NotForYou, NotYourCluster, WrongStage.
     """
-    period = access.period_to_finish(session, me, period_id, lock=True)
+    period = access.load_period_to_finish(session, me, period_id, lock=True)
     if timer is Timer.OBJECTIONS and period.is_locked_as_voted:  # its count has ended them
         return
 
@@ -84,7 +84,7 @@ def _store_limit(period: Period, sheets: Sequence[Sheet], timer: Timer, until: d
     """Store the new limit in the period, and in the sheets that have one of their own."""
     if timer is Timer.SHEETS:
         for sheet in sheets:
-            if until < sheet_due(sheet, period):
+            if until < get_sheet_deadline(sheet, period):
                 sheet.announced_due_at = get_lateness_start(sheet, period)
             sheet.due_at = sheet.due_at and min(sheet.due_at, until)
         period.late_until = until

@@ -11,7 +11,7 @@ from sqlalchemy import Row, bindparam, func
 from sqlalchemy.orm import aliased
 from sqlmodel import Session, col
 
-from models.criteria.rules.answers import Answer, from_json
+from models.criteria.rules.answers import Answer, deserialize_answer
 from models.criteria.rules.kinds.rule import Compared, Working
 from models.criteria.rules.settings import Layer
 from models.people.access import Actor
@@ -20,15 +20,15 @@ from models.people.refusals import NotYourCluster
 from models.people.tables import Person
 from models.scoring import access
 from models.scoring.access import OpenSheet
-from models.scoring.queries.outside_bodies import list_outside_bodies, scored_by
+from models.scoring.queries.outside_bodies import list_outside_bodies, map_scoring_bodies
 from models.scoring.queries.returned_sheets import list_outdated_appraisals
 from models.scoring.queries.sent_appraisals import list_accepted_sheets, list_unsent_changes
-from models.scoring.queries.sheets.sheet import ItemState, SheetView, sheet_view
+from models.scoring.queries.sheets.sheet import ItemState, SheetDetails, load_sheet_details
 from models.scoring.queries.uncounted_appraisal import UncountedAppraisal, find_uncounted_appraisal
 from models.scoring.rules.answer_outcomes import compute_gain
 from models.scoring.tables import Appraisal, Exchange, ExchangeKind, SheetState
 from models.scoring.visibility import Reader, build_reader
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.points import ZERO
 from models.shared.refusals import UnknownButton
 from models.shared.tables import fetch_prepared, select_columns
@@ -91,7 +91,7 @@ def list_exchanges(session: Session, sheet_id: int) -> tuple[ItemExchange, ...]:
     return tuple(ItemExchange(*tuple(row)) for row in rows)
 
 
-def sheet_of_exchange(session: Session, exchange_id: int) -> int:
+def load_exchange_sheet_id(session: Session, exchange_id: int) -> int:
     """Return the sheet id of a question or explanation. Raises NotYourCluster if it is unknown."""
     query = select_columns(Exchange.sheet_id).where(
         col(Exchange.id) == exchange_id,
@@ -196,14 +196,14 @@ class AppraisedItem:
         """Whether a question or an explanation about the item has no answer yet."""
         return any(exchange.waits for exchange in self.exchanges)
 
-    def of_kind(self, kind: ExchangeKind) -> tuple[ItemExchange, ...]:
+    def list_exchanges(self, kind: ExchangeKind) -> tuple[ItemExchange, ...]:
         """Return the item's questions or its explanations."""
         return tuple(exchange for exchange in self.exchanges if exchange.kind is kind)
 
     @property
     def waiting_explanation(self) -> ItemExchange | None:
         """The unit's explanation of the item, while it has no answer."""
-        return next((x for x in self.of_kind(ExchangeKind.EXPLANATION) if x.waits), None)
+        return next((x for x in self.list_exchanges(ExchangeKind.EXPLANATION) if x.waits), None)
 
     @property
     def is_cut(self) -> bool:
@@ -215,14 +215,14 @@ class AppraisedItem:
     @property
     def asked(self) -> bool:
         """Whether a question waits for the unit's answer."""
-        return any(question.waits for question in self.of_kind(ExchangeKind.QUESTION))
+        return any(question.waits for question in self.list_exchanges(ExchangeKind.QUESTION))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class AppraisalView:
+class AppraisalDetails:
     """A sheet and its appraisal, without what the reader may not see yet."""
 
-    sheet: SheetView
+    sheet: SheetDetails
     items: Mapping[str, AppraisedItem]
     told_at: datetime | None
     explain_until: datetime | None
@@ -240,7 +240,7 @@ class AppraisalView:
         """Whether the sheet is submitted, so that it can be appraised."""
         return self.sheet.status.state == SheetState.SUBMITTED
 
-    def marked(self, mark: AppraisalMark, part: str = "") -> tuple[AppraisedItem, ...]:
+    def list_marked(self, mark: AppraisalMark, part: str = "") -> tuple[AppraisedItem, ...]:
         """Return the items with this mark, in order, limited to `part` if it is given."""
         return tuple(
             item
@@ -257,15 +257,15 @@ class AppraisalView:
     def progress(self) -> tuple[int, int]:
         """How many of the counted items are appraised, and how many there are."""
         counted = self.sheet.loaded.table.standard_codes.intersection(self.items) or {*self.items}
-        waiting = {item.code for item in self.marked(AppraisalMark.WAITING)}
+        waiting = {item.code for item in self.list_marked(AppraisalMark.WAITING)}
         return len(counted - waiting), len(counted)
 
-    def to_agree(self, part: str = "") -> tuple[AppraisedItem, ...]:
+    def list_agreeable(self, part: str = "") -> tuple[AppraisedItem, ...]:
         """Return the waiting items that can be accepted in one step, of `part` if given.
 
         Without `part`, items that an outside body scores are left to that body.
         """
-        waiting = self.marked(AppraisalMark.WAITING, part)
+        waiting = self.list_marked(AppraisalMark.WAITING, part)
         if part or self.from_outside:
             return waiting
         return tuple(item for item in waiting if not item.scored_by)
@@ -273,31 +273,33 @@ class AppraisalView:
     @property
     def awaited(self) -> tuple[AppraisedItem, ...]:
         """The waiting items that the reader leaves to outside bodies."""
-        left = {item.code for item in self.to_agree()}
-        return tuple(item for item in self.marked(AppraisalMark.WAITING) if item.code not in left)
+        left = {item.code for item in self.list_agreeable()}
+        return tuple(
+            item for item in self.list_marked(AppraisalMark.WAITING) if item.code not in left
+        )
 
     @property
     def differing(self) -> tuple[AppraisedItem, ...]:
         """The items that are appraised differently from what the unit declared."""
-        return self.marked(AppraisalMark.CHANGED)
+        return self.list_marked(AppraisalMark.CHANGED)
 
     @property
     def is_sent(self) -> bool:
         """Whether the unit has been sent the appraisal as it stands."""
         return self.told_at is not None and not self.changed_since_told
 
-    def waiting(self, kind: ExchangeKind) -> tuple[ItemExchange, ...]:
+    def list_waiting(self, kind: ExchangeKind) -> tuple[ItemExchange, ...]:
         """Return the unanswered questions or explanations, in the order of the items."""
         return tuple(
             exchange
             for item in self.items.values()
-            for exchange in item.of_kind(kind)
+            for exchange in item.list_exchanges(kind)
             if exchange.waits
         )
 
-    def by_number(self, number: int) -> AppraisedItem:
+    def get_by_number(self, number: int) -> AppraisedItem:
         """Return the item with this displayed number. Raises UnknownButton."""
-        item = self.sheet.loaded.item_by_number(number)
+        item = self.sheet.loaded.find_item_by_number(number)
         if item is None:
             raise UnknownButton
         return self.items[item.code]
@@ -310,27 +312,27 @@ class AppraisalView:
         return next((item for item in items if item.mark is AppraisalMark.WAITING), None)
 
 
-def appraisal_view(
+def load_appraisal_details(
     session: Session, open_sheet: OpenSheet, reader: Reader, now: datetime
-) -> AppraisalView:
+) -> AppraisalDetails:
     """Load a sheet's appraisal as this reader may see it."""
-    part = reader.part(open_sheet.sheet)
+    part = reader.find_part(open_sheet.sheet)
     period = open_sheet.period
-    sheet = sheet_view(session, open_sheet, now, part=part)
+    sheet = load_sheet_details(session, open_sheet, now, part=part)
     bodies = list_outside_bodies(
-        session, period.cluster_id, period.year, sheet.loaded, local_date(now)
+        session, period.cluster_id, period.year, sheet.loaded, get_local_date(now)
     )
-    scorers = scored_by(bodies)
+    scorers = map_scoring_bodies(bodies)
     sheet_id = sheet.status.sheet_id
     told = open_sheet.sheet.appraised_at
     sees = reader.sees(open_sheet.sheet, Layer.STANDING)
     rows = fetch_prepared(session, _JUDGEMENTS, sheet_id=sheet_id) if sees else ()
     returned = list_outdated_appraisals(session, open_sheet.sheet, sheet.totals.workings)
     outdated = {row.code for row in returned}
-    judgements = {row.code: _judgement(row) for row in rows if row.code not in outdated}
+    judgements = {row.code: _build_judgement(row) for row in rows if row.code not in outdated}
     exchanges = list_exchanges(session, sheet_id)
     changed = list_unsent_changes(session, sheet_id) if told and not period.stage.is_open else set()
-    return AppraisalView(
+    return AppraisalDetails(
         sheet=sheet,
         items={
             code: AppraisedItem(
@@ -353,15 +355,15 @@ def appraisal_view(
 
 def load_appraisal_view(
     session: Session, me: Actor, open_sheet: OpenSheet, now: datetime
-) -> AppraisalView:
+) -> AppraisalDetails:
     """Load as much of a sheet's appraisal as the actor may see."""
-    reader = build_reader(session, me, open_sheet.period, local_date(now))
-    return appraisal_view(session, open_sheet, reader, now)
+    reader = build_reader(session, me, open_sheet.period, get_local_date(now))
+    return load_appraisal_details(session, open_sheet, reader, now)
 
 
-def load_appraisal(session: Session, me: Actor, sheet_id: int, now: datetime) -> AppraisalView:
+def load_appraisal(session: Session, me: Actor, sheet_id: int, now: datetime) -> AppraisalDetails:
     """Load the appraisal of a sheet, or of the part of it, that the actor may appraise."""
-    today = local_date(now)
+    today = get_local_date(now)
     open_sheet = access.require_sheet_to_judge(session, me, sheet_id, today)
     view = load_appraisal_view(session, me, open_sheet, now)
     people = list_review_people(
@@ -370,21 +372,23 @@ def load_appraisal(session: Session, me: Actor, sheet_id: int, now: datetime) ->
     return replace(view, unreachable=not people)
 
 
-def load_own_appraisal(session: Session, me: Actor, sheet_id: int, now: datetime) -> AppraisalView:
+def load_own_appraisal(
+    session: Session, me: Actor, sheet_id: int, now: datetime
+) -> AppraisalDetails:
     """Load the sheet of the actor's own unit, with as much of its appraisal as it may see."""
-    open_sheet = access.own_sheet(session, me, sheet_id, local_date(now))
+    open_sheet = access.load_own_sheet(session, me, sheet_id, get_local_date(now))
     return load_appraisal_view(session, me, open_sheet, now)
 
 
 def load_exchange_with_item(
     session: Session,
-    door: Callable[[Session, Actor, int, datetime], AppraisalView],
+    door: Callable[[Session, Actor, int, datetime], AppraisalDetails],
     me: Actor,
     exchange_id: int,
     now: datetime,
-) -> tuple[AppraisalView, AppraisedItem, ItemExchange]:
+) -> tuple[AppraisalDetails, AppraisedItem, ItemExchange]:
     """Load a question or explanation with its item and view; `door` checks access and loads."""
-    view = door(session, me, sheet_of_exchange(session, exchange_id), now)
+    view = door(session, me, load_exchange_sheet_id(session, exchange_id), now)
     for item in view.items.values():
         for exchange in item.exchanges:
             if exchange.exchange_id == exchange_id:
@@ -392,7 +396,7 @@ def load_exchange_with_item(
     raise UnknownButton
 
 
-def declared_points(item: AppraisedItem) -> Decimal:
+def get_declared_points(item: AppraisedItem) -> Decimal:
     """Return the points that the unit declared for an item, or zero without any."""
     return item.declared or ZERO
 
@@ -413,8 +417,8 @@ _JUDGEMENTS = (
 )
 
 
-def _judgement(row: Row[Any]) -> Judgement:
-    answer = from_json(row.answer) if row.answer is not None else None
+def _build_judgement(row: Row[Any]) -> Judgement:
+    answer = deserialize_answer(row.answer) if row.answer is not None else None
     return Judgement(
         points=row.points,
         answer=answer,

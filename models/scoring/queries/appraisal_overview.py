@@ -13,10 +13,10 @@ from sqlmodel import Session, col
 from models.people.access import Actor, Right, has_right
 from models.people.queries.members import (
     MemberUnit,
+    list_member_units,
     list_representatives,
     list_review_speakers,
-    member_units,
-    unit_names,
+    map_unit_names,
 )
 from models.people.tables import Cluster, Office
 from models.scoring.access import OpenSheet
@@ -24,9 +24,9 @@ from models.scoring.queries.appraisal import (
     list_exchanges,
     load_appraisal_view,
 )
-from models.scoring.queries.outside_bodies import appraised_codes, list_outside_bodies
-from models.scoring.queries.period import PeriodState, is_of_periods, period_state
-from models.scoring.queries.progress_board import sheets_in, table_for
+from models.scoring.queries.outside_bodies import list_outside_bodies, map_appraised_codes
+from models.scoring.queries.period import PeriodState, build_period_state, is_of_periods
+from models.scoring.queries.progress_board import list_sheets, load_period_criteria
 from models.scoring.queries.sent_appraisals import IS_UNSENT, list_accepted_sheets
 from models.scoring.rules.stages import Relation, Stage
 from models.scoring.tables import (
@@ -129,13 +129,13 @@ def load_appraisal_overview(
     session: Session, period: Period, reader: Reader, now: datetime, today: date
 ) -> AppraisalOverview:
     """Load a period's appraisal overview; a reader who appraises nothing sees only progress."""
-    sheets = sheets_in(session, period)
-    names = unit_names(session, [sheet.unit_id for sheet in sheets], today)
-    units = member_units(session, period.cluster_id, today)
-    team = _team(session, period)
+    sheets = list_sheets(session, period)
+    names = map_unit_names(session, [sheet.unit_id for sheet in sheets], today)
+    units = list_member_units(session, period.cluster_id, today)
+    team = _load_team(session, period)
     progress = _Progress(session, period, sheets, reader, today)
     rows = tuple(
-        _row(
+        _build_row(
             sheet,
             names[sheet.unit_id],
             reader,
@@ -155,19 +155,19 @@ def load_appraisal_overview(
         () if outside else tuple(unit.short_name for unit in units if Office.DEPUTY in unit.offices)
     )
     return AppraisalOverview(
-        period=period_state(period, cluster.name, now),
+        period=build_period_state(period, cluster.name, now),
         rows=rows,
-        waiting=_waiting_for_me(session, period, mine, progress.part),
+        waiting=_list_waiting_explanations(session, period, mine, progress.part),
         appointed=appointed,
         appointed_ids=team,
         deputies=deputies,
         may_run=any(has_right(seat, Right.RUN) for seat in reader.seats),
-        bodies=() if outside else _bodies(session, period, sheets, progress, today),
+        bodies=() if outside else _list_body_progress(session, period, sheets, progress, today),
         from_outside=outside,
     )
 
 
-def _bodies(
+def _list_body_progress(
     session: Session, period: Period, sheets: list[Sheet], progress: "_Progress", today: date
 ) -> tuple[BodyProgress, ...]:
     handed_in = [sheet.id for sheet in sheets if sheet.state == SheetState.SUBMITTED]
@@ -186,7 +186,7 @@ def _bodies(
     )
 
 
-def _team(session: Session, period: Period) -> frozenset[int]:
+def _load_team(session: Session, period: Period) -> frozenset[int]:
     query = select_columns(Appointment.unit_id).where(col(Appointment.period_id) == period.id)
     return frozenset(session.scalars(query).all())
 
@@ -214,22 +214,22 @@ class _Progress:
     def __init__(
         self, session: Session, period: Period, sheets: list[Sheet], reader: Reader, today: date
     ) -> None:
-        loaded = table_for(session, period)
-        self.part = next((part for sheet in sheets if (part := reader.part(sheet))), None)
+        loaded = load_period_criteria(session, period)
+        self.part = next((part for sheet in sheets if (part := reader.find_part(sheet))), None)
         self.whole = frozenset(loaded.items) if self.part is None else self.part
         self.counted = self.whole & loaded.table.standard_codes or self.whole
         self.bodies = list_outside_bodies(session, period.cluster_id, period.year, loaded, today)
-        codes_by_sheet = appraised_codes(session, [period.id])
+        codes_by_sheet = map_appraised_codes(session, [period.id])
         self.done = defaultdict(
             frozenset[str], {at: codes & self.whole for at, codes in codes_by_sheet.items()}
         )
-        self.waiting = _waiting(session, period, self.whole)
+        self.waiting = _count_waiting_exchanges(session, period, self.whole)
         self.accepted = list_accepted_sheets(session, [sheet.id for sheet in sheets])
         is_unsent = col(Sheet.appraised_at).is_(None) if period.stage.is_open else IS_UNSENT
         unsent = select_columns(Sheet.id).where(col(Sheet.period_id) == period.id, is_unsent)
         self.unsent = set(session.scalars(unsent))
 
-    def awaited(self, sheet_id: int) -> tuple[str, ...]:
+    def list_awaited(self, sheet_id: int) -> tuple[str, ...]:
         """Return the names of the outside bodies that have not scored their part of a sheet."""
         if self.part is not None:
             return ()
@@ -244,7 +244,7 @@ class _Progress:
         return sheet.id in self.unsent and (not missing or bool(missing - others))
 
 
-def _waiting(
+def _count_waiting_exchanges(
     session: Session, period: Period, codes: frozenset[str]
 ) -> Counter[tuple[int, ExchangeKind]]:
     """Count the unanswered exchanges about these items by (sheet id, kind)."""
@@ -261,7 +261,7 @@ def _list_open_explanations(session: Session, period_id: int) -> Sequence[Row[An
     return session.execute(query.order_by(col(Exchange.id))).all()
 
 
-def _row(
+def _build_row(
     sheet: Sheet, names: tuple[str, str], reader: Reader, progress: _Progress, *, nobody: bool
 ) -> UnitAppraisal:
     sheet_id = sheet.id
@@ -278,20 +278,20 @@ def _row(
         accepted=told and sheet_id in progress.accepted,
         explanations=progress.waiting[sheet_id, ExchangeKind.EXPLANATION],
         questions=progress.waiting[sheet_id, ExchangeKind.QUESTION],
-        own=Relation.OWN in reader.relations(sheet),
+        own=Relation.OWN in reader.list_relations(sheet),
         mine=reader.may_appraise(sheet) or progress.part is not None,
         nobody=nobody and progress.part is None,
-        awaited=progress.awaited(sheet_id),
+        awaited=progress.list_awaited(sheet_id),
         left=progress.left(sheet),
         unreachable=False,
         progress=(len(progress.done[sheet_id] & progress.counted), len(progress.counted)),
     )
 
 
-def _waiting_for_me(
+def _list_waiting_explanations(
     session: Session, period: Period, mine: dict[int, str], part: frozenset[str] | None
 ) -> tuple[WaitingExplanation, ...]:
-    table = table_for(session, period).table
+    table = load_period_criteria(session, period).table
     return tuple(
         WaitingExplanation(row.id, mine[row.sheet_id], row.code, table.get_label(row.code))
         for row in _list_open_explanations(session, period.id)
@@ -323,7 +323,7 @@ def summarize_appraisal(
     if not told and not list_exchanges(session, open_sheet.sheet.id):
         return None
     view = load_appraisal_view(session, me, open_sheet, now)
-    questions = len(view.waiting(ExchangeKind.QUESTION))
+    questions = len(view.list_waiting(ExchangeKind.QUESTION))
     if not told and not questions:
         return None
     changes = tuple(

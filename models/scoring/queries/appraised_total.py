@@ -9,7 +9,7 @@ from sqlmodel import Session
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.points import sum_points
 from models.criteria.rules.settings import Layer
-from models.scoring.queries.appraisal import AppraisalView
+from models.scoring.queries.appraisal import AppraisalDetails
 from models.scoring.queries.score_table.scores import Recognised, gather_scores
 from models.scoring.tables import Period
 from models.shared.points import ZERO
@@ -24,7 +24,7 @@ class AppraisedSums:
     by_group: Mapping[str, Decimal]
 
 
-def sum_appraised(session: Session, view: AppraisalView) -> AppraisedSums:
+def sum_appraised(session: Session, view: AppraisalDetails) -> AppraisedSums:
     """Add up a sheet's appraised points, counting items not yet appraised as declared."""
     items = view.items
     sheet = view.sheet
@@ -48,7 +48,7 @@ def sum_appraised(session: Session, view: AppraisalView) -> AppraisedSums:
     return AppraisedSums(sums.by_part, max(sums.final - late_points, ZERO), sums.by_group)
 
 
-def map_computed_points(session: Session, view: AppraisalView) -> dict[str, Decimal]:
+def map_computed_points(session: Session, view: AppraisalDetails) -> dict[str, Decimal]:
     """Map a sheet's appraised computed items to the points that they have once it is sent."""
     results = {
         code: Recognised(None, item.judgement.answer, item.judgement.reason)
@@ -60,7 +60,7 @@ def map_computed_points(session: Session, view: AppraisalView) -> dict[str, Deci
 
 def preview_result_points(
     session: Session,
-    view: AppraisalView,
+    view: AppraisalDetails,
     code: str,
     result: Answer | None,
     *,
@@ -75,7 +75,7 @@ def preview_result_points(
 
 
 def _try_results(
-    session: Session, view: AppraisalView, results: Mapping[str, Recognised]
+    session: Session, view: AppraisalDetails, results: Mapping[str, Recognised]
 ) -> dict[str, Decimal]:
     status = view.sheet.status
     period = session.get_one(Period, status.period.period_id)
@@ -85,7 +85,7 @@ def _try_results(
     return {code: standing[code] for code in results if code in standing}
 
 
-def sum_appraised_for_unit(session: Session, view: AppraisalView) -> Decimal:
+def sum_appraised_for_unit(session: Session, view: AppraisalDetails) -> Decimal:
     """Return the appraised total without computed points, which tell of other units' results."""
     items = {
         code: replace(item, judgement=None) if item.computed else item

@@ -9,11 +9,20 @@ from hashlib import sha256
 from sqlalchemy import ColumnElement
 from sqlmodel import Session, col
 
-from models.criteria.queries import Loaded, current_set, find_current, get_cached_table
+from models.criteria.queries import (
+    LoadedCriteria,
+    find_current,
+    get_cached_table,
+    load_current_criteria,
+)
 from models.criteria.rules.answers import Answer
 from models.criteria.tables import CriteriaSet, SetState
 from models.scoring.queries.period import is_of_periods, is_self_scored
-from models.scoring.queries.progress_board import PeriodSheets, list_cluster_periods, period_sheets
+from models.scoring.queries.progress_board import (
+    PeriodSheets,
+    list_cluster_periods,
+    load_period_sheets,
+)
 from models.scoring.queries.sheets.proxy import adapt_table
 from models.scoring.queries.sheets.sheet import add_up_answers
 from models.scoring.refusals import ComesOfPeriods, CrossScoredAlready, PeriodNotInTable, WrongStage
@@ -35,8 +44,8 @@ REWORDINGS_ASKED = 60
 class Swap:
     """Two criteria tables and their matching items: old code -> new code."""
 
-    old: Loaded
-    new: Loaded
+    old: LoadedCriteria
+    new: LoadedCriteria
     matches: Mapping[str, str]
 
     def carry(
@@ -157,13 +166,13 @@ def plan_swap(
         raise ComesOfPeriods
     if session.get(CrossRound, period.id) is not None:
         raise CrossScoredAlready
-    criteria = draft or current_set(session, period.cluster_id, period.year)
+    criteria = draft or load_current_criteria(session, period.cluster_id, period.year)
     if criteria.id == period.criteria_set_id:
         return None
     new = get_cached_table(session, criteria.id, criteria.content_hash)
     if not is_self_scored(new.table, period.code):
         raise PeriodNotInTable
-    all_sheets = period_sheets(session, period)
+    all_sheets = load_period_sheets(session, period)
     matches = match_items(all_sheets.loaded.table, new.table)
     rewordings = tuple(
         find_rewordings(all_sheets.loaded.table, new.table, matches)[:REWORDINGS_ASKED]
@@ -187,7 +196,7 @@ def plan_swap(
     lost_appraisals = sum(
         outcomes[key].drops_entry
         or code in outcomes[key].lost
-        or not swaps[key].keeps_points(code, all_sheets.targets_of(sheet))
+        or not swaps[key].keeps_points(code, all_sheets.get_targets(sheet))
         for key, sheet in sheets.items()
         for code in appraised[key]
     )
@@ -206,15 +215,15 @@ def plan_swap(
 def _plan_sheet(
     sheets: PeriodSheets, swap: Swap, sheet: Sheet, annotated: set[str]
 ) -> SheetOutcome:
-    answers = sheets.answers_of(sheet)
-    targets = sheets.targets_of(sheet)
+    answers = sheets.get_answers(sheet)
+    targets = sheets.get_targets(sheet)
     carried = {code: swap.carry(code, answer, targets) for code, answer in answers.items()}
     kept = {swap.matches[code]: answer for code, answer in carried.items() if answer is not None}
     lost = {code for code, answer in carried.items() if answer is None}
     lost |= annotated - swap.matches.keys()
     proven = {swap.matches.get(code) for code in sheets.proven.get(sheet.id, ())}
     terms = (targets, sheet.late_days, sheets.period)
-    before = add_up_answers(swap.old, answers, *terms, unproven=sheets.unproven_of(sheet))
+    before = add_up_answers(swap.old, answers, *terms, unproven=sheets.get_unproven(sheet))
     after = add_up_answers(swap.new, kept, *terms, unproven=swap.new.evidence_required - proven)
     new_gaps = set(after.missing) - {swap.matches.get(code) for code in before.missing}
     differs = bool(lost or new_gaps) or before.final != after.final

@@ -10,22 +10,27 @@ from typing import Any
 from sqlalchemy import Select
 from sqlmodel import Session, col
 
-from models.criteria.queries import Loaded
+from models.criteria.queries import LoadedCriteria
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Item
 from models.people.access import Actor
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.people.tables import Cluster
 from models.scoring import access
 from models.scoring.access import OpenSheet
-from models.scoring.queries.cross_scores import asked_codes
-from models.scoring.queries.period import PeriodState, period_state
-from models.scoring.queries.progress_board import PeriodSheets, period_sheets, sheets_in, table_for
+from models.scoring.queries.cross_scores import list_asked_codes
+from models.scoring.queries.period import PeriodState, build_period_state
+from models.scoring.queries.progress_board import (
+    PeriodSheets,
+    list_sheets,
+    load_period_criteria,
+    load_period_sheets,
+)
 from models.scoring.refusals import CrossBlind
-from models.scoring.rules.cross_assignment import asked_of_peers, most_reviewers
+from models.scoring.rules.cross_assignment import count_most_reviewers, list_peer_items
 from models.scoring.rules.final_points import (
     Aggregate,
-    cross_score,
+    aggregate_cross_score,
     find_outliers,
     measure_disagreement,
 )
@@ -135,25 +140,25 @@ class RoundProgress:
 
 def load_round_setup(session: Session, period: Period, now: datetime, today: date) -> SetUp:
     """Load the participants, conflicts and limits of a round that would be opened now."""
-    sheets = sheets_in(session, period)
-    names = unit_names(session, [sheet.unit_id for sheet in sheets], today)
+    sheets = list_sheets(session, period)
+    names = map_unit_names(session, [sheet.unit_id for sheet in sheets], today)
     units = tuple(sheet.unit_id for sheet in sheets if sheet.state == SheetState.SUBMITTED)
-    table = table_for(session, period).table
-    most = most_reviewers(len(units))
+    table = load_period_criteria(session, period).table
+    most = count_most_reviewers(len(units))
     return SetUp(
-        period=_state(session, period, now),
+        period=_load_period_state(session, period, now),
         units=units,
         names=names,
         absent=tuple(names[sheet.unit_id][1] for sheet in sheets if sheet.unit_id not in units),
         conflicts=list_conflicts(session, period, names),
-        asked=len(asked_of_peers(table)),
+        asked=len(list_peer_items(table)),
         usual=max(1, min(table.final_score.reviewers_per_unit, most)),
         most=most,
     )
 
 
-def _state(session: Session, period: Period, now: datetime) -> PeriodState:
-    return period_state(period, session.get_one(Cluster, period.cluster_id).name, now)
+def _load_period_state(session: Session, period: Period, now: datetime) -> PeriodState:
+    return build_period_state(period, session.get_one(Cluster, period.cluster_id).name, now)
 
 
 def list_conflicts(session: Session, period: Period, names: Names) -> tuple[Conflict, ...]:
@@ -179,15 +184,15 @@ def load_round_progress(
     session: Session, period: Period, crossing: CrossRound, now: datetime, today: date
 ) -> RoundProgress:
     """Load the progress of each task of a cross-scoring round."""
-    declared = period_sheets(session, period)
-    names = unit_names(session, [sheet.unit_id for sheet in declared.sheets], today)
+    declared = load_period_sheets(session, period)
+    names = map_unit_names(session, [sheet.unit_id for sheet in declared.sheets], today)
     sheets = {sheet.id: sheet for sheet in declared.sheets}
     tasks = list_tasks(session, period)
     asked = {
         sheet_id: list_peer_scored_codes(declared, sheets[sheet_id])
         for sheet_id in {task.sheet_id for task in tasks}
     }
-    done = _done(session, period, asked)
+    done = _count_scored_items(session, period, asked)
     rows = tuple(
         TaskRow(
             task_id=task.id,
@@ -203,7 +208,7 @@ def load_round_progress(
         for task in tasks
     )
     return RoundProgress(
-        period=_state(session, period, now),
+        period=_load_period_state(session, period, now),
         per_unit=crossing.per_unit,
         due_at=crossing.due_at,
         closed_at=crossing.closed_at,
@@ -227,12 +232,16 @@ def list_peer_scored_codes(declared: PeriodSheets, sheet: Sheet) -> tuple[str, .
     """Return the codes of the items of a sheet that peers score; empty unless it is submitted."""
     if sheet.state != SheetState.SUBMITTED:
         return ()
-    workings = declared.totals(sheet).workings
+    workings = declared.compute_totals(sheet).workings
     period = declared.period.code
-    return asked_codes(declared.loaded_for(sheet), workings, declared.answers_of(sheet), period)
+    return list_asked_codes(
+        declared.get_criteria(sheet), workings, declared.get_answers(sheet), period
+    )
 
 
-def _done(session: Session, period: Period, asked: Mapping[int, tuple[str, ...]]) -> Counter[int]:
+def _count_scored_items(
+    session: Session, period: Period, asked: Mapping[int, tuple[str, ...]]
+) -> Counter[int]:
     """Count each task's scored items, leaving out those that the unit has changed since."""
     query = (
         select_columns(
@@ -301,26 +310,26 @@ class SheetResults:
     code: PeriodCode
     stage: Stage
     unit_name: str
-    loaded: Loaded
+    loaded: LoadedCriteria
     items: Mapping[str, ItemResult]
 
-    def in_part(self, part: str) -> tuple[ItemResult, ...]:
+    def list_in_part(self, part: str) -> tuple[ItemResult, ...]:
         """Return the cross-scored items of a top-level part, in order."""
         return tuple(item for item in self.items.values() if item.part == part)
 
 
 def load_peer_scores(session: Session, me: Actor, sheet_id: int, today: date) -> SheetResults:
     """Load a sheet's peer scores for its appraiser. Raises CrossBlind while they are hidden."""
-    open_sheet = access.appraised_sheet(session, me, sheet_id, today)
+    open_sheet = access.load_appraised_sheet(session, me, sheet_id, today)
     period = open_sheet.period
     if not build_reader(session, me, period, today).sees(open_sheet.sheet, Layer.CROSS):
         raise CrossBlind
-    declared = period_sheets(session, period)
-    workings = declared.totals(open_sheet.sheet).workings
-    given = _scores(session, open_sheet, today)
+    declared = load_period_sheets(session, period)
+    workings = declared.compute_totals(open_sheet.sheet).workings
+    given = _map_scores(session, open_sheet, today)
     expected = len(session.scalars(select_tasks(period).filter_by(sheet_id=sheet_id)).all())
     items = {
-        code: _result(
+        code: _build_result(
             declared.loaded, code, workings[code].points or ZERO, given.get(code, []), expected
         )
         for code in list_peer_scored_codes(declared, open_sheet.sheet)
@@ -341,7 +350,7 @@ Rows = list[tuple[str, Decimal, str]]
 """Rater, points, comment."""
 
 
-def _scores(session: Session, open_sheet: OpenSheet, today: date) -> dict[str, Rows]:
+def _map_scores(session: Session, open_sheet: OpenSheet, today: date) -> dict[str, Rows]:
     """Map item codes to the scores that other units have submitted for the sheet."""
     query = (
         select_columns(
@@ -356,17 +365,19 @@ def _scores(session: Session, open_sheet: OpenSheet, today: date) -> dict[str, R
         .order_by(col(CrossTask.rater_unit_id))
     )
     rows = session.execute(query).all()
-    names = unit_names(session, [row.rater_unit_id for row in rows], today)
+    names = map_unit_names(session, [row.rater_unit_id for row in rows], today)
     given: dict[str, Rows] = {}
     for code, rater, points, comment in rows:
         given.setdefault(code, []).append((names[rater][1], points, comment))
     return given
 
 
-def _result(loaded: Loaded, code: str, declared: Decimal, given: Rows, expected: int) -> ItemResult:
+def _build_result(
+    loaded: LoadedCriteria, code: str, declared: Decimal, given: Rows, expected: int
+) -> ItemResult:
     item = loaded.items[code]
     points = [score for _, score, _ in given]
-    aggregate = cross_score(points, loaded.table.final_score)
+    aggregate = aggregate_cross_score(points, loaded.table.final_score)
     trimmed = aggregate.trimmed if aggregate else ()
     far = find_outliers(points, item.max)
     return ItemResult(

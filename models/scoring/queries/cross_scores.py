@@ -8,19 +8,19 @@ from decimal import Decimal
 from sqlalchemy import bindparam
 from sqlmodel import Session, col
 
-from models.criteria.queries import Loaded
+from models.criteria.queries import LoadedCriteria
 from models.criteria.rules.kinds.rule import Working
 from models.people.access import Actor, Right, list_own_unit_ids, may_in_review
 from models.people.queries.features import load_features
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.people.rules.features import Feature
 from models.people.tables import Person
 from models.scoring.access import OpenTask, require_own_cross_task
-from models.scoring.queries.period import PeriodState, is_of_periods, period_state
-from models.scoring.queries.progress_board import table_for
-from models.scoring.queries.sheets.sheet import ItemState, sheet_view
+from models.scoring.queries.period import PeriodState, build_period_state, is_of_periods
+from models.scoring.queries.progress_board import load_period_criteria
+from models.scoring.queries.sheets.sheet import ItemState, load_sheet_details
 from models.scoring.refusals import NotAsked, OwnUnit, UnknownItem
-from models.scoring.rules.cross_assignment import asked_of_peers
+from models.scoring.rules.cross_assignment import list_peer_items
 from models.scoring.rules.final_points import counts_cross_scores, needs_comment
 from models.scoring.rules.proxy import Proxy
 from models.scoring.rules.stages import Stage
@@ -87,7 +87,7 @@ class CrossItem:
 
 
 @dataclass(frozen=True, slots=True)
-class TaskView:
+class TaskDetails:
     """A cross-scoring task as the rater unit may see it, with only the items asked of peers."""
 
     task_id: int
@@ -96,7 +96,7 @@ class TaskView:
     unit_name: str
     short_name: str
     rater_name: str
-    loaded: Loaded
+    loaded: LoadedCriteria
     items: Mapping[str, CrossItem]
     due_at: datetime
     closed_at: datetime | None
@@ -139,18 +139,18 @@ class TaskView:
         """A number that changes with any score, to check that what is submitted was on screen."""
         return sum(item.version for item in self.items.values())
 
-    def in_part(self, part: str) -> tuple[CrossItem, ...]:
+    def list_in_part(self, part: str) -> tuple[CrossItem, ...]:
         """Return the task's items in a top-level part, in order."""
         return tuple(item for item in self.items.values() if item.state.part == part)
 
-    def by_number(self, number: int) -> CrossItem:
+    def get_by_number(self, number: int) -> CrossItem:
         """Return the task's item with this displayed number. Raises UnknownButton."""
-        item = self.loaded.item_by_number(number)
+        item = self.loaded.find_item_by_number(number)
         if item is None or item.code not in self.items:
             raise UnknownButton
         return self.items[item.code]
 
-    def by_key(self, key: str) -> CrossItem:
+    def get_by_key(self, key: str) -> CrossItem:
         """Return the task's item with this number or code. Raises UnknownItem, NotAsked."""
         item = self.loaded.find(key)
         if item is None:
@@ -167,15 +167,15 @@ class TaskView:
         return next((item for item in items if not item.done), None)
 
 
-def asked_codes(
-    loaded: Loaded, workings: Mapping[str, Working], answered: Collection[str], period: str
+def list_asked_codes(
+    loaded: LoadedCriteria, workings: Mapping[str, Working], answered: Collection[str], period: str
 ) -> tuple[str, ...]:
     """Return the codes of the items of one sheet that peers score, in order.
 
     Leaves out unassigned items, and optional parts that the unit left wholly blank.
     """
     blank = loaded.table.get_optional_parts(period) - {loaded.part_of[code] for code in answered}
-    asked = asked_of_peers(loaded.table)
+    asked = list_peer_items(loaded.table)
     return tuple(
         code
         for code in loaded.items
@@ -183,19 +183,23 @@ def asked_codes(
     )
 
 
-def task_view(session: Session, open_task: OpenTask, now: datetime, today: date) -> TaskView:
+def load_task_details(
+    session: Session, open_task: OpenTask, now: datetime, today: date
+) -> TaskDetails:
     """Load a cross-scoring task with the scores given so far."""
     task = open_task.task
     opened = open_task.found
-    sheet = sheet_view(session, opened, now)
+    sheet = load_sheet_details(session, opened, now)
     readable = opened.sheet.state == SheetState.SUBMITTED
     answered = [code for code, item in sheet.items.items() if item.answer is not None]
     workings = sheet.totals.workings
-    given = _given(session, task.id)
-    codes = asked_codes(sheet.loaded, workings, answered, opened.period.code) if readable else ()
-    names = unit_names(session, [task.rater_unit_id, opened.sheet.unit_id], today)
+    given = _map_given_scores(session, task.id)
+    codes = (
+        list_asked_codes(sheet.loaded, workings, answered, opened.period.code) if readable else ()
+    )
+    names = map_unit_names(session, [task.rater_unit_id, opened.sheet.unit_id], today)
     by = session.get(Person, task.submitted_by) if task.submitted_by else None
-    return TaskView(
+    return TaskDetails(
         task_id=task.id,
         sheet_id=task.sheet_id,
         period=sheet.status.period,
@@ -230,7 +234,7 @@ _GIVEN = (
 )
 
 
-def _given(session: Session, task_id: int) -> dict[str, CrossScoreEntry]:
+def _map_given_scores(session: Session, task_id: int) -> dict[str, CrossScoreEntry]:
     rows = fetch_prepared(session, _GIVEN, task_id=task_id)
     return {
         row.code: CrossScoreEntry(row.points, row.comment, row.version, row.by, row.at)
@@ -241,11 +245,11 @@ def _given(session: Session, task_id: int) -> dict[str, CrossScoreEntry]:
 # -- a unit's tasks --------------------------------------------------------------------------------
 
 
-def my_tasks(
+def list_own_tasks(
     session: Session, me: Actor, period: Period, now: datetime, today: date
-) -> tuple[TaskView, ...]:
+) -> tuple[TaskDetails, ...]:
     """Load the cross-scoring tasks of the actor's units in a period, in assignment order."""
-    own = list_own_unit_ids(me.for_period(period.id), period.cluster_id)
+    own = list_own_unit_ids(me.add_period_seats(period.id), period.cluster_id)
     query = (
         select_columns(CrossTask.id)
         .where(
@@ -254,32 +258,32 @@ def my_tasks(
         )
         .order_by(col(CrossTask.id))
     )
-    return _views(session, me, session.scalars(query).all(), now, today)
+    return _load_details_of_tasks(session, me, session.scalars(query).all(), now, today)
 
 
-def _views(
+def _load_details_of_tasks(
     session: Session, me: Actor, task_ids: Sequence[int], now: datetime, today: date
-) -> tuple[TaskView, ...]:
+) -> tuple[TaskDetails, ...]:
     views = []
     for task_id in task_ids:
         try:
             task = require_own_cross_task(session, me, task_id, today)
         except OwnUnit:
             continue  # a person who speaks for both units does not score the one for the other
-        views.append(task_view(session, task, now, today))
+        views.append(load_task_details(session, task, now, today))
     return tuple(views)
 
 
 def find_own_cross_task(
     session: Session, me: Actor, sheet_id: int, now: datetime, today: date
-) -> TaskView | None:
+) -> TaskDetails | None:
     """Load the task of one of the actor's units to cross-score this sheet, if there is one."""
-    seats = me.for_period(session.get_one(Sheet, sheet_id).period_id).seats
+    seats = me.add_period_seats(session.get_one(Sheet, sheet_id).period_id).seats
     units = [seat.unit_id for seat in seats if seat.unit_id is not None]
     query = select_columns(CrossTask.id).where(
         col(CrossTask.sheet_id) == sheet_id, col(CrossTask.rater_unit_id).in_(units)
     )
-    tasks = _views(session, me, session.scalars(query).all(), now, today)
+    tasks = _load_details_of_tasks(session, me, session.scalars(query).all(), now, today)
     return tasks[0] if tasks else None
 
 
@@ -288,7 +292,7 @@ class Crossing:
     """The summary of cross-scoring on the home screen."""
 
     period: PeriodState
-    tasks: tuple[TaskView, ...]
+    tasks: tuple[TaskDetails, ...]
     opened: bool
     closed: bool
     may_run: bool
@@ -305,7 +309,7 @@ def summarize_cross_scoring(
     """
     if period.stage is not Stage.APPRAISAL or is_of_periods(period):
         return None
-    table = table_for(session, period).table
+    table = load_period_criteria(session, period).table
     is_on = Feature.CROSS in load_features(session, period.cluster_id)
     if not (is_on or counts_cross_scores(table.final_score)):
         return None
@@ -314,10 +318,10 @@ def summarize_cross_scoring(
     closed = crossing is not None and crossing.closed_at is not None
     may_run = may_in_review(me, period, Right.RUN)
     return Crossing(
-        period_state(period, name, now),
-        my_tasks(session, me, period, now, today) if opened and not closed else (),
+        build_period_state(period, name, now),
+        list_own_tasks(session, me, period, now, today) if opened and not closed else (),
         opened,
         closed,
         may_run,
-        may_set_up=may_run and not opened and bool(asked_of_peers(table)),
+        may_set_up=may_run and not opened and bool(list_peer_items(table)),
     )

@@ -12,7 +12,7 @@ from models.criteria.rules.derived_periods import (
     is_averaged,
     is_shorter,
     list_averaged_parts,
-    parts_by_period,
+    map_period_parts,
     read_scale,
     read_weight,
     weigh_parts,
@@ -21,10 +21,10 @@ from models.criteria.rules.settings import AVERAGE, SUM, Layer
 from models.people.queries.year_kind import load_year_kind
 from models.scoring.queries.period import find_period, is_of_periods, load_agreed_units
 from models.scoring.queries.period_units import list_period_units
-from models.scoring.queries.progress_board import sheets_in, table_for
+from models.scoring.queries.progress_board import list_sheets, load_period_criteria
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.points import ZERO, round_points
 
 
@@ -86,7 +86,7 @@ def load_source_periods(
     how = next((period.from_periods for period in periods if period.code == code), "")
     if not how:
         return None
-    named = parts_by_period((period.code, period.from_periods) for period in periods)
+    named = map_period_parts((period.code, period.from_periods) for period in periods)
     codes = list_averaged_parts(named, code) if how == AVERAGE else list(named[code])
     agreed = []
     missing = []
@@ -112,7 +112,7 @@ def load_source_periods(
 
 def reload_source_periods(session: Session, derived: Period) -> PeriodParts:
     """Load the newest agreed results of the periods that a derived one was made of."""
-    table = table_for(session, derived).table
+    table = load_period_criteria(session, derived).table
     periods = (
         find_period(session, derived.cluster_id, derived.year, PeriodCode(code))
         for code in table.codes
@@ -139,7 +139,7 @@ def _find_periods_between(
         if period.stage is not Stage.CANCELLED
         and period.code not in codes
         and is_shorter(period.code, code)
-        and not codes.isdisjoint(table_for(session, period).items)
+        and not codes.isdisjoint(load_period_criteria(session, period).items)
     ]
 
 
@@ -159,7 +159,10 @@ def _load_parts(
     return PeriodParts(
         how=how,
         agreed=agreed,
-        worth={period.code: table_for(session, period).table.scale.base_max for period in periods},
+        worth={
+            period.code: load_period_criteria(session, period).table.scale.base_max
+            for period in periods
+        },
         missing=(),
         units={period.code: _load_owing_units(session, period) for period in periods},
         corrected=corrected,
@@ -168,11 +171,11 @@ def _load_parts(
 
 def _load_changed_totals(session: Session, derived: Period, part: Period) -> dict[int, Decimal]:
     """Map unit ids to the totals of a part that were entered or corrected in a derived table."""
-    table = table_for(session, derived).table
+    table = load_period_criteria(session, derived).table
     if part.code not in table.by_code:
         return {}
 
-    scale = read_scale(table, part.code, table_for(session, part).table.scale.base_max)
+    scale = read_scale(table, part.code, load_period_criteria(session, part).table.scale.base_max)
     totals = {}
     for unit in load_agreed_units(session, derived.id):
         counted = unit["points"].get(part.code)
@@ -187,8 +190,8 @@ def _load_owing_units(session: Session, period: Period) -> frozenset[int]:
 
     A membership may be entered later with an earlier date, and such a unit was never asked.
     """
-    closed_on = local_date(period.closed_at or period.due_at)
-    with_sheet = frozenset(sheet.unit_id for sheet in sheets_in(session, period))
+    closed_on = get_local_date(period.closed_at or period.due_at)
+    with_sheet = frozenset(sheet.unit_id for sheet in list_sheets(session, period))
     return with_sheet.intersection(list_period_units(session, period, closed_on))
 
 
@@ -196,12 +199,12 @@ def find_derived_periods(session: Session, part: Period) -> list[Period]:
     """Find the longer periods that were derived from this one or its parts, cancelled ones too."""
     codes = {part.code.value}
     if is_of_periods(part):
-        codes.update(table_for(session, part).items)
+        codes.update(load_period_criteria(session, part).items)
     return [
         period
         for period in _list_derived_in_year(session, part)
         if is_shorter(part.code, period.code)
-        and not codes.isdisjoint(table_for(session, period).items)
+        and not codes.isdisjoint(load_period_criteria(session, period).items)
     ]
 
 

@@ -9,7 +9,7 @@ from models.people.tables import Mandate, has_account, speaks_in_review
 from models.scoring.queries.progress_board import CLUSTER_PERIODS
 from models.scoring.queries.sheet_deadlines import is_sheet_closed
 from models.scoring.tables import NOT_EXCUSED, Period, ProxySheet, Sheet, SheetState
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.tables import TODAY, select_columns
 
 _LATEST = CLUSTER_PERIODS.with_only_columns(col(Period.id)).limit(1).correlate(None)
@@ -51,7 +51,7 @@ def load_glance(
     session: Session, cluster_id: int, unit_id: int | None, now: datetime
 ) -> Glance | None:
     """Load the period that was opened last, with that unit's sheet."""
-    today = local_date(now)
+    today = get_local_date(now)
     sheet_rows = session.execute(_SHEETS, {"cluster": cluster_id, "today": today}).all()
     if not sheet_rows:
         return None

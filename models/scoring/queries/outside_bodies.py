@@ -8,17 +8,22 @@ from datetime import date, datetime
 from sqlalchemy import bindparam
 from sqlmodel import Session, col
 
-from models.criteria.queries import Loaded, find_current, get_cached_table
-from models.criteria.rules.parts import items_under
-from models.people.access import Actor, Right, cluster_for
+from models.criteria.queries import LoadedCriteria, find_current, get_cached_table
+from models.criteria.rules.parts import collect_item_codes
+from models.people.access import Actor, Right, load_cluster
 from models.people.queries.logins import map_unused_code_expiries
-from models.people.queries.members import Speaker, list_representatives, seated_bodies, unit_names
+from models.people.queries.members import (
+    Speaker,
+    list_representatives,
+    list_seated_bodies,
+    map_unit_names,
+)
 from models.people.refusals import NotYourCluster
 from models.people.tables import Charge
-from models.scoring.queries.progress_board import table_for
+from models.scoring.queries.progress_board import load_period_criteria
 from models.scoring.rules.totals_only import list_covered
 from models.scoring.tables import Appraisal, Period, ProxySheet, Sheet
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.tables import fetch_prepared, select_columns
 
 
@@ -42,23 +47,26 @@ _CHARGES = (
 
 
 def list_outside_bodies(
-    session: Session, cluster_id: int, year: int, loaded: Loaded, today: date
+    session: Session, cluster_id: int, year: int, loaded: LoadedCriteria, today: date
 ) -> tuple[OutsideBody, ...]:
     """Return the outside bodies that score at least one item of a year's table."""
     rows = fetch_prepared(session, _CHARGES, cluster_id=cluster_id, year=year)
     if not rows:
         return ()
-    names = unit_names(session, [row.unit_id for row in rows], today)
+    names = map_unit_names(session, [row.unit_id for row in rows], today)
     bodies = (
         OutsideBody(
-            row.unit_id, *names[row.unit_id], tuple(row.codes), items_under(loaded.table, row.codes)
+            row.unit_id,
+            *names[row.unit_id],
+            tuple(row.codes),
+            collect_item_codes(loaded.table, row.codes),
         )
         for row in rows
     )
     return tuple(body for body in bodies if body.items)
 
 
-def scored_by(bodies: Iterable[OutsideBody]) -> Mapping[str, str]:
+def map_scoring_bodies(bodies: Iterable[OutsideBody]) -> Mapping[str, str]:
     """Map item codes to the short names of the outside bodies that score them."""
     names: dict[str, list[str]] = defaultdict(list)
     for body in bodies:
@@ -80,14 +88,14 @@ _DONE = (
 )
 
 
-def appraised_codes(session: Session, period_ids: list[int]) -> Mapping[int, frozenset[str]]:
+def map_appraised_codes(session: Session, period_ids: list[int]) -> Mapping[int, frozenset[str]]:
     """Map sheet ids to their appraised items; a total stands for all that it sums up."""
     tables = {}
     codes_by_sheet: dict[int, set[str]] = defaultdict(set)
     for row in fetch_prepared(session, _DONE, periods=period_ids):
         if row.proxy:
             if row.period_id not in tables:
-                tables[row.period_id] = table_for(
+                tables[row.period_id] = load_period_criteria(
                     session, session.get_one(Period, row.period_id)
                 ).table
             codes_by_sheet[row.sheet_id].update(list_covered(tables[row.period_id], row.code))
@@ -118,12 +126,12 @@ class BodySummary:
 
 
 @dataclass(frozen=True, slots=True)
-class Outside:
+class OutsideScoring:
     """A cluster's outside bodies in a year, and the table of which they score parts."""
 
     cluster_id: int
     year: int
-    loaded: Loaded | None
+    loaded: LoadedCriteria | None
     """None while the year has no table in force."""
     bodies: tuple[BodySummary, ...]
 
@@ -137,17 +145,17 @@ class Outside:
 
 def load_outside_bodies(
     session: Session, me: Actor, cluster_id: int, year: int, now: datetime
-) -> Outside:
+) -> OutsideScoring:
     """Load, for the head, the outside bodies that score this year or have people."""
-    cluster_for(session, me, cluster_id, Right.RUN)
-    today = local_date(now)
+    load_cluster(session, me, cluster_id, Right.RUN)
+    today = get_local_date(now)
     charges = fetch_prepared(session, _CHARGES, cluster_id=cluster_id, year=year)
     charged = {row.unit_id: tuple(row.codes) for row in charges}
-    ids = sorted({*charged, *seated_bodies(session, cluster_id, today)})
-    names = unit_names(session, ids, today)
+    ids = sorted({*charged, *list_seated_bodies(session, cluster_id, today)})
+    names = map_unit_names(session, ids, today)
     out = map_unused_code_expiries(session, cluster_id, now)
     row = find_current(session, cluster_id, year)
-    return Outside(
+    return OutsideScoring(
         cluster_id,
         year,
         get_cached_table(session, row.id, row.content_hash) if row else None,

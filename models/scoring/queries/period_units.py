@@ -6,13 +6,13 @@ from typing import NamedTuple
 from sqlalchemy import func
 from sqlmodel import Session, select
 
-from models.people.queries.members import MemberUnit, load_units, member_units
+from models.people.queries.members import MemberUnit, list_member_units, load_units
 from models.people.queries.year_kind import load_year_kind
 from models.people.tables import OfficeTerm
 from models.scoring.queries.period import is_of_periods
-from models.scoring.rules.periods import usual_due
+from models.scoring.rules.periods import compute_usual_deadline
 from models.scoring.tables import Period, PeriodCode
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.period_days import find_last_day
 
 
@@ -31,12 +31,14 @@ def list_period_units(session: Session, period: Period | PlannedPeriod, today: d
     They are in the order in which they became members.
     """
     day = min(find_membership_day(session, period), today)
-    return [unit.unit_id for unit in member_units(session, period.cluster_id, day)]
+    return [unit.unit_id for unit in list_member_units(session, period.cluster_id, day)]
 
 
 def plan_review(cluster_id: int, year: int, code: PeriodCode) -> PlannedPeriod:
     """Describe the mid-year or year-end period, whether it has been opened or not."""
-    return PlannedPeriod(cluster_id=cluster_id, year=year, code=code, due_at=usual_due(code, year))
+    return PlannedPeriod(
+        cluster_id=cluster_id, year=year, code=code, due_at=compute_usual_deadline(code, year)
+    )
 
 
 def list_year_units(session: Session, cluster_id: int, year: int, today: date) -> list[MemberUnit]:
@@ -66,4 +68,4 @@ def find_joining_deadline(session: Session, period: Period) -> date | None:
     if not period.stage.is_running or is_of_periods(period):
         return None
     day = find_membership_day(session, period)
-    return min(day, local_date(period.closed_at)) if period.closed_at else day
+    return min(day, get_local_date(period.closed_at)) if period.closed_at else day

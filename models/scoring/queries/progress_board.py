@@ -10,14 +10,14 @@ from typing import Any
 from sqlalchemy import bindparam
 from sqlmodel import Session, col, select
 
-from models.criteria.queries import Loaded, get_cached_table
-from models.criteria.rules.answers import Answer, from_text
-from models.criteria.rules.points import Totals, late_points
+from models.criteria.queries import LoadedCriteria, get_cached_table
+from models.criteria.rules.answers import Answer, parse_stored_answer
+from models.criteria.rules.points import Totals, compute_late_points
 from models.criteria.rules.settings import Layer
 from models.criteria.tables import CriteriaSet
 from models.people.access import Actor, Right, Seat, has_right
 from models.people.queries.logins import list_unrepresented_units
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.people.tables import (
     Account,
     Cluster,
@@ -29,9 +29,13 @@ from models.people.tables import (
     speaks_in_review,
 )
 from models.scoring.access import list_entries
-from models.scoring.queries.period import PeriodState, list_opened_codes, period_state
-from models.scoring.queries.sheet_deadlines import days_late, is_sheet_closed, sheet_due
-from models.scoring.queries.sheets.evidence import proven_in_period
+from models.scoring.queries.period import PeriodState, build_period_state, list_opened_codes
+from models.scoring.queries.sheet_deadlines import (
+    count_days_late,
+    get_sheet_deadline,
+    is_sheet_closed,
+)
+from models.scoring.queries.sheets.evidence import map_proven_items
 from models.scoring.queries.sheets.proxy import adapt_table
 from models.scoring.queries.sheets.sheet import ANSWER, add_up_answers, has_lateness_deduction
 from models.scoring.rules.proxy import Proxy, ProxyEntry
@@ -134,16 +138,18 @@ def load_board(
 ) -> Board:
     """Load the progress board as the actor may see it; without one (a group), without points."""
     cluster = session.get_one(Cluster, period.cluster_id)
-    state = period_state(period, cluster.name, now)
-    me = me and me.as_chair_of_review(period.year, period.code)
-    held = me.for_period(period.id).seats if me else ()
+    state = build_period_state(period, cluster.name, now)
+    me = me and me.grant_review_chair_rights(period.year, period.code)
+    held = me.add_period_seats(period.id).seats if me else ()
     seats = [seat for seat in held if seat.cluster_id == period.cluster_id]
     reader = build_reader(session, me, period, today)
-    sheets = sheets_in(session, period)
-    names = unit_names(session, [sheet.unit_id for sheet in sheets], today)
+    sheets = list_sheets(session, period)
+    names = map_unit_names(session, [sheet.unit_id for sheet in sheets], today)
     members = fetch_prepared(session, _JOINED, cluster=period.cluster_id, today=today)
     joined = {row.unit_id for row in members}
-    rows = tuple(_row(sheet, reader, names[sheet.unit_id], joined, now, today) for sheet in sheets)
+    rows = tuple(
+        _build_row(sheet, reader, names[sheet.unit_id], joined, now, today) for sheet in sheets
+    )
     if state.stage.is_running and any(has_right(seat, Right.REMIND, period.year) for seat in seats):
         rows = _mark_unreached(session, rows, period.cluster_id, today)
     may_invite = any(has_right(seat, Right.INVITE) for seat in seats)
@@ -218,7 +224,7 @@ _JOINED = select_columns(Mandate.unit_id).where(
 _REACHED = _JOINED.where(can_be_notified(Mandate.person_id))
 
 
-def _row(
+def _build_row(
     sheet: Sheet,
     reader: Reader,
     names: tuple[str, str],
@@ -229,17 +235,17 @@ def _row(
     period = reader.period
     handed_in = sheet.state == SheetState.SUBMITTED
     awaited = period.stage.is_running and not handed_in
-    due_at = sheet_due(sheet, period)
+    due_at = get_sheet_deadline(sheet, period)
     return UnitRow(
         sheet_id=sheet.id,
         unit_id=sheet.unit_id,
         name=names[0],
         short_name=names[1],
-        standing=_standing(sheet, joined=sheet.unit_id in joined),
+        standing=_get_board_status(sheet, joined=sheet.unit_id in joined),
         answered=sheet.answered,
         countable=sheet.countable,
         points=sheet.points if reader.sees(sheet, Layer.SELF) else None,
-        late_days=sheet.late_days if handed_in else days_late(sheet, period, now),
+        late_days=sheet.late_days if handed_in else count_days_late(sheet, period, now),
         over=not handed_in and is_sheet_closed(sheet, period, now),
         reminded_today=sheet.was_reminded_on(today),
         asks_time=awaited and bool(sheet.time_asked_why),
@@ -247,7 +253,7 @@ def _row(
     )
 
 
-def _standing(sheet: Sheet, *, joined: bool) -> BoardStatus:
+def _get_board_status(sheet: Sheet, *, joined: bool) -> BoardStatus:
     if sheet.state == SheetState.SUBMITTED:
         return BoardStatus.SUBMITTED
     if sheet.state == SheetState.RETURNED:
@@ -257,7 +263,7 @@ def _standing(sheet: Sheet, *, joined: bool) -> BoardStatus:
     return BoardStatus.NOT_STARTED if joined else BoardStatus.NEVER_JOINED
 
 
-def chats_of_sheets(session: Session, sheet_ids: Sequence[int]) -> dict[int, int]:
+def map_chats_to_sheets(session: Session, sheet_ids: Sequence[int]) -> dict[int, int]:
     """Map the private chats of all who have, or had, a seat for a sheet's unit to the sheet id."""
     rows = session.exec(
         select(Account.user_id, Sheet.id)
@@ -268,7 +274,7 @@ def chats_of_sheets(session: Session, sheet_ids: Sequence[int]) -> dict[int, int
     return {user_id: sheet_id or 0 for user_id, sheet_id in rows}
 
 
-def latest_period(session: Session, cluster_id: int) -> Period | None:
+def find_latest_period(session: Session, cluster_id: int) -> Period | None:
     """Return the cluster's most recently opened period, if it has one."""
     period: Period | None = session.scalars(_LATEST, {"cluster": cluster_id}).first()
     return period
@@ -311,7 +317,7 @@ def owes_sheet(session: Session, period_id: int, unit_ids: Collection[int]) -> b
     return session.scalar(query.limit(1)) is not None
 
 
-def opened_codes(session: Session, cluster_id: int, year: int) -> frozenset[str]:
+def load_opened_codes(session: Session, cluster_id: int, year: int) -> frozenset[str]:
     """Return the codes of the periods that the cluster has opened in the year."""
     return frozenset(code.value for code in list_opened_codes(session, cluster_id, year))
 
@@ -322,7 +328,7 @@ def load_theme(session: Session, cluster_id: int, year: int) -> str:
     return (row.theme or "") if row else ""
 
 
-def cluster_of_group(session: Session, chat_id: int) -> Cluster | None:
+def find_cluster_of_group(session: Session, chat_id: int) -> Cluster | None:
     """Return the cluster that a group chat belongs to, if any."""
     cluster: Cluster | None = session.scalars(
         select_columns(Cluster).where(col(Cluster.group_chat_id) == chat_id)
@@ -341,7 +347,7 @@ class PeriodSheets:
     """A period's sheets in the order of its units; answers by sheet, targets by unit."""
 
     period: Period
-    loaded: Loaded
+    loaded: LoadedCriteria
     sheets: tuple[Sheet, ...]
     answers: Mapping[int, Mapping[str, Answer]]
     targets: Mapping[int, Targets]
@@ -350,7 +356,7 @@ class PeriodSheets:
     entries: Mapping[int, ProxyEntry] = field(default_factory=dict)
     """Sheet id -> what was entered on its unit's behalf."""
 
-    def loaded_for(self, sheet: Sheet) -> Loaded:
+    def get_criteria(self, sheet: Sheet) -> LoadedCriteria:
         """Return the table that a sheet is scored by."""
         entry = self.entries.get(sheet.id)
         return adapt_table(self.loaded, entry.answers) if entry else self.loaded
@@ -360,70 +366,70 @@ class PeriodSheets:
         """The submitted sheets."""
         return tuple(sheet for sheet in self.sheets if sheet.state == SheetState.SUBMITTED)
 
-    def answers_of(self, sheet: Sheet) -> Mapping[str, Answer]:
+    def get_answers(self, sheet: Sheet) -> Mapping[str, Answer]:
         """Return a sheet's answers by item code, from its proxy entry if it has one."""
         entry = self.entries.get(sheet.id)
         return entry.answers if entry else self.answers.get(sheet.id, {})
 
-    def targets_of(self, sheet: Sheet) -> Targets:
+    def get_targets(self, sheet: Sheet) -> Targets:
         """Return the targets of a sheet's unit by item code."""
         return self.targets.get(sheet.unit_id, {})
 
     def map_targets(self, code: str) -> dict[int, Decimal]:
         """Map the units that have handed in to their assigned target for an item, if any."""
-        targets = {sheet.unit_id: self.targets_of(sheet).get(code) for sheet in self.handed_in}
+        targets = {sheet.unit_id: self.get_targets(sheet).get(code) for sheet in self.handed_in}
         return {unit_id: target for unit_id, target in targets.items() if target is not None}
 
-    def unproven_of(self, sheet: Sheet) -> frozenset[str]:
+    def get_unproven(self, sheet: Sheet) -> frozenset[str]:
         """Return the items that lack required evidence; they score zero and cannot lead."""
         if sheet.id in self.entries:
             return frozenset()
         return self.loaded.evidence_required - self.proven.get(sheet.id, frozenset())
 
-    def totals(self, sheet: Sheet) -> Totals:
+    def compute_totals(self, sheet: Sheet) -> Totals:
         """Add up a sheet's self-scores, including the points from comparing all units."""
         return add_up_answers(
-            self.loaded_for(sheet),
-            self.answers_of(sheet),
-            self.targets_of(sheet),
+            self.get_criteria(sheet),
+            self.get_answers(sheet),
+            self.get_targets(sheet),
             sheet.late_days,
             self.period,
             sheet.computed,
-            self.unproven_of(sheet),
+            self.get_unproven(sheet),
         )
 
-    def blank_parts(self, sheet: Sheet) -> frozenset[str]:
+    def list_blank_parts(self, sheet: Sheet) -> frozenset[str]:
         """Return the codes of the period's optional parts that the unit left wholly blank."""
-        part_of = self.loaded_for(sheet).part_of
-        begun = {part_of[code] for code in self.answers_of(sheet) if code in part_of}
+        part_of = self.get_criteria(sheet).part_of
+        begun = {part_of[code] for code in self.get_answers(sheet) if code in part_of}
         return self.loaded.table.get_optional_parts(self.period.code) - begun
 
-    def fine(self, sheet: Sheet) -> Decimal:
+    def compute_fine(self, sheet: Sheet) -> Decimal:
         """Return the deduction for lateness; zero if the criteria table deducts it itself."""
-        if has_lateness_deduction(self.loaded_for(sheet)):
+        if has_lateness_deduction(self.get_criteria(sheet)):
             return ZERO
-        return late_points(sheet.late_days, self.period.late_per_day, self.period.late_cap)
+        return compute_late_points(sheet.late_days, self.period.late_per_day, self.period.late_cap)
 
 
-def period_sheets(session: Session, period: Period) -> PeriodSheets:
+def load_period_sheets(session: Session, period: Period) -> PeriodSheets:
     """Load all sheets of a period with their answers, targets and proxy entries."""
     return PeriodSheets(
         period=period,
-        loaded=table_for(session, period),
-        sheets=tuple(sheets_in(session, period)),
-        answers=_answers(session, period),
-        targets=_targets(session, period),
-        proven=proven_in_period(session, period.id),
+        loaded=load_period_criteria(session, period),
+        sheets=tuple(list_sheets(session, period)),
+        answers=_map_answers(session, period),
+        targets=_map_targets(session, period),
+        proven=map_proven_items(session, period.id),
         entries=list_entries(session, period.id),
     )
 
 
-def sheets_in(session: Session, period: Period) -> list[Sheet]:
+def list_sheets(session: Session, period: Period) -> list[Sheet]:
     """List a period's sheets in the order of their creation, without excused ones."""
     return list(session.scalars(_SHEETS, {"period": period.id}).all())
 
 
-def table_for(session: Session, period: Period) -> Loaded:
+def load_period_criteria(session: Session, period: Period) -> LoadedCriteria:
     """Return the criteria table by which the period is scored."""
     content_hash = session.execute(
         select_columns(CriteriaSet.content_hash).where(
@@ -435,7 +441,7 @@ def table_for(session: Session, period: Period) -> Loaded:
 
 def find_item_label(session: Session, period_id: int, code: str) -> str:
     """Return what people read for an item's code that is stored with a period."""
-    return table_for(session, session.get_one(Period, period_id)).table.get_label(code)
+    return load_period_criteria(session, session.get_one(Period, period_id)).table.get_label(code)
 
 
 _ANSWERS = (
@@ -445,16 +451,16 @@ _ANSWERS = (
 )
 
 
-def _answers(session: Session, period: Period) -> dict[int, dict[str, Answer]]:
+def _map_answers(session: Session, period: Period) -> dict[int, dict[str, Answer]]:
     answers: dict[int, dict[str, Answer]] = {}
     rows: Sequence[Any] = fetch_prepared(session, _ANSWERS, period=period.id)
     for sheet_id, code, stored in rows:
-        if stored is not None and (answer := from_text(stored)) is not None:
+        if stored is not None and (answer := parse_stored_answer(stored)) is not None:
             answers.setdefault(sheet_id, {})[code] = answer
     return answers
 
 
-def _targets(session: Session, period: Period) -> dict[int, dict[str, Decimal | None]]:
+def _map_targets(session: Session, period: Period) -> dict[int, dict[str, Decimal | None]]:
     if period.targets is not None:
         return {unit_id: period.read_targets(unit_id) for unit_id in map(int, period.targets)}
     targets: dict[int, dict[str, Decimal | None]] = {}

@@ -5,7 +5,7 @@ from datetime import datetime
 
 from sqlmodel import Session, col, select
 
-from models.criteria.rules.answers import from_json
+from models.criteria.rules.answers import deserialize_answer
 from models.criteria.rules.kinds.rule import Working
 from models.criteria.rules.settings import Layer
 from models.scoring.queries.sheet_deadlines import is_sheet_closed
@@ -84,7 +84,7 @@ def list_outdated_appraisals(
 def _has_new_answer(session: Session, sheet: Sheet, first_edit: Audit) -> bool:
     submitted = (first_edit.old or {}).get("answer")
     present = session.get_one(Entry, (sheet.id, first_edit.part)).answer
-    return from_json(submitted or {}) != from_json(present or {})
+    return deserialize_answer(submitted or {}) != deserialize_answer(present or {})
 
 
 def _agrees_with_other_points(row: Appraisal, working: Working | None) -> bool:

@@ -2,18 +2,18 @@
 
 from datetime import datetime
 
-from models.criteria.rules.points import closes_at, late_days
+from models.criteria.rules.points import compute_end_of_grace, count_late_days
 from models.criteria.rules.table import Item
 from models.scoring.refusals import ItemOver
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Sheet, SheetState
-from models.shared.dates import days_between, end_of_day, local_date
+from models.shared.dates import count_days_between, end_of_day, get_local_date
 
 USUAL_GRACE_DAYS = 10
 """For how many days late sheets are taken, unless the head chooses otherwise."""
 
 
-def sheet_due(sheet: Sheet, period: Period) -> datetime:
+def get_sheet_deadline(sheet: Sheet, period: Period) -> datetime:
     """Return the period's deadline, or the sheet's own if that is later.
 
     A unit whose sheet was returned never gets less time than the others.
@@ -21,12 +21,12 @@ def sheet_due(sheet: Sheet, period: Period) -> datetime:
     return max(sheet.due_at, period.due_at) if sheet.due_at else period.due_at
 
 
-def accepted_until(due_at: datetime, grace_days: int, late_until: datetime | None) -> datetime:
+def compute_late_limit(due_at: datetime, grace_days: int, late_until: datetime | None) -> datetime:
     """Return the last moment for a late sheet: `late_until`, else the end of the grace days.
 
     A deadline that the head has set beyond `late_until` holds, without late days.
     """
-    return max(due_at, late_until) if late_until else closes_at(due_at, grace_days)
+    return max(due_at, late_until) if late_until else compute_end_of_grace(due_at, grace_days)
 
 
 def find_late_terms(period: Period, due_at: datetime) -> tuple[int, datetime | None]:
@@ -36,18 +36,20 @@ def find_late_terms(period: Period, due_at: datetime) -> tuple[int, datetime | N
     """
     if period.late_until is None or due_at <= period.due_at:
         return period.grace_days, period.late_until
-    days = days_between(period.due_at, period.late_until)
+    days = count_days_between(period.due_at, period.late_until)
     return (days, None) if days > 0 else (period.grace_days, period.late_until)
 
 
-def sheet_closes_at(sheet: Sheet, period: Period) -> datetime:
+def compute_sheet_closing(sheet: Sheet, period: Period) -> datetime:
     """Return the last moment at which this sheet is accepted, late days included."""
-    return accepted_until(sheet_due(sheet, period), period.grace_days, period.late_until)
+    return compute_late_limit(
+        get_sheet_deadline(sheet, period), period.grace_days, period.late_until
+    )
 
 
-def item_due(item: Item, opened_at: datetime) -> datetime | None:
+def find_item_deadline(item: Item, opened_at: datetime) -> datetime | None:
     """Return an item's own deadline, ignoring one that lies before the period was opened."""
-    if item.due is None or item.due < local_date(opened_at):
+    if item.due is None or item.due < get_local_date(opened_at):
         return None
     return end_of_day(item.due)
 
@@ -56,7 +58,7 @@ def find_missed_deadline(
     item: Item, sheet: Sheet, period: Period, now: datetime
 ) -> datetime | None:
     """Return an item's own deadline if it has passed, unless the sheet has one of its own."""
-    due = item_due(item, period.opened_at)
+    due = find_item_deadline(item, period.opened_at)
     return due if due and now > due and sheet.due_at is None else None
 
 
@@ -76,7 +78,7 @@ def is_sheet_closed(sheet: Sheet, period: Period, now: datetime) -> bool:
         return True
     if period.stage is not Stage.SCORING and not _is_reopened(sheet, period):
         return True
-    return now > sheet_closes_at(sheet, period)
+    return now > compute_sheet_closing(sheet, period)
 
 
 def _is_reopened(sheet: Sheet, period: Period) -> bool:
@@ -88,10 +90,10 @@ def _is_reopened(sheet: Sheet, period: Period) -> bool:
 
 def get_lateness_start(sheet: Sheet, period: Period) -> datetime:
     """Return the moment after which a sheet is late. Ending its time early does not move it."""
-    due_at = sheet_due(sheet, period)
+    due_at = get_sheet_deadline(sheet, period)
     return max(due_at, sheet.announced_due_at or due_at)
 
 
-def days_late(sheet: Sheet, period: Period, now: datetime) -> int:
+def count_days_late(sheet: Sheet, period: Period, now: datetime) -> int:
     """Return how many days late the sheet is if submitted now, at least its earlier late days."""
-    return max(late_days(get_lateness_start(sheet, period), now), sheet.late_days)
+    return max(count_late_days(get_lateness_start(sheet, period), now), sheet.late_days)

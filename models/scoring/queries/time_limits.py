@@ -6,14 +6,14 @@ from enum import StrEnum
 
 from sqlmodel import Session
 
-from models.people.queries.members import member_units, unit_names
+from models.people.queries.members import list_member_units, map_unit_names
 from models.scoring.queries.period_units import list_period_units
-from models.scoring.queries.progress_board import sheets_in
-from models.scoring.queries.sheet_deadlines import is_sheet_closed, sheet_closes_at
+from models.scoring.queries.progress_board import list_sheets
+from models.scoring.queries.sheet_deadlines import compute_sheet_closing, is_sheet_closed
 from models.scoring.refusals import WrongStage
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Sheet, SheetState
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 
 
 class Timer(StrEnum):
@@ -55,11 +55,11 @@ def list_limits(session: Session, period: Period, timer: Timer, now: datetime) -
     """List the units whose time has not run out. Raises WrongStage outside the timer's stages."""
     if period.stage not in STAGES_OF[timer]:
         raise WrongStage(period.stage)
-    sheets = {sheet.unit_id: sheet for sheet in sheets_in(session, period)}
-    today = local_date(now)
-    members = [unit.unit_id for unit in member_units(session, period.cluster_id, today)]
+    sheets = {sheet.unit_id: sheet for sheet in list_sheets(session, period)}
+    today = get_local_date(now)
+    members = [unit.unit_id for unit in list_member_units(session, period.cluster_id, today)]
     units = list(dict.fromkeys([*list_period_units(session, period, today), *members]))
-    names = unit_names(session, units, today)
+    names = map_unit_names(session, units, today)
     limits = []
     for unit_id in units:
         sheet = sheets.get(unit_id)
@@ -81,5 +81,7 @@ def _find_limit(
     if timer is Timer.EXPLANATIONS:
         return sheet.explain_until if handed_in and sheet.appraised_at else None
     return (
-        None if handed_in or is_sheet_closed(sheet, period, now) else sheet_closes_at(sheet, period)
+        None
+        if handed_in or is_sheet_closed(sheet, period, now)
+        else compute_sheet_closing(sheet, period)
     )

@@ -4,9 +4,9 @@ from dataclasses import dataclass
 
 from sqlmodel import Session
 
-from models.scoring.queries.progress_board import table_for
+from models.scoring.queries.progress_board import load_period_criteria
 from models.scoring.queries.score_table.scores import list_cross_scored
-from models.scoring.rules.cross_assignment import asked_of_peers
+from models.scoring.rules.cross_assignment import list_peer_items
 from models.scoring.rules.final_points import counts_appraisal, drop_cross_scores
 from models.scoring.tables import CrossRound, Period
 
@@ -22,7 +22,7 @@ class UncountedAppraisal:
 
 def find_uncounted_appraisal(session: Session, period: Period, sheet_id: int) -> UncountedAppraisal:
     """Find where a sheet's appraisal does not count, without revealing an open round's scores."""
-    table = table_for(session, period).table
+    table = load_period_criteria(session, period).table
     rule = table.final_score
     if counts_appraisal(rule):
         return UncountedAppraisal()
@@ -34,4 +34,4 @@ def find_uncounted_appraisal(session: Session, period: Period, sheet_id: int) ->
     crossing = session.get(CrossRound, period.id)
     if period.stage.is_open or (crossing and crossing.closed_at):
         return UncountedAppraisal(list_cross_scored(session, period, sheet_id, rule))
-    return UncountedAppraisal(asked_of_peers(table), awaits_peers=True)
+    return UncountedAppraisal(list_peer_items(table), awaits_peers=True)

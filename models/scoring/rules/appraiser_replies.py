@@ -13,7 +13,7 @@ from models.scoring.rules.stages import TypedVerdict, read_verdict
 from models.shared.number_words import NUMBER_WORDS, find_numbers, split_sentence
 from models.shared.points import parse_points
 from models.shared.refusals import Refusal
-from models.shared.text import WORDS_AT_MOST, any_of
+from models.shared.text import WORDS_AT_MOST, match_any
 from models.shared.vocabulary import (
     APPROVING,
     CLOSING,
@@ -89,150 +89,172 @@ class Order(Enum):
     SEND = auto()
 
 
-def _compile(pattern: str) -> re.Pattern[str]:
+def _compile_pattern(pattern: str) -> re.Pattern[str]:
     return re.compile(pattern, re.IGNORECASE)
 
 
 _ACCEPT = (
-    any_of(
+    match_any(
         f"chấp nhận|chấp thuận|tiếp thu|{APPROVING}|công nhận|thống nhất với"
         "|accept|accepted|agree|agreed"
     )
-    + f"(?: {any_of('với')})?"
+    + f"(?: {match_any('với')})?"
 )
-_NOT = any_of("không|chưa|chẳng|ko|k|not|cannot|don't|don’t")
-_KEEP = any_of("giữ nguyên|để nguyên|giữ điểm|vẫn giữ|bảo lưu|bác bỏ|từ chối|keep|decline|reject")
-_CHANGE = any_of("nâng|tăng|cộng|sửa|điều chỉnh|thay đổi|giảm|hạ|trả lại|cho thêm|cho đủ|cho lại")
+_NOT = match_any("không|chưa|chẳng|ko|k|not|cannot|don't|don’t")
+_KEEP = match_any(
+    "giữ nguyên|để nguyên|giữ điểm|vẫn giữ|bảo lưu|bác bỏ|từ chối|keep|decline|reject"
+)
+_CHANGE = match_any(
+    "nâng|tăng|cộng|sửa|điều chỉnh|thay đổi|giảm|hạ|trả lại|cho thêm|cho đủ|cho lại"
+)
 _SETS_TO = r"\b(?:(?:put|set|go|raise|restore|change)(?: it| them| the points)? )?(?:back )?to\b"
-_CUE = f"{_SETS_TO}|" + any_of(
+_CUE = f"{_SETS_TO}|" + match_any(
     "cho họ|cho|chấm|tính|được|đạt|lên|thành|còn|xuống|về|chốt|lấy|thống nhất|điểm mới"
     "|give|get|gets|award|should be|should get|make it"
 )
-_COURTESY = any_of(f"{CLOSING}|thôi|vậy|nhỉ|đi|mới đúng|chứ|rồi|luôn")
-_FILLER = any_of(
+_COURTESY = match_any(f"{CLOSING}|thôi|vậy|nhỉ|đi|mới đúng|chứ|rồi|luôn")
+_FILLER = match_any(
     f"mà thôi|à không|à|ờ|{OPENING}|{OK}|nhầm|đúng|thì|là|tôi|mình|xin|chỉ|lại|vẫn|sẽ|nên|và|điểm"
     "|ý kiến|giải trình|đơn vị|của|này|mục|một phần|please|only|score|down"
     "|let['’]?s|(?:i|we)['’]ll|i"
 )
 _BECAUSE = (
-    "(?<!don )(?<!thay )" + any_of("bởi vì|vì|do|bởi|lý do|because|since") + "(?!(?<=vi) ph[ạa]m)"
+    "(?<!don )(?<!thay )"
+    + match_any("bởi vì|vì|do|bởi|lý do|because|since")
+    + "(?!(?<=vi) ph[ạa]m)"
     "(?<!muc do)(?<!cap do)(?<!che do)(?<!tien do)"
 )
-BECAUSE = _compile(_BECAUSE)
+BECAUSE = _compile_pattern(_BECAUSE)
 """The word that begins a reason."""
-_WORD = any_of(NUMBER_WORDS)
+_WORD = match_any(NUMBER_WORDS)
 _UNIT = r"(?:điểm|diem|đ|d|points?|pts?)(?!\w)"
-_AMOUNT = _compile(
+_AMOUNT = _compile_pattern(
     r"(?!(?<=để )sau\b)"  # “later”, and not a “sáu” without its accent
     rf"(?<![\w/.-])(?<![0-9][,:])(?P<number>(?>-?[0-9]+(?:[.,][0-9]+)*"
-    rf"(?: {any_of('phẩy')} [0-9]+| {any_of('rưỡi')})?"
-    rf"|{any_of('không')}(?= {_UNIT}| ph[ẩa]y)(?: {_WORD})*|{_WORD}(?: {_WORD})*))"
-    rf"(?:(?:/[0-9]+)? ?(?P<unit>{_UNIT})(?P<half> {any_of('rưỡi')})?|(?P<percent> ?%))?(?!\w)"
+    rf"(?: {match_any('phẩy')} [0-9]+| {match_any('rưỡi')})?"
+    rf"|{match_any('không')}(?= {_UNIT}| ph[ẩa]y)(?: {_WORD})*|{_WORD}(?: {_WORD})*))"
+    rf"(?:(?:/[0-9]+)? ?(?P<unit>{_UNIT})(?P<half> {match_any('rưỡi')})?|(?P<percent> ?%))?(?!\w)"
 )
 _SIGN = r"[,;.!:](?![0-9])|\n|\s[-–]\s"
-_CLAUSE_BREAK = _compile(rf"{_SIGN}|{any_of('nên|nhưng|but|so')}|(?P<because>{_BECAUSE})")
+_CLAUSE_BREAK = _compile_pattern(
+    rf"{_SIGN}|{match_any('nên|nhưng|but|so')}|(?P<because>{_BECAUSE})"
+)
 _COMPARED = "(?:out|instead) of [0-9]+"
-_TAIL = rf"(?:\s*(?:{_COURTESY}|{_COMPARED}|{any_of('như cũ|như ban đầu|như tự chấm')}))*"
-_CLAUSE_END = _compile(rf"{_TAIL}\s*(?:$|{_SIGN}|{_BECAUSE})")
-_COUNTS_NOTHING = _compile(
-    rf"{_CLAUSE_END.pattern}| {any_of('là|thì|is|seems|would|will|it|for|as|then|instead')}"
+_TAIL = rf"(?:\s*(?:{_COURTESY}|{_COMPARED}|{match_any('như cũ|như ban đầu|như tự chấm')}))*"
+_CLAUSE_END = _compile_pattern(rf"{_TAIL}\s*(?:$|{_SIGN}|{_BECAUSE})")
+_COUNTS_NOTHING = _compile_pattern(
+    rf"{_CLAUSE_END.pattern}| {match_any('là|thì|is|seems|would|will|it|for|as|then|instead')}"
 )
-_ENDS_IN_LABEL = _compile(rf"{any_of('số|ngày|tháng|quý|tuần|lần|mục|điều|khoản|item|page')} $")
-_ENDS_IN_CUE = _compile(rf"(?:{_CUE}|{_ACCEPT})(?:\s+(?:{_FILLER}|{any_of('đủ|mức')}))*\s*$")
-_PADDING = _compile(
-    rf"{any_of('từ|from')} [0-9][0-9.,]*|{_ACCEPT}|{_CHANGE}|{_CUE}|{_COURTESY}|{_FILLER}|\W"
+_ENDS_IN_LABEL = _compile_pattern(
+    rf"{match_any('số|ngày|tháng|quý|tuần|lần|mục|điều|khoản|item|page')} $"
 )
-_REPORTED = _compile(
-    any_of(
+_ENDS_IN_CUE = _compile_pattern(
+    rf"(?:{_CUE}|{_ACCEPT})(?:\s+(?:{_FILLER}|{match_any('đủ|mức')}))*\s*$"
+)
+_PADDING = _compile_pattern(
+    rf"{match_any('từ|from')} [0-9][0-9.,]*|{_ACCEPT}|{_CHANGE}|{_CUE}|{_COURTESY}|{_FILLER}|\W"
+)
+_REPORTED = _compile_pattern(
+    match_any(
         "tự chấm|đề nghị|yêu cầu|muốn|đòi|đã|đang|nếu|quy định|quy chế|tiêu chí chỉ|tối đa|mỗi"
         "|thêm|trừ"
     )
 )
 """Before points, these make them somebody else's, a rule's, or a difference."""
-_OTHER_POINTS = _compile(
-    rf"\s*(?:/|{any_of('mỗi|một|thưởng|cộng|trừ|nữa|yếu|chưa|cần|là không|là sai|là chưa')})"
+_OTHER_POINTS = _compile_pattern(
+    rf"\s*(?:/|{match_any('mỗi|một|thưởng|cộng|trừ|nữa|yếu|chưa|cần|là không|là sai|là chưa')})"
 )
 """After “điểm”, these make it something else than the item's points."""
-_ASKS_CHANGE = _compile(
-    rf"(?:\s|{_FILLER})*(?:{_CHANGE}|{any_of('cho|thêm|trừ')})"
-    rf"(?:.{{0,30}}{_UNIT}|\s+{any_of('lên|thành|xuống|thêm')})"
+_ASKS_CHANGE = _compile_pattern(
+    rf"(?:\s|{_FILLER})*(?:{_CHANGE}|{match_any('cho|thêm|trừ')})"
+    rf"(?:.{{0,30}}{_UNIT}|\s+{match_any('lên|thành|xuống|thêm')})"
 )
 ENGLISH_GO_AHEAD = (
     "(?:go ahead(?: and)?|(?:send|save|open|do) (?:it|that|them)|(?<=yes )(?:send|save))(?: now)?"
 )
 """The words that order what has been read back, and name nothing else."""
-_GO_AHEAD = _compile(rf"\b{ENGLISH_GO_AHEAD}\b|{any_of('gửi|lưu lại|lưu')}|{_COURTESY}")
-_ITEM_IS_FINE = _compile(
-    rf"{any_of('mục này|cái này')}(?: {any_of('thì')})? {any_of('ok|oke|được|đúng|chuẩn')}"
+_GO_AHEAD = _compile_pattern(rf"\b{ENGLISH_GO_AHEAD}\b|{match_any('gửi|lưu lại|lưu')}|{_COURTESY}")
+_ITEM_IS_FINE = _compile_pattern(
+    rf"{match_any('mục này|cái này')}(?: {match_any('thì')})? {match_any('ok|oke|được|đúng|chuẩn')}"
     rf"{_TAIL}\W*"
 )
 _EDGE = " \n,;.:!-–"
-_DIFFERENCE = _compile(
-    rf"(?:(?P<less>{any_of('trừ|bớt|giảm|hạ|deduct|take off|dock')}|\btake(?= .{{1,12}} off\b))"
-    rf"|{any_of('cộng|tăng|nâng|thêm')})"
-    rf"(?:\s+{any_of('đi|bớt|cho')}|\s+(?P<further>{any_of('thêm|tiếp')}))?\s+"
-    rf"(?:(?P<just_half>{any_of('nửa')} {_UNIT})|{_AMOUNT.pattern})"
-    rf"(?: (?:off|from)\b)?(?P<more>\s+{any_of('nữa')})?"
+_DIFFERENCE = _compile_pattern(
+    rf"(?:(?P<less>{match_any('trừ|bớt|giảm|hạ|deduct|take off|dock')}|\btake(?= .{{1,12}} off\b))"
+    rf"|{match_any('cộng|tăng|nâng|thêm')})"
+    rf"(?:\s+{match_any('đi|bớt|cho')}|\s+(?P<further>{match_any('thêm|tiếp')}))?\s+"
+    rf"(?:(?P<just_half>{match_any('nửa')} {_UNIT})|{_AMOUNT.pattern})"
+    rf"(?: (?:off|from)\b)?(?P<more>\s+{match_any('nữa')})?"
 )
-_GIVES = _compile(rf"{any_of('cho họ|cho|chấm|để|chốt|xuống')}\s+$")
-_GIVES_TO = _compile(rf"{any_of('cho')}(?:\s+[^\W\d]+){{1,3}}\s+$")
+_GIVES = _compile_pattern(rf"{match_any('cho họ|cho|chấm|để|chốt|xuống')}\s+$")
+_GIVES_TO = _compile_pattern(rf"{match_any('cho')}(?:\s+[^\W\d]+){{1,3}}\s+$")
 _SHORT = 5
 """So few words around a figure are no reason."""
-_AS_DECLARED = _compile(rf"{any_of('như')}(?: \w+){{1,2}} {any_of('tự chấm')}")
-_GIVING_BACK = _compile(rf"{any_of('trả lại|cho lại|cộng lại|cho đủ')}\s+{_AMOUNT.pattern}")
-_RETURNING = _compile(
-    rf"(?<!bị )(?<!bi ){any_of('trả lại')}(?: {any_of('cho họ|cho đơn vị')})? {_AMOUNT.pattern}"
-    rf"{_CLAUSE_END.pattern}"
+_AS_DECLARED = _compile_pattern(rf"{match_any('như')}(?: \w+){{1,2}} {match_any('tự chấm')}")
+_GIVING_BACK = _compile_pattern(
+    rf"{match_any('trả lại|cho lại|cộng lại|cho đủ')}\s+{_AMOUNT.pattern}"
 )
-_SECOND_THOUGHT = _compile(
-    rf"^(?:\W|{any_of('à|ơ|ấy|thôi|chết|tôi|mình|gõ|ghi|bị')})*"
-    rf"(?:{any_of('nhầm|lộn|khoan')}(?: {any_of('rồi')})?(?=\s*(?:$|[,.;!:0-9]|{_CUE}|{_CHANGE}))"
-    rf"|{any_of('không phải|không')}(?=\s*[,;]\s*\S)|{any_of('à')}(?=,? [0-9]))"
+_RETURNING = _compile_pattern(
+    rf"(?<!bị )(?<!bi ){match_any('trả lại')}(?: {match_any('cho họ|cho đơn vị')})? "
+    rf"{_AMOUNT.pattern}{_CLAUSE_END.pattern}"
 )
-_RETHINKING = _compile(
-    rf"(?:{_SIGN})(?:\W*{any_of('mà thôi|à không|à mà|à|thôi|nhầm|hay là|sửa lại')})+\W*"
+_SECOND_THOUGHT = _compile_pattern(
+    rf"^(?:\W|{match_any('à|ơ|ấy|thôi|chết|tôi|mình|gõ|ghi|bị')})*"
+    rf"(?:{match_any('nhầm|lộn|khoan')}(?: {match_any('rồi')})?"
+    rf"(?=\s*(?:$|[,.;!:0-9]|{_CUE}|{_CHANGE}))"
+    rf"|{match_any('không phải|không')}(?=\s*[,;]\s*\S)|{match_any('à')}(?=,? [0-9]))"
 )
-_HESITATION = _compile(any_of("thôi|nhầm|hay là|nặng quá|nhẹ quá|hơi nặng|hơi nhẹ"))
-_SAME_REASON = _compile(
-    rf"\W*(?:{any_of('vẫn|cứ|giữ nguyên|giữ|với|cùng')} )*{any_of('lý do|lí do')}"
-    rf"(?: {any_of('vẫn|giữ nguyên|như cũ|như trên|như vậy|cũ|đó')})+{_TAIL}\W*$"
-    rf"|\W*{any_of('giữ nguyên lý do|giữ lý do')}{_TAIL}\W*$"
+_RETHINKING = _compile_pattern(
+    rf"(?:{_SIGN})(?:\W*{match_any('mà thôi|à không|à mà|à|thôi|nhầm|hay là|sửa lại')})+\W*"
 )
-_LAST_ITEM = _compile(rf"{any_of('mục|cái|câu')} {any_of('vừa rồi|vừa nãy|vừa lưu|trước')}")
-_BEFORE_CODE = _compile(any_of("mở|xem|sang|qua|đến|ở|tại|với|thẩm định"))
-_AS_BEFORE = _compile(rf"{_KEEP}|{any_of('như cũ|như trước|như vậy|cứ|để')}")
-_UNCHANGED = _compile(any_of("giữ|như cũ|như trước|keep"))
-_ALL_THE_REST = _compile(any_of("còn lại|mục khác|hết|tất cả|toàn bộ"))
-_SENDING = _compile(rf"{any_of('gửi|nộp')}(?: {any_of('luôn|lại')})?(?: {any_of('kết quả')})?")
-_AROUND_ORDER = _compile(
-    any_of("các|những|cả|theo|như|tự chấm|chấm chéo|họ|bảng|xong|giúp|anh|chị|em|cô|chú|cháu")
+_HESITATION = _compile_pattern(match_any("thôi|nhầm|hay là|nặng quá|nhẹ quá|hơi nặng|hơi nhẹ"))
+_SAME_REASON = _compile_pattern(
+    rf"\W*(?:{match_any('vẫn|cứ|giữ nguyên|giữ|với|cùng')} )*{match_any('lý do|lí do')}"
+    rf"(?: {match_any('vẫn|giữ nguyên|như cũ|như trên|như vậy|cũ|đó')})+{_TAIL}\W*$"
+    rf"|\W*{match_any('giữ nguyên lý do|giữ lý do')}{_TAIL}\W*$"
 )
-_RUN_ON = _compile(
-    rf"^(?:\S+ ){{0,3}}{any_of('trừ|bớt|cho|chấm|xuống')} [0-9]+(?:[.,][0-9]+)?"
-    rf"(?= (?:{_NOT}|{any_of('thiếu|chậm|sai|có|nộp')}) )"
+_LAST_ITEM = _compile_pattern(
+    rf"{match_any('mục|cái|câu')} {match_any('vừa rồi|vừa nãy|vừa lưu|trước')}"
+)
+_BEFORE_CODE = _compile_pattern(match_any("mở|xem|sang|qua|đến|ở|tại|với|thẩm định"))
+_AS_BEFORE = _compile_pattern(rf"{_KEEP}|{match_any('như cũ|như trước|như vậy|cứ|để')}")
+_UNCHANGED = _compile_pattern(match_any("giữ|như cũ|như trước|keep"))
+_ALL_THE_REST = _compile_pattern(match_any("còn lại|mục khác|hết|tất cả|toàn bộ"))
+_SENDING = _compile_pattern(
+    rf"{match_any('gửi|nộp')}(?: {match_any('luôn|lại')})?(?: {match_any('kết quả')})?"
+)
+_AROUND_ORDER = _compile_pattern(
+    match_any("các|những|cả|theo|như|tự chấm|chấm chéo|họ|bảng|xong|giúp|anh|chị|em|cô|chú|cháu")
+)
+_RUN_ON = _compile_pattern(
+    rf"^(?:\S+ ){{0,3}}{match_any('trừ|bớt|cho|chấm|xuống')} [0-9]+(?:[.,][0-9]+)?"
+    rf"(?= (?:{_NOT}|{match_any('thiếu|chậm|sai|có|nộp')}) )"
 )
 """Points whose reason follows without a sign: “trừ 0,5 thiếu minh chứng”."""
-_RESTORING = _compile(
-    rf"{any_of('giữ|như|theo')}(?: \w+){{0,3}} {any_of('tự chấm')}"
-    rf"|{any_of('như')} (?:{any_of('đơn vị')}|\w+) {any_of('chấm|khai')}"
-    rf"|{any_of('trả lại|cho lại')} {any_of('điểm|đủ|như')}"
-    rf"|{any_of('bỏ trừ')}|{_NOT} {any_of('trừ')}(?: {_UNIT})?(?: {any_of('nữa')})?{_TAIL}\W*$"
+_RESTORING = _compile_pattern(
+    rf"{match_any('giữ|như|theo')}(?: \w+){{0,3}} {match_any('tự chấm')}"
+    rf"|{match_any('như')} (?:{match_any('đơn vị')}|\w+) {match_any('chấm|khai')}"
+    rf"|{match_any('trả lại|cho lại')} {match_any('điểm|đủ|như')}"
+    rf"|{match_any('bỏ trừ')}"
+    rf"|{_NOT} {match_any('trừ')}(?: {_UNIT})?(?: {match_any('nữa')})?{_TAIL}\W*$"
 )
-_DOCUMENT_NUMBER = _compile(rf"{any_of('số')} [0-9]+\b(?!,[0-9]| ?%| {_UNIT})")
-_NO_POINTS = _compile(
-    rf"{_NOT} {any_of('cho|tính|được|cộng|công nhận')}(?: {_UNIT})?{_CLAUSE_END.pattern}"
+_DOCUMENT_NUMBER = _compile_pattern(rf"{match_any('số')} [0-9]+\b(?!,[0-9]| ?%| {_UNIT})")
+_NO_POINTS = _compile_pattern(
+    rf"{_NOT} {match_any('cho|tính|được|cộng|công nhận')}(?: {_UNIT})?{_CLAUSE_END.pattern}"
 )
-_SO_NO_POINTS = _compile(
-    rf"\W*{any_of('nên')} {_NOT} (?:{any_of('cộng|công nhận')}(?: {_UNIT})?"
-    rf"|{any_of('cho|tính|được')} {_UNIT}){_TAIL}\W*$"
+_SO_NO_POINTS = _compile_pattern(
+    rf"\W*{match_any('nên')} {_NOT} (?:{match_any('cộng|công nhận')}(?: {_UNIT})?"
+    rf"|{match_any('cho|tính|được')} {_UNIT}){_TAIL}\W*$"
 )
-_NO_CUTS = _compile(rf"{_NOT} {any_of('trừ|sửa')}(?: {_UNIT}| m[ụu]c)? {any_of('gì|nào')}")
-_OWN_REQUEST = _compile(
-    rf"^(?:\W|{any_of('dạ|kính|xin|chúng|tôi|em|mình|bên|đơn vị|trường')})*"
-    rf"{any_of('đề nghị|đề xuất|kiến nghị')}[\s:]*"
+_NO_CUTS = _compile_pattern(
+    rf"{_NOT} {match_any('trừ|sửa')}(?: {_UNIT}| m[ụu]c)? {match_any('gì|nào')}"
 )
-_AROUND_VOTE = any_of("đưa|đem|ra|cho|mở|để|đề nghị|hội nghị|cả cụm|các|lấy|tiến hành|việc|cái")
-_VOTE = _compile(any_of("biểu quyết|bỏ phiếu"))
+_OWN_REQUEST = _compile_pattern(
+    rf"^(?:\W|{match_any('dạ|kính|xin|chúng|tôi|em|mình|bên|đơn vị|trường')})*"
+    rf"{match_any('đề nghị|đề xuất|kiến nghị')}[\s:]*"
+)
+_AROUND_VOTE = match_any("đưa|đem|ra|cho|mở|để|đề nghị|hội nghị|cả cụm|các|lấy|tiến hành|việc|cái")
+_VOTE = _compile_pattern(match_any("biểu quyết|bỏ phiếu"))
 
 
 def strip_own_request(text: str) -> str:
@@ -244,7 +266,7 @@ def asks_for_vote(text: str) -> bool:
     """Say whether a text, apart from any reason, only calls for a vote: “đưa ra biểu quyết”."""
     statement = BECAUSE.split(normalize("NFC", text)[:WORDS_AT_MOST])[0]
     rest, mentions = _VOTE.subn("", statement)
-    return mentions > 0 and not _PADDING.sub("", _compile(_AROUND_VOTE).sub("", rest))
+    return mentions > 0 and not _PADDING.sub("", _compile_pattern(_AROUND_VOTE).sub("", rest))
 
 
 def restores_points(text: str) -> bool:
@@ -279,7 +301,7 @@ def split_off_second_thought(text: str) -> tuple[str, str]:
     return text, ""
 
 
-def only_hesitates(text: str) -> bool:
+def is_only_hesitation(text: str) -> bool:
     """Say whether the words beside corrected points weigh them, and so are no new reason."""
     return bool(_HESITATION.search(text)) and not BECAUSE.search(text)
 
@@ -302,7 +324,7 @@ def parse_points_and_reason(text: str, *, computed: bool = False) -> TypedReply:
     if len(reply) > WORDS_AT_MOST:  # refused as a reason
         return TypedReply("", reply)
     stance = _read_stance(reply)
-    amounts = [(match, _weigh(reply, match, stance)) for match in _AMOUNT.finditer(reply)]
+    amounts = [(match, _weigh_number(reply, match, stance)) for match in _AMOUNT.finditer(reply)]
     firm = [match for match, is_firm in amounts if is_firm and not (computed and match["unit"])]
     values = {_format_amount(match) for match in firm}
     if len(values) == 1 and (value := values.pop()):
@@ -322,7 +344,9 @@ def _list_closing_amounts(
     """Yield each figure that ends a clause in the writer's own voice, with the words before it."""
     for match in _AMOUNT.finditer(reply):
         *_, (lead, is_reason) = _split_clauses(reply[: match.start()])
-        is_quoted = _REPORTED.search(lead) or _compile(rf"{_KEEP}|{any_of('bị')}").search(lead)
+        is_quoted = _REPORTED.search(lead) or _compile_pattern(
+            rf"{_KEEP}|{match_any('bị')}"
+        ).search(lead)
         is_other = is_reason or is_quoted or _is_denied(lead) or match["percent"]
         if not is_other and end.match(reply[match.end() :]):
             yield match, lead
@@ -342,8 +366,8 @@ def _read_given(reply: str, stance: Stance) -> TypedReply | None:
     before = reply[: match.start() - len(lead)].strip(_EDGE)
     if len(lead.split()) > _SHORT:
         return TypedReply(value, _cut_points(reply, match), stance)
-    after = _compile(f"^{_TAIL}").sub("", reply[match.end() :]).strip(_EDGE)
-    is_hesitation = not _has_substance(_compile(any_of("mà")).sub("", before))
+    after = _compile_pattern(f"^{_TAIL}").sub("", reply[match.end() :]).strip(_EDGE)
+    is_hesitation = not _has_substance(_compile_pattern(match_any("mà")).sub("", before))
     parts = (strip_because(part) for part in ("" if is_hesitation else before, after))
     return TypedReply(value, ", ".join(filter(_has_substance, parts)), stance)
 
@@ -355,7 +379,11 @@ def may_give_points(text: str) -> bool:
     is_short = len(statement.split()) <= _SHORT and len(_AMOUNT.findall(statement)) == 1
     return any(
         match["unit"]
-        or (is_short and match[0][0].isdigit() and not _compile(any_of("số")).search(lead))
+        or (
+            is_short
+            and match[0][0].isdigit()
+            and not _compile_pattern(match_any("số")).search(lead)
+        )
         for match, lead in _list_closing_amounts(reply)
     )
 
@@ -449,7 +477,7 @@ def split_off_difference(text: str) -> tuple[PointsDelta | None, str]:
 def _is_ordered(reply: str, difference: re.Match[str]) -> bool:
     *_, (lead, is_reason) = _split_clauses(reply[: difference.start()])
     after = reply[difference.end() :]
-    is_quoted = _REPORTED.search(lead) or _compile(any_of("bị")).search(lead)
+    is_quoted = _REPORTED.search(lead) or _compile_pattern(match_any("bị")).search(lead)
     if is_reason or is_quoted or _is_denied(lead) or _OTHER_POINTS.match(after):
         return False
     return bool(
@@ -471,13 +499,13 @@ def names_points(text: str) -> bool:
     return bool(split_off_difference(text)[0] or parse_points_and_reason(text).value)
 
 
-def only_agrees(text: str) -> bool:
+def is_only_agreement(text: str) -> bool:
     """Say whether a text only agrees, or says yes: “đồng ý nhé”, “ok”."""
     is_yes = is_confirmation(text) or bool(_ITEM_IS_FINE.fullmatch(normalize("NFC", text)))
     return is_yes or parse_points_and_reason(text) == TypedReply("", "", Stance.ACCEPTS)
 
 
-def only_keeps(text: str, *, allows_reason: bool = True) -> bool:
+def is_only_keeping(text: str, *, allows_reason: bool = True) -> bool:
     """Say whether a text only says to leave the points alone: “thôi, giữ nguyên như cũ”."""
     clauses = _split_clauses(normalize("NFC", text)[:WORDS_AT_MOST])
     statement = " ".join(
@@ -499,7 +527,7 @@ def parse_appraisal_command(text: str) -> Order | None:
     """Read “các mục còn lại đồng ý hết” or “gửi kết quả cho đơn vị đi”; None for other text."""
     reply = _NO_CUTS.sub("", normalize("NFC", text)[:WORDS_AT_MOST])
     reply = _AROUND_ORDER.sub("", _AS_DECLARED.sub("", reply))
-    if _ALL_THE_REST.search(reply) and _compile(rf"{_ACCEPT}|{_KEEP}|\bok\b").search(reply):
+    if _ALL_THE_REST.search(reply) and _compile_pattern(rf"{_ACCEPT}|{_KEEP}|\bok\b").search(reply):
         rest = _AS_BEFORE.sub("", _ALL_THE_REST.sub("", reply))
         return None if _has_substance(rest) else Order.AGREE_WITH_REST
     return (
@@ -511,7 +539,7 @@ def parse_appraisal_command(text: str) -> Order | None:
 
 def strip_because(reason: str) -> str:
     """Return a reason without the “vì” that begins it."""
-    return _compile(rf"^{_BECAUSE}[\s:]*").sub("", reason)
+    return _compile_pattern(rf"^{_BECAUSE}[\s:]*").sub("", reason)
 
 
 def _split_clauses(reply: str) -> Iterator[tuple[str, bool]]:
@@ -529,13 +557,15 @@ def _read_stance(reply: str) -> Stance:
     """Return the first stance outside the reasons; “giữ nguyên” outweighs a polite “tiếp thu”."""
     stances = []
     for clause in (clause for clause, is_reason in _split_clauses(reply) if not is_reason):
-        if match := _compile(_KEEP).search(clause):
+        if match := _compile_pattern(_KEEP).search(clause):
             if not _is_denied(clause[: match.start()]):
                 return Stance.DECLINES
-        elif match := _compile(rf"{_ACCEPT}|(?:{_CHANGE}|{_CUE})(?=.*{_UNIT})").search(clause):
+        elif match := _compile_pattern(rf"{_ACCEPT}|(?:{_CHANGE}|{_CUE})(?=.*{_UNIT})").search(
+            clause
+        ):
             if _is_denied(clause[: match.start()]):
                 stances.append(Stance.DECLINES)
-            elif _compile(_ACCEPT).search(clause):
+            elif _compile_pattern(_ACCEPT).search(clause):
                 stances.append(Stance.ACCEPTS)
         if _ASKS_CHANGE.match(clause):
             stances.append(Stance.UNCLEAR)
@@ -543,10 +573,10 @@ def _read_stance(reply: str) -> Stance:
 
 
 def _is_denied(before: str) -> bool:
-    return _compile(_NOT).search(before) is not None
+    return _compile_pattern(_NOT).search(before) is not None
 
 
-def _weigh(reply: str, match: re.Match[str], stance: Stance) -> bool | None:
+def _weigh_number(reply: str, match: re.Match[str], stance: Stance) -> bool | None:
     """Say whether a number is the new points: True, False if it may be, None if it is not."""
     before, after = reply[: match.start()], reply[match.end() :]
     *_, (lead, is_reason) = _split_clauses(before)
@@ -555,11 +585,11 @@ def _weigh(reply: str, match: re.Match[str], stance: Stance) -> bool | None:
     if not match["unit"]:
         is_plain = not _has_substance(lead if is_cued else before) and not is_reason
         return True if is_last and is_plain else None
-    if _is_denied(lead) or _compile(_KEEP).search(lead):
+    if _is_denied(lead) or _compile_pattern(_KEEP).search(lead):
         return None
     if not is_cued:
         is_alone = not is_reason and not _has_substance(lead) and not _OTHER_POINTS.match(after)
-        return bool(is_last) and not _compile(_CHANGE).search(lead) if is_alone else None
+        return bool(is_last) and not _compile_pattern(_CHANGE).search(lead) if is_alone else None
     is_doubtful = _REPORTED.search(lead) or _OTHER_POINTS.match(after)
     return not is_doubtful and (not is_reason or (stance is Stance.ACCEPTS and bool(is_last)))
 
@@ -587,9 +617,9 @@ def _format_amount(match: re.Match[str]) -> str:
 
 def _cut_points(reply: str, match: re.Match[str]) -> str:
     """Return the reason: the sentence without its points, which may yet be corrected."""
-    cues = rf"{any_of('từ|from')} [0-9][0-9.,]*|{_CHANGE}|{_CUE}|{_FILLER}"
-    before = _compile(rf"(?:(?:{cues})\s*)+$").sub("", reply[: match.start()])
-    after = _compile(f"^{_TAIL}").sub("", reply[match.end() :]).strip(_EDGE)
+    cues = rf"{match_any('từ|from')} [0-9][0-9.,]*|{_CHANGE}|{_CUE}|{_FILLER}"
+    before = _compile_pattern(rf"(?:(?:{cues})\s*)+$").sub("", reply[: match.start()])
+    after = _compile_pattern(f"^{_TAIL}").sub("", reply[match.end() :]).strip(_EDGE)
     # What is left of the points' own clause, such as “vậy” or “cho họ”, is no part of the reason.
     head, comma, lead = before.rpartition(", ")
     before = head if comma and not _has_substance(lead) else before

@@ -22,9 +22,9 @@ from models.criteria.rules.table import Item
 from models.scoring.rules.appraiser_replies import (
     BECAUSE,
     Order,
+    is_only_agreement,
+    is_only_keeping,
     names_points,
-    only_agrees,
-    only_keeps,
     parse_appraisal_command,
     restores_points,
     split_off_denial,
@@ -129,7 +129,9 @@ def decides_points(clause: Clause) -> bool:
     words = clause.words
     if restores_points(words) or split_off_denial(words) is not None:
         return True
-    return bool(words) and (names_points(words) or only_keeps(words) or only_agrees(words))
+    return bool(words) and (
+        names_points(words) or is_only_keeping(words) or is_only_agreement(words)
+    )
 
 
 def split_off_rejection(message: str) -> str:
@@ -289,7 +291,7 @@ def _list_mentions(
         joints = [joint.start() for joint in JOINT.finditer(text, begin, name.start)]
         cut_without_joint = name.start if last else 0
         cut = joints[-1] if joints else cut_without_joint
-        if last and not (code or last.code or joints) and _narrows(text, last.name, name):
+        if last and not (code or last.code or joints) and _narrows_item(text, last.name, name):
             mentions[-1] = last._replace(name=last.name._replace(items=name.items))
             continue
         is_closed = _ENDS_IN_FIGURE.search(ITEM_LABEL.sub("", between)) and not GROUNDS.search(
@@ -305,7 +307,7 @@ def _list_mentions(
     return _add_short_names(text, mentions, table, shown, nearby)
 
 
-def _narrows(text: str, earlier: ItemName, name: ItemName) -> bool:
+def _narrows_item(text: str, earlier: ItemName, name: ItemName) -> bool:
     """Say whether a name only tells which item was meant: “triển khai 3 kỹ thuật mới”."""
     has_figure = any(map(str.isdigit, JOINT.split(text[name.stop :])[0]))
     is_among = all(item in earlier.items for item in name.items)

@@ -23,7 +23,7 @@ Ends = Callable[[int, bool], bool]
 _ATTEMPTS = 8  # random starts; one is enough unless conflicts leave little choice
 
 
-def pair_up(
+def pair_units(
     units: Sequence[int], most: int, conflicts: frozenset[frozenset[int]], rng: random.Random
 ) -> Partners:
     """Map each unit to at most `most` partners, preferring more pairs, then an even spread."""
@@ -32,48 +32,48 @@ def pair_up(
         for unit in units
     }
     bound = sum(min(most, len(others)) for others in allowed.values()) // 2
-    best = _attempt(allowed, most, rng)
+    best = _attempt_pairing(allowed, most, rng)
     for _ in range(_ATTEMPTS - 1):
-        if _size(best) == bound:
+        if _count_pairs(best) == bound:
             break
-        best = max(best, _attempt(allowed, most, rng), key=_quality)
+        best = max(best, _attempt_pairing(allowed, most, rng), key=_rate_pairing)
     return best
 
 
-def _size(partners: Partners) -> int:
+def _count_pairs(partners: Partners) -> int:
     return sum(map(len, partners.values())) // 2
 
 
-def _quality(partners: Partners) -> tuple[int, int]:
+def _rate_pairing(partners: Partners) -> tuple[int, int]:
     """Rate a pairing by its number of pairs, then by how evenly they are spread."""
-    return _size(partners), -sum(len(others) ** 2 for others in partners.values())
+    return _count_pairs(partners), -sum(len(others) ** 2 for others in partners.values())
 
 
-def _attempt(allowed: Partners, most: int, rng: random.Random) -> Partners:
-    partners = _greedy(allowed, most, rng)
-    _add(allowed, partners, most)
-    _even_out(allowed, partners)
+def _attempt_pairing(allowed: Partners, most: int, rng: random.Random) -> Partners:
+    partners = _pair_greedily(allowed, most, rng)
+    _add_pairs(allowed, partners, most)
+    _even_out_partners(allowed, partners)
     return partners
 
 
-def _greedy(allowed: Partners, most: int, rng: random.Random) -> Partners:
+def _pair_greedily(allowed: Partners, most: int, rng: random.Random) -> Partners:
     pairs = [(one, other) for one in allowed for other in sorted(allowed[one]) if one < other]
     rng.shuffle(pairs)
     partners: Partners = {unit: set() for unit in rng.sample(list(allowed), len(allowed))}
     for one, other in pairs:
         if len(partners[one]) < most and len(partners[other]) < most:
-            _flip(partners, (one, other))
+            _flip_trail(partners, (one, other))
     return partners
 
 
-def _flip(partners: Partners, trail: Sequence[int]) -> None:
+def _flip_trail(partners: Partners, trail: Sequence[int]) -> None:
     """Toggle each pair of neighbours on the trail: pair the unpaired, and separate the paired."""
     for one, other in pairwise(trail):
         partners[one].symmetric_difference_update({other})
         partners[other].symmetric_difference_update({one})
 
 
-def _add(allowed: Partners, partners: Partners, most: int) -> None:
+def _add_pairs(allowed: Partners, partners: Partners, most: int) -> None:
     """Add a pair for each augmenting trail whose ends have room for another partner."""
     for start in partners:
 
@@ -81,13 +81,13 @@ def _add(allowed: Partners, partners: Partners, most: int) -> None:
             return joined and len(partners[unit]) + (unit == start) < most
 
         while len(partners[start]) < most:
-            trail = _trail(allowed, partners, start, has_room)
+            trail = _find_trail(allowed, partners, start, has_room)
             if trail is None:
                 break
-            _flip(partners, trail)
+            _flip_trail(partners, trail)
 
 
-def _even_out(allowed: Partners, partners: Partners) -> None:
+def _even_out_partners(allowed: Partners, partners: Partners) -> None:
     """Move partners to units that have few from units that have at least two more."""
     changed = True
     while changed:
@@ -101,13 +101,15 @@ def _even_out(allowed: Partners, partners: Partners) -> None:
             def has_more(unit: int, joined: bool, few: int = few) -> bool:
                 return not joined and len(partners[unit]) >= few + 2
 
-            trail = _trail(allowed, partners, start, has_more)
+            trail = _find_trail(allowed, partners, start, has_more)
             if trail is not None:
-                _flip(partners, trail)
+                _flip_trail(partners, trail)
                 changed = True
 
 
-def _trail(allowed: Partners, partners: Partners, start: int, ends: Ends) -> Sequence[int] | None:
+def _find_trail(
+    allowed: Partners, partners: Partners, start: int, ends: Ends
+) -> Sequence[int] | None:
     """Find the shortest alternating trail from `start` to a unit that `ends` accepts.
 
     Steps alternate between new and existing pairs. The search reaches each unit at most once by
@@ -119,7 +121,7 @@ def _trail(allowed: Partners, partners: Partners, start: int, ends: Ends) -> Seq
         trail, joined = waiting.popleft()
         here = trail[-1]
         for unit in sorted(partners[here] if joined else allowed[here] - partners[here]):
-            if (unit, not joined) in seen or _walked(trail, here, unit):
+            if (unit, not joined) in seen or _is_on_trail(trail, here, unit):
                 continue
             if ends(unit, not joined):
                 return (*trail, unit)
@@ -128,7 +130,7 @@ def _trail(allowed: Partners, partners: Partners, start: int, ends: Ends) -> Seq
     return None
 
 
-def _walked(trail: Sequence[int], one: int, other: int) -> bool:
+def _is_on_trail(trail: Sequence[int], one: int, other: int) -> bool:
     return any({one, other} == {*step} for step in pairwise(trail))
 
 
@@ -148,7 +150,7 @@ class Assignment:
     short: tuple[int, ...]
 
 
-def most_reviewers(units: int) -> int:
+def count_most_reviewers(units: int) -> int:
     """Return the most reviewers that each unit can have: half of the others, rounded down."""
     return (units - 1) // 2
 
@@ -164,13 +166,13 @@ def assign_raters(
     assignment, in the order of `units`.
 
     Raises ValueError for fewer than 3 units, a unit named twice, or a `per_unit` outside 1 to
-    `most_reviewers`.
+    `count_most_reviewers`.
     """
     if len(units) < FEWEST or len(set(units)) != len(units):
         raise ValueError(f"cross-scoring needs at least {FEWEST} different units: {units}")
-    if not 1 <= per_unit <= most_reviewers(len(units)):
+    if not 1 <= per_unit <= count_most_reviewers(len(units)):
         raise ValueError(f"{len(units)} units cannot have {per_unit} reviewers each")
-    tasks = _directed(pair_up(units, 2 * per_unit, conflicts, rng), rng)
+    tasks = _direct_pairs(pair_units(units, 2 * per_unit, conflicts, rng), rng)
     scored = [unit for others in tasks.values() for unit in others]
     return Assignment(
         tasks={unit: tuple(sorted(tasks[unit], key=units.index)) for unit in units},
@@ -200,7 +202,7 @@ def is_assignment_valid(
     )
 
 
-def _directed(partners: Partners, rng: random.Random) -> Mapping[int, Sequence[int]]:
+def _direct_pairs(partners: Partners, rng: random.Random) -> Mapping[int, Sequence[int]]:
     """Direct the pairs, so that each unit scores half of its partners and the rest score it.
 
     The pairs are split into maximal trails and directed along them. A unit with an odd number of
@@ -211,14 +213,14 @@ def _directed(partners: Partners, rng: random.Random) -> Mapping[int, Sequence[i
     odd = [unit for unit in partners if len(partners[unit]) % 2]
     for start in sorted(odd, key=lambda unit: len(partners[unit])):
         if len(left[start]) % 2:
-            _direct(_walk(left, start, rng), tasks)
+            _direct_trail(_walk_trail(left, start, rng), tasks)
     for start in partners:
         while left[start]:
-            _direct(_walk(left, start, rng), tasks)
+            _direct_trail(_walk_trail(left, start, rng), tasks)
     return tasks
 
 
-def _walk(left: Partners, start: int, rng: random.Random) -> Sequence[int]:
+def _walk_trail(left: Partners, start: int, rng: random.Random) -> Sequence[int]:
     """Walk a random trail over the remaining pairs until it is stuck, removing those it uses."""
     trail = [start]
     while left[trail[-1]]:
@@ -230,13 +232,13 @@ def _walk(left: Partners, start: int, rng: random.Random) -> Sequence[int]:
     return trail
 
 
-def _direct(trail: Sequence[int], tasks: Mapping[int, list[int]]) -> None:
+def _direct_trail(trail: Sequence[int], tasks: Mapping[int, list[int]]) -> None:
     """Add tasks against the trail's direction, so that its first unit gains a rater."""
     for scored, rater in pairwise(trail):
         tasks[rater].append(scored)
 
 
-def asked_of_peers(table: CriteriaTable) -> frozenset[str]:
+def list_peer_items(table: CriteriaTable) -> frozenset[str]:
     """Return the codes of the items that peers score; empty if the table has no reviewers.
 
     Items whose points come from comparing all units are never included. If the table asks peers
@@ -246,11 +248,11 @@ def asked_of_peers(table: CriteriaTable) -> frozenset[str]:
     rule = table.final_score
     if not rule.reviewers_per_unit:
         return frozenset()
-    marked = frozenset(item.code for item in table.items if _asked(item, rule.items))
-    return marked or frozenset(item.code for item in table.items if _asked(item, ALL))
+    marked = frozenset(item.code for item in table.items if _is_asked_of_peers(item, rule.items))
+    return marked or frozenset(item.code for item in table.items if _is_asked_of_peers(item, ALL))
 
 
-def _asked(item: Item, items: str) -> bool:
+def _is_asked_of_peers(item: Item, items: str) -> bool:
     if isinstance(item.rule, Compared):
         return False
     if items == ALL:

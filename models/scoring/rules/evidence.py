@@ -19,7 +19,7 @@ from models.criteria.rules.table import CriteriaTable, Item
 from models.scoring.refusals import DecisionIncomplete, NotALink
 from models.scoring.rules.stages import Stage
 from models.shared.refusals import DateInFuture, NoSuchDay, TextTooLong
-from models.shared.text import fold_text, one_line
+from models.shared.text import clean_line, fold_text
 from models.shared.vocabulary import ENDING
 
 PIECES_AT_MOST = 20
@@ -41,7 +41,7 @@ class Decision:
     issuer: str
 
 
-def asked_types(table: CriteriaTable, item: Item) -> tuple[EvidenceType, ...]:
+def list_asked_types(table: CriteriaTable, item: Item) -> tuple[EvidenceType, ...]:
     """Return the types of evidence that a unit must supply for an item, without automatic ones."""
     known = (table.evidence_types.get(code) for code in item.evidence)
     return tuple(
@@ -51,9 +51,9 @@ def asked_types(table: CriteriaTable, item: Item) -> tuple[EvidenceType, ...]:
     )
 
 
-def asked_formats(table: CriteriaTable, item: Item) -> tuple[str, ...]:
+def list_asked_formats(table: CriteriaTable, item: Item) -> tuple[str, ...]:
     """Return the formats asked for an item's evidence; empty if some type takes any format."""
-    asked = asked_types(table, item)
+    asked = list_asked_types(table, item)
     if not all(evidence_type.formats for evidence_type in asked):
         return ()
     return tuple(dict.fromkeys(one for evidence_type in asked for one in evidence_type.formats))
@@ -61,7 +61,7 @@ def asked_formats(table: CriteriaTable, item: Item) -> tuple[str, ...]:
 
 def asks_decision(table: CriteriaTable, item: Item) -> bool:
     """Return whether an item's evidence includes a decision with a number, date and issuer."""
-    return any(evidence_type.decision for evidence_type in asked_types(table, item))
+    return any(evidence_type.decision for evidence_type in list_asked_types(table, item))
 
 
 def accepts_late_evidence(item: Item, stage: Stage, *, handed_in: bool, told: bool) -> bool:
@@ -133,10 +133,10 @@ def parse_decision(text: str, today: date, *, needs_issuer: bool = True) -> Deci
     TextTooLong, HiddenCharacters, NothingTyped.
     """
     joined_lines = "; ".join(row.strip() for row in text.splitlines() if row.strip())
-    line = one_line(joined_lines, TYPED_LIMIT)
+    line = clean_line(joined_lines, TYPED_LIMIT)
     on, rest = _take_date(line)
     number, before, behind = _take_number(rest)
-    issuer = ", ".join(_names(behind)) or ", ".join(_names(before))
+    issuer = ", ".join(_iterate_issuers(behind)) or ", ".join(_iterate_issuers(before))
     given = {"number": number, "date": on, "issuer": issuer or not needs_issuer}
     missing = tuple(part for part, value in given.items() if not value)
     if missing or on is None:
@@ -182,7 +182,7 @@ def _take_date(line: str) -> tuple[date | None, str]:
     match = _find_date(line)
     if match is None:
         return None, line
-    return _day(match), f"{line[: match.start()]};{line[match.end() :]}"
+    return _read_day(match), f"{line[: match.start()]};{line[match.end() :]}"
 
 
 def _find_date(line: str) -> re.Match[str] | None:
@@ -190,7 +190,7 @@ def _find_date(line: str) -> re.Match[str] | None:
     return next(filter(None, matches), None)
 
 
-def _day(match: re.Match[str]) -> date:
+def _read_day(match: re.Match[str]) -> date:
     year = int(match["year"])
     if len(match["year"]) == len("26"):
         year += _CENTURY
@@ -211,16 +211,20 @@ def _take_number(rest: str) -> tuple[str, list[str], list[str]]:
         match = shape.match(part)
         if match:
             before = [*parts[:place], part[: match.start("number")]]
-            return _plain(match["number"]), before, [part[match.end() :], *parts[place + 1 :]]
+            return (
+                _normalize_number(match["number"]),
+                before,
+                [part[match.end() :], *parts[place + 1 :]],
+            )
     return "", parts, []
 
 
-def _plain(number: str) -> str:
+def _normalize_number(number: str) -> str:
     """Remove a number's spaces and trailing punctuation, and turn its dashes into hyphens."""
     return re.sub(f"[{_DASH}]", "-", re.sub(r"\s", "", number)).rstrip("-.")
 
 
-def _names(parts: list[str]) -> Iterator[str]:
+def _iterate_issuers(parts: list[str]) -> Iterator[str]:
     """Yield the issuer's name from each part, without titles ("Quyết định …") and filler words."""
     for part in parts:
         name = part
@@ -232,7 +236,7 @@ def _names(parts: list[str]) -> Iterator[str]:
             yield bare
 
 
-def decision_key(number: str, on: date | None) -> str:
+def make_decision_key(number: str, on: date | None) -> str:
     """Normalise a decision's number for comparing; return an empty string without a number.
 
     Drops case, diacritics, spaces and leading zeros, and adds the year, as numbering restarts each
@@ -265,8 +269,8 @@ def parse_link(text: str) -> str:
     Any host is taken: it is shown and never fetched. Raises NotALink, TextTooLong,
     HiddenCharacters, NothingTyped.
     """
-    url = one_line(text, URL_LIMIT)
-    parts = _split(url)
+    url = clean_line(text, URL_LIMIT)
+    parts = _split_url(url)
     if parts is None or any(character.isspace() for character in url):
         raise NotALink
     if parts.scheme not in _PORTS or not parts.hostname or parts.username is not None:
@@ -274,7 +278,7 @@ def parse_link(text: str) -> str:
     return url
 
 
-def _split(url: str) -> SplitResult | None:
+def _split_url(url: str) -> SplitResult | None:
     try:
         parts = urlsplit(url)
         _port = parts.port  # reading it is what finds a wrong one
@@ -313,7 +317,7 @@ def is_public_link(url: str) -> bool:
     return last.startswith("xn--") or last.isalpha()
 
 
-def shown_name(name: str) -> str:
+def clean_file_name(name: str) -> str:
     """Normalise a file's name to one NFC line of at most 100 characters, keeping its extension."""
     line = " ".join(unicodedata.normalize("NFC", name).split())
     if len(line) <= NAME_LIMIT:

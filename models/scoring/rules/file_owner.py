@@ -37,10 +37,10 @@ def list_file_owners(
     in “Bắc An Hòa”, or “Tài chính” in the cluster's own name. Nor do the names of the `heads`,
     since any unit's paper may be addressed to them.
     """
-    owners = defaultdict[str, set[int]](set, {_normalize(cluster_name): set()})
+    owners = defaultdict[str, set[int]](set, {_normalize_name(cluster_name): set()})
     for unit_id, spellings in names.items():
         for name in spellings:
-            owners[_normalize(name)] |= {unit_id}.difference(heads)
+            owners[_normalize_name(name)] |= {unit_id}.difference(heads)
 
     in_heading = _find_units(heading, owners)
     in_labels = _find_units(labels, owners)
@@ -62,7 +62,7 @@ def _shorten_names(owners: Mapping[str, set[int]]) -> dict[str, set[int]]:
 
 
 def _find_units(texts: Sequence[str], owners: Mapping[str, set[int]]) -> set[int]:
-    rest = "\n".join(map(_normalize, texts))
+    rest = "\n".join(map(_normalize_name, texts))
     units = set[int]()
     for name in sorted(filter(None, owners), key=len, reverse=True):
         # The names of files often leave out the spaces.
@@ -72,6 +72,6 @@ def _find_units(texts: Sequence[str], owners: Mapping[str, set[int]]) -> set[int
     return units
 
 
-def _normalize(text: str) -> str:
+def _normalize_name(text: str) -> str:
     words = " ".join(re.findall("[a-z]+|[0-9]+", fold_text(text)))
     return words.replace("uy ban nhan dan", "ubnd")

@@ -41,7 +41,7 @@ from models.scoring.rules.score_column import (
 from models.scoring.rules.totals_only import WHOLE, list_scorable
 from models.shared.points import MINUS, ZERO, parse_points, round_points
 from models.shared.refusals import Refusal
-from models.shared.text import fold_text, many_lines
+from models.shared.text import clean_lines, fold_text
 
 _COMPUTED = re.compile(r"(?P<sign>-?)(?P<whole>[0-9]{1,5})[.,](?P<places>[0-9]{2,16}[1-9])")
 _GROUPED = re.compile(r"[1-9][0-9]?[.,][0-9]{3}")
@@ -231,7 +231,7 @@ def _is_signature_row(labels: Sequence[str], cell: str) -> bool:
     return any(map(_SIGNING.fullmatch, texts)) and _read_figure(cell) is None
 
 
-def _shorten(labels: Sequence[str]) -> str:
+def _shorten_labels(labels: Sequence[str]) -> str:
     return " ".join(" ".join(labels).split())[:_SHOWN]
 
 
@@ -292,7 +292,7 @@ class _Matcher:
         code = self.corrections.get(key, "")
         if row.is_extra:
             if code != SKIP and f"points.{row.at}" not in self.corrections:
-                self.found.unmatched.append((_shorten(row.labels), row.cell))
+                self.found.unmatched.append((_shorten_labels(row.labels), row.cell))
                 self.found.rows[row.at].is_lost = True
             return
         if code in self.places and self.chosen[code] == key:
@@ -318,10 +318,10 @@ class _Matcher:
         if len(items) == 1:
             self.explanations[items[0].code].append(row.note)
         else:
-            self.found.lost_notes.append(self.last or f"“{_shorten(row.labels)}”")
+            self.found.lost_notes.append(self.last or f"“{_shorten_labels(row.labels)}”")
 
     def _match(self, labels: Sequence[str], cell: str, *, is_void: bool) -> None:
-        label = _shorten(labels)
+        label = _shorten_labels(labels)
         texts = [] if is_void else [split_words(label) for label in labels]
         # The import may have turned the lines below a name into the item's rule.
         first_lines = [split_words(label.partition("\n")[0]) for label in labels if texts]
@@ -347,7 +347,7 @@ class _Matcher:
 
     def _take_note(self, labels: Sequence[str], cell: str) -> None:
         item = self.table.item(self.nodes[self.at].code)
-        self.notes[item.code].append((_shorten(labels), cell))
+        self.notes[item.code].append((_shorten_labels(labels), cell))
         if any(_has_own_points(item, label) for label in labels):
             self.scored_below.add(item.code)
 
@@ -416,7 +416,7 @@ class _Matcher:
         label = next(filter(vocabulary.FILLED_TOTAL.fullmatch, map(" ".join, texts)), "")
         if not cell or not label:
             return False
-        part = self.table.part_of(self.nodes[self.at].code)
+        part = self.table.get_part(self.nodes[self.at].code)
         is_last = part not in self.table.sections[:-1]
         self.last = (
             part.code
@@ -451,7 +451,7 @@ class _Matcher:
     def _join_explanations(self) -> None:
         for code, texts in self.explanations.items():
             try:
-                self.found.notes[code] = many_lines("\n".join(dict.fromkeys(texts)), NOTE_LIMIT)
+                self.found.notes[code] = clean_lines("\n".join(dict.fromkeys(texts)), NOTE_LIMIT)
             except Refusal:
                 self.found.lost_notes.append(code)
 
@@ -459,7 +459,7 @@ class _Matcher:
         unmatched = set(self.found.unmatched)
         refused = {code for code, *_ in self.found.refused}
         for row in self.found.rows.values():
-            label = _shorten(row.scanned.labels)
+            label = _shorten_labels(row.scanned.labels)
             if row.code in self.places:
                 label = self.nodes[self.places[row.code]].name_vi[:_SHOWN]
             is_unmatched = row.code != SKIP and (label, row.scanned.cell) in unmatched

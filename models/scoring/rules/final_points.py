@@ -11,7 +11,7 @@ from statistics import median
 from models.criteria.rules.points import NO_CODES, Points, Sums, sum_points
 from models.criteria.rules.settings import Aggregation, FinalScore, Layer, read_final_score
 from models.criteria.rules.table import CriteriaTable
-from models.shared.points import ZERO, from_hundredths, half_up, round_points
+from models.shared.points import ZERO, convert_from_hundredths, round_half_up, round_points
 
 # -- aggregating peers' scores ---------------------------------------------------------------------
 # A plain mean lets one rater decide who is first, so a policy (settings.Aggregation) leaves some
@@ -47,21 +47,21 @@ def aggregate_scores(scores: Sequence[Decimal], policy: str, trim_from: int | No
     if not scores:
         raise ValueError("no scores to aggregate")
     count = len(scores)
-    side = min(_left_out(count, Aggregation(policy), trim_from), _all_but_the_middle(count))
+    side = min(_count_left_out(count, Aggregation(policy), trim_from), _count_all_but_middle(count))
     order = sorted(range(count), key=lambda place: scores[place])
     kept = order[side : count - side]
     mean = sum((Fraction(scores[place]) for place in kept), Fraction(0)) / len(kept)
-    return Aggregate(half_up(mean), count, tuple(sorted({*order} - {*kept})))
+    return Aggregate(round_half_up(mean), count, tuple(sorted({*order} - {*kept})))
 
 
-def _left_out(count: int, policy: Aggregation, trim_from: int | None) -> int:
+def _count_left_out(count: int, policy: Aggregation, trim_from: int | None) -> int:
     """Return how many scores the policy leaves out at each end."""
     if policy is Aggregation.DEFAULT:
-        policy = _by_count(count)
+        policy = _choose_by_count(count)
         trim_from = None
     match policy:
         case Aggregation.MEDIAN:
-            return _all_but_the_middle(count)
+            return _count_all_but_middle(count)
         case Aggregation.TRIMMED:
             return count // 4
         case Aggregation.DROP_EXTREMES:
@@ -70,17 +70,17 @@ def _left_out(count: int, policy: Aggregation, trim_from: int | None) -> int:
             return 0
 
 
-def _by_count(count: int) -> Aggregation:
+def _choose_by_count(count: int) -> Aggregation:
     if count < _FEW:
         return Aggregation.MEDIAN
     return Aggregation.DROP_EXTREMES if count < _MANY else Aggregation.TRIMMED
 
 
-def _all_but_the_middle(count: int) -> int:
+def _count_all_but_middle(count: int) -> int:
     return (count - 1) // 2
 
 
-def cross_score(scores: Sequence[Decimal], rule: FinalScore) -> Aggregate | None:
+def aggregate_cross_score(scores: Sequence[Decimal], rule: FinalScore) -> Aggregate | None:
     """Aggregate an item's peer scores by the table's rule; return None if there are too few."""
     if len(scores) < max(1, rule.min_received):
         return None
@@ -99,7 +99,7 @@ def measure_disagreement(scores: Sequence[Decimal]) -> Decimal:
     variance = sum(((value - mean) ** 2 for value in values), Fraction(0)) / len(values)
     # floor(2 x 100 x root), from which half a hundredth is rounded up without ever leaving integers
     twice = isqrt(int(variance * 40_000))
-    return from_hundredths((twice + 1) // 2)
+    return convert_from_hundredths((twice + 1) // 2)
 
 
 # -- outliers -------------------------------------------------------------------------------------
@@ -153,7 +153,7 @@ class UnitScores:
 
     `layers`: layer -> item code -> points; what is absent has no score. An item that the unit left
     unanswered has 0.00 of its own, unless its part stands in `blank_parts`: an optional part left
-    wholly blank. `asked_of_peers`: the items whose cross-scores count. `late_points` are
+    wholly blank. `list_peer_items`: the items whose cross-scores count. `compute_late_points` are
     taken from the total by the cluster's rule. `grounds`: codes of ineligibility that stand.
     """
 
@@ -175,7 +175,7 @@ class UnitScores:
     """See `Period.keeps_self_scores`."""
 
 
-def final_points(
+def compute_final_points(
     table: CriteriaTable, scores: UnitScores
 ) -> tuple[dict[str, Decimal], tuple[str, ...]]:
     """Return a unit's final points by item code, and the items that still lack a score.
@@ -190,7 +190,7 @@ def final_points(
     points_by_code = _METHODS[method](table, scores)
     if method != Layer.AGREED:
         points_by_code = {**points_by_code, **scores.layers.get(Layer.AGREED, NO_POINTS)}
-    needed, allowed = _counted(table, scores)
+    needed, allowed = _list_counted_codes(table, scores)
     left_out = scores.uncounted.difference(scores.layers.get(Layer.AGREED, NO_POINTS))
     points = {
         code: round_points(points_by_code[code])
@@ -259,13 +259,13 @@ def _list_fallback_layers(rule: FinalScore) -> tuple[Layer, ...]:
     return tuple(dict.fromkeys((*order, Layer.STANDING, Layer.SELF)))
 
 
-def layer_total(table: CriteriaTable, scores: UnitScores, layer: Layer) -> Decimal | None:
+def compute_layer_total(table: CriteriaTable, scores: UnitScores, layer: Layer) -> Decimal | None:
     """Return a layer's total on the table's scale, or None if it is empty or lacks an item.
 
     The peers' layer is the plain sum of the items they were asked for. Lateness is not counted.
     """
     given = scores.layers.get(layer, NO_POINTS)
-    needed, allowed = _counted(table, scores)
+    needed, allowed = _list_counted_codes(table, scores)
     if layer is Layer.CROSS:
         needed = allowed = [code for code in allowed if code in scores.asked_of_peers]
     if not given or not allowed or any(code not in given for code in needed):
@@ -283,7 +283,9 @@ def add_up_points(table: CriteriaTable, scores: UnitScores, points: Points) -> S
     )
 
 
-def _counted(table: CriteriaTable, scores: UnitScores) -> tuple[Sequence[str], Sequence[str]]:
+def _list_counted_codes(
+    table: CriteriaTable, scores: UnitScores
+) -> tuple[Sequence[str], Sequence[str]]:
     """Return the codes of the items that must have a score, and of those that may.
 
     They differ by the bonus and deductions, if the unit left those blank.
@@ -297,7 +299,7 @@ def _counted(table: CriteriaTable, scores: UnitScores) -> tuple[Sequence[str], S
     return [code for code in allowed if code not in optional], allowed
 
 
-def _agreed(table: CriteriaTable, scores: UnitScores) -> dict[str, Decimal]:
+def _take_agreed_points(table: CriteriaTable, scores: UnitScores) -> dict[str, Decimal]:
     return _take_first_layer(table.final_score, scores)
 
 
@@ -309,18 +311,22 @@ def _take_first_layer(rule: FinalScore, scores: UnitScores) -> dict[str, Decimal
     return points
 
 
-def _standing(_table: CriteriaTable, scores: UnitScores) -> Points:
+def _take_standing_points(_table: CriteriaTable, scores: UnitScores) -> Points:
     return scores.layers.get(Layer.STANDING, NO_POINTS)
 
 
-def _mean_cross(table: CriteriaTable, scores: UnitScores) -> Points:
+def _take_mean_cross_points(table: CriteriaTable, scores: UnitScores) -> Points:
     cross = scores.layers.get(Layer.CROSS, NO_POINTS)
     asked = scores.asked_of_peers
-    kept = {code: points for code, points in _agreed(table, scores).items() if code not in asked}
+    kept = {
+        code: points
+        for code, points in _take_agreed_points(table, scores).items()
+        if code not in asked
+    }
     return kept | {code: points for code, points in cross.items() if code in asked}
 
 
-def _weighted(table: CriteriaTable, scores: UnitScores) -> Points:
+def _compute_weighted_points(table: CriteriaTable, scores: UnitScores) -> Points:
     """Return each item's weighted mean, or its points by the method without cross-scores."""
     rule = table.final_score
     without_peers = drop_cross_scores(rule, keeps_self_scores=scores.keeps_self_scores)
@@ -330,7 +336,7 @@ def _weighted(table: CriteriaTable, scores: UnitScores) -> Points:
     means: dict[str, Decimal] = {}
     for code in table.codes:
         asked = weights if code in scores.asked_of_peers else alone
-        mean = _mean(asked, scores.layers, code) if asked else agreed.get(code)
+        mean = _compute_mean(asked, scores.layers, code) if asked else agreed.get(code)
         if mean is not None:
             means[code] = mean
     return means
@@ -342,7 +348,7 @@ def _map_weights(rule: FinalScore) -> dict[Layer, Decimal]:
     return {Layer(name): weight for name, weight in rule.weights.items() if weight}
 
 
-def _mean(
+def _compute_mean(
     weights: Mapping[Layer, Decimal], layers: Mapping[Layer, Points], code: str
 ) -> Decimal | None:
     """Return an item's weighted mean, or None if a layer lacks it. Weights need not sum to 1."""
@@ -357,14 +363,14 @@ def _mean(
     if whole == 1:
         return round_points(together)
     # Whole hundredths, half up: exact, since neither number has more than six places.
-    return from_hundredths(int((together * 200 + whole) // (whole * 2)))
+    return convert_from_hundredths(int((together * 200 + whole) // (whole * 2)))
 
 
 _METHODS: Mapping[str, Callable[[CriteriaTable, UnitScores], Points]] = {
-    "agreed": _agreed,
-    "standing": _standing,
-    "mean_cross": _mean_cross,
-    "weighted": _weighted,
+    "agreed": _take_agreed_points,
+    "standing": _take_standing_points,
+    "mean_cross": _take_mean_cross_points,
+    "weighted": _compute_weighted_points,
 }
 
 
@@ -379,7 +385,9 @@ FEWEST_RATERS = 3  # with two, the polish explains every difference by severity 
 Cell = tuple[int, int]
 
 
-def median_polish(matrix: Mapping[Cell, Fraction], sweeps: int = SWEEPS) -> Mapping[int, Fraction]:
+def apply_median_polish(
+    matrix: Mapping[Cell, Fraction], sweeps: int = SWEEPS
+) -> Mapping[int, Fraction]:
     """Reduce (rater, unit) -> points to unit -> points, removing each rater's general severity.
 
     Subtracts the median of each rater's row and of each unit's column in turn, at most `sweeps`
@@ -420,6 +428,6 @@ def _take_out(left: dict[Cell, Fraction], effects: dict[int, Fraction], side: in
     return any(middles.values())
 
 
-def methods_disagree(winners: Mapping[str, frozenset[Hashable]]) -> bool:
+def do_methods_disagree(winners: Mapping[str, frozenset[Hashable]]) -> bool:
     """Return whether the methods in `winners` (name -> who would win) disagree."""
     return len(set(winners.values())) > 1

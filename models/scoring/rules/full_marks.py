@@ -28,7 +28,7 @@ def propose_full_marks(item: Item, target: Decimal | None = None) -> Answer | No
     if not is_plain:
         return None
     # Read as if it had been typed, so that both ways store the very same answer.
-    return parse_answer(item, write_answer(item, item.rule.best(item, target)), target)
+    return parse_answer(item, write_answer(item, item.rule.make_best_answer(item, target)), target)
 
 
 def compute_checksum(*parts: object) -> int:

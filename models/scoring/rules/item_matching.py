@@ -96,7 +96,7 @@ def _compare_names(first: Words, second: Words) -> float:
 
 def carry_answer(old: Item, new: Item, answer: Answer, target: Decimal | None) -> Answer | None:
     """Convert an answer for the matching item; return None if its meaning would change."""
-    carried = answer if answer.not_assigned else _translate(old, new, answer)
+    carried = answer if answer.not_assigned else _translate_answer(old, new, answer)
     if carried is not None:
         try:
             check_answer(new, carried, target)
@@ -111,7 +111,7 @@ def scores_alike(old: Item, new: Item) -> bool:
     return all(getattr(old, name) == getattr(new, name) for name in terms)
 
 
-def _translate(old: Item, new: Item, answer: Answer) -> Answer | None:
+def _translate_answer(old: Item, new: Item, answer: Answer) -> Answer | None:
     if scores_alike(old, new):
         return answer
     points = answer.actual if old.is_given and answer.points is None else answer.points
@@ -123,7 +123,7 @@ def _translate(old: Item, new: Item, answer: Answer) -> Answer | None:
     if (old.is_given, fold_text(old.unit)) != (new.is_given, fold_text(new.unit)):
         return None
     tiers = _pair_unique(
-        *([(_split(x.vi), n) for n, x in enumerate(item.tiers, 1)] for item in (old, new))
+        *([(_split_name(x.vi), n) for n, x in enumerate(item.tiers, 1)] for item in (old, new))
     )
     codes = _pair_by_words(*([(x.vi, x.code) for x in item.counted] for item in (old, new)))
     level_gone = answer.tier is not None and answer.tier not in tiers
@@ -163,15 +163,15 @@ def _count_same_event(adding: Item, deducting: Item) -> bool:
         1,
     ):
         return False
-    event = set(_split_unpriced(deducting.counted[0].vi)) - set(_split("điểm trừ"))
-    return event <= set(_split(adding.name_vi))
+    event = set(_split_unpriced(deducting.counted[0].vi)) - set(_split_name("điểm trừ"))
+    return event <= set(_split_name(adding.name_vi))
 
 
 def _pair_by_words(old: list[tuple[str, T]], new: list[tuple[str, T]]) -> dict[T, T]:
     """Pair violations by their words, even if the price in them was corrected."""
     exact, unpriced = (
         _pair_unique(*([(split(words), value) for words, value in side] for side in (old, new)))
-        for split in (_split, _split_unpriced)
+        for split in (_split_name, _split_unpriced)
     )
     return unpriced | exact
 
@@ -196,24 +196,28 @@ def _list_leaves(table: CriteriaTable) -> Iterator[_Leaf]:
             area = "bonus"
         elif part is table.deductions:
             area = "deductions"
-        yield from _walk(part, area, ())
+        yield from _walk_items(part, area, ())
 
 
-def _walk(group: Group, area: str, above: tuple[Words, ...]) -> Iterator[_Leaf]:
-    headings = (*above, _split(group.name_vi))
+def _walk_items(group: Group, area: str, above: tuple[Words, ...]) -> Iterator[_Leaf]:
+    headings = (*above, _split_name(group.name_vi))
     for child in group.children:
         if isinstance(child, Group):
-            yield from _walk(child, area, headings)
+            yield from _walk_items(child, area, headings)
         else:
             yield _Leaf(
-                child.code, area, headings, _split(child.name_vi), _split_unpriced(child.name_vi)
+                child.code,
+                area,
+                headings,
+                _split_name(child.name_vi),
+                _split_unpriced(child.name_vi),
             )
 
 
-def _split(name: str) -> Words:
+def _split_name(name: str) -> Words:
     """Split a name into words, ignoring case, accents, spacing and punctuation."""
     return tuple(_WORD.findall(fold_text(name)))
 
 
 def _split_unpriced(name: str) -> Words:
-    return _split(_PRICE.sub(" ", name))
+    return _split_name(_PRICE.sub(" ", name))

@@ -2,7 +2,7 @@
 
 from datetime import date, datetime, timedelta
 
-from models.shared.dates import days_between, end_of_day, working_day_from
+from models.shared.dates import count_days_between, end_of_day, find_working_day_from
 from models.shared.period_days import find_period_days
 from models.shared.years import YearKind
 
@@ -11,10 +11,12 @@ _DAYS_TO_SCORE = {"Q": 10, "T": 5}
 A_WEEK = timedelta(days=7)
 
 
-def usual_due(code: str, year: int, year_kind: YearKind = YearKind.CALENDAR) -> datetime:
+def compute_usual_deadline(
+    code: str, year: int, year_kind: YearKind = YearKind.CALENDAR
+) -> datetime:
     """Return the usual deadline: a few days after a quarter or month, when results are known."""
     after = timedelta(days=_DAYS_TO_SCORE.get(code[:1], 0))
-    return end_of_day(working_day_from(find_period_days(code, year, year_kind)[1] + after))
+    return end_of_day(find_working_day_from(find_period_days(code, year, year_kind)[1] + after))
 
 
 def end_of_week(today: date) -> datetime:
@@ -28,5 +30,5 @@ REMINDED_FROM = 7
 
 def is_time_to_remind(opened_at: datetime | None, due_at: datetime, now: datetime) -> bool:
     """Return whether the deadline is near and the period was not opened today."""
-    is_fresh = opened_at is not None and days_between(opened_at, now) == 0
-    return days_between(now, due_at) <= REMINDED_FROM and not is_fresh
+    is_fresh = opened_at is not None and count_days_between(opened_at, now) == 0
+    return count_days_between(now, due_at) <= REMINDED_FROM and not is_fresh

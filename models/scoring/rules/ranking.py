@@ -14,10 +14,10 @@ from models.criteria.rules.points import (
     Sums,
     find_grade,
     find_grade_obstacle,
-    item_shares,
+    map_item_shares,
 )
 from models.criteria.rules.table import CriteriaTable
-from models.scoring.rules.final_points import UnitScores, add_up_points, final_points
+from models.scoring.rules.final_points import UnitScores, add_up_points, compute_final_points
 from models.scoring.rules.ties_and_honours import (
     GRADE,
     Blocks,
@@ -120,7 +120,7 @@ def _place_unit(
 
 def _score_unit(table: CriteriaTable, scores: UnitScores) -> Standing:
     """Return a unit's points and grade, as yet without a rank or an honour."""
-    points, missing = final_points(table, scores)
+    points, missing = compute_final_points(table, scores)
     sums = add_up_points(table, scores, points)
     if missing or not scores.submitted:
         return Standing(
@@ -129,7 +129,7 @@ def _score_unit(table: CriteriaTable, scores: UnitScores) -> Standing:
 
     final = round_points(max(sums.final - scores.late_points, table.scale.final_min))
     blank_codes = (part.codes for part in table.sections if part.code in scores.blank_parts)
-    shares = item_shares(table, points, scores.not_assigned.union(*blank_codes))
+    shares = map_item_shares(table, points, scores.not_assigned.union(*blank_codes))
     grade = find_grade(table, sums, final, shares)
     held_back = find_grade_obstacle(table, sums, final, shares)
     return Standing(

@@ -20,7 +20,7 @@ from models.criteria.rules.transcript.vocabulary import (
     NOT_POINTS_COLUMN,
     SELF_SCORE_COLUMN,
 )
-from models.criteria.rules.transcript.wording import cell_points
+from models.criteria.rules.transcript.wording import parse_cell_points
 from models.shared.text import fold_text
 
 NAME, SCORE, SKIP = "name", "self", "skip"
@@ -89,7 +89,7 @@ def _split_tables(rows: Sequence[FileRow]) -> Iterator[_Table]:
     for start, end in pairwise([*dict.fromkeys(starts), len(rows)]):
         cells = [[_YEAR.sub("Năm ", cell.strip()) for cell in row.cells] for row in rows[start:end]]
         column = _find_wordiest_column(cells)
-        names = {get_cell(row, column) for row in cells if any(map(cell_points, row[1:]))}
+        names = {get_cell(row, column) for row in cells if any(map(parse_cell_points, row[1:]))}
         if 2 * len(names & seen) > max(len(names), _FEWEST_REPEATED):
             headings = ()
             copy = copy + 1
@@ -105,7 +105,7 @@ def _split_tables(rows: Sequence[FileRow]) -> Iterator[_Table]:
 
 def _find_wordiest_column(rows: Sequence[Sequence[str]]) -> int:
     texts = (
-        {cell for cell in column if _has_words(cell) and not cell_points(cell)}
+        {cell for cell in column if _has_words(cell) and not parse_cell_points(cell)}
         for column in zip_longest(*rows, fillvalue="")
     )
     return min(((-len(own), at) for at, own in enumerate(texts)), default=(0, 0))[1]
@@ -113,7 +113,7 @@ def _find_wordiest_column(rows: Sequence[Sequence[str]]) -> int:
 
 def _find_headings(rows: Sequence[Sequence[str]]) -> tuple[tuple[str, ...], int]:
     """Return a table's headings, each joined with those below it, and the first row after them."""
-    top = list(takewhile(lambda row: sum(bool(cell_points(cell)) for cell in row) <= 1, rows))
+    top = list(takewhile(lambda row: sum(bool(parse_cell_points(cell)) for cell in row) <= 1, rows))
     for is_known in (False, True):  # a criterion or a title may mention self-scoring too
         for at, row in enumerate(top):
             is_named = any(_names_self_scores(x) for x in row if len(x) <= _HEADING_AT_MOST)
@@ -139,7 +139,9 @@ def list_columns(rows: Sequence[FileRow]) -> list[ScoreColumn]:
             heading = get_cell(table.headings, at)
             is_other = any(x.search(fold_text(heading)) for x in _OTHER_COLUMNS)
             is_open = (at or heading) and may_hold_scores(heading) and not is_other
-            if at in headed or (is_open and any(cell_points(get_cell(row, at)) for row in body)):
+            if at in headed or (
+                is_open and any(parse_cell_points(get_cell(row, at)) for row in body)
+            ):
                 key = table.copy, at in headed, headed.index(at) if at in headed else at
                 column = columns.setdefault(key, ScoreColumn(heading, at in headed, []))
                 column.choice.append((f"role.{table.start}.{at}", SCORE))
@@ -149,7 +151,9 @@ def list_columns(rows: Sequence[FileRow]) -> list[ScoreColumn]:
 def has_self_scores(rows: Sequence[FileRow]) -> bool:
     """Say whether a file has points in a column that is headed as self-scores."""
     headed = (column for column in list_columns(rows) if column.is_self_score)
-    return any(cell_points(row.cell) for column in headed for row in scan_rows(rows, column.choice))
+    return any(
+        parse_cell_points(row.cell) for column in headed for row in scan_rows(rows, column.choice)
+    )
 
 
 def scan_rows(rows: Sequence[FileRow], corrections: Sequence[tuple[str, str]]) -> list[ScannedRow]:
@@ -171,7 +175,7 @@ def scan_rows(rows: Sequence[FileRow], corrections: Sequence[tuple[str, str]]) -
             heading = get_cell(table.headings, chosen[-1]) or chr(ord("A") + chosen[-1] % 26)
             if tables[-1].copy:
                 heading += f" ({rows[table.start].sheet or table.copy + 1})"
-            found = _scan(rows, table, chosen[-1], roles[table.start], typed)
+            found = _scan_rows(rows, table, chosen[-1], roles[table.start], typed)
             scanned += (row._replace(heading=" ".join(heading.split())) for row in found)
     return scanned
 
@@ -181,7 +185,7 @@ def has_chosen_column(corrections: Sequence[tuple[str, str]]) -> bool:
     return any(key.startswith("role.") and role == SCORE for key, role in corrections)
 
 
-def _scan(
+def _scan_rows(
     rows: Sequence[FileRow],
     table: _Table,
     column: int,

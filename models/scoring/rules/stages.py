@@ -48,7 +48,7 @@ class Stage(StrEnum):
         """Whether the score table is agreed, and cannot change unless it is reopened."""
         return self in (Stage.LOCKED, Stage.PUBLISHED)
 
-    def said(self, t: Language) -> Markup:
+    def describe(self, t: Language) -> Markup:
         """Return the stage's translated name."""
         return {
             Stage.SCORING: t("Self-scoring"),

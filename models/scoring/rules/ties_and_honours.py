@@ -46,19 +46,19 @@ def break_tie(
     for step in steps:
         if step.by == BALLOT:
             break
-        ordered = _in_order(step, left)
+        ordered = _group_in_order(step, left)
         left = []
         for equals in ordered:
             if len(equals) > places - len(chosen):
                 left = equals
                 break
-            chosen += [(candidate, _name(step)) for candidate in equals]
+            chosen += [(candidate, _name_step(step)) for candidate in equals]
         if len(chosen) == places:
             return chosen, []
     return chosen, left
 
 
-def _in_order(step: TieBreaker, tied: Sequence[Candidate]) -> list[list[Candidate]]:
+def _group_in_order(step: TieBreaker, tied: Sequence[Candidate]) -> list[list[Candidate]]:
     """Group the units by the step's value, best first; as one group if any value is missing."""
     values = {
         candidate.scores.unit_id: get_tie_breaker_value(step, candidate) for candidate in tied
@@ -75,12 +75,12 @@ def _in_order(step: TieBreaker, tied: Sequence[Candidate]) -> list[list[Candidat
 
 def get_tie_breaker_value(step: TieBreaker, candidate: Candidate) -> Fraction | None:
     """Return a unit's value for a tie-breaker, higher being better; None if it is unknown."""
-    value = _measure(step, candidate)
+    value = _measure_candidate(step, candidate)
     lower_first = step.direction == "asc" if step.direction else step.by == "deductions"
     return -value if lower_first and value is not None else value
 
 
-def _measure(step: TieBreaker, candidate: Candidate) -> Fraction | None:
+def _measure_candidate(step: TieBreaker, candidate: Candidate) -> Fraction | None:
     """Return the value that a step compares, or None if the unit's totals do not give it."""
     collapsed = candidate.scores.collapsed
     if collapsed and (WHOLE in collapsed.by_code or step.by == "layer_mean"):
@@ -88,28 +88,28 @@ def _measure(step: TieBreaker, candidate: Candidate) -> Fraction | None:
     return _VALUES[step.by](step, candidate)
 
 
-def _section(step: TieBreaker, candidate: Candidate) -> Fraction | None:
+def _compute_section_share(step: TieBreaker, candidate: Candidate) -> Fraction | None:
     """Return the share of a section's assigned points, so that unassigned items cost nothing."""
     code = step.section or ""
     reachable = candidate.sums.assigned_by_part[code]
     return Fraction(candidate.sums.by_part[code]) / Fraction(reachable) if reachable else None
 
 
-def _layer_mean(step: TieBreaker, candidate: Candidate) -> Fraction | None:
+def _compute_layer_mean(step: TieBreaker, candidate: Candidate) -> Fraction | None:
     """Return the mean of the layer's item points, or None if it has none."""
     given = candidate.scores.layers.get(Layer(step.layer or ""), NO_POINTS)
     return Fraction(sum(given.values())) / len(given) if given else None
 
 
 _VALUES: Mapping[str, Callable[[TieBreaker, Candidate], Fraction | None]] = {
-    "section": _section,
+    "section": _compute_section_share,
     "deductions": lambda _step, candidate: Fraction(candidate.sums.deductions),
     "bonus": lambda _step, candidate: Fraction(candidate.sums.bonus),
-    "layer_mean": _layer_mean,
+    "layer_mean": _compute_layer_mean,
 }
 
 
-def _name(step: TieBreaker) -> str:
+def _name_step(step: TieBreaker) -> str:
     about = {"section": step.section, "layer_mean": step.layer}.get(step.by)
     return f"{step.by}:{about}" if about else step.by
 
@@ -180,11 +180,11 @@ def propose_honours(table: CriteriaTable, ranked: Sequence[Candidate]) -> Propos
         for members in [tuple(group)]
     ]
     for honour in table.honours:
-        queue = list(_give(table, honour, queue, proposals))
+        queue = list(_give_honour(table, honour, queue, proposals))
     return proposals
 
 
-def _give(
+def _give_honour(
     table: CriteriaTable, honour: Honour, queue: Iterable[_Equals], proposals: Proposals
 ) -> Iterator[_Equals]:
     """Fill one honour's places, and yield the units left for the next honour, best first."""
@@ -194,17 +194,21 @@ def _give(
             yield equals
             continue
         fit = [
-            candidate for candidate in equals.members if _fits(table, honour, candidate, proposals)
+            candidate
+            for candidate in equals.members
+            if _fits_honour(table, honour, candidate, proposals)
         ]
         if equals.waiting < len(equals.members):
-            taken, left = _reserve(honour, equals, min(places, len(fit)), proposals)
+            taken, left = _reserve_places(honour, equals, min(places, len(fit)), proposals)
         else:
-            taken, left = _choose(table, honour, equals, fit, places, proposals)
+            taken, left = _choose_among_tied(table, honour, equals, fit, places, proposals)
         places -= taken
         yield from left
 
 
-def _fits(table: CriteriaTable, honour: Honour, candidate: Candidate, proposals: Proposals) -> bool:
+def _fits_honour(
+    table: CriteriaTable, honour: Honour, candidate: Candidate, proposals: Proposals
+) -> bool:
     if any(code == honour.code for code, _ in find_barred_honours(table, candidate.scores.grounds)):
         return False
     order = [band.code for band in table.grades]
@@ -214,7 +218,7 @@ def _fits(table: CriteriaTable, honour: Honour, candidate: Candidate, proposals:
     return True
 
 
-def _reserve(
+def _reserve_places(
     honour: Honour, equals: _Equals, places: int, proposals: Proposals
 ) -> tuple[int, list[_Equals]]:
     """Reserve places for the losers of a ballot over an earlier honour."""
@@ -225,7 +229,7 @@ def _reserve(
     return taken, [_Equals(equals.members, left)] if left else []
 
 
-def _choose(
+def _choose_among_tied(
     table: CriteriaTable,
     honour: Honour,
     equals: _Equals,

@@ -28,7 +28,9 @@ def collapse_parts(table: CriteriaTable, codes: Collection[str]) -> CriteriaTabl
         return table
 
     def convert(part: Group, kind: RuleKind) -> Group:
-        return _as_one_item(part, kind, table.caps[part.code]) if part.code in codes else part
+        return (
+            _collapse_to_one_item(part, kind, table.caps[part.code]) if part.code in codes else part
+        )
 
     return replace(
         table,
@@ -50,11 +52,11 @@ def _collapse_whole(table: CriteriaTable) -> CriteriaTable:
         highest += sum((table.caps[part.code] - part.max for part in table.sections), ZERO)
         highest += table.bonus.highest if table.bonus else ZERO
     whole = Group(WHOLE, "Điểm cả bảng", "The whole sheet", table.scale.base_max, (), label=WHOLE)
-    section = _as_one_item(whole, RuleKind.POINTS, highest)
+    section = _collapse_to_one_item(whole, RuleKind.POINTS, highest)
     return replace(table, sections=(section,), bonus=None, deductions=None)
 
 
-def _as_one_item(part: Group, kind: RuleKind, highest: Decimal) -> Group:
+def _collapse_to_one_item(part: Group, kind: RuleKind, highest: Decimal) -> Group:
     item = Item(
         code=part.code,
         label=part.label,

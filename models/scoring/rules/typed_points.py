@@ -25,11 +25,11 @@ from models.scoring.rules.appraiser_replies import (
     drop_same_reason,
     ends_by_keeping,
     is_confirmation,
+    is_only_hesitation,
+    is_only_keeping,
     list_possible_points,
     may_give_points,
     names_points,
-    only_hesitates,
-    only_keeps,
     parse_points_and_reason,
     parse_points_or_difference,
     read_spoken_verdict,
@@ -116,14 +116,14 @@ def amend_points(ruling: Ruling, text: str, judged: JudgedItem) -> Ruling | None
     text = drop_same_reason(text) if ruling.reason else text
     if ruling.value and (not text or is_confirmation(text)):
         return ruling
-    reply = _read(ruling, text, judged)
+    reply = _read_reply(ruling, text, judged)
     is_undone = ruling.value and restores_points(text) and judged.declared == judged.points
-    if (is_undone or only_keeps(text) or ends_by_keeping(text)) and not reply.value:
+    if (is_undone or is_only_keeping(text) or ends_by_keeping(text)) and not reply.value:
         return None
     if reply.value:
         # Too short a reason is asked for again, and must not cost the points.
         is_reason = len(reply.reason) >= REASON_AT_LEAST
-        is_reason = is_reason and not (ruling.value and ruling.reason and only_hesitates(text))
+        is_reason = is_reason and not (ruling.value and ruling.reason and is_only_hesitation(text))
         is_stale = typed == text and _is_reason_stale(ruling, reply, judged)
         earlier = "" if is_stale else ruling.reason
         return Ruling(reply.value, reply.reason if is_reason else earlier)
@@ -220,8 +220,8 @@ def amend_answer(ruling: Ruling, text: str, judged: JudgedItem, usual_reason: st
         return ruling
     if restores_points(text) and judged.declared is not None and not judged.is_computed:
         return Ruling(write_figure(judged.declared), text)
-    reply = _convert_percentage(_read(ruling, text, judged), judged)
-    if reply.keeps(judged.points) or (only_keeps(text) and not reply.value):
+    reply = _convert_percentage(_read_reply(ruling, text, judged), judged)
+    if reply.keeps(judged.points) or (is_only_keeping(text) and not reply.value):
         earlier = "" if ruling.accepts else ruling.reason
         return Ruling(reason=text if reply.reason else earlier)
     if reply.stance is Stance.NONE and not reply.value and not ruling.accepts:
@@ -261,13 +261,13 @@ def _choose_reason(ruling: Ruling, reply: TypedReply) -> str:
     return reply.reason if ruling.reason else strip_because(reply.reason)
 
 
-def _read(ruling: Ruling, text: str, judged: JudgedItem) -> TypedReply:
+def _read_reply(ruling: Ruling, text: str, judged: JudgedItem) -> TypedReply:
     """Parse points and reason; of a text that corrects itself, the last points count."""
     earlier, later = split_off_second_thought(text)
     if not later:
         return _read_statement(ruling, text, judged)
     last = _read_statement(ruling, later, judged)
-    return replace(last, reason=last.reason or _read(ruling, earlier, judged).reason)
+    return replace(last, reason=last.reason or _read_reply(ruling, earlier, judged).reason)
 
 
 def _read_statement(ruling: Ruling, text: str, judged: JudgedItem) -> TypedReply:
@@ -284,7 +284,7 @@ def _read_statement(ruling: Ruling, text: str, judged: JudgedItem) -> TypedReply
     if is_unread and (ruling.value or ruling.reason) and may_give_points(text):
         return replace(reply, stance=Stance.UNCLEAR)
     if difference is None or reply.value:
-        return replace(reply, reason="") if only_keeps(text, allows_reason=False) else reply
+        return replace(reply, reason="") if is_only_keeping(text, allows_reason=False) else reply
     base = _parse_or_none(ruling.value) if difference.is_further and ruling.value else judged.points
     if base is None or not judged.takes_difference:
         return TypedReply("", "", Stance.UNCLEAR)

@@ -14,10 +14,10 @@ from sqlmodel import Session
 
 from models.people.access import Actor
 from models.people.outbox import invalidate_screens, recheck_reminders
-from models.shared.duties import duties_topic
+from models.shared.duties import make_duties_topic
 from models.shared.tables import put_row, put_row_if_new
-from models.shared.text import many_lines
-from models.shared.topic_names import group_topic, person_topic, turnout_topic
+from models.shared.text import clean_lines
+from models.shared.topic_names import make_group_topic, make_person_topic, make_turnout_topic
 from models.voting.ballot_sealing import fingerprint_envelope, seal_envelope
 from models.voting.queries.motion import EDITION, check_casting, has_read
 from models.voting.refusals import MarksInvalid, ReadFirst
@@ -85,7 +85,7 @@ def store_named_answer(
     if choose_method(motion.kind, read_options(motion.options)) is not Method.COMMENT:
         raise MarksInvalid
 
-    _store_named_vote(session, me, motion_id, unit_id, (), many_lines(text), now)
+    _store_named_vote(session, me, motion_id, unit_id, (), clean_lines(text), now)
 
     _announce_turnout(session, me, motion, now)
 
@@ -158,10 +158,10 @@ def _announce_turnout(session: Session, me: Actor, motion: Row[Any], now: dateti
     """
     invalidate_screens(
         session,
-        turnout_topic(motion.id),
-        group_topic(motion.cluster_id),
-        person_topic(me.person_id),
-        duties_topic(motion.cluster_id),
+        make_turnout_topic(motion.id),
+        make_group_topic(motion.cluster_id),
+        make_person_topic(me.person_id),
+        make_duties_topic(motion.cluster_id),
         but=me.chat,
     )
     if motion.is_outlasted:

@@ -6,17 +6,17 @@ from datetime import datetime
 from sqlmodel import Session, col, select
 
 from models.consultation.actions.consultation import log_consultation_change
-from models.consultation.queries import CommentState, ConsultationState, consultation_state
+from models.consultation.queries import CommentState, ConsultationState, build_consultation_state
 from models.consultation.refusals import ConsultationEnded
 from models.consultation.rules.consultation import CommentVerdict
 from models.consultation.tables import Comment, Consultation
 from models.people import access
 from models.people.access import Actor, Right
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.actions import agenda
 from models.voting.queries.motion import find_last_agenda_position
 from models.voting.queries.opening import load_voting_rules
-from models.voting.rules.motion import MotionKind, get_default_voting_form, usual_terms
+from models.voting.rules.motion import MotionKind, build_usual_terms, get_default_voting_form
 from models.voting.rules.usual_motions import MotionDraft
 from models.voting.tables import Motion, MotionState, ReviewSession
 
@@ -42,10 +42,10 @@ def put_to_vote(
     of new motions; a second press adds nothing. Refuses: NotForYou, NotYourCluster,
     ConsultationEnded.
     """
-    row = access.row_for(session, me, Consultation, consultation_id, Right.RUN, lock=True)
+    row = access.load_row(session, me, Consultation, consultation_id, Right.RUN, lock=True)
     if row.ended_at is not None:
         raise ConsultationEnded
-    state = consultation_state(session, row, local_date(now))
+    state = build_consultation_state(session, row, get_local_date(now))
     wanted = [comment for comment in state.unanswered if comment_id in (0, comment.comment_id)]
     review_session = find_session_in_preparation(session, row.cluster_id)
     if not wanted:
@@ -53,7 +53,7 @@ def put_to_vote(
     if review_session:
         session_id = review_session.id
     else:
-        year = access.get_year_kind(me, row.cluster_id).year_of(local_date(now))
+        year = access.get_year_kind(me, row.cluster_id).get_year(get_local_date(now))
         session_id = agenda.create_session(
             session, me, row.cluster_id, None, title, idempotency_key, now, year
         )
@@ -61,7 +61,7 @@ def put_to_vote(
     ballot = load_voting_rules(session, review_session.cluster_id, review_session.year)
     kind = MotionKind.DOCUMENT
     form = get_default_voting_form(kind, ballot)
-    terms = usual_terms(kind, ballot, source)
+    terms = build_usual_terms(kind, ballot, source)
     for place, asked in enumerate(wanted, find_last_agenda_position(session, session_id) + 1):
         draft = MotionDraft(kind, form, terms, subject={"comment": asked.comment_id})
         motion = agenda.build_motion_row(me, review_session, draft, place, titled(state, asked))

@@ -40,7 +40,7 @@ from models.voting.queries.interruptions import (
     list_vote_heads,
     list_voters,
 )
-from models.voting.queries.motion import list_units_in_room, motion_for
+from models.voting.queries.motion import list_units_in_room, load_motion
 from models.voting.tables import Motion
 
 DEAD_AFTER = timedelta(minutes=2)
@@ -242,7 +242,7 @@ def count_held_votes(
 
 
 def _lock_held_votes(session: Session, me: Actor, motion_id: int) -> list[Motion]:
-    together = list_interrupted_together(session, motion_for(session, me, motion_id, Right.RUN))
+    together = list_interrupted_together(session, load_motion(session, me, motion_id, Right.RUN))
     motion_ids = sorted(motion.id for motion in together)
     locked = [_lock_running_vote(session, other_id) for other_id in motion_ids]
     return [motion for motion in locked if motion and motion.held_until]

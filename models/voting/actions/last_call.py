@@ -11,14 +11,14 @@ from models.people.actions.audit_log import log_action
 from models.people.outbox import enqueue_letters, recheck_reminders
 from models.people.queries.members import map_unit_codes
 from models.record.actions import append_entry
-from models.record.rules import hash_value, to_canonical_json
+from models.record.rules import hash_value, serialize_canonically
 from models.shared.audit_verbs import LAST_CALL_ANNOUNCED
 from models.voting.actions.open_votes import invalidate_motion_screens
 from models.voting.actions.vote_messages import outdate_opening_letters
 from models.voting.queries.corrections import find_year
 from models.voting.queries.interruptions import list_voters
 from models.voting.queries.last_call import find_waiting_meeting, takes_last_call
-from models.voting.queries.motion import check_open, list_opened_together, motion_for
+from models.voting.queries.motion import check_open, list_opened_together, load_motion
 from models.voting.queries.open_votes import (
     VoteProgress,
     list_reachable_pending_voters,
@@ -37,11 +37,11 @@ def announce_last_call(session: Session, me: Actor, motion_id: int, now: datetim
     voted. Returns False, and changes nothing, if the vote already ends that soon. Refuses:
     NotForYou, NotYourCluster, NotOpenYet, VoteVoid, VoteRestored, VoteClosed, NoLastCall.
     """
-    motion = motion_for(session, me, motion_id, Right.RUN)
+    motion = load_motion(session, me, motion_id, Right.RUN)
     together = list_opened_together(session, motion.session_id, motion.opening)
     # All locks come first, since the first entry holds the cluster's record.
     for other_id in sorted(other.id for other in together):
-        motion_for(session, me, other_id, lock=True)
+        load_motion(session, me, other_id, lock=True)
     check_open(motion, now)
     if motion.closes_at and motion.closes_at <= choose_last_call_end(now):
         return False
@@ -52,7 +52,7 @@ def announce_last_call(session: Session, me: Actor, motion_id: int, now: datetim
     if meeting is None or all(vote.motion_id != motion_id for vote in called):
         raise NoLastCall
 
-    motions = [motion_for(session, me, vote.motion_id, Right.RUN) for vote in called]
+    motions = [load_motion(session, me, vote.motion_id, Right.RUN) for vote in called]
     for shortened, vote in zip(motions, called, strict=True):
         _shorten_vote(session, me, shortened, vote, now)
         log_meeting_change(session, me, meeting, LAST_CALL_ANNOUNCED, now, new=shortened.id)
@@ -68,7 +68,7 @@ def _shorten_vote(
     codes = map_unit_codes(session, [unit.unit_id for unit in vote.roll if unit.person_id])
     earlier = read_recorded_manifest(motion)
     manifest = continue_manifest(earlier, codes.values(), now)
-    motion.last_call_manifest = to_canonical_json(manifest)
+    motion.last_call_manifest = serialize_canonically(manifest)
     motion.closes_at = choose_last_call_end(now)
 
     year = find_year(session, motion)

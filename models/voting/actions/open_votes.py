@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from sqlalchemy import delete
 from sqlmodel import Session, col, select
 
-from models.people.access import Actor, Right, get_chaired_year, may
+from models.people.access import Actor, Right, get_chaired_year, holds_right
 from models.people.actions.audit_log import log_action
 from models.people.actions.consent import drop_requests_to_cancel
 from models.people.outbox import (
@@ -21,13 +21,13 @@ from models.people.tables import Account
 from models.record.actions import append_entry
 from models.shared import audit_verbs
 from models.shared.audit import Audit, write_audit_entry
-from models.shared.dates import local_date
-from models.shared.text import checked_reason
+from models.shared.dates import get_local_date
+from models.shared.text import require_reason
 from models.shared.topic_names import (
-    ballot_topic,
-    cluster_topic,
-    group_topic,
-    turnout_topic,
+    make_ballot_topic,
+    make_cluster_topic,
+    make_group_topic,
+    make_turnout_topic,
 )
 from models.voting.actions.corrections.voted_scores import release_voted_item
 from models.voting.actions.vote_messages import (
@@ -45,15 +45,15 @@ from models.voting.queries.motion import (
     find_last_agenda_position,
     find_units_that_voted,
     list_opened_together,
+    list_result_readers,
     list_units_present_now,
+    load_motion,
+    load_session,
     lock_open_motion,
-    motion_for,
-    result_readers,
-    session_for,
 )
 from models.voting.queries.open_votes import (
     list_reachable_pending_voters,
-    opened_together,
+    load_opening_progress,
 )
 from models.voting.queries.opening import load_voting_rules
 from models.voting.queries.session_heads import list_session_heads
@@ -99,11 +99,11 @@ def invalidate_motion_screens(session: Session, motions: Sequence[Motion], by: i
 
     The chat `by` is left out, because its own turn redraws its screen.
     """
-    topics = {ballot_topic(motion.id) for motion in motions} | {
-        turnout_topic(motion.id) for motion in motions
+    topics = {make_ballot_topic(motion.id) for motion in motions} | {
+        make_turnout_topic(motion.id) for motion in motions
     }
-    topics |= {cluster_topic(motion.cluster_id) for motion in motions}
-    topics |= {group_topic(motion.cluster_id) for motion in motions}
+    topics |= {make_cluster_topic(motion.cluster_id) for motion in motions}
+    topics |= {make_group_topic(motion.cluster_id) for motion in motions}
     invalidate_screens(session, *sorted(topics), but=by)
 
 
@@ -155,7 +155,7 @@ def tell_of_extension(
     recheck_reminders(session, motion.cluster_id, now)
     if motion.form is VotingForm.PAPER:
         return
-    votes = opened_together(session, motion.session_id, motion.opening, now)
+    votes = load_opening_progress(session, motion.session_id, motion.opening, now)
     units = [
         x
         for vote in votes
@@ -186,7 +186,7 @@ def announce_full_turnout(session: Session, turnout: FullTurnout, now: datetime)
     meeting the chair watches her screen, so only those in Zalo are told, where none is redrawn.
     """
     agenda = session.get_one(ReviewSession, turnout.session_id)
-    people = list_session_heads(session, agenda.id, local_date(now))
+    people = list_session_heads(session, agenda.id, get_local_date(now))
     if list_units_present_now(session, agenda, now):
         in_zalo = select(Account.person_id).filter_by(channel="zalo")
         people = list(session.exec(in_zalo.where(col(Account.person_id).in_(people))))
@@ -205,22 +205,22 @@ def void_vote(session: Session, me: Actor, motion_id: int, why: str, now: dateti
     into a letter to everybody. A second time changes nothing. Refuses: NotForYou, NotYourCluster,
     NotOpenYet, VoteClosed, ReasonNeeded, TextTooLong.
     """
-    motion = motion_for(session, me, motion_id, Right.RUN, lock=True)
+    motion = load_motion(session, me, motion_id, Right.RUN, lock=True)
     if motion.state is MotionState.VOID:
         return
     if motion.state is MotionState.CLOSED:
         raise VoteClosed(motion.closed_at or now)
     if motion.state is MotionState.DRAFT:
         raise NotOpenYet
-    reason = checked_reason(" ".join(why.split()), WHY_AT_MOST)
+    reason = require_reason(" ".join(why.split()), WHY_AT_MOST)
     motion.unheard_units = []  # nobody's ballot counts
     declare_void(session, motion, BY_HEAD + reason, now, me)
     # Send the reason now, without waiting for the other votes of its opening.
-    if _others_open(session, motion):  # else all of them are being told
+    if _has_other_open_votes(session, motion):  # else all of them are being told
         queue_results(session, motion, now, alone=True)
 
 
-def _others_open(session: Session, motion: Motion) -> bool:
+def _has_other_open_votes(session: Session, motion: Motion) -> bool:
     """Return whether a vote that was opened together with this one is still open."""
     together = list_opened_together(session, motion.session_id, motion.opening)
     return any(other_motion.state is MotionState.OPEN for other_motion in together)
@@ -245,7 +245,7 @@ def queue_results(
         key = f"{key}:{motion.id}"
         params = {**params, "motion": motion.id}
     params |= arrange_checkpoint(session, motion, now)
-    readers = result_readers(session, motion, now)
+    readers = list_result_readers(session, motion, now)
     by_hand = [] if alone else _list_people_counted_by_hand(session, motion, now)
     others = [person for person in readers if person not in (*by_hand, but)]
     # While other votes of the opening run, its message still leads to their ballots.
@@ -266,7 +266,7 @@ def _list_people_counted_by_hand(session: Session, motion: Motion, now: datetime
     ).all()
     if not units:
         return []
-    return list_reachable_people(session, motion.cluster_id, frozenset(units), local_date(now))
+    return list_reachable_people(session, motion.cluster_id, frozenset(units), get_local_date(now))
 
 
 def declare_void(
@@ -282,7 +282,7 @@ def declare_void(
     thing = f"motion:{motion.id}"
     log_action(session, me, motion.cluster_id, thing, audit_verbs.MOTION_VOIDED, now, new=voted)
     session.execute(delete(Envelope).where(col(Envelope.motion_id) == motion.id))
-    readers = result_readers(session, motion, now)
+    readers = list_result_readers(session, motion, now)
     for kind in ("hands-entered", "witness-asked"):
         keep_hand_messages(session, motion, readers, kind)
     # An alert would interrupt the head while she opens a restored vote again.
@@ -316,9 +316,13 @@ def announce_result(session: Session, motion: Motion, now: datetime, me: Actor |
     outdate_turnout_letters(session, motion)
     if motion.form is VotingForm.OPEN:
         outdate_witness_requests(session, motion)
-    if not _others_open(session, motion):
+    if not _has_other_open_votes(session, motion):
         year = get_chaired_year(me, motion.cluster_id) if me else None
-        chair = me.person_id if me and may(me.as_chair(), motion.cluster_id, Right.RUN, year) else 0
+        chair = (
+            me.person_id
+            if me and holds_right(me.grant_chair_rights(), motion.cluster_id, Right.RUN, year)
+            else 0
+        )
         queue_results(session, motion, now, author=chair)
 
 
@@ -329,9 +333,9 @@ def draft_next_round(session: Session, me: Actor, motion_id: int) -> int:
     draft with the remaining options to the agenda. If that round exists already, its id is
     returned, unless it ended void. Refuses: NotForYou, NotYourCluster, StillOpen, NoFurtherRound.
     """
-    motion = motion_for(session, me, motion_id, Right.RUN)
+    motion = load_motion(session, me, motion_id, Right.RUN)
     # The round takes the agenda's next place, which an item added meanwhile would take too.
-    agenda = session_for(session, me, motion.session_id, Right.RUN, lock=True)
+    agenda = load_session(session, me, motion.session_id, Right.RUN, lock=True)
     session.refresh(motion)
     stands = (Motion.follows_id == motion_id, Motion.state != MotionState.VOID)
     made = session.exec(select(Motion).where(*stands).order_by(col(Motion.id))).first()
@@ -350,14 +354,14 @@ def draft_next_round(session: Session, me: Actor, motion_id: int) -> int:
         place=find_last_agenda_position(session, motion.session_id) + 1,
         made_by=me.person_id,
         options=options,
-        terms=derive_next_terms(read_terms(motion.terms), count, ballot).stored(),
+        terms=derive_next_terms(read_terms(motion.terms), count, ballot).serialize(),
         round=motion.round + 1,
         follows_id=motion.id,
     )
     session.add(following)
     session.flush()  # its id
     invalidate_screens(
-        session, cluster_topic(motion.cluster_id), ballot_topic(motion.id), but=me.chat
+        session, make_cluster_topic(motion.cluster_id), make_ballot_topic(motion.id), but=me.chat
     )
     return following.id
 
@@ -380,17 +384,17 @@ def remind_voters(session: Session, me: Actor, motion_id: int, now: datetime) ->
     voted by then. Refuses: NotForYou, NotYourCluster, NotOpenYet, VoteVoid, VoteClosed, PaperOnly,
     EverybodyVoted, RemindedLately.
     """
-    motion = motion_for(session, me, motion_id, Right.REMIND)
+    motion = load_motion(session, me, motion_id, Right.REMIND)
     check_open(motion, now)
     if motion.form is VotingForm.PAPER:
         raise PaperOnly
-    session_for(session, me, motion.session_id, Right.REMIND, lock=True)
-    people = _owing(session, motion.session_id, motion.opening, now)
+    load_session(session, me, motion.session_id, Right.REMIND, lock=True)
+    people = _list_owing_voters(session, motion.session_id, motion.opening, now)
     if not people:
         raise EverybodyVoted
     thing = f"session:{motion.session_id}"
     part = f"opening:{motion.opening}"
-    last = _last(session, thing, part)
+    last = _find_last_entry_time(session, thing, part)
     if last is not None and last <= now < last + PAUSE:
         raise RemindedLately(last + PAUSE)
     key = f"{motion.session_id}:{motion.opening}:{now:%Y%m%dT%H%M%S}"
@@ -409,24 +413,24 @@ def remind_voters(session: Session, me: Actor, motion_id: int, now: datetime) ->
         cluster_id=motion.cluster_id,
         new=len(people),
     )
-    invalidate_screens(session, turnout_topic(motion_id), but=me.chat)
+    invalidate_screens(session, make_turnout_topic(motion_id), but=me.chat)
     return len(people)
 
 
 def is_reminded_lately(session: Session, session_id: int, opening: int, now: datetime) -> bool:
     """Say whether it is too soon for another reminder about an opening."""
-    last = _last(session, f"session:{session_id}", f"opening:{opening}")
+    last = _find_last_entry_time(session, f"session:{session_id}", f"opening:{opening}")
     return last is not None and last <= now < last + PAUSE
 
 
-def _owing(session: Session, session_id: int, opening: int, now: datetime) -> list[int]:
+def _list_owing_voters(session: Session, session_id: int, opening: int, now: datetime) -> list[int]:
     """List the voters whose unit has not voted on some motion of the opening."""
-    votes = opened_together(session, session_id, opening, now)
+    votes = load_opening_progress(session, session_id, opening, now)
     units = [unit for vote in votes for unit in list_reachable_pending_voters(session, vote, now)]
     return sorted({unit.person_id for unit in units if unit.person_id is not None})
 
 
-def _last(session: Session, thing: str, part: str) -> datetime | None:
+def _find_last_entry_time(session: Session, thing: str, part: str) -> datetime | None:
     query = select(Audit.at).where(
         Audit.thing == thing, Audit.part == part, Audit.verb == audit_verbs.VOTERS_REMINDED
     )

@@ -6,7 +6,7 @@ from sqlmodel import Session
 
 from models.people import access
 from models.people.access import Actor, Right, draft_key
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.actions import agenda
 from models.voting.actions.motion import note_motion
 from models.voting.queries.agenda import find_free_title, find_meeting_of_vote
@@ -41,7 +41,7 @@ def add_quick_vote(
     has to be created. Refuses: NotForYou, NotYourCluster, OutlastsChair.
     """
     year = find_chaired_year(session, cluster_id, now)
-    access.require(me.as_chair(), cluster_id, Right.RUN, year)
+    access.require_right(me.grant_chair_rights(), cluster_id, Right.RUN, year)
     require_right_to_outlast(session, me, cluster_id, now, closes_at)
     session_id = _choose_session(
         session, me, cluster_id, session_title, idempotency_key, now, closes_at
@@ -69,7 +69,7 @@ def ensure_current_session(
 
     Who: the head in office. Refuses: NotForYou, NotYourCluster.
     """
-    access.require(me, cluster_id, Right.RUN)
+    access.require_right(me, cluster_id, Right.RUN)
     return _choose_session(session, me, cluster_id, title, idempotency_key, now)
 
 
@@ -84,9 +84,9 @@ def _choose_session(
 ) -> int:
     if meeting := find_meeting_of_vote(session, cluster_id, now, closes_at):
         return agenda.ensure_session(session, me, meeting, meeting.title, now)
-    year = access.get_year_kind(me, cluster_id).year_of(local_date(now))
+    year = access.get_year_kind(me, cluster_id).get_year(get_local_date(now))
     agenda_id = find_remote_session(session, cluster_id, year)
-    if agenda_id and not is_of_earlier_term(session, agenda_id, local_date(now)):
+    if agenda_id and not is_of_earlier_term(session, agenda_id, get_local_date(now)):
         return agenda_id
     title = find_free_title(session, cluster_id, title)
     return agenda.create_session(

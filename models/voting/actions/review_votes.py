@@ -6,7 +6,7 @@ from datetime import datetime
 from sqlmodel import Session, col, select
 
 from models.meetings.actions.rollcall import lock_ongoing_meeting
-from models.people.access import Actor, Right, require
+from models.people.access import Actor, Right, require_right
 from models.voting.actions.agenda import Wording, create_session, ensure_session, lock_agenda
 from models.voting.actions.conferences.conference import draft_votes
 from models.voting.actions.motion import choose_unit
@@ -26,8 +26,11 @@ def ensure_review_session(
     own, which is called `title` if it has to be created. Refuses: NotForYou, NotYourCluster, and
     what `lock_ongoing_meeting` refuses.
     """
-    require(
-        me.as_chair_of_review(review.year, review.code), review.cluster.id, Right.RUN, review.year
+    require_right(
+        me.grant_review_chair_rights(review.year, review.code),
+        review.cluster.id,
+        Right.RUN,
+        review.year,
     )
     if review.meeting:
         meeting = lock_ongoing_meeting(session, me, review.meeting.id, Right.RUN)

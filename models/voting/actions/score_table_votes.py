@@ -17,7 +17,7 @@ from models.scoring.refusals import ApprovalOutdated, PointsMissing, TableBeingV
 from models.scoring.rules.stages import Stage, TableApproval
 from models.scoring.tables import ExchangeKind, Period, Sheet
 from models.voting.actions.vote_messages import make_table_params
-from models.voting.queries.motion import result_readers
+from models.voting.queries.motion import list_result_readers
 from models.voting.queries.provisional_results import list_provisional, require_final_year
 from models.voting.queries.score_table_votes import (
     find_approval,
@@ -58,7 +58,7 @@ def publish_table(
     Who: the head. When: the table is locked. Does: as `publish_table`. Refuses: ApprovalOutdated,
     ResultProvisional, and what that refuses.
     """
-    period = access.period_to_finish(session, me, period_id, lock=True)
+    period = access.load_period_to_finish(session, me, period_id, lock=True)
     refuse_outdated(session, period)
     require_final_year(session, period.cluster_id, period.year)
     delivery = make_table_params(is_closing=True) if at_meeting else None
@@ -71,7 +71,7 @@ def lock_table(session: Session, me: Actor, period_id: int, now: datetime) -> No
 
     Who: the head. Refuses: what `end_timer` and `lock_agreed_table` refuse.
     """
-    period = access.period_to_finish(session, me, period_id, lock=True)
+    period = access.load_period_to_finish(session, me, period_id, lock=True)
     end_timer(session, me, period_id, Timer.OBJECTIONS, now)
     is_approved = is_table_approved(session, period)
     stage_changes.lock_agreed_table(session, me, period_id, now, is_approved=is_approved)
@@ -95,7 +95,7 @@ def apply_table_vote(
     """
     if period := _find_decided_period(session, motion):
         is_on_table = motion.kind is MotionKind.SCORE_TABLE
-        informed = result_readers(session, motion, now) if is_on_table else ()
+        informed = list_result_readers(session, motion, now) if is_on_table else ()
         apply_approval(session, me, period, now, informed, publishes=publishes)
 
 

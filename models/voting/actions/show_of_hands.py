@@ -23,13 +23,13 @@ from models.people.queries.members import list_reachable_people
 from models.people.tables import Office, Unit
 from models.shared.audit import note_all
 from models.shared.audit_verbs import HAND_ENTERED
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.topic_names import (
-    ballot_topic,
-    cluster_topic,
-    group_topic,
-    person_topic,
-    turnout_topic,
+    make_ballot_topic,
+    make_cluster_topic,
+    make_group_topic,
+    make_person_topic,
+    make_turnout_topic,
 )
 from models.voting.actions.open_votes import record_extension
 from models.voting.actions.vote_messages import (
@@ -44,7 +44,7 @@ from models.voting.queries.motion import (
     find_units_that_voted,
     list_roll,
     list_units_in_room,
-    motion_for,
+    load_motion,
 )
 from models.voting.queries.witnessing import NOTICE, find_unconfirmed_choices
 from models.voting.refusals import (
@@ -105,7 +105,7 @@ def enter_hand(
     else:
         raise HandOfAbsent
     _log_change(session, me, motion, [elector], wanted, now)
-    _announce(session, me, [motion], {unit_id}, now)
+    _announce_hands(session, me, [motion], {unit_id}, now)
 
 
 def enter_remaining_hands(
@@ -136,7 +136,7 @@ def enter_hands_in_all(
             _log_change(session, me, motion, roll, list(marks), now)
             entered.update(elector.unit_id for elector in roll)
     if entered:
-        _announce(session, me, motions, entered, now)
+        _announce_hands(session, me, motions, entered, now)
     return len(entered)
 
 
@@ -156,7 +156,7 @@ def strike_with_hands(
 
 def note_departure_before_vote(
     session: Session, me: Actor, meeting_id: int, presence_id: int, now: datetime
-) -> rollcall.Noted | None:
+) -> rollcall.NotedStay | None:
     """Note that a unit has left, and remove the hands that were entered for it in open votes.
 
     Who, when and refusals: as `rollcall.mark_unit_departed`.
@@ -190,7 +190,7 @@ def _remove_hands_of_absent(
             _log_change(session, me, motion, [elector], None, now)
             changed.append(motion)
     if changed:
-        _announce(session, me, changed, {unit_id}, now)
+        _announce_hands(session, me, changed, {unit_id}, now)
     return len(changed)
 
 
@@ -201,12 +201,12 @@ def announce_written(
     withdraw_request(session, motion.id)
     if session.get_one(Elector, (motion.id, unit_id)).person_id is not None:
         leave_time_to_replace(session, me, motion, now)
-    _announce(session, me, [motion], {unit_id}, now)
+    _announce_hands(session, me, [motion], {unit_id}, now)
 
 
 def find_entering_seat(me: Actor, cluster_id: int, year: int | None) -> Seat:
     """Return the seat by which somebody enters other units' votes."""
-    seats = me.as_chair().seats
+    seats = me.grant_chair_rights().seats
     return next(
         x for x in seats if x.cluster_id == cluster_id and has_right(x, Right.PREPARE, year)
     )
@@ -215,7 +215,7 @@ def find_entering_seat(me: Actor, cluster_id: int, year: int | None) -> Seat:
 def _lock_motion(
     session: Session, me: Actor, motion_id: int, marks: Sequence[str] | None, now: datetime
 ) -> Motion:
-    motion = motion_for(session, me, motion_id, Right.PREPARE, lock=True)
+    motion = load_motion(session, me, motion_id, Right.PREPARE, lock=True)
     check_open(motion, now)
     options = read_options(motion.options)
     seats = read_terms(motion.terms).seats
@@ -279,7 +279,7 @@ def _log_change(
 
 def _keep_earlier_message(session: Session, motion: Motion, vote: OpenVote, now: datetime) -> None:
     people = list_reachable_people(
-        session, motion.cluster_id, frozenset({vote.unit_id}), local_date(now)
+        session, motion.cluster_id, frozenset({vote.unit_id}), get_local_date(now)
     )
     keep_hand_messages(session, motion, people)
     freeze_witness_requests(session, motion, people, vote.at)
@@ -292,7 +292,7 @@ def _tell_of_removal(
     thread = make_hands_params(session, motion, warns=True)
     params = {"motion": motion.id, "unit": unit_id, "marks": None, **thread}
     units = frozenset({unit_id})
-    today = local_date(now)
+    today = get_local_date(now)
     for person_id in list_reachable_people(
         session, motion.cluster_id, units, today, but=me.person_id
     ):
@@ -310,12 +310,12 @@ def leave_time_to_replace(
     record_extension(session, me, motion, closes_at, now)
 
 
-def _announce(
+def _announce_hands(
     session: Session, me: Actor, motions: Sequence[Motion], unit_ids: set[int], now: datetime
 ) -> None:
     cluster_id = motions[0].cluster_id
     session_id = motions[0].session_id
-    people = list_reachable_people(session, cluster_id, frozenset(unit_ids), local_date(now))
+    people = list_reachable_people(session, cluster_id, frozenset(unit_ids), get_local_date(now))
     key = f"{session_id}:{now:%Y%m%dT%H%M%S%f}"
     readers = sorted({*people} - {me.person_id})
     due = now + TELL_AFTER
@@ -325,11 +325,11 @@ def _announce(
     )
     invalidate_screens(
         session,
-        *(person_topic(person_id) for person_id in people),
-        *(turnout_topic(motion.id) for motion in motions),
-        *(ballot_topic(motion.id) for motion in motions),
-        cluster_topic(cluster_id),
-        group_topic(cluster_id),
+        *(make_person_topic(person_id) for person_id in people),
+        *(make_turnout_topic(motion.id) for motion in motions),
+        *(make_ballot_topic(motion.id) for motion in motions),
+        make_cluster_topic(cluster_id),
+        make_group_topic(cluster_id),
         but=me.chat,
     )
     recheck_reminders(session, cluster_id, now)

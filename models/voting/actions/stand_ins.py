@@ -14,7 +14,7 @@ from models.meetings.actions.rollcall import (
 )
 from models.meetings.actions.stand_in_consent import put_requests_to_hall
 from models.meetings.rules import is_among_guests
-from models.people.access import Actor, Right, require
+from models.people.access import Actor, Right, require_right
 from models.people.actions.consent import ask_consent
 from models.people.actions.mandates import create_invitation, create_seat
 from models.people.actions.person_names import read_name
@@ -22,10 +22,10 @@ from models.people.outbox import invalidate_screens
 from models.people.queries.members import find_namesake, list_representatives
 from models.people.rules.consent import ConsentKind, SeatChange
 from models.people.tables import Cluster, ConsentRequest, Role
-from models.shared.dates import local_date
-from models.shared.topic_names import cluster_topic
+from models.shared.dates import get_local_date
+from models.shared.topic_names import make_cluster_topic
 from models.voting.queries.agenda import find_running_meeting
-from models.voting.queries.conferences.vote_auto_open import opening_topic
+from models.voting.queries.conferences.vote_auto_open import make_opening_topic
 
 
 def invite_stand_in(
@@ -45,7 +45,7 @@ def invite_stand_in(
     and as `mark_unit_present` and `name_guest`.
     """
     cluster_id = lock_ongoing_meeting(session, me, meeting_id, Right.RUN).cluster_id
-    today = local_date(now)
+    today = get_local_date(now)
     name = read_name(typed)
     earlier = sum(stay.unit_id == unit_id for stay in list_stays(session, meeting_id))
     mark_unit_present(session, me, meeting_id, unit_id, earlier, now)
@@ -53,7 +53,7 @@ def invite_stand_in(
     people = list_representatives(session, cluster_id, today, unit_id=unit_id)
     known = find_namesake(people, name)
     if known and known.role == Role.LEADER and not known.joined:
-        require(me, cluster_id, Right.INVITE)  # an outgoing head seats no leader
+        require_right(me, cluster_id, Right.INVITE)  # an outgoing head seats no leader
     name = known.name if known else name
     if not is_among_guests(name, stay.name):
         name_guest(session, me, meeting_id, stay.id, name, now, more=True)
@@ -84,7 +84,7 @@ def correct_stand_in_name(
     """
     cluster_id = lock_ongoing_meeting(session, me, meeting_id, Right.RUN).cluster_id
     known = find_namesake(
-        list_representatives(session, cluster_id, local_date(now), unit_id=unit_id), old_name
+        list_representatives(session, cluster_id, get_local_date(now), unit_id=unit_id), old_name
     )
     if known and known.role == Role.SUBSTITUTE and not known.joined:
         correct_attendee_name(session, me, known.person_id, typed, now)
@@ -97,10 +97,10 @@ def ask_consent_in_hall(session: Session, change: SeatChange, now: datetime) -> 
     """
     request = ask_consent(session, change, now)
     if change.kind is ConsentKind.TAKE:
-        invalidate_screens(session, cluster_topic(change.cluster_id))
+        invalidate_screens(session, make_cluster_topic(change.cluster_id))
     if change.kind is ConsentKind.TAKE and (
         meeting := find_running_meeting(session, change.cluster_id, now)
     ):
         put_requests_to_hall(session, meeting, now)
-        invalidate_screens(session, opening_topic(change.cluster_id))
+        invalidate_screens(session, make_opening_topic(change.cluster_id))
     return request

@@ -13,17 +13,17 @@ from models.people.access import Actor, Right, list_own_unit_ids, load_actor, se
 from models.people.actions.audit_log import log_action
 from models.people.outbox import enqueue_group_letter, enqueue_letters
 from models.people.queries.consent import list_second_offices
-from models.people.queries.members import list_reachable_people, member_units
+from models.people.queries.members import list_member_units, list_reachable_people
 from models.people.refusals import NotForYou
 from models.people.tables import Office
 from models.record.actions import append_entry
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import NothingTyped, StaleCard
-from models.shared.text import many_lines
+from models.shared.text import clean_lines
 from models.voting.actions.corrections.replacing import replace_earlier_vote
 from models.voting.actions.open_votes import invalidate_motion_screens
 from models.voting.queries.corrections import find_year
-from models.voting.queries.motion import motion_for, result_readers
+from models.voting.queries.motion import list_result_readers, load_motion
 from models.voting.queries.provisional_results import require_final_vote
 from models.voting.refusals import (
     LotCommitted,
@@ -51,8 +51,8 @@ def announce_lot(session: Session, me: Actor, motion_id: int, source: str, now: 
     source again changes nothing. Refuses: NotForYou, NotYourCluster, StillOpen, NoLot,
     LotSourceNeeded, TextTooLong, LotCommitted, ResultProvisional.
     """
-    motion, count = _waiting(session, me, motion_id)
-    clean_source = checked_source(source)
+    motion, count = _load_waiting_lot(session, me, motion_id)
+    clean_source = clean_lot_source(source)
     before = session.get(LotDraw, motion_id)
     if before is not None:
         if before.source != clean_source:
@@ -85,13 +85,13 @@ def announce_lot(session: Session, me: Actor, motion_id: int, source: str, now: 
     invalidate_motion_screens(session, [motion], by=me.chat)
 
 
-def checked_source(text: str) -> str:
+def clean_lot_source(text: str) -> str:
     """Clean the typed source of a lot into one line without surplus spaces.
 
     Raises LotSourceNeeded if it is too short to name anything, and TextTooLong.
     """
     try:
-        source = many_lines(" ".join(text.split()), SOURCE_AT_MOST)
+        source = clean_lines(" ".join(text.split()), SOURCE_AT_MOST)
     except NothingTyped:
         raise LotSourceNeeded from None
     if len(source) < SOURCE_AT_LEAST:
@@ -119,17 +119,17 @@ def enter_drawn_number(
     can be retyped. Does: asks the deputy and the secretary to confirm. Refuses: NotForYou,
     NotYourCluster, StillOpen, NoLot, LotNotCommitted, NothingTyped, TextTooLong.
     """
-    motion, _ = _waiting(session, me, motion_id)
+    motion, _ = _load_waiting_lot(session, me, motion_id)
     lot = session.get(LotDraw, motion_id, populate_existing=True)
     if lot is None:
         raise LotNotCommitted
-    drawn_number = many_lines(" ".join(text.split()), DRAWN_AT_MOST)
+    drawn_number = clean_lines(" ".join(text.split()), DRAWN_AT_MOST)
     if lot.drawn == drawn_number and lot.by == me.person_id:
         return
     lot.drawn = drawn_number
     lot.drawn_at = now
     lot.by = me.person_id
-    people = _confirmers(session, motion, me, now)
+    people = _list_confirmers(session, motion, me, now)
     mark = hash_drawn_text(drawn_number)
     key = f"{motion_id}:{mark}"
     enqueue_letters(session, now, "lot-confirm", key, people, motion=motion_id, mark=mark)
@@ -149,7 +149,7 @@ def confirm_lot(session: Session, me: Actor, motion_id: int, mark: str, now: dat
     record and tells everybody. A second time changes nothing. Refuses: NotForYou, NotYourCluster,
     StillOpen, NoLot, LotNotCommitted, StaleCard.
     """
-    motion = motion_for(session, me, motion_id, lock=True)
+    motion = load_motion(session, me, motion_id, lock=True)
     lot = session.get(LotDraw, motion_id, populate_existing=True)
     if lot is not None and lot.confirmed_by is not None:
         return
@@ -164,7 +164,7 @@ def confirm_lot(session: Session, me: Actor, motion_id: int, mark: str, now: dat
     lot.confirmed_by = me.person_id
     lot.drawn_at = now
     order = draw_lot(count.candidates, lot.commitment, lot.drawn)
-    motion.result = apply_lot(count, order).stored()
+    motion.result = apply_lot(count, order).serialize()
     facts = {"ballot": get_ballot_id(motion), "drawn": lot.drawn, "order": list(order)}
     append_entry(
         session, motion.cluster_id, find_year(session, motion), "lot-drawn", facts, now, me
@@ -173,7 +173,7 @@ def confirm_lot(session: Session, me: Actor, motion_id: int, mark: str, now: dat
     record_vote(session, motion, now, me)
     new = {"drawn": lot.drawn, "typed_by": lot.by}
     log_action(session, me, motion.cluster_id, f"motion:{motion_id}", "lot-drawn", now, new=new)
-    readers = result_readers(session, motion, now)
+    readers = list_result_readers(session, motion, now)
     enqueue_letters(session, now, "lot-drawn", str(motion_id), readers, motion=motion_id)
     enqueue_group_letter(
         session, now, "lot-result", str(motion_id), motion.cluster_id, motion=motion_id
@@ -220,7 +220,7 @@ def may_confirm(
     seat_in(me, cluster_id)
     if me.person_id == typed_by:
         return False
-    units = _confirming_units(session, cluster_id, typed_by, now, winners)
+    units = _list_confirming_units(session, cluster_id, typed_by, now, winners)
     return bool(units & list_own_unit_ids(me, cluster_id))
 
 
@@ -235,11 +235,11 @@ def list_lot_winners(session: Session, motion: Motion) -> list[int]:
     return [option.unit_id for option in options if option.unit_id and option.key in keys]
 
 
-def _confirming_units(
+def _list_confirming_units(
     session: Session, cluster_id: int, typed_by: int, now: datetime, winners: Collection[int]
 ) -> frozenset[int]:
-    today = local_date(now)
-    members = member_units(session, cluster_id, today)
+    today = get_local_date(now)
+    members = list_member_units(session, cluster_id, today)
     heads = {unit.unit_id for unit in members if Office.HEAD in unit.offices}
     heads |= list_own_unit_ids(load_actor(session, typed_by, today), cluster_id)  # if outgoing
     return frozenset(
@@ -248,13 +248,15 @@ def _confirming_units(
     )
 
 
-def _confirmers(session: Session, motion: Motion, me: Actor, now: datetime) -> list[int]:
+def _list_confirmers(session: Session, motion: Motion, me: Actor, now: datetime) -> list[int]:
     winners = list_lot_winners(session, motion)
-    units = _confirming_units(session, motion.cluster_id, me.person_id, now, winners)
-    people = list_reachable_people(session, motion.cluster_id, units, local_date(now), me.person_id)
+    units = _list_confirming_units(session, motion.cluster_id, me.person_id, now, winners)
+    people = list_reachable_people(
+        session, motion.cluster_id, units, get_local_date(now), me.person_id
+    )
     return sorted(people)
 
 
-def _waiting(session: Session, me: Actor, motion_id: int) -> tuple[Motion, Count]:
-    motion = motion_for(session, me, motion_id, Right.RUN, lock=True)
+def _load_waiting_lot(session: Session, me: Actor, motion_id: int) -> tuple[Motion, Count]:
+    motion = load_motion(session, me, motion_id, Right.RUN, lock=True)
     return motion, require_count_needing_lot(motion)

@@ -21,7 +21,7 @@ from models.people.queries.members import list_reachable_people, map_unit_codes
 from models.people.refusals import NotForYou
 from models.people.rules.consent import ANSWER_DAYS
 from models.record.actions import append_entry
-from models.shared.dates import end_of_working_day, local_date
+from models.shared.dates import end_of_working_day, get_local_date
 from models.voting.actions.corrections.denied_hands import add_dispute, annul_denied_vote, may_deny
 from models.voting.actions.counting import close_early
 from models.voting.actions.criteria_votes import adopt_passed_criteria
@@ -33,9 +33,9 @@ from models.voting.actions.vote_messages import (
     outdate_witness_requests,
 )
 from models.voting.ballot_sealing import Keys
-from models.voting.queries.conferences.vote_auto_open import opening_topic
+from models.voting.queries.conferences.vote_auto_open import make_opening_topic
 from models.voting.queries.minutes import list_count_papers, list_uncovered_motions
-from models.voting.queries.motion import list_roll, list_session_motions, motion_for, session_for
+from models.voting.queries.motion import list_roll, list_session_motions, load_motion, load_session
 from models.voting.queries.provisional_results import is_provisional
 from models.voting.queries.show_of_hands import WITNESSED, list_other_answers
 from models.voting.queries.witnessing import (
@@ -79,7 +79,7 @@ def count_or_ask(
     `close_early`, but never WitnessNeeded.
     """
     # All locks come first: a count holds the cluster's record until the transaction ends.
-    motions = [motion_for(session, me, key, Right.RUN, lock=True) for key in sorted(motion_ids)]
+    motions = [load_motion(session, me, key, Right.RUN, lock=True) for key in sorted(motion_ids)]
     unasked = []
     for motion in sorted(motions, key=lambda motion: motion.place):
         try:
@@ -116,7 +116,7 @@ def finalize_without_witness(session: Session, me: Actor, session_id: int, now: 
     lists = _lock_results(session, me, session_id, now)
     if not all(hand_list.is_notice_over(now) for hand_list in lists):
         raise WitnessNeeded
-    _finalize(session, me, lists, None, now)
+    _finalize_results(session, me, lists, None, now)
 
 
 def settle_unattended_results(session: Session, session_id: int, now: datetime) -> None:
@@ -131,11 +131,11 @@ def settle_unattended_results(session: Session, session_id: int, now: datetime) 
     if unasked := [motions[x.motion_id] for x in lists if x.asked_at is None]:
         _ask_for_witness(session, None, unasked, now)
     elif all(x.asked_at and end_of_working_day(x.asked_at, ANSWER_DAYS) < now for x in lists):
-        _finalize(session, None, lists, None, now)
+        _finalize_results(session, None, lists, None, now)
 
 
 def _lock_results(session: Session, me: Actor, session_id: int, now: datetime) -> list[HandList]:
-    session_for(session, me, session_id, Right.RUN)
+    load_session(session, me, session_id, Right.RUN)
     _lock_unsettled(session, me, session_id)
     return list_counted_lists(session, session_id, now)
 
@@ -152,13 +152,13 @@ def _ask_for_witness(
         check.asked_at = now
         check.is_notice_running = True
         session.add(check)
-        _log(session, me, motion, "witness-asked", now)
+        _log_motion_change(session, me, motion, "witness-asked", now)
     session.flush()  # the lists are read with their requests
     lists = [x for x in list_hand_lists(session, session_id, now) if x.awaits_witness]
     units = frozenset(unit for hand_list in lists for unit in hand_list.provisional)
     readers = {person for hand_list in lists for person in hand_list.witnesses.values()}
     if motions[0].state is MotionState.OPEN:
-        readers.update(list_reachable_people(session, cluster_id, units, local_date(now)))
+        readers.update(list_reachable_people(session, cluster_id, units, get_local_date(now)))
         keep_hand_messages(session, motions[-1], readers)  # a settled request names no hand
         thread = make_hands_params(session, motions[-1], warns=False)
     else:  # the units' other people have had the results; an edit of those would make no sound
@@ -175,7 +175,7 @@ def _ask_for_witness(
     for person_id in last:
         enqueue_letter_at(session, now, due, "witness-asked", f"{key}:last", person_id, params)
     invalidate_motion_screens(session, motions, by=me.chat if me else None)
-    invalidate_screens(session, opening_topic(cluster_id))
+    invalidate_screens(session, make_opening_topic(cluster_id))
 
 
 def confirm_hands(
@@ -192,18 +192,18 @@ def confirm_hands(
     for hand_list in (x for x in lists if x.is_counted):
         by_unit[hand_list.find_witness_unit(me)].append(hand_list)
     for unit_id, counted in by_unit.items():
-        _finalize(session, me, counted, unit_id, now)
+        _finalize_results(session, me, counted, unit_id, now)
     for hand_list in (x for x in lists if not x.is_counted):
         check = session.get_one(HandCheck, hand_list.motion_id)
         check.witness_id = me.person_id
         check.witness_unit_id = hand_list.find_witness_unit(me)
-        head = load_actor(session, check.asked_by or 0, local_date(now))
-        _log(session, me, session.get_one(Motion, check.motion_id), WITNESSED, now)
+        head = load_actor(session, check.asked_by or 0, get_local_date(now))
+        _log_motion_change(session, me, session.get_one(Motion, check.motion_id), WITNESSED, now)
         close_early(session, keys, head, hand_list.motion_id, now)
     return [hand_list.motion_id for hand_list in lists]
 
 
-def _finalize(
+def _finalize_results(
     session: Session,
     me: Actor | None,
     lists: Sequence[HandList],
@@ -220,7 +220,7 @@ def _finalize(
         check.witness_id = me.person_id if me and witness else None
         check.witness_unit_id = witness
         adopt_passed_criteria(session, motion, now)
-        _log(session, me, motion, WITNESSED if witness else "hands-unwitnessed", now)
+        _log_motion_change(session, me, motion, WITNESSED if witness else "hands-unwitnessed", now)
         notify_proposed_units(session, motion, now)
     facts = {
         "ballots": [get_ballot_id(motion) for motion in motions],
@@ -242,13 +242,13 @@ def deny_hands(
     Who and when: as `confirm_hands`, but not the chair's unit. Refuses: NotYourCluster,
     NotAWitness, HandsChanged.
     """
-    session_for(session, me, session_id, lock=True)  # so that no dependent vote opens meanwhile
+    load_session(session, me, session_id, lock=True)  # so that no dependent vote opens meanwhile
     lists = _lock_lists(session, me, session_id, stamp, now)
     hand_list = next((x for x in lists if x.motion_id == motion_id and x.is_counted), None)
     unit_id = hand_list.find_witness_unit(me) if hand_list else None
     if hand_list is None or unit_id is None or not may_deny(me, hand_list):
         raise NotAWitness
-    _log(session, me, session.get_one(Motion, motion_id), "hands-denied", now)
+    _log_motion_change(session, me, session.get_one(Motion, motion_id), "hands-denied", now)
     annul_denied_vote(session, me, hand_list, unit_id, now)
 
 
@@ -268,7 +268,7 @@ def object_to_hands(
         motion = session.get_one(Motion, hand_list.motion_id)
         add_dispute(session, me, motion.id, unit_id, hand_list.list_hash, now)
         withdraw_request(session, motion.id)
-        _log(session, me, motion, "hands-objected", now)
+        _log_motion_change(session, me, motion, "hands-objected", now)
         invalidate_motion_screens(session, [motion], by=me.chat)
 
 
@@ -282,7 +282,7 @@ def withdraw_request(session: Session, motion_id: int) -> None:
 def _lock_lists(
     session: Session, me: Actor, session_id: int, stamp: str, now: datetime
 ) -> list[HandList]:
-    session_for(session, me, session_id)
+    load_session(session, me, session_id)
     _lock_unsettled(session, me, session_id)
     waiting = [x for x in list_hand_lists(session, session_id, now) if x.awaits_witness]
     lists = choose_to_witness(waiting, me)
@@ -297,7 +297,7 @@ def _lock_unsettled(session: Session, me: Actor, session_id: int) -> None:
     """Lock a session's open votes and provisional results."""
     for motion in sorted(list_session_motions(session, session_id), key=lambda motion: motion.id):
         if motion.state is MotionState.OPEN or is_provisional(session, motion.id):
-            motion_for(session, me, motion.id, lock=True)
+            load_motion(session, me, motion.id, lock=True)
 
 
 def invalidate_overdue_witness_screens(session: Session, now: datetime) -> None:
@@ -340,9 +340,9 @@ def dispute_hand(
     appends to the record and tells the units that ran the vote; twice changes nothing. Refuses:
     NotYourCluster, NotForYou, NoHandCounted, MinutesIssued, MarksInvalid.
     """
-    session_id = motion_for(session, me, motion_id).session_id
-    agenda = session_for(session, me, session_id, lock=True)  # as numbering minutes does
-    motion = motion_for(session, me, motion_id, lock=True)
+    session_id = load_motion(session, me, motion_id).session_id
+    agenda = load_session(session, me, session_id, lock=True)  # as numbering minutes does
+    motion = load_motion(session, me, motion_id, lock=True)
     if not speaks_for(me, motion.cluster_id, unit_id):
         raise NotForYou
     vote = session.get(OpenVote, (motion_id, unit_id))
@@ -355,13 +355,13 @@ def dispute_hand(
     if answer and answer not in list_other_answers(motion, vote.marks):
         raise MarksInvalid
     if hand_list := find_list_to_deny(session, me, motion, unit_id, now):
-        _log(session, me, motion, "hands-denied", now)
+        _log_motion_change(session, me, motion, "hands-denied", now)
         annul_denied_vote(session, me, hand_list, unit_id, now)
         return
     add_dispute(session, me, motion_id, unit_id, OWN_HAND, now).answer = answer
     facts = {"ballot": get_ballot_id(motion), "unit": map_unit_codes(session, [unit_id])[unit_id]}
     append_entry(session, motion.cluster_id, agenda.year, "hand-disputed", facts, now, me)
-    _log(session, me, motion, "hand-disputed", now)
+    _log_motion_change(session, me, motion, "hand-disputed", now)
     check = session.get(HandCheck, motion_id)
     readers = {vote.person_id, motion.made_by, (check and check.asked_by) or vote.person_id}
     key = f"{motion_id}:{unit_id}"
@@ -370,5 +370,7 @@ def dispute_hand(
     invalidate_motion_screens(session, [motion], by=me.chat)
 
 
-def _log(session: Session, me: Actor | None, motion: Motion, verb: str, now: datetime) -> None:
+def _log_motion_change(
+    session: Session, me: Actor | None, motion: Motion, verb: str, now: datetime
+) -> None:
     log_action(session, me, motion.cluster_id, f"motion:{motion.id}", verb, now)

@@ -8,7 +8,7 @@ from sqlmodel import Session, col, select
 from models.people.access import Actor
 from models.shared.messaging_tables import Card, Letter, PageLetter
 from models.shared.tables import CLUSTERS
-from models.voting.queries.open_votes import opened_together
+from models.voting.queries.open_votes import load_opening_progress
 from models.voting.tables import Elector, Motion, MotionState
 
 CALLS = ("ballot-open", "ballot-remind", "ballot-again")
@@ -103,5 +103,5 @@ def list_votes_of_message(
     letter = find_letter_of_message(session, me, chat_id, message_id)
     if letter is None or letter.kind not in CALLS:
         return []
-    votes = opened_together(session, letter.params["agenda"], letter.params["opening"], now)
+    votes = load_opening_progress(session, letter.params["agenda"], letter.params["opening"], now)
     return [vote.motion_id for vote in votes]

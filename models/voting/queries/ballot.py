@@ -16,11 +16,11 @@ from models.people.tables import UnitName
 from models.scoring.queries.score_table.changes import ListedChange, list_changes
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Sheet
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.tables import TODAY, fetch_prepared, select_columns
 from models.voting.ballot_sealing import fingerprint_envelope
 from models.voting.queries.criteria_changes import CriteriaChanges, find_voted_changes
-from models.voting.queries.motion import BALLOTS_END, list_units_in_room, session_for
+from models.voting.queries.motion import BALLOTS_END, list_units_in_room, load_session
 from models.voting.queries.standing_changes import drop_slips
 from models.voting.queries.voted_ranking import RankedUnit
 from models.voting.refusals import NotAnElector, NotOpenYet
@@ -166,7 +166,7 @@ class BallotState:
                 return line
         raise NotAnElector
 
-    def once_cast(self, unit_id: int, mark: str, marks: Sequence[str]) -> "BallotState":
+    def mark_cast(self, unit_id: int, mark: str, marks: Sequence[str]) -> "BallotState":
         """Return a copy with the unit's vote cast; `mark` is its envelope's fingerprint."""
         line = self.line(unit_id)
         kept = None if self.secret else tuple(marks)
@@ -231,7 +231,7 @@ _BESIDE = _OPENED.join(_NAMED, col(_NAMED.session_id) == Motion.session_id).wher
 )
 
 
-def ballot_state(session: Session, me: Actor, motion_id: int, now: datetime) -> BallotState:
+def load_ballot(session: Session, me: Actor, motion_id: int, now: datetime) -> BallotState:
     """Load a motion for a voter. Raises NotYourCluster; NotOpenYet for a draft, whoever asks."""
     motions = fetch_prepared(session, _BY_ID, motion=motion_id)
     if not motions:
@@ -242,11 +242,11 @@ def ballot_state(session: Session, me: Actor, motion_id: int, now: datetime) -> 
     return _load_states(session, me, motions, now)[0]
 
 
-def session_ballots(
+def load_session_ballots(
     session: Session, me: Actor, session_id: int, now: datetime
 ) -> tuple[ReviewSession, tuple[BallotState, ...]]:
     """Load a session and its opened motions for a voter, in the order of the agenda."""
-    agenda = session_for(session, me, session_id)
+    agenda = load_session(session, me, session_id)
     return agenda, _load_states(
         session, me, fetch_prepared(session, _OF_SESSION, agenda=session_id), now
     )
@@ -255,15 +255,15 @@ def session_ballots(
 def list_ballots_beside(
     session: Session, me: Actor, motion_id: int, now: datetime
 ) -> tuple[BallotState, ...]:
-    """List a motion with all that was opened in its session. Refuses as `ballot_state` does."""
+    """List a motion with all that was opened in its session. Refuses as `load_ballot` does."""
     motions = fetch_prepared(session, _BESIDE, motion=motion_id)
     if all(motion.id != motion_id for motion in motions):
-        return (ballot_state(session, me, motion_id, now),)  # says why it is not among them
+        return (load_ballot(session, me, motion_id, now),)  # says why it is not among them
     access.seat_in(me, motions[0].cluster_id)
     return _load_states(session, me, motions, now)
 
 
-def votes_to_cast(states: Iterable[BallotState], now: datetime) -> tuple[Vote, ...]:
+def list_votes_to_cast(states: Iterable[BallotState], now: datetime) -> tuple[Vote, ...]:
     """List the votes that the reader can cast or change now."""
     return tuple(
         (state, line)
@@ -336,7 +336,7 @@ def _load_states(
     units = sorted(list_own_unit_ids(me, motions[0].cluster_id))
     lines: dict[int, list[RollLine]] = {motion_id: [] for motion_id in terms}
     for row in fetch_prepared(
-        session, _LINES, motions=list(terms), units=units, today=local_date(now)
+        session, _LINES, motions=list(terms), units=units, today=get_local_date(now)
     ):
         is_present = row.present or row.unit_id in present or row.marks is not None
         admitted = is_admitted(terms[row.motion_id], is_present=is_present)
@@ -371,7 +371,7 @@ def _list_score_changes(
     version = motion.subject.get("version", 0) if motion.kind is MotionKind.SCORE_TABLE else 0
     if version <= 1:
         return ()
-    changes = list_changes(session, motion.subject["period"], local_date(now))
+    changes = list_changes(session, motion.subject["period"], get_local_date(now))
     return drop_slips(session, motion.cluster_id, (x for x in changes if x.version <= version))
 
 

@@ -52,7 +52,7 @@ def load_comment_outcomes(
     }
 
 
-def with_votes(session: Session, state: ConsultationState) -> ConsultationState:
+def add_votes(session: Session, state: ConsultationState) -> ConsultationState:
     """Return the consultation with the comments that a vote has adopted in `voted_in`."""
     results = load_comment_outcomes(session, state.comments)
     passed = (

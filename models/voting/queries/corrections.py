@@ -7,7 +7,7 @@ from sqlmodel import Session, col, select
 
 from models.elections.queries.election import OFFICE_OF, find_term_of_vote
 from models.honours.queries.honour_list import is_about_honour
-from models.honours.queries.honours import GONE, list_proposals, read_votes, votes_of_year
+from models.honours.queries.honours import GONE, list_proposals, map_years_votes, read_votes
 from models.honours.tables import HonourProposal, HonourState
 from models.shared.audit import Audit
 from models.shared.audit_verbs import HAND_ENTERED, PAPER_COUNTED
@@ -58,7 +58,7 @@ def can_vote_again(session: Session, motion: Motion) -> bool:
         return read_count(motion.result).passed
     if not is_about_honour(motion):
         return True
-    votes = votes_of_year(session, motion.cluster_id, find_year(session, motion))
+    votes = map_years_votes(session, motion.cluster_id, find_year(session, motion))
     is_last = any(vote.motion_id == motion.id for vote in votes.values())
     return is_last and not is_award_decided(session, motion)
 

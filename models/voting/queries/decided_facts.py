@@ -16,13 +16,13 @@ from models.criteria.queries import read_table_document
 from models.criteria.rules.comparison import compare_tables
 from models.criteria.tables import CriteriaSet, SetState
 from models.elections.queries.election import OFFICE_OF
-from models.elections.rules.terms_of_office import is_curtailed, usual_term
+from models.elections.rules.terms_of_office import compute_usual_term, is_curtailed
 from models.honours.queries.honour_list import is_about_honour
-from models.honours.queries.honours import list_proposals, votes_of_year
+from models.honours.queries.honours import list_proposals, map_years_votes
 from models.honours.queries.unvoted_honours import list_bypassing
 from models.honours.tables import HonourProposal, HonourState
 from models.people.access import Actor, Right, list_own_unit_ids, may_in_review
-from models.people.queries.members import member_units
+from models.people.queries.members import list_member_units
 from models.people.queries.unit_changes import load_memberships
 from models.people.rules.consent import ConsentState
 from models.people.tables import Cluster, ConsentRequest, Office, OfficeTerm
@@ -31,12 +31,12 @@ from models.scoring.queries.score_table.changes import (
     is_item_voted,
     list_favoured_units,
 )
-from models.scoring.queries.score_table.ranking import score_table
+from models.scoring.queries.score_table.ranking import load_score_table
 from models.scoring.queries.score_table.scores import ScoreTable, TableRow
 from models.scoring.rules.stages import Stage, TableApproval
 from models.scoring.tables import Entry, Period, Sheet
 from models.scoring.visibility import build_reader
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.years import YearKind
 from models.voting.queries.corrections import list_winners
 from models.voting.queries.score_table_votes import find_approval, find_unsettled_vote
@@ -128,7 +128,7 @@ def read_decided_facts(
     """Read a cluster's terms, honours, criteria and score tables, whether passed or rejected."""
     cluster = session.get(Cluster, cluster_id)  # the work may have removed it
     year_kind = cluster.year_kind if cluster else YearKind.CALENDAR
-    since = year_kind.year_of(local_date(now)) - YEARS_BACK
+    since = year_kind.get_year(get_local_date(now)) - YEARS_BACK
     opened = session.exec(
         select(Motion, ReviewSession.year)
         .join(ReviewSession, col(ReviewSession.id) == Motion.session_id)
@@ -202,8 +202,8 @@ def _read_terms(
         if days is None and last_word[vote.kind, year] != vote.id:
             continue
         voted_at = vote.closed_at or vote.opened_at
-        elected_on = local_date(voted_at) if voted_at else date.min
-        first, last = days or usual_term(year, elected_on, year_kind)
+        elected_on = get_local_date(voted_at) if voted_at else date.min
+        first, last = days or compute_usual_term(year, elected_on, year_kind)
         later = [row for row in held if elected_on < row.from_on <= last and row.to_on >= first]
         # An office that this election has left vacant may be filled by another one.
         rivals = {row.unit_id for row in later if winner or row.motion_id is None} - {winner}
@@ -228,7 +228,7 @@ def _read_honours(
     unvoted = set()
     for year in years:
         proposals = list_proposals(session, cluster_id, year)
-        votes = votes_of_year(session, cluster_id, year) if proposals else {}
+        votes = map_years_votes(session, cluster_id, year) if proposals else {}
         for row in proposals:
             if (vote := votes.get((row.unit_id, row.code))) and not vote.waits:
                 is_as_voted[row.id] = vote.passed != (row.state in _ENDED)
@@ -243,12 +243,14 @@ def _read_scores(
     approval = TableApproval.NONE
     is_unsettled = False
     table = None
-    today = local_date(now)
+    today = get_local_date(now)
     if (has_votes or period.voted_version is not None) and period.stage.is_open:
         approval = find_approval(session, period)
         is_unsettled = find_unsettled_vote(session, period) is not None
     if period.stage is Stage.REVIEW:
-        table = score_table(session, period, build_reader(session, me, period, today), now, today)
+        table = load_score_table(
+            session, period, build_reader(session, me, period, today), now, today
+        )
     return Scores(period.stage, period.version, approval, table, is_unsettled)
 
 
@@ -280,7 +282,7 @@ def _compare_terms(
     for motion_id, (old, new) in pairs.items():
         if old.days:
             is_cut = new.days != old.days and new.unit_id not in promoted
-            last_day = new.year_kind.last_day(new.year)
+            last_day = new.year_kind.get_last_day(new.year)
             is_cut &= new.days is None or new.days[1] <= last_day or _is_short(new, today)
         else:
             is_cut = _is_short(new, today)
@@ -307,15 +309,15 @@ def _find_postponed_days(old: Term, new: Term, today: date) -> tuple[date, date]
     """Return the days of an unrecorded term, if another kind of year delays or shortens it."""
     if new.days or not new.unit_id:
         return None
-    days = usual_term(new.year, today, new.year_kind)
-    return days if is_curtailed(days, usual_term(old.year, today, old.year_kind)) else None
+    days = compute_usual_term(new.year, today, new.year_kind)
+    return days if is_curtailed(days, compute_usual_term(old.year, today, old.year_kind)) else None
 
 
 def _is_short(term: Term, today: date) -> bool:
     if term.days is None:
         return False
     eve = min(today, term.days[0] - timedelta(days=1))
-    return is_curtailed(term.days, usual_term(term.year, eve, term.year_kind))
+    return is_curtailed(term.days, compute_usual_term(term.year, eve, term.year_kind))
 
 
 def _compare_honours(
@@ -356,7 +358,7 @@ def _compare_criteria(
             old = session.get_one(CriteriaSet, before.criteria[max(earlier)])
             terms = read_voting_rule(session, new)
             rule = read_voting_rule(session, old)
-            entitled = len(member_units(session, before.cluster_id, today))
+            entitled = len(list_member_units(session, before.cluster_id, today))
             if is_weaker(terms, rule, entitled):
                 lowering = describe_lowering(terms, rule, entitled)
             changed = _list_changed_items(old, new)

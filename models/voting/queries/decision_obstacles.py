@@ -6,8 +6,8 @@ from enum import Enum, auto
 from sqlmodel import Session
 
 from models.meetings.tables import Meeting
-from models.scoring.queries.progress_board import sheets_in
-from models.scoring.queries.score_table.reopening import waiting_reopening
+from models.scoring.queries.progress_board import list_sheets
+from models.scoring.queries.score_table.reopening import find_waiting_reopening
 from models.scoring.queries.score_table.unfinished_work import (
     count_unanswered,
     is_cross_scoring_open,
@@ -65,7 +65,7 @@ def find_obstacle(
         return Obstacle.TABLE
     if not period.stage.is_open:
         return _find_obstacle_to_presenting(session, period, now)
-    if waiting_reopening(session, period.id):
+    if find_waiting_reopening(session, period.id):
         return Obstacle.REQUEST
     is_table = decision is Decision.TABLE
     return _find_obstacle_to_approval(session, period, review.meeting) if is_table else None
@@ -90,7 +90,7 @@ def _is_agreed(session: Session, period: Period) -> bool:
 def _find_obstacle_to_presenting(
     session: Session, period: Period, now: datetime | None
 ) -> Obstacle | None:
-    if all(sheet.state == SheetState.DRAFT for sheet in sheets_in(session, period)):
+    if all(sheet.state == SheetState.DRAFT for sheet in list_sheets(session, period)):
         return Obstacle.SHEETS
     if now and list_limits(session, period, Timer.SHEETS, now):
         return Obstacle.AWAITED_SHEETS

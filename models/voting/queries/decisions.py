@@ -7,7 +7,7 @@ from sqlmodel import Session, col, select
 
 from models.elections.queries.election import OFFICE_OF, find_term_of_vote
 from models.honours.queries.honour_list import identify_honour, is_about_honour, list_honours
-from models.honours.queries.honours import votes_of_year
+from models.honours.queries.honours import map_years_votes
 from models.people.queries.year_kind import load_year_kind
 from models.scoring.tables import Period, Sheet
 from models.voting.queries.corrections import find_year
@@ -76,7 +76,7 @@ def list_deciding_votes(session: Session, cluster_id: int, matters: set[Matter])
     if kind is MotionKind.HONOUR:
         motion_ids = [
             vote.motion_id
-            for (unit_id, code), vote in votes_of_year(session, cluster_id, year).items()
+            for (unit_id, code), vote in map_years_votes(session, cluster_id, year).items()
             if Matter(kind, year, unit_id, code) in matters and not (vote.waits or vote.is_replaced)
         ]
         return [*session.exec(counted.where(col(Motion.id).in_(motion_ids)))] if motion_ids else []
@@ -98,7 +98,7 @@ def list_rejected_candidates(election: Motion) -> frozenset[int]:
     return frozenset() if count.passed or count.further else list_unit_ids_on_ballot(election)
 
 
-def _binds(session: Session, vote: Motion, draft: Motion, today: date) -> bool:
+def _binds_draft(session: Session, vote: Motion, draft: Motion, today: date) -> bool:
     """Tell whether a vote stands in a draft's way. An office is free while nobody has won it."""
     if vote.kind not in OFFICE_OF:
         return True
@@ -113,7 +113,9 @@ def _was_by_election(session: Session, motion: Motion, today: date) -> bool:
     term = find_term_of_vote(session, motion.id) if motion.kind in OFFICE_OF else None
     if term is None or term.from_on > today:
         return False
-    return term.to_on < load_year_kind(session, motion.cluster_id).first_day(motion.subject["year"])
+    return term.to_on < load_year_kind(session, motion.cluster_id).get_first_day(
+        motion.subject["year"]
+    )
 
 
 def find_vote_to_replace(session: Session, motion: Motion) -> Motion | None:
@@ -126,7 +128,7 @@ def find_vote_to_replace(session: Session, motion: Motion) -> Motion | None:
 def list_challenged_votes(session: Session, draft: Motion, today: date) -> list[Motion]:
     """List the standing votes that a draft could overturn; the one that it names comes last."""
     votes = list_deciding_votes(session, draft.cluster_id, list_matters(session, draft))
-    votes = [vote for vote in votes if _binds(session, vote, draft, today)]
+    votes = [vote for vote in votes if _binds_draft(session, vote, draft, today)]
     named = find_vote_to_replace(session, draft)
     return [*(vote for vote in votes if vote is not named), named] if named else votes
 

@@ -18,15 +18,15 @@ from models.elections.queries.election import OFFICE_OF, find_elected_unit
 from models.elections.queries.succession import find_named_deputy, find_named_term
 from models.honours.queries.honour_list import list_honour_motions
 from models.honours.queries.honour_plan import Stand, load_plan
-from models.honours.queries.honours import list_proposals, votes_of_year
+from models.honours.queries.honours import list_proposals, map_years_votes
 from models.meetings.rules import compute_roll_call_end
 from models.meetings.tables import REVIEWED, Meeting
 from models.people.tables import Cluster, Office, OfficeTerm
 from models.scoring.queries.period import find_period
-from models.scoring.queries.progress_board import sheets_in
+from models.scoring.queries.progress_board import list_sheets
 from models.scoring.rules.stages import Stage, TableApproval
 from models.scoring.tables import REVIEWS, Period, PeriodCode, Sheet, SheetState
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.conferences.programme import find_review, list_motions
 from models.voting.queries.motion import has_roll
@@ -43,7 +43,7 @@ from models.voting.tables import Motion, MotionState, ReviewSession
 from models.year.queries.calendar_rows import YearRecords, load_records
 from models.year.queries.conferences import is_conference_held
 from models.year.queries.current_review import list_nearby_years
-from models.year.queries.half_years import Half, find_dossier_sent_day
+from models.year.queries.half_years import HalfYear, find_dossier_sent_day
 from models.year.queries.review_deadlines import REVIEW_OF
 
 
@@ -72,17 +72,17 @@ class ReviewState:
     """The result of `find_approval`, from a caller that has read it and changes nothing."""
 
     @property
-    def key(self) -> Half:
+    def key(self) -> HalfYear:
         """What identifies the review: the cluster's id, the year, and which half of it."""
-        return Half(self.cluster.id, self.year, self.code)
+        return HalfYear(self.cluster.id, self.year, self.code)
 
 
-def load_review(session: Session, key: Half, now: datetime) -> ReviewState:
+def load_review(session: Session, key: HalfYear, now: datetime) -> ReviewState:
     """Read a review, with its meeting if that is being held."""
     return _build_review(session, key, find_running_meeting(session, key.cluster_id, now))
 
 
-def _build_review(session: Session, key: Half, running: Meeting | None) -> ReviewState:
+def _build_review(session: Session, key: HalfYear, running: Meeting | None) -> ReviewState:
     is_own = running is not None and running.kind in REVIEWED and find_review(running) == key
     return ReviewState(
         cluster=session.get_one(Cluster, key.cluster_id),
@@ -95,12 +95,12 @@ def _build_review(session: Session, key: Half, running: Meeting | None) -> Revie
 
 def load_period_review(session: Session, period: Period, now: datetime) -> ReviewState:
     """Read the review to which a period belongs."""
-    return load_review(session, Half(period.cluster_id, period.year, period.code), now)
+    return load_review(session, HalfYear(period.cluster_id, period.year, period.code), now)
 
 
 def find_review_to_decide(session: Session, cluster_id: int, now: datetime) -> ReviewState | None:
     """Load a cluster's records, and return the review whose decisions are at hand."""
-    today = local_date(now)
+    today = get_local_date(now)
     records = load_records(session, [cluster_id], list_nearby_years(today), today)
     return pick_review_to_decide(session, records, cluster_id, now)
 
@@ -123,12 +123,12 @@ def pick_review_to_decide(
     return _build_review(session, latest, running)
 
 
-def _list_begun_reviews(records: YearRecords) -> list[Half]:
+def _list_begun_reviews(records: YearRecords) -> list[HalfYear]:
     scored = [row for row in records.periods if row.period in REVIEWS]
     called = [row for row in records.meetings if row.kind in REVIEWED]
     return [
-        *(Half(row.cluster_id, row.year, row.period) for row in scored),
-        *(Half(row.cluster_id, row.year, REVIEWED[row.kind]) for row in called),
+        *(HalfYear(row.cluster_id, row.year, row.period) for row in scored),
+        *(HalfYear(row.cluster_id, row.year, REVIEWED[row.kind]) for row in called),
     ]
 
 
@@ -155,18 +155,18 @@ def find_meeting_without_roll(
 
 
 def _awaits_roll(meeting: Meeting, now: datetime) -> bool:
-    has_day_come = local_date(meeting.starts_at) <= local_date(now)
+    has_day_come = get_local_date(meeting.starts_at) <= get_local_date(now)
     is_today = has_day_come and now < compute_roll_call_end(meeting.starts_at, meeting.ends_at)
     return is_today and not (has_roll(meeting) or meeting.closed_at)
 
 
 def has_ended_without_sheets(session: Session, review: ReviewState, now: datetime) -> bool:
     """Say whether a review's conference has been held, and no unit has submitted a sheet here."""
-    sheets = sheets_in(session, review.period) if review.period else ()
+    sheets = list_sheets(session, review.period) if review.period else ()
     if review.meeting or any(sheet.state != SheetState.DRAFT for sheet in sheets):
         return False
 
-    records = load_records(session, [review.cluster.id], [review.year], local_date(now))
+    records = load_records(session, [review.cluster.id], [review.year], get_local_date(now))
     own = records.narrow(review.cluster.id, review.year)
     return is_conference_held(own, REVIEW_OF[review.code].conference)
 
@@ -243,7 +243,7 @@ def _are_honours_due(session: Session, review: ReviewState) -> bool:
         return False
     cluster_id = review.cluster.id
     proposals = list_proposals(session, cluster_id, review.year)
-    if not (proposals or votes_of_year(session, cluster_id, review.year)):
+    if not (proposals or map_years_votes(session, cluster_id, review.year)):
         return True
 
     # A closed meeting that has taken up the honours has also decided whom to leave out.
@@ -337,7 +337,7 @@ def find_review_of_vote(session: Session, motion: Motion, now: datetime) -> Revi
         period = session.get_one(Period, session.get_one(Sheet, change.sheet_id).period_id)
     year = session.get_one(ReviewSession, motion.session_id).year
     code = period.code if period else PeriodCode.YEAR_END
-    return load_review(session, Half(motion.cluster_id, year, code), now)
+    return load_review(session, HalfYear(motion.cluster_id, year, code), now)
 
 
 def find_roll_before_vote(session: Session, motion: Motion, now: datetime) -> Meeting | None:

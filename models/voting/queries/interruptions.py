@@ -9,7 +9,7 @@ from sqlmodel import Session, col, select
 from models.people.queries.chat_channels import list_chat_accounts
 from models.shared.audit import Audit
 from models.shared.audit_verbs import ABSENCE
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.hearing import PROGRAM
 from models.voting.queries.motion import list_opened_together, list_units_in_room
 from models.voting.queries.open_votes import (
@@ -51,7 +51,7 @@ def list_voters(units: Sequence[OnRoll]) -> list[int]:
 
 def list_vote_heads(session: Session, motion: Motion, now: datetime) -> list[int]:
     """List the ids of the people who run a vote."""
-    return list_session_heads(session, motion.session_id, local_date(now))
+    return list_session_heads(session, motion.session_id, get_local_date(now))
 
 
 def find_dependent_units(

@@ -8,7 +8,7 @@ from sqlmodel import Session
 from models.meetings.queries.rollcall import list_roll_units
 from models.meetings.rules import Quorum
 from models.meetings.tables import Meeting
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.due_decisions import find_review_of_vote
 from models.voting.queries.motion import list_units_in_room
@@ -19,7 +19,7 @@ from models.voting.queries.open_votes import (
     list_reachable_pending_voters,
 )
 from models.voting.rules.last_call import choose_last_call_end
-from models.voting.rules.tally import quorum_met
+from models.voting.rules.tally import is_quorum_met
 from models.voting.tables import Motion, ReviewSession
 
 
@@ -38,7 +38,7 @@ def takes_last_call(session: Session, vote: VoteProgress, now: datetime) -> bool
     """Say whether a quorate meeting waits for units in a vote that has its quorum of ballots."""
     if vote.closes_at <= choose_last_call_end(now):
         return False
-    if not vote.voted or not quorum_met(vote.terms.quorum, len(vote.roll), vote.voted):
+    if not vote.voted or not is_quorum_met(vote.terms.quorum, len(vote.roll), vote.voted):
         return False
     if not _awaits_any_unit(session, vote, now):
         return False
@@ -49,12 +49,12 @@ def takes_last_call(session: Session, vote: VoteProgress, now: datetime) -> bool
 def _has_quorum_in_room(
     session: Session, meeting: Meeting, vote: VoteProgress, now: datetime
 ) -> bool:
-    units = list_roll_units(session, meeting, local_date(now))
+    units = list_roll_units(session, meeting, get_local_date(now))
     present = sum(unit.here is not None for unit in units)
     if not Quorum(meeting.quorum, len(units), present).met:
         return False
     # The head alone sets a meeting's quorum and invites its units, so the vote's must be met too.
-    return quorum_met(vote.terms.quorum, len(vote.roll), present)
+    return is_quorum_met(vote.terms.quorum, len(vote.roll), present)
 
 
 def _awaits_any_unit(session: Session, vote: VoteProgress, now: datetime) -> bool:

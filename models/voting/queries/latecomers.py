@@ -7,9 +7,9 @@ from sqlmodel import Session, col, select
 
 from models.meetings.tables import Presence
 from models.people.access import Actor
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.people.queries.seats import name_person
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.conferences.absent_voters import list_absent_voters
 from models.voting.queries.full_turnout import HAS_VOTED
@@ -68,7 +68,7 @@ def _describe_latecomer(
         person_id=person_id,
         name=name_person(session, person_id),
         unit_id=unit_id,
-        unit_name=unit_names(session, [unit_id], local_date(now))[unit_id][1],
+        unit_name=map_unit_names(session, [unit_id], get_local_date(now))[unit_id][1],
         motion_id=motion.id,
         title=motion.title,
         can_raise_hand=allows_hands(

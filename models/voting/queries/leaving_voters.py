@@ -6,8 +6,8 @@ from datetime import datetime
 from sqlmodel import Session, select
 
 from models.people.queries.members import find_mandate_cluster_and_unit
-from models.people.tables import Invitation, Mandate, Person, valid_on
-from models.shared.dates import local_date
+from models.people.tables import Invitation, Mandate, Person, is_valid_on
+from models.shared.dates import get_local_date
 from models.voting.queries.voters import find_uncast_ballot
 from models.voting.refusals import VoteBeforeLeaving
 
@@ -34,10 +34,10 @@ def find_waiting_handover(
     if invitation is None:
         return None
 
-    today = local_date(now)
+    today = get_local_date(now)
     offered = session.get_one(Mandate, invitation.mandate_id)
     held = session.exec(
-        select(Mandate).where(Mandate.id == offered.replaces_id, valid_on(Mandate, today))
+        select(Mandate).where(Mandate.id == offered.replaces_id, is_valid_on(Mandate, today))
     ).first()
     if held is None or held.person_id != invitation.made_by:
         return None

@@ -10,11 +10,11 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor, Right
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.people.tables import Person
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Inbox
-from models.shared.tables import same_fields, select_columns
+from models.shared.tables import copy_fields, select_columns
 from models.voting.queries.motion import (
     find_units_that_voted,
     list_opened_together,
@@ -23,9 +23,9 @@ from models.voting.queries.motion import (
     list_units_in_room,
     list_units_present_at_close,
     list_units_present_now,
+    load_motion,
+    load_session,
     may_in_vote,
-    motion_for,
-    session_for,
 )
 from models.voting.queries.witnessing import (
     HandList,
@@ -47,7 +47,7 @@ from models.voting.rules.motion import (
     read_terms,
 )
 from models.voting.rules.score_motion import read_group_title
-from models.voting.rules.tally import quorum_met
+from models.voting.rules.tally import is_quorum_met
 from models.voting.rules.voting_method import allows_hands
 from models.voting.tables import RESTORED, Elector, Motion, MotionState, OpenVote, ReviewSession
 
@@ -218,8 +218,8 @@ class VoteBoard:
 
 def load_vote_board(session: Session, me: Actor, motion_id: int, now: datetime) -> VoteBoard:
     """Load a motion's board for somebody who may see boards. Raises NotOpenYet for a draft."""
-    motion = motion_for(session, me, motion_id)
-    session_for(session, me, motion.session_id, Right.SEE_BOARD)
+    motion = load_motion(session, me, motion_id)
+    load_session(session, me, motion.session_id, Right.SEE_BOARD)
     if motion.state is MotionState.DRAFT:
         raise NotOpenYet
     agenda = session.get_one(ReviewSession, motion.session_id)
@@ -236,7 +236,7 @@ def load_vote_board(session: Session, me: Actor, motion_id: int, now: datetime) 
         agenda.title,
         access.seat_in(me, motion.cluster_id).cluster_name,
         list_pending_voters(progress, there),
-        _present(
+        _count_present(
             progress, list_units_present_at_close(session, agenda, motion.opened_at, now, now)
         ),
         may_run=may_run,
@@ -263,7 +263,7 @@ def list_doubted_units(session: Session, votes: Sequence[VoteProgress]) -> tuple
 
 def _has_quorum(progress: VoteProgress, present: int) -> bool:
     measured = present if progress.terms.quorum_on is QuorumOn.PRESENCE else progress.voted
-    return quorum_met(progress.terms.quorum, len(progress.roll), measured)
+    return is_quorum_met(progress.terms.quorum, len(progress.roll), measured)
 
 
 def list_missing_hands(progress: VoteProgress, there: frozenset[int]) -> tuple[OnRoll, ...]:
@@ -273,7 +273,7 @@ def list_missing_hands(progress: VoteProgress, there: frozenset[int]) -> tuple[O
     return tuple(x for x in progress.roll if x.unit_id in there and not (x.voted or x.excluded))
 
 
-def _present(progress: VoteProgress, there: frozenset[int]) -> int:
+def _count_present(progress: VoteProgress, there: frozenset[int]) -> int:
     return sum(elector.unit_id in there or elector.voted for elector in progress.roll)
 
 
@@ -285,13 +285,13 @@ def load_vote_progress(
         return []
     ids = [motion.id for motion in motions]
     done = find_units_that_voted(session, ids)
-    rolls = _rolls(session, ids)
+    rolls = _map_rolls(session, ids)
     units = sorted({elector.unit_id for roll in rolls.values() for elector, _ in roll})
-    names = unit_names(session, units, local_date(now))
-    return [_progress(motion, rolls[motion.id], names, done[motion.id]) for motion in motions]
+    names = map_unit_names(session, units, get_local_date(now))
+    return [_build_progress(motion, rolls[motion.id], names, done[motion.id]) for motion in motions]
 
 
-def _rolls(session: Session, ids: Sequence[int]) -> dict[int, list[tuple[Elector, str]]]:
+def _map_rolls(session: Session, ids: Sequence[int]) -> dict[int, list[tuple[Elector, str]]]:
     """Map motion ids to their rolls with the voters' names, ordered by unit."""
     rows = session.execute(
         select_columns(Elector, Person.name)
@@ -305,7 +305,7 @@ def _rolls(session: Session, ids: Sequence[int]) -> dict[int, list[tuple[Elector
     return rolls
 
 
-def _progress(
+def _build_progress(
     motion: Motion,
     roll: Sequence[tuple[Elector, str]],
     names: Mapping[int, tuple[str, str]],
@@ -331,7 +331,7 @@ def _progress(
             )
         )
     return VoteProgress(
-        **same_fields(VoteProgress, motion),
+        **copy_fields(VoteProgress, motion),
         group_title=read_group_title(motion.subject),
         motion_id=motion.id,
         method=choose_method(motion.kind, read_options(motion.options)),
@@ -350,7 +350,7 @@ def load_session_progress(
     session: Session, me: Actor, session_id: int, now: datetime
 ) -> list[VoteProgress]:
     """Load the progress of a session's opened motions, for somebody who may see boards."""
-    session_for(session, me, session_id, Right.SEE_BOARD)
+    load_session(session, me, session_id, Right.SEE_BOARD)
     opened = [motion for motion in list_session_motions(session, session_id) if motion.opening]
     return load_vote_progress(session, opened, now)
 
@@ -381,12 +381,14 @@ def list_finished_votes(
         and not list_missing_hands(vote, there)
         and _has_quorum(
             vote,
-            _present(vote, list_units_present_at_close(session, agenda, vote.opened_at, now, now)),
+            _count_present(
+                vote, list_units_present_at_close(session, agenda, vote.opened_at, now, now)
+            ),
         )
     )
 
 
-def opened_together(
+def load_opening_progress(
     session: Session, session_id: int, opening: int, now: datetime
 ) -> list[VoteProgress]:
     """Load the progress of the motions of one opening, in the order of the agenda."""
@@ -432,7 +434,7 @@ LATE_UPDATES = timedelta(minutes=2)
 """How long a count waits for presses that arrived in time but are not handled yet."""
 
 
-def due_motions(session: Session, now: datetime, since: datetime) -> list[int]:
+def list_due_motions(session: Session, now: datetime, since: datetime) -> list[int]:
     """List the votes whose time is over and that need not wait for an unhandled press.
 
     `since` is when this process started, since no press could be handled before.
@@ -449,9 +451,9 @@ def due_motions(session: Session, now: datetime, since: datetime) -> list[int]:
     if waiting is None:
         return motion_ids
     motions = [session.get_one(Motion, motion_id) for motion_id in motion_ids]
-    return [motion.id for motion in motions if not _awaits(motion, waiting, now, since)]
+    return [motion.id for motion in motions if not _awaits_press(motion, waiting, now, since)]
 
 
-def _awaits(motion: Motion, received_at: datetime, now: datetime, since: datetime) -> bool:
+def _awaits_press(motion: Motion, received_at: datetime, now: datetime, since: datetime) -> bool:
     closes_at = motion.closes_at or now
     return received_at < closes_at and now < max(closes_at, since) + LATE_UPDATES

@@ -5,7 +5,7 @@ from datetime import datetime
 from sqlmodel import Session
 
 from models.elections.queries.election import find_term_of_vote
-from models.people.access import Actor, Right, may
+from models.people.access import Actor, Right, holds_right
 from models.scoring.tables import Period, PeriodCode
 from models.voting.queries.due_decisions import load_period_review, map_won_elections
 from models.voting.tables import Motion
@@ -18,7 +18,7 @@ def list_elections_to_record(
 
     There are none during the review's meeting, which records them when it closes.
     """
-    if period.code is not PeriodCode.YEAR_END or not may(me, period.cluster_id, Right.RUN):
+    if period.code is not PeriodCode.YEAR_END or not holds_right(me, period.cluster_id, Right.RUN):
         return []
     if load_period_review(session, period, now).meeting:
         return []

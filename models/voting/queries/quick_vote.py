@@ -5,9 +5,9 @@ from datetime import datetime
 from sqlmodel import Session, col, select
 
 from models.meetings.tables import is_after_last_day
-from models.people.access import Actor, Right, draft_key, may
+from models.people.access import Actor, Right, draft_key, holds_right
 from models.people.queries.year_kind import load_year_kind
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.queries.agenda import find_meeting_of_vote, find_running_meeting
 from models.voting.queries.opening import load_voting_rules
 from models.voting.queries.session_heads import QUICK_STAMP
@@ -30,7 +30,7 @@ def require_right_to_outlast(
     """Raise OutlastsChair if a vote would outlast the only meeting that the actor may run."""
     meeting = find_running_meeting(session, cluster_id, now)
     is_longer = meeting and closes_at and is_after_last_day(meeting, closes_at)
-    if is_longer and not may(me, cluster_id, Right.RUN):
+    if is_longer and not holds_right(me, cluster_id, Right.RUN):
         raise OutlastsChair
 
 
@@ -44,7 +44,11 @@ def read_question(
 ) -> MotionContent:
     """Return the motion that this text would become now. Raises what `parse_question` does."""
     meeting = find_meeting_of_vote(session, cluster_id, now, closes_at)
-    year = meeting.year if meeting else load_year_kind(session, cluster_id).year_of(local_date(now))
+    year = (
+        meeting.year
+        if meeting
+        else load_year_kind(session, cluster_id).get_year(get_local_date(now))
+    )
     ballot = load_voting_rules(session, cluster_id, year)
     return parse_question(text, form, ballot, at_meeting=meeting is not None)
 

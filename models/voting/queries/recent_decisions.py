@@ -6,14 +6,14 @@ from datetime import datetime, timedelta
 from sqlmodel import Session, col, select
 
 from models.announcements.tables import Announcement
-from models.criteria.queries import find_current, newest_version
+from models.criteria.queries import find_current, find_newest_version
 from models.criteria.tables import CriteriaSet
-from models.dossier.queries.dossier import dossiers_sent
+from models.dossier.queries.dossier import list_sent_dossiers
 from models.dossier.tables import Dossier
 from models.meetings.tables import Meeting, can_reopen
 from models.people.queries.unit_changes import list_changes
 from models.people.tables import UnitChange
-from models.scoring.queries.progress_board import latest_period
+from models.scoring.queries.progress_board import find_latest_period
 from models.scoring.tables import Period, ProxySheet, Sheet
 from models.voting.queries.corrections import can_vote_again
 from models.voting.queries.units.membership import is_built_on
@@ -46,7 +46,7 @@ class Decisions:
 
 def load_decisions(session: Session, cluster_id: int, year: int, now: datetime) -> Decisions:
     """Load what can be mended; `year` is the one under review. The caller checks the right."""
-    period = latest_period(session, cluster_id)
+    period = find_latest_period(session, cluster_id)
     since = now - RECENT
     sheets = tuple(session.exec(select(Sheet).filter_by(period_id=period.id))) if period else ()
     changeable = [sheet.id for sheet in sheets if period and not period.stage.is_fixed]
@@ -74,7 +74,7 @@ def load_decisions(session: Session, cluster_id: int, year: int, now: datetime) 
         meetings=_list_meetings(session, cluster_id, now),
         unit_change=unit_change,
         announcement=session.exec(announcements.limit(1)).first(),
-        dossier=next(iter(dossiers_sent(session, cluster_id, (year, year - 1))), None),
+        dossier=next(iter(list_sent_dossiers(session, cluster_id, (year, year - 1))), None),
         next_criteria=next_criteria,
     )
 
@@ -84,7 +84,7 @@ def _find_adopted_criteria(
 ) -> CriteriaSet | None:
     adopted = find_current(session, cluster_id, year)
     is_recent = adopted and (adopted.adopted_at or since) > since
-    return newest_version(session, cluster_id, year) if is_recent else None
+    return find_newest_version(session, cluster_id, year) if is_recent else None
 
 
 def _list_votes(session: Session, cluster_id: int, since: datetime) -> tuple[Motion, ...]:

@@ -6,10 +6,10 @@ from datetime import datetime
 
 from sqlmodel import Session, col, select
 
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.shared.audit import Audit
 from models.shared.audit_verbs import ABSENCE, SECONDED
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.queries.results import Result
 
 
@@ -29,6 +29,6 @@ def add_rule_consents(session: Session, results: Sequence[Result]) -> tuple[Resu
             continue
         name = ""
         if unit_id := entry.unit_id:
-            name = unit_names(session, [unit_id], local_date(entry.at))[unit_id][0]
+            name = map_unit_names(session, [unit_id], get_local_date(entry.at))[unit_id][0]
         things[entry.thing] = replace(things[entry.thing], rule_confirmed_by=name)
     return tuple(things.values())

@@ -23,7 +23,7 @@ from models.shared.audit import Audit
 from models.shared.tables import select_columns
 from models.voting.queries.conferences.programme import find_reviewed_period
 from models.voting.queries.void_votes import has_asked_units
-from models.voting.rules.motion import YES, MotionKind, VotingForm, usual_terms
+from models.voting.rules.motion import YES, MotionKind, VotingForm, build_usual_terms
 from models.voting.rules.score_motion import CHANGE, read_score_motion
 from models.voting.rules.tally import read_count
 from models.voting.rules.usual_motions import MotionDraft
@@ -73,7 +73,7 @@ def draft_table_motion(period: Period, ballot: BallotRules, source: str) -> Moti
     return MotionDraft(
         MotionKind.SCORE_TABLE,
         VotingForm.OPEN,
-        usual_terms(MotionKind.SCORE_TABLE, ballot, source),
+        build_usual_terms(MotionKind.SCORE_TABLE, ballot, source),
         subject={"period": period.id, "version": period.version},
         is_mid_year=period.code is PeriodCode.MID_YEAR,
     )

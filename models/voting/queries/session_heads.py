@@ -6,11 +6,11 @@ from functools import partial
 from sqlmodel import Session, col, select
 
 from models.people.access import ChairedMeeting
-from models.people.queries.members import office_people
+from models.people.queries.members import list_office_people
 from models.people.queries.year_kind import load_year_kind
 from models.people.rules.year_head import find_year_head
 from models.people.tables import Office, OfficeTerm
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.tables import ReviewSession
 
 QUICK_STAMP = "quick"
@@ -29,7 +29,7 @@ def find_session_rights_year(session: Session, agenda: ReviewSession) -> int | N
     if QUICK_STAMP not in agenda.draft:
         return agenda.year
 
-    terms = _list_begun_terms(session, agenda.cluster_id, local_date(agenda.made_at))
+    terms = _list_begun_terms(session, agenda.cluster_id, get_local_date(agenda.made_at))
     year_head = find_year_head(terms, agenda.year, load_year_kind(session, agenda.cluster_id))
     return agenda.year if terms and terms[-1] is year_head else None
 
@@ -48,7 +48,7 @@ def belongs_to_meeting(agenda: ReviewSession, meeting: ChairedMeeting) -> bool:
 def list_session_heads(session: Session, session_id: int, today: date) -> list[int]:
     """List the ids of the reachable people who run a session."""
     agenda = session.get_one(ReviewSession, session_id)
-    return office_people(
+    return list_office_people(
         session,
         agenda.cluster_id,
         today,
@@ -61,4 +61,4 @@ def is_of_earlier_term(session: Session, session_id: int, today: date) -> bool:
     """Say whether a head's term has begun since a session was made; its minutes have one signer."""
     agenda = session.get_one(ReviewSession, session_id)
     terms = _list_begun_terms(session, agenda.cluster_id, today)
-    return any(term.from_on > local_date(agenda.made_at) for term in terms)
+    return any(term.from_on > get_local_date(agenda.made_at) for term in terms)

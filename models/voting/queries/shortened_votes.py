@@ -5,10 +5,10 @@ from datetime import datetime
 
 from sqlmodel import Session, col, select
 
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.shared.audit import Audit
 from models.shared.audit_verbs import LAST_CALL_ANNOUNCED
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.tables import Motion
 
 
@@ -43,7 +43,7 @@ def _list_entries(session: Session, thing: str) -> list[Audit]:
 
 def _read_last_call(session: Session, entry: Audit) -> LastCall:
     unit_ids = entry.old["silent"]
-    names = unit_names(session, unit_ids, local_date(entry.at))
+    names = map_unit_names(session, unit_ids, get_local_date(entry.at))
     return LastCall(
         at=entry.at,
         deadline=datetime.fromisoformat(entry.old["closes_at"]),

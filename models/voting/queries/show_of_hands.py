@@ -11,7 +11,7 @@ from sqlmodel import Session, col, select
 from models.people.access import Actor, Right, list_own_unit_ids
 from models.people.tables import Person
 from models.shared.audit import Audit
-from models.voting.queries.motion import list_units_present_now, motion_for
+from models.voting.queries.motion import list_units_present_now, load_motion
 from models.voting.queries.open_votes import OnRoll, VoteBoard, load_vote_board
 from models.voting.refusals import NoHands
 from models.voting.rules.motion import (
@@ -78,7 +78,7 @@ class ShowOfHands:
 
 def load_show_of_hands(session: Session, me: Actor, motion_id: int, now: datetime) -> ShowOfHands:
     """Load a motion's hands for the head or the secretary. Raises NotOpenYet, NoHands."""
-    motion = motion_for(session, me, motion_id, Right.PREPARE)
+    motion = load_motion(session, me, motion_id, Right.PREPARE)
     board = load_vote_board(session, me, motion_id, now)
     if not allows_hands(motion.form, board.progress.method):
         raise NoHands

@@ -22,15 +22,15 @@ from models.people import access
 from models.people.queries.members import (
     MemberUnit,
     Speaker,
+    list_member_units,
     list_representatives,
-    member_units,
 )
 from models.people.queries.year_kind import load_year_kind
 from models.people.rules.year_head import find_year_head
 from models.people.tables import Office, OfficeTerm, Role
 from models.shared import audit_verbs
 from models.shared.audit import Audit
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.queries.motion import (
     has_roll,
 )
@@ -56,7 +56,7 @@ def find_office_day(session: Session, cluster_id: int, year: int, today: date) -
     year_kind = load_year_kind(session, cluster_id)
     heads = select(OfficeTerm).filter_by(cluster_id=cluster_id, office=Office.HEAD)
     term = find_year_head(session.exec(heads.where(OfficeTerm.from_on <= today)), year, year_kind)
-    return min(today, term.to_on, year_kind.last_day(year)) if term else today
+    return min(today, term.to_on, year_kind.get_last_day(year)) if term else today
 
 
 def find_chairs_day(session: Session, cluster_id: int, thing: str, day: date) -> date | None:
@@ -72,7 +72,7 @@ def find_chairs_day(session: Session, cluster_id: int, thing: str, day: date) ->
     if person_id is None:
         return None
     chair = access.load_actor(session, person_id, day)
-    if access.may(chair, cluster_id, access.Right.RUN):
+    if access.holds_right(chair, cluster_id, access.Right.RUN):
         return day
     years = [
         year for seat in chair.seats if seat.cluster_id == cluster_id for year in seat.was_head
@@ -94,10 +94,10 @@ def map_signers(
     """
     if in_office is None:
         in_office = day if year is None else find_office_day(session, cluster_id, year, day)
-    present = {unit.unit_id: unit for unit in member_units(session, cluster_id, day)}
+    present = {unit.unit_id: unit for unit in list_member_units(session, cluster_id, day)}
     held = {
         office: present.get(unit.unit_id, unit)
-        for unit in member_units(session, cluster_id, in_office)
+        for unit in list_member_units(session, cluster_id, in_office)
         for office in unit.offices
     }
     people = list_representatives(session, cluster_id, day)
@@ -105,14 +105,16 @@ def map_signers(
     joined = [speaker for speaker in people if speaker.joined]
     signers = dict.fromkeys(Office, NOBODY)
     head = held.get(Office.HEAD)
-    signing_year = year or load_year_kind(session, cluster_id).year_of(in_office)
+    signing_year = year or load_year_kind(session, cluster_id).get_year(in_office)
     named = _find_named_signer(session, cluster_id, signing_year, head) if head else None
     for office, unit in held.items():
         row = next((invited for invited in units if invited.unit_id == unit.unit_id), None)
-        leader = _first(joined if office is Office.SECRETARY else people, unit, Role.LEADER)
-        signers[office] = _sent(row, named if named and office is Office.HEAD else leader)
+        leader = _pick_first_signatory(
+            joined if office is Office.SECRETARY else people, unit, Role.LEADER
+        )
+        signers[office] = _pick_delegate(row, named if named and office is Office.HEAD else leader)
     if head is not None and held.get(Office.SECRETARY, head) == head:
-        signers[Office.SECRETARY] = _own_secretary(joined, head, named)
+        signers[Office.SECRETARY] = _find_own_secretary(joined, head, named)
     if typed := find_typed_secretary(session, cluster_id, year):
         signers[Office.SECRETARY] = Signatory(typed, "", "")
     return signers
@@ -120,7 +122,9 @@ def map_signers(
 
 def find_signer(session: Session, cluster_id: int, year: int, day: date) -> Signatory | None:
     """Return who chairs and signs in a year; None while its head has not said so."""
-    members = member_units(session, cluster_id, find_office_day(session, cluster_id, year, day))
+    members = list_member_units(
+        session, cluster_id, find_office_day(session, cluster_id, year, day)
+    )
     head = next((unit for unit in members if Office.HEAD in unit.offices), None)
     if head is None or find_typed_signer(session, cluster_id, year, head.unit_id) is None:
         return None
@@ -138,7 +142,7 @@ def _find_named_signer(
     return Signatory(name, title, head.name)
 
 
-def _first(people: Sequence[Speaker], unit: MemberUnit, role: Role) -> Signatory:
+def _pick_first_signatory(people: Sequence[Speaker], unit: MemberUnit, role: Role) -> Signatory:
     mine = (
         speaker for speaker in people if speaker.unit_id == unit.unit_id and speaker.role == role
     )
@@ -146,14 +150,14 @@ def _first(people: Sequence[Speaker], unit: MemberUnit, role: Role) -> Signatory
     return Signatory(first.name, first.title, unit.name) if first else Signatory("", "", unit.name)
 
 
-def _sent(row: RollUnit | None, named: Signatory) -> Signatory:
+def _pick_delegate(row: RollUnit | None, named: Signatory) -> Signatory:
     """Return the unit's delegate if it sends one, else the named person."""
     if row is not None and row.reply is Reply.SUBSTITUTE and row.delegate:
         return replace(named, name=row.delegate, title=row.delegate_title)
     return named
 
 
-def _own_secretary(
+def _find_own_secretary(
     people: Sequence[Speaker], head: MemberUnit, signer: Signatory | None
 ) -> Signatory:
     """Return the head unit's only clerk as secretary; NOBODY if it has none or several.
@@ -188,7 +192,7 @@ class MeetingSigners:
 def load_meeting_signers(session: Session, meeting: Meeting) -> MeetingSigners:
     """Load who signs a meeting's papers, with the offices and people of its day."""
     cluster_id = meeting.cluster_id
-    day = local_date(meeting.starts_at)
+    day = get_local_date(meeting.starts_at)
     units = list_roll_units(session, meeting, day)
     chairs_day = _find_meetings_office_day(session, meeting)
     year = meeting.year if meeting.kind in REVIEWS else None
@@ -231,7 +235,7 @@ def _find_unit_without_chair(session: Session, meeting: Meeting) -> RollUnit | N
     """Return the head's unit at a running meeting, if neither a chair nor a substitute is named."""
     if meeting.closed_at or not has_roll(meeting):
         return None
-    units = list_roll_units(session, meeting, local_date(meeting.starts_at))
+    units = list_roll_units(session, meeting, get_local_date(meeting.starts_at))
     if any(stay.is_chair for unit in units for stay in unit.stays):
         return None
     head_id = find_signing_unit(session, meeting)
@@ -263,7 +267,7 @@ def list_possible_chairs(session: Session, meeting: Meeting) -> list[Attendee]:
 
     Of absent units only the head's is listed, since she may have forgotten to tick herself in.
     """
-    day = local_date(meeting.starts_at)
+    day = get_local_date(meeting.starts_at)
     units = {unit.unit_id: unit for unit in list_roll_units(session, meeting, day)}
     people = list_representatives(session, meeting.cluster_id, day)
     candidates: dict[str, Attendee] = {}
@@ -292,17 +296,17 @@ def _find_meetings_office_day(session: Session, meeting: Meeting) -> date | None
     """Return a day in office of the head who ran a meeting; None if the log names no head."""
     if meeting.acting_unit_id:
         return None
-    day = local_date(meeting.starts_at)
+    day = get_local_date(meeting.starts_at)
     return find_chairs_day(session, meeting.cluster_id, f"meeting:{meeting.id}", day)
 
 
 def _map_holders(session: Session, meeting: Meeting) -> dict[Office, int]:
     """Map the offices of head and deputy, in this order, to their units at a meeting."""
-    day = local_date(meeting.starts_at)
+    day = get_local_date(meeting.starts_at)
     if meeting.kind in REVIEWS:
         day = find_office_day(session, meeting.cluster_id, meeting.year, day)
     day = _find_meetings_office_day(session, meeting) or day
-    members = member_units(session, meeting.cluster_id, day)
+    members = list_member_units(session, meeting.cluster_id, day)
     holders: dict[Office, int] = {
         office: unit.unit_id
         for office in (Office.HEAD, Office.DEPUTY)

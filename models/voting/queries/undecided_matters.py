@@ -31,7 +31,7 @@ def list_undecided_honours(session: Session, cluster_id: int, year: int) -> list
     return [
         honour
         for honour, vote in last_votes.items()
-        if _is_inconclusive(vote) and taken[honour.code] < max(ground.quota(honour), 1)
+        if _is_inconclusive(vote) and taken[honour.code] < max(ground.compute_quota(honour), 1)
     ]
 
 

@@ -23,7 +23,7 @@ from models.voting.queries.decisions import Matter, list_deciding_votes
 from models.voting.queries.provisional_results import is_provisional
 from models.voting.queries.void_votes import has_asked_units
 from models.voting.rules.conference import StepKind
-from models.voting.rules.motion import MotionKind, MotionTerms, usual_terms
+from models.voting.rules.motion import MotionKind, MotionTerms, build_usual_terms
 from models.voting.rules.tally import read_count
 from models.voting.tables import Motion, MotionState
 
@@ -135,12 +135,12 @@ def find_meeting_to_adopt(session: Session, version: CriteriaSet, now: datetime)
 def read_voting_rule(session: Session, criteria: CriteriaSet) -> MotionTerms:
     """Return the quorum and majority that a criteria table sets for the cluster's votes."""
     table = get_cached_table(session, criteria.id, criteria.content_hash).table
-    return usual_terms(MotionKind.DOCUMENT, table.ballot)
+    return build_usual_terms(MotionKind.DOCUMENT, table.ballot)
 
 
 def describe_lowering(terms: MotionTerms, rule: MotionTerms, entitled: int) -> dict[str, Any]:
     """Return what a request for a second office stores about terms below the cluster's rule."""
-    return {"terms": terms.stored(), "rule": rule.stored(), "entitled": entitled}
+    return {"terms": terms.serialize(), "rule": rule.serialize(), "entitled": entitled}
 
 
 def _list_passed_votes(session: Session, cluster_id: int, year: int) -> list[Motion]:

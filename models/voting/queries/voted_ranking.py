@@ -10,11 +10,11 @@ from sqlmodel import Session
 
 from models.people.access import Seat
 from models.people.tables import Role
-from models.scoring.queries.score_table.ranking import NOTHING_CHANGED, Changed, score_table
+from models.scoring.queries.score_table.ranking import NOTHING_CHANGED, Changed, load_score_table
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.tables import Period
 from models.scoring.visibility import build_reader
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.queries.score_table_votes import find_voted_period
 from models.voting.tables import Motion
 
@@ -53,7 +53,7 @@ def load_members_table(
     if period is None or not period.stage.is_open:
         return None
 
-    today = local_date(now)
+    today = get_local_date(now)
     member = Seat(0, period.cluster_id, "", None, Role.OFFICER)
     reader = replace(build_reader(session, None, period, today), seats=(member,))
-    return score_table(session, period, reader, now, today, points)
+    return load_score_table(session, period, reader, now, today, points)

@@ -7,9 +7,9 @@ from datetime import datetime, timedelta
 from sqlalchemy import exists, func
 from sqlmodel import Session, col, select
 
-from models.people.tables import Mandate, Person, valid_on
+from models.people.tables import Mandate, Person, is_valid_on
 from models.record.tables import RecordEntry
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.queries.full_turnout import HAS_VOTED
 from models.voting.queries.motion import BALLOTS_END, VotingUnit
 from models.voting.rules.motion import VotingForm
@@ -66,7 +66,7 @@ def _find_changes(session: Session, agenda: ReviewSession, now: datetime) -> dic
             Motion.state == MotionState.CLOSED,
         )
     ).one()
-    since = local_date(min(last_vote, now - RECENT)).isoformat() if last_vote else ""
+    since = get_local_date(min(last_vote, now - RECENT)).isoformat() if last_vote else ""
     bodies = session.exec(
         select(RecordEntry.body)
         .where(RecordEntry.cluster_id == agenda.cluster_id, RecordEntry.kind == "voter-changed")
@@ -76,7 +76,7 @@ def _find_changes(session: Session, agenda: ReviewSession, now: datetime) -> dic
         facts["unit"]: facts["from"]
         for facts in (json.loads(body)["facts"] for body in bodies)
         if not facts["how"].startswith("proxy")
-        and since <= facts["from"] <= local_date(now).isoformat()
+        and since <= facts["from"] <= get_local_date(now).isoformat()
     }
 
 
@@ -128,7 +128,7 @@ def find_missed_vote(
         col(Mandate.person_id) == Elector.person_id,
         col(Mandate.cluster_id) == cluster_id,
         col(Mandate.unit_id) == unit_id,
-        valid_on(Mandate, local_date(now)),
+        is_valid_on(Mandate, get_local_date(now)),
     )
     return session.exec(
         select(Motion.id, Motion.title, col(Elector.person_id))

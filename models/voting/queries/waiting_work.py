@@ -10,7 +10,7 @@ from models.scoring.queries.sheet_deadlines import is_sheet_closed
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Sheet, SheetState
 from models.shared.tables import CLUSTERS, fetch_prepared, select_columns
-from models.voting.queries.ballot import Vote, ballot_state, votes_to_cast
+from models.voting.queries.ballot import Vote, list_votes_to_cast, load_ballot
 from models.voting.tables import Elector, Motion, MotionState
 
 _OTHER_VOTES = (
@@ -46,8 +46,8 @@ def find_waiting_work(
     )
     newest_first = sorted(rows, key=lambda row: -row.id)
 
-    states = (ballot_state(session, me, row.id, now) for row in newest_first if row.kind == "vote")
-    for state, line in votes_to_cast(states, now):
+    states = (load_ballot(session, me, row.id, now) for row in newest_first if row.kind == "vote")
+    for state, line in list_votes_to_cast(states, now):
         if not line.voted:
             return state, line
 

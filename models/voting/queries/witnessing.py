@@ -25,7 +25,7 @@ from models.shared.audit import Audit
 from models.shared.common_facts import common_fact
 from models.shared.dates import end_of_working_day, local_date
 from models.shared.messaging_tables import Card
-from models.shared.tables import CLUSTERS, fetch_prepared, same_fields, select_columns
+from models.shared.tables import CLUSTERS, copy_fields, fetch_prepared, select_columns
 from models.voting.queries.conferences.presence import map_stays_of_others
 from models.voting.queries.decisions import replaces_result
 from models.voting.queries.motion import (
@@ -150,13 +150,13 @@ def load_hand_list(session: Session, motion: Motion, now: datetime) -> HandList 
         ]
     list_hash = hash_value(listed)
     objectors = select(HandDispute.unit_id).filter_by(motion_id=motion.id, list_hash=list_hash)
-    is_second = not is_counted and replaces_result(session, motion, local_date(now))
+    is_second = not is_counted and replaces_result(session, motion, get_local_date(now))
     has_other_voters = any(codes[unit] not in entering_codes for unit in voters)
     to_witness = {*codes} if is_second and has_other_voters else {*voters}
     agenda = session.get_one(ReviewSession, motion.session_id)
     meeting = session.get(Meeting, agenda.meeting_id) if agenda.meeting_id else None
     return HandList(
-        **same_fields(HandList, motion),
+        **copy_fields(HandList, motion),
         year=agenda.year,
         acting_unit_id=meeting.acting_unit_id if meeting else None,
         is_written_up=meeting is not None and is_written_up(meeting) and not meeting.closed_at,

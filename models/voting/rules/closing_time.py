@@ -2,7 +2,7 @@
 
 from datetime import UTC, datetime, time
 
-from models.shared.dates import ZONE, local_date, working_days_after
+from models.shared.dates import ZONE, add_working_days, get_local_date
 
 _CLOSING_HOUR = time(16)
 """An hour before offices close: the result is read that day, and the office's PC is still on."""
@@ -10,5 +10,5 @@ _CLOSING_HOUR = time(16)
 
 def choose_closing_time(now: datetime, working_days: int = 1) -> datetime:
     """Return 16:00 on the next working day, or so many working days ahead."""
-    day = working_days_after(local_date(now), working_days)
+    day = add_working_days(get_local_date(now), working_days)
     return datetime.combine(day, _CLOSING_HOUR, ZONE).astimezone(UTC)

@@ -94,7 +94,7 @@ _SHORTEST_INITIALS = 3
 _MASK = "\0"
 
 
-def only_states_codes(
+def is_only_codes(
     text: str,
     spans: Sequence[tuple[int, int]],
     labels: Mapping[str, str],
@@ -167,7 +167,7 @@ def read_named_choices(
     may_be_signed = len(choices) > 1 and _MASK in _mask_phrases(statement, own_unit)
     if not choices or may_be_signed:
         return []
-    return choices if only_states_codes(typed, spans, labels, choices, unit_names) else []
+    return choices if is_only_codes(typed, spans, labels, choices, unit_names) else []
 
 
 def is_yes_or_no(text: str) -> bool:

@@ -97,5 +97,7 @@ def can_be_foreseen(terms: MotionTerms, entitled: int, cast: int) -> bool:
         return False
     if terms.is_plurality:  # from then on, the other units could not outvote them
         return 2 * cast >= entitled
-    needed = max(1, terms.min_yes, *(threshold.needed(entitled) for threshold in terms.thresholds))
+    needed = max(
+        1, terms.min_yes, *(threshold.count_needed(entitled) for threshold in terms.thresholds)
+    )
     return cast >= max(1, min(needed, entitled - needed + 1))

@@ -62,8 +62,8 @@ def read_further_options(draft: str, text: str) -> list[str]:
 def add_options(draft: str, further: Sequence[str]) -> str:
     """Return the draft with those of these options that it lacks."""
     question, options = split_draft(draft)
-    known = {_normalize(option) for option in options}
-    new = [option for option in further if _normalize(option) not in known]
+    known = {_normalize_option(option) for option in options}
+    new = [option for option in further if _normalize_option(option) not in known]
     return "\n".join([question, *options, *new])
 
 
@@ -79,9 +79,9 @@ def _is_new_wording(draft: str, lines: Sequence[str]) -> bool:
         return True
 
     question, options = split_draft(draft)
-    known = {_normalize(option) for option in options}
-    first, *others = (_normalize(strip_bullet(line)) for line in lines)
-    heads_list = first == _normalize(lines[0]) and any(strip_bullet(x) != x for x in lines)
+    known = {_normalize_option(option) for option in options}
+    first, *others = (_normalize_option(strip_bullet(line)) for line in lines)
+    heads_list = first == _normalize_option(lines[0]) and any(strip_bullet(x) != x for x in lines)
     if heads_list or (first not in known and not known.isdisjoint(others)):
         return True
 
@@ -89,5 +89,5 @@ def _is_new_wording(draft: str, lines: Sequence[str]) -> bool:
     return asked <= set(re.findall(r"\w+", fold_text(first)))
 
 
-def _normalize(option: str) -> str:
+def _normalize_option(option: str) -> str:
     return " ".join(option.casefold().split())

@@ -95,7 +95,7 @@ class Option:
     label: str = ""
     unit_id: int | None = None
 
-    def stored(self) -> dict[str, Any]:
+    def serialize(self) -> dict[str, Any]:
         """Return the option as JSON data for the database."""
         return {"key": self.key, "label": self.label, "unit_id": self.unit_id}
 
@@ -136,7 +136,7 @@ class Threshold:
     den: int
     base: Base
 
-    def needed(self, size: int) -> int:
+    def count_needed(self, size: int) -> int:
         """Return the fewest votes that reach the threshold in a base of `size`."""
         if self.op is Op.MORE_THAN:
             return self.num * size // self.den + 1
@@ -148,7 +148,7 @@ class Threshold:
             return votes * self.den > self.num * size
         return votes * self.den >= self.num * size
 
-    def stored(self) -> dict[str, Any]:
+    def serialize(self) -> dict[str, Any]:
         """Return the threshold as JSON data for the database and the record."""
         return {"op": self.op.value, "num": self.num, "den": self.den, "base": self.base.value}
 
@@ -229,10 +229,10 @@ class MotionTerms:
         """Whether the options with the most votes win, without any majority."""
         return self.preset == PLURALITY and not self.thresholds
 
-    def stored(self) -> dict[str, Any]:
+    def serialize(self) -> dict[str, Any]:
         """Return the terms as JSON data for the database and the record."""
         return {
-            "thresholds": [threshold.stored() for threshold in self.thresholds],
+            "thresholds": [threshold.serialize() for threshold in self.thresholds],
             "quorum": list(self.quorum),
             "quorum_on": self.quorum_on.value,
             "seats": self.seats,
@@ -337,18 +337,18 @@ class Preset:
         )
 
 
-def _preset(code: str, op: Op, num: int, den: int, source: str = "", **valid: date) -> Preset:
+def _build_preset(code: str, op: Op, num: int, den: int, source: str = "", **valid: date) -> Preset:
     return Preset(code, Threshold(op, num, den, Base.ENTITLED), source, **valid)
 
 
 PRESETS: Mapping[str, Preset] = {
     preset.code: preset
     for preset in (
-        _preset(DEFAULT_PRESET, Op.MORE_THAN, 1, 2),
-        _preset("two_thirds", Op.AT_LEAST, 2, 3),
-        _preset("70", Op.AT_LEAST, 70, 100),
-        _preset("75", Op.AT_LEAST, 75, 100),
-        _preset(
+        _build_preset(DEFAULT_PRESET, Op.MORE_THAN, 1, 2),
+        _build_preset("two_thirds", Op.AT_LEAST, 2, 3),
+        _build_preset("70", Op.AT_LEAST, 70, 100),
+        _build_preset("75", Op.AT_LEAST, 75, 100),
+        _build_preset(
             "80",
             Op.AT_LEAST,
             80,
@@ -357,8 +357,8 @@ PRESETS: Mapping[str, Preset] = {
             valid_from=date(2025, 7, 1),
             valid_to=date(2026, 9, 30),
         ),
-        _preset("80_own", Op.AT_LEAST, 80, 100),
-        _preset(
+        _build_preset("80_own", Op.AT_LEAST, 80, 100),
+        _build_preset(
             "90",
             Op.AT_LEAST,
             90,
@@ -367,7 +367,7 @@ PRESETS: Mapping[str, Preset] = {
             valid_from=date(2017, 10, 1),
             valid_to=date(2023, 12, 31),
         ),
-        _preset(
+        _build_preset(
             "90_152",
             Op.AT_LEAST,
             90,
@@ -376,7 +376,7 @@ PRESETS: Mapping[str, Preset] = {
             valid_from=date(2025, 7, 1),
             valid_to=date(2026, 9, 30),
         ),
-        _preset("90_own", Op.AT_LEAST, 90, 100),
+        _build_preset("90_own", Op.AT_LEAST, 90, 100),
     )
 }
 """The named majorities: more than half (*quá bán*), two thirds, 70, 75, 80 and 90 %.
@@ -406,7 +406,7 @@ _CHOSEN = frozenset({MotionKind.HONOUR, MotionKind.CHOICE, MotionKind.RANKING})
 _OFFICES = frozenset({MotionKind.HEAD, MotionKind.DEPUTY})
 
 
-def exact_share(written: Decimal) -> Fraction:
+def convert_to_exact_share(written: Decimal) -> Fraction:
     """Convert a decimal to the fraction that was meant: 0.7 is 7/10, and 0.667 is 2/3."""
     share = Fraction(written)
     places = -int(written.normalize().as_tuple().exponent)
@@ -417,7 +417,7 @@ def exact_share(written: Decimal) -> Fraction:
     return share
 
 
-def as_written(share: Fraction, text: str = "%") -> tuple[int, int]:
+def restore_written_share(share: Fraction, text: str = "%") -> tuple[int, int]:
     """Return numerator and denominator as people wrote them: 66 % is 66/100, not 33/50."""
     hundredths = share * 100
     if "%" in text and hundredths.denominator == 1:
@@ -425,12 +425,12 @@ def as_written(share: Fraction, text: str = "%") -> tuple[int, int]:
     return share.numerator, share.denominator
 
 
-def usual_terms(kind: MotionKind, ballot: BallotRules, source: str = "") -> MotionTerms:
+def build_usual_terms(kind: MotionKind, ballot: BallotRules, source: str = "") -> MotionTerms:
     """Build a motion's default terms from the voting rules of the year's criteria table.
 
     `source` names that table; it is cited only if it states the majority itself.
     """
-    threshold = _threshold(ballot)
+    threshold = _build_threshold(ballot)
     quorum = parse_share(ballot.quorum) or DEFAULT_SHARE
     own = OwnUnitRule.ALLOWED if ballot.own_unit_vote_allowed else OwnUnitRule.EXCLUDED
     preset = next(
@@ -452,17 +452,17 @@ def usual_terms(kind: MotionKind, ballot: BallotRules, source: str = "") -> Moti
         source = ""
     return MotionTerms(
         (threshold,) if threshold else (),
-        quorum=as_written(quorum, ballot.quorum),
+        quorum=restore_written_share(quorum, ballot.quorum),
         own_unit=own if kind is MotionKind.HONOUR else OwnUnitRule.ALLOWED,
-        ties=_ties(kind, ballot),
+        ties=_choose_tie_steps(kind, ballot),
         preset=preset,
         source=source,
     )
 
 
-def _threshold(ballot: BallotRules) -> Threshold | None:
+def _build_threshold(ballot: BallotRules) -> Threshold | None:
     """Build the table's threshold: 0.5 must be exceeded, any other share only reached."""
-    share = exact_share(ballot.min_share)
+    share = convert_to_exact_share(ballot.min_share)
     base = _BASES[ballot.pass_basis]
     if share == _HALF:
         return Threshold(Op.MORE_THAN, 1, 2, base)
@@ -470,10 +470,10 @@ def _threshold(ballot: BallotRules) -> Threshold | None:
         same = Fraction(preset.threshold.num, preset.threshold.den) == share
         if same and base is Base.ENTITLED and not preset.source:
             return preset.threshold
-    return Threshold(Op.AT_LEAST, *as_written(share), base)
+    return Threshold(Op.AT_LEAST, *restore_written_share(share), base)
 
 
-def _ties(kind: MotionKind, ballot: BallotRules) -> tuple[TieStep, ...]:
+def _choose_tie_steps(kind: MotionKind, ballot: BallotRules) -> tuple[TieStep, ...]:
     if kind is MotionKind.RANKING:
         return (TieStep.CRITERIA,)
     again = (TieStep.RUN_OFF,) if ballot.reopen_on_tie else ()
@@ -511,7 +511,7 @@ def check_motion(
     if terms.is_poll:
         check_poll(kind, form, options, terms)
         return
-    _check_options(options, _least(kind) if round_ == 1 else 1)
+    _check_options(options, _get_least_votes(kind) if round_ == 1 else 1)
     method = choose_method(kind, options)
     most = len(options) - (round_ == 1)
     if method is Method.CHOOSE and not 1 <= terms.seats <= most:
@@ -574,7 +574,7 @@ def _check_ties(kind: MotionKind, terms: MotionTerms, round_: int) -> None:
         raise OfficeShared
 
 
-def _least(kind: MotionKind) -> int:
+def _get_least_votes(kind: MotionKind) -> int:
     if kind in (MotionKind.CHOICE, MotionKind.RANKING):
         return LEAST_TO_CHOOSE
     return 1 if kind in _OFFICES else 0

@@ -9,7 +9,7 @@ from typing import Any
 
 from models.meetings.rules import parse_share
 from models.shared.refusals import NothingTyped, NotUnderstood, UnknownButton
-from models.shared.text import fold_text, one_line
+from models.shared.text import clean_line, fold_text
 from models.voting.refusals import (
     OptionsNeeded,
     OptionTwice,
@@ -32,7 +32,7 @@ from models.voting.rules.motion import (
     Threshold,
     TieStep,
     VotingForm,
-    as_written,
+    restore_written_share,
 )
 
 TITLE_LIMIT = 300
@@ -89,13 +89,13 @@ def edit_content(content: MotionContent, part: MotionPart, value: str) -> Motion
         raise UnknownButton from None
 
 
-def _title(content: MotionContent, value: str) -> MotionContent:
+def _set_title(content: MotionContent, value: str) -> MotionContent:
     if content.kind is MotionKind.HONOUR and "unit" not in content.subject:
         raise SubjectNeeded
-    return replace(content, title=one_line(" ".join(value.split()), TITLE_LIMIT))
+    return replace(content, title=clean_line(" ".join(value.split()), TITLE_LIMIT))
 
 
-def _form(content: MotionContent, value: str) -> MotionContent:
+def _set_form(content: MotionContent, value: str) -> MotionContent:
     form = VotingForm(value)
     closed = form is not VotingForm.OPEN
     if closed and content.kind is MotionKind.QUESTION:
@@ -118,7 +118,7 @@ _CITES_TABLE = re.compile(
 """Matches a new motion's default source, which is valid only for its default majority."""
 
 
-def _preset(content: MotionContent, value: str) -> MotionContent:
+def _set_preset(content: MotionContent, value: str) -> MotionContent:
     """Apply a named majority and its source; if it has no source, a typed one stays."""
     preset = PRESETS.get(value)
     if preset is None:
@@ -130,16 +130,16 @@ def _preset(content: MotionContent, value: str) -> MotionContent:
     # A majority that the chair changes to more than half is hers, and no longer the default.
     is_own_half = value == DEFAULT_PRESET and content.terms.preset != DEFAULT_PRESET
     terms = replace(content.terms, preset="" if is_own_half else value, source=source)
-    return _with_thresholds(content, (preset.threshold, *second), terms)
+    return _replace_thresholds(content, (preset.threshold, *second), terms)
 
 
-def _share(content: MotionContent, value: str) -> MotionContent:
+def _set_share(content: MotionContent, value: str) -> MotionContent:
     """Replace the first threshold by a typed share of the same base."""
     op, share = read_share(value)
     base = content.terms.thresholds[0].base if content.terms.thresholds else Base.ENTITLED
-    first = Threshold(op, *as_written(share, value), base)
+    first = Threshold(op, *restore_written_share(share, value), base)
     terms = replace(content.terms, preset="")
-    return _with_thresholds(content, (first, *content.terms.thresholds[1:]), terms)
+    return _replace_thresholds(content, (first, *content.terms.thresholds[1:]), terms)
 
 
 def read_share(text: str) -> tuple[Op, Fraction]:
@@ -162,7 +162,7 @@ def read_share(text: str) -> tuple[Op, Fraction]:
     return op, share
 
 
-def _base(content: MotionContent, value: str) -> MotionContent:
+def _set_base(content: MotionContent, value: str) -> MotionContent:
     base = Base(value)
     if not content.terms.thresholds:
         raise ShareNeeded
@@ -170,24 +170,24 @@ def _base(content: MotionContent, value: str) -> MotionContent:
     preset = PRESETS.get(content.terms.preset)
     kept = content.terms.preset if preset and preset.threshold == first else ""
     terms = replace(content.terms, preset=kept)
-    return _with_thresholds(content, (first, *content.terms.thresholds[1:]), terms)
+    return _replace_thresholds(content, (first, *content.terms.thresholds[1:]), terms)
 
 
-def _second(content: MotionContent, value: str) -> MotionContent:
+def _set_second_majority(content: MotionContent, value: str) -> MotionContent:
     """Set a second required majority from "<preset>-<base>", or remove it with "none"."""
     if not content.terms.thresholds:
         raise ShareNeeded
     first = content.terms.thresholds[:1]
     if value == NONE:
-        return _with_thresholds(content, first, content.terms)
+        return _replace_thresholds(content, first, content.terms)
     code, _, base = value.partition("-")
     if code not in PRESETS:
         raise UnknownButton
     second = replace(PRESETS[code].threshold, base=Base(base))
-    return _with_thresholds(content, (*first, second), content.terms)
+    return _replace_thresholds(content, (*first, second), content.terms)
 
 
-def _with_thresholds(
+def _replace_thresholds(
     content: MotionContent, thresholds: tuple[Threshold, ...], terms: MotionTerms
 ) -> MotionContent:
     if content.kind in (MotionKind.RANKING, MotionKind.QUESTION):
@@ -197,19 +197,19 @@ def _with_thresholds(
     return replace(content, terms=replace(terms, thresholds=thresholds))
 
 
-def _least(content: MotionContent, value: str) -> MotionContent:
-    return replace(content, terms=replace(content.terms, min_yes=_count(value, 0)))
+def _set_least_votes(content: MotionContent, value: str) -> MotionContent:
+    return replace(content, terms=replace(content.terms, min_yes=_parse_count(value, 0)))
 
 
-def _seats(content: MotionContent, value: str) -> MotionContent:
+def _set_seats(content: MotionContent, value: str) -> MotionContent:
     try:
-        seats = _count(value, 1)
+        seats = _parse_count(value, 1)
     except NotUnderstood:  # the card asks for a number, so say which ones there are
         raise SeatsBeyond(len(content.options)) from None
     return replace(content, terms=replace(content.terms, seats=seats))
 
 
-def _count(text: str, least: int) -> int:
+def _parse_count(text: str, least: int) -> int:
     digits = text.strip()
     if not (digits.isascii() and digits.isdigit() and least <= int(digits) < _MANY):
         raise NotUnderstood
@@ -219,30 +219,30 @@ def _count(text: str, least: int) -> int:
 # -- the other rules --------------------------------------------------------------------------
 
 
-def _quorum(content: MotionContent, value: str) -> MotionContent:
+def _set_quorum(content: MotionContent, value: str) -> MotionContent:
     share = parse_share(value.replace("-", "/"))
     if share is None:
         raise ShareNeeded
-    terms = replace(content.terms, quorum=as_written(share, value))
+    terms = replace(content.terms, quorum=restore_written_share(share, value))
     return replace(content, terms=terms)
 
 
-def _measure(content: MotionContent, value: str) -> MotionContent:
+def _set_quorum_measure(content: MotionContent, value: str) -> MotionContent:
     return replace(content, terms=replace(content.terms, quorum_on=QuorumOn(value)))
 
 
-def _own(content: MotionContent, value: str) -> MotionContent:
+def _set_own_unit_rule(content: MotionContent, value: str) -> MotionContent:
     own = OwnUnitRule(value)
     if own is OwnUnitRule.SHOWN and content.form is not VotingForm.OPEN:
         raise UnknownButton
     return replace(content, terms=replace(content.terms, own_unit=own))
 
 
-def _absent(content: MotionContent, value: str) -> MotionContent:
+def _set_absence_rule(content: MotionContent, value: str) -> MotionContent:
     return replace(content, terms=replace(content.terms, absent=Absent(value)))
 
 
-def _ties(content: MotionContent, value: str) -> MotionContent:
+def _set_tie_steps(content: MotionContent, value: str) -> MotionContent:
     """Set the tie steps from a hyphen-separated list, or clear them with "none"."""
     steps = tuple(TieStep(step) for step in value.split("-")) if value != NONE else ()
     shared = TieStep.SHARE in steps and content.kind in _OFFICES
@@ -251,33 +251,33 @@ def _ties(content: MotionContent, value: str) -> MotionContent:
     return replace(content, terms=replace(content.terms, ties=steps))
 
 
-def _source(content: MotionContent, value: str) -> MotionContent:
-    source = one_line(" ".join(value.split()), SOURCE_LIMIT)
+def _set_source(content: MotionContent, value: str) -> MotionContent:
+    source = clean_line(" ".join(value.split()), SOURCE_LIMIT)
     return replace(content, terms=replace(content.terms, source=source))
 
 
 _EDITS: Mapping[MotionPart, Callable[[MotionContent, str], MotionContent]] = {
-    MotionPart.TITLE: _title,
-    MotionPart.FORM: _form,
-    MotionPart.PRESET: _preset,
-    MotionPart.SHARE: _share,
-    MotionPart.BASE: _base,
-    MotionPart.SECOND: _second,
-    MotionPart.LEAST: _least,
-    MotionPart.SEATS: _seats,
-    MotionPart.QUORUM: _quorum,
-    MotionPart.MEASURE: _measure,
-    MotionPart.OWN: _own,
-    MotionPart.ABSENT: _absent,
-    MotionPart.TIES: _ties,
-    MotionPart.SOURCE: _source,
+    MotionPart.TITLE: _set_title,
+    MotionPart.FORM: _set_form,
+    MotionPart.PRESET: _set_preset,
+    MotionPart.SHARE: _set_share,
+    MotionPart.BASE: _set_base,
+    MotionPart.SECOND: _set_second_majority,
+    MotionPart.LEAST: _set_least_votes,
+    MotionPart.SEATS: _set_seats,
+    MotionPart.QUORUM: _set_quorum,
+    MotionPart.MEASURE: _set_quorum_measure,
+    MotionPart.OWN: _set_own_unit_rule,
+    MotionPart.ABSENT: _set_absence_rule,
+    MotionPart.TIES: _set_tie_steps,
+    MotionPart.SOURCE: _set_source,
 }
 
 
 # -- options ----------------------------------------------------------------------------------
 
 
-def with_unit(content: MotionContent, option: Option, *, wanted: bool) -> MotionContent:
+def toggle_unit(content: MotionContent, option: Option, *, wanted: bool) -> MotionContent:
     """Add a unit to the options, or remove it. Raises OptionsNeeded, OptionTwice."""
     others = tuple(
         other_option for other_option in content.options if other_option.key != option.key
@@ -286,22 +286,22 @@ def with_unit(content: MotionContent, option: Option, *, wanted: bool) -> Motion
         return replace(content, options=others)
     if len(others) < len(content.options):  # already an option
         return content
-    return _checked(content, (*content.options, option))
+    return _replace_options(content, (*content.options, option))
 
 
-def with_lines(content: MotionContent, text: str) -> MotionContent:
+def add_text_options(content: MotionContent, text: str) -> MotionContent:
     """Add each line of the text as an option that is not a unit.
 
     Raises OptionsNeeded, OptionTwice, NothingTyped, TextTooLong, HiddenCharacters.
     """
     lines = [line for line in text.splitlines() if line.strip()]
-    labels = [one_line(" ".join(line.split()), LABEL_LIMIT) for line in lines]
+    labels = [clean_line(" ".join(line.split()), LABEL_LIMIT) for line in lines]
     if not labels:
         raise NothingTyped
     taken = [int(option.key[1:]) for option in content.options if option.key.startswith("o")]
     first = max(taken, default=0) + 1
     new = [Option(f"o{number}", label) for number, label in enumerate(labels, first)]
-    return _checked(content, (*content.options, *new))
+    return _replace_options(content, (*content.options, *new))
 
 
 def drop_option(content: MotionContent, key: str) -> MotionContent:
@@ -310,7 +310,7 @@ def drop_option(content: MotionContent, key: str) -> MotionContent:
     return replace(content, options=left)
 
 
-def _checked(content: MotionContent, options: tuple[Option, ...]) -> MotionContent:
+def _replace_options(content: MotionContent, options: tuple[Option, ...]) -> MotionContent:
     if len(options) > MOST_OPTIONS:
         raise OptionsNeeded(0, MOST_OPTIONS, len(options))
     if len({option.label.casefold() for option in options}) < len(options):

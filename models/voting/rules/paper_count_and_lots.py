@@ -132,8 +132,8 @@ def draw_lot(keys: Sequence[str], commitment: str, drawn: str) -> tuple[str, ...
     text = normalize_drawn_text(drawn)
     if not text:
         raise ValueError("nothing was drawn")
-    return tuple(sorted(keys, key=lambda key: _ticket(commitment, text, key)))
+    return tuple(sorted(keys, key=lambda key: _make_ticket(commitment, text, key)))
 
 
-def _ticket(commitment: str, text: str, key: str) -> str:
+def _make_ticket(commitment: str, text: str, key: str) -> str:
     return hashlib.sha256(f"{commitment}\n{text}\n{key}".encode()).hexdigest()

@@ -18,11 +18,16 @@ from models.voting.rules.motion import (
     MotionKind,
     TieStep,
     VotingForm,
+    build_usual_terms,
     check_poll,
     make_poll_terms,
-    usual_terms,
 )
-from models.voting.rules.motion_edits import MotionContent, MotionPart, edit_content, with_lines
+from models.voting.rules.motion_edits import (
+    MotionContent,
+    MotionPart,
+    add_text_options,
+    edit_content,
+)
 from models.voting.rules.stated_terms import SENTENCE_BREAK, split_off_terms
 from models.voting.rules.typed_choice import read_opinion
 
@@ -126,7 +131,7 @@ def parse_question(
     if len(options) == 1:
         raise SingleOption
     terms = replace(
-        usual_terms(MotionKind.QUICK, ballot),
+        build_usual_terms(MotionKind.QUICK, ballot),
         thresholds=(_MAJORITY.threshold,),
         preset=_MAJORITY.code,
         ties=(TieStep.RUN_OFF, TieStep.LOT),
@@ -136,7 +141,7 @@ def parse_question(
     content = edit_content(
         MotionContent(MotionKind.QUICK, form, "", (), terms), MotionPart.TITLE, question
     )
-    return with_lines(content, "\n".join(options)) if options else content
+    return add_text_options(content, "\n".join(options)) if options else content
 
 
 def split_question(text: str) -> tuple[str, list[str]]:

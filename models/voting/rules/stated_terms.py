@@ -12,11 +12,11 @@ from models.shared.dates import parse_moment
 from models.shared.refusals import Refusal
 from models.shared.text import fold_text
 from models.shared.vocabulary import APPROVING, ENDING, THANKS
-from models.voting.rules.motion import Base, MotionTerms, Op, Threshold, as_written
+from models.voting.rules.motion import Base, MotionTerms, Op, Threshold, restore_written_share
 from models.voting.rules.motion_edits import MotionContent, read_share
 
 
-def _compile(pattern: str) -> re.Pattern[str]:
+def _compile_pattern(pattern: str) -> re.Pattern[str]:
     """Compile a pattern that also matches in capitals, or without diacritics."""
     either = "".join(
         x if x.isascii() or not x.isalpha() else f"[{x}{fold_text(x)}]" for x in pattern
@@ -25,7 +25,9 @@ def _compile(pattern: str) -> re.Pattern[str]:
 
 
 def _compile_clause(words: str) -> re.Pattern[str]:
-    return _compile(rf"(?:^|(?<=[?(])|[,;.]|(?<=\S) [–-]) *(?:{words})(?:\.? *$|(?=[,;:.)]))")
+    return _compile_pattern(
+        rf"(?:^|(?<=[?(])|[,;.]|(?<=\S) [–-]) *(?:{words})(?:\.? *$|(?=[,;:.)]))"
+    )
 
 
 _SECRECY = r"(?:(?:bỏ )?phiếu|biểu quyết|bình chọn|bầu) kín|ẩn danh|secret ballot|anonymous"
@@ -52,20 +54,24 @@ _MAJORITY_CLAUSE = _compile_clause(
     rf"(?P<share>{_ANY_SHARE}|quá bán)(?: {_AGREE}|(?: {_TO_CARRY})+)?"
 )
 
-_SECRET = _compile(rf"\b(?:{_SECRECY}|giấu tên|không (?:ghi tên|công khai)|secret (?:vote|poll))\b")
-_NAMED = _compile(r"\b(?:(?:bỏ phiếu|biểu quyết) công khai|giơ tay|show of hands)\b|^công khai$")
-_MANNER = _compile(
+_SECRET = _compile_pattern(
+    rf"\b(?:{_SECRECY}|giấu tên|không (?:ghi tên|công khai)|secret (?:vote|poll))\b"
+)
+_NAMED = _compile_pattern(
+    r"\b(?:(?:bỏ phiếu|biểu quyết) công khai|giơ tay|show of hands)\b|^công khai$"
+)
+_MANNER = _compile_pattern(
     r"\b(?:cách|hình thức|phương (?:thức|pháp)|thế nào|kiểu|tỷ lệ|tỉ lệ|đa số|quy tắc"
     r"|how|way|method|format|rule|majority)\b"
 )
-_STATED_SHARE = _compile(_ANY_SHARE)
+_STATED_SHARE = _compile_pattern(_ANY_SHARE)
 _HALF = r"quá bán\b|(?:by|needs a|absolute) majority"
-_MAJORITY = _compile(
+_MAJORITY = _compile_pattern(
     rf"\b(?:(?:cần|{_NEEDS}) (?:đạt |có )?{_ANY_SHARE}|{_SHARE} {_TO_CARRY}"
     rf"|{_ANY_SHARE}(?: \w+){{0,4}}? (?:{_AGREE}|trở lên)"
     rf"|(?:{_ANY_SHARE}|[0-9]+) (?:trở lên )?(?:{_AGREE}|số phiếu)|{_HALF})"
 )
-_SEATS = _compile(
+_SEATS = _compile_pattern(
     r"\b(?:chọn|bầu|lấy|elect|choose|pick)(?: ra| tối đa)?"
     r" (?P<seats>0?[2-9]|hai|ba|bốn|two|three|four) \w+(?: vị)?"
 )
@@ -83,7 +89,7 @@ _DIGITS = {
     "three": "3",
     "four": "4",
 }
-_DEADLINE = _compile(
+_DEADLINE = _compile_pattern(
     r"(?:^|(?<=[,;.?(])) *(?:(?:thời )?hạn(?! nộp| chế| mức)|deadline(?! for| of)"
     r"|chốt(?= (?:lúc |trước )?[0-9]+ ?[hg:])"
     r"|(?:trả lời|bỏ phiếu|biểu quyết) (?:trước|trong|đến))\b(?P<when>[^,;?)\n]*)"
@@ -215,12 +221,12 @@ def has_majority(terms: MotionTerms, words: str, units: int) -> bool:
     stated = _read_majority(words, units)
     if stated is None or not units or not terms.thresholds:
         return False
-    return stated.needed(units) == terms.thresholds[0].needed(units)
+    return stated.count_needed(units) == terms.thresholds[0].count_needed(units)
 
 
 def _read_majority(words: str, units: int) -> Threshold | None:
     """Read a share, or else a number of votes; None if so many units cannot reach it."""
-    if _compile(_HALF).fullmatch(words):
+    if _compile_pattern(_HALF).fullmatch(words):
         return Threshold(Op.MORE_THAN, 1, 2, Base.ENTITLED)
 
     stated = _STATED_SHARE.search(words)
@@ -233,7 +239,7 @@ def _read_majority(words: str, units: int) -> Threshold | None:
         op, share = read_share(figures)
     except Refusal:
         return None
-    return Threshold(op, *as_written(share, figures), Base.ENTITLED)
+    return Threshold(op, *restore_written_share(share, figures), Base.ENTITLED)
 
 
 def _write_in_figures(share: str) -> str:

@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from models.voting.rules.motion import Base, MotionTerms, QuorumOn
-from models.voting.rules.tally import quorum_needed
+from models.voting.rules.tally import compute_quorum
 
 
 def is_weaker(terms: MotionTerms, rule: MotionTerms, entitled: int) -> bool:
@@ -34,7 +34,7 @@ def count_fewest_in_favour(terms: MotionTerms, entitled: int) -> int:
 
 
 def _has_lower_quorum(terms: MotionTerms, rule: MotionTerms, entitled: int) -> bool:
-    return quorum_needed(terms.quorum, entitled) < quorum_needed(rule.quorum, entitled)
+    return compute_quorum(terms.quorum, entitled) < compute_quorum(rule.quorum, entitled)
 
 
 def _has_lower_majority(terms: MotionTerms, rule: MotionTerms, entitled: int) -> bool:
@@ -48,7 +48,7 @@ def _has_lower_majority(terms: MotionTerms, rule: MotionTerms, entitled: int) ->
 
 def _count_needed(terms: MotionTerms, entitled: int, cast: int, deciding: int) -> int:
     """Count the votes that pass if at least `cast` units vote, and `deciding` do not abstain."""
-    present = max(cast, quorum_needed(terms.quorum, entitled))
+    present = max(cast, compute_quorum(terms.quorum, entitled))
     ballots = present if terms.quorum_on is QuorumOn.CAST else cast
     sizes = {
         Base.ENTITLED: entitled,
@@ -57,5 +57,5 @@ def _count_needed(terms: MotionTerms, entitled: int, cast: int, deciding: int) -
         Base.VALID: ballots,
         Base.YES_NO: deciding,
     }
-    needs = (threshold.needed(sizes[threshold.base]) for threshold in terms.thresholds)
+    needs = (threshold.count_needed(sizes[threshold.base]) for threshold in terms.thresholds)
     return max(1, terms.min_yes, *needs)

@@ -13,7 +13,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace
 from typing import Any
 
-from models.shared.ranks import Keys, best_first, find_rank, parse_merits, split_at_last_seat
+from models.shared.ranks import Keys, find_rank, parse_merits, sort_best_first, split_at_last_seat
 from models.voting.rules.motion import (
     ABSTAIN,
     SHOWN_FROM,
@@ -102,7 +102,7 @@ class Count:
         """Whether anything was adopted or anybody elected."""
         return bool(self.elected)
 
-    def stored(self) -> dict[str, Any]:
+    def serialize(self) -> dict[str, Any]:
         """Return the count as JSON data for the database and the record."""
         return {
             "sizes": asdict(self.sizes),
@@ -142,13 +142,13 @@ def read_count(stored: Mapping[str, Any]) -> Count:
     )
 
 
-def quorum_met(quorum: tuple[int, int], entitled: int, counted: int) -> bool:
+def is_quorum_met(quorum: tuple[int, int], entitled: int, counted: int) -> bool:
     """Return whether `counted` units make a quorum; never if no unit is entitled."""
     numerator, denominator = quorum
     return entitled > 0 and counted * denominator >= numerator * entitled
 
 
-def quorum_needed(quorum: tuple[int, int], entitled: int) -> int:
+def compute_quorum(quorum: tuple[int, int], entitled: int) -> int:
     """Return the fewest units that make a quorum."""
     numerator, denominator = quorum
     return -(-numerator * entitled // denominator)  # rounds up, without floating point
@@ -172,7 +172,7 @@ def count_ballots(
         abstain=_count_abstentions(method, valid),
         votes=_add_up_votes(method, keys, valid),
     )
-    return _decide(method, terms, count)
+    return _decide_outcome(method, terms, count)
 
 
 def _count_abstentions(method: Method, valid: Sequence[Marks]) -> int:
@@ -218,10 +218,10 @@ def tally_sums(
         abstain = 0
 
     sizes = Sizes(entitled, present, collected)
-    return _decide(method, terms, Count(sizes, invalid, valid, abstain, listed))
+    return _decide_outcome(method, terms, Count(sizes, invalid, valid, abstain, listed))
 
 
-def _decide(method: Method, terms: MotionTerms, count: Count) -> Count:
+def _decide_outcome(method: Method, terms: MotionTerms, count: Count) -> Count:
     if method is Method.RANK:
         return _rank_options(terms, count)
     if method is Method.COMMENT or terms.is_poll:
@@ -252,14 +252,14 @@ def _list_needs(terms: MotionTerms, count: Count) -> tuple[Need, ...]:
     needs = []
     for threshold in terms.thresholds:
         size = sizes[threshold.base]
-        needs.append(Need(threshold.base, size, votes=max(1, threshold.needed(size))))
+        needs.append(Need(threshold.base, size, votes=max(1, threshold.count_needed(size))))
     return tuple(needs)
 
 
 def _fill_seats(terms: MotionTerms, count: Count, qualified: Sequence[str]) -> Count:
     """Fill the seats from the options that reached the required majority."""
     if len(qualified) < terms.seats:
-        elected = best_first(qualified, count.votes)
+        elected = sort_best_first(qualified, count.votes)
         return _call_second_round(terms, replace(count, elected=elected))
 
     winners, tied = split_at_last_seat(qualified, terms.seats, count.votes)
@@ -353,7 +353,7 @@ def serialize_result(form: VotingForm, count: Count) -> dict[str, Any]:
     The sums of so few ballots would tell the voters who chose what. `docs/record.md` names the
     fields.
     """
-    result = count.stored()
+    result = count.serialize()
     # Not the valid ballots, as on screens: a verifier can count only envelopes, so a forger could
     # hide any totals by calling some invalid. The two differ only if an envelope was tampered with.
     if form is not VotingForm.SECRET or count.sizes.cast >= SHOWN_FROM:

@@ -1,7 +1,7 @@
 """Who can cast a ballot, and how many units must take part before a motion can succeed."""
 
 from models.voting.rules.motion import Absent, Base, Method, MotionTerms, QuorumOn
-from models.voting.rules.tally import quorum_needed
+from models.voting.rules.tally import compute_quorum
 
 
 def is_admitted(terms: MotionTerms, *, is_present: bool) -> bool:
@@ -11,11 +11,11 @@ def is_admitted(terms: MotionTerms, *, is_present: bool) -> bool:
 
 def count_voters_needed(method: Method, terms: MotionTerms, entitled: int, present: int) -> int:
     """Count the fewest voters who, all voting alike, reach both the quorum and the majority."""
-    needed = [quorum_needed(terms.quorum, entitled) if terms.quorum_on is QuorumOn.CAST else 1]
+    needed = [compute_quorum(terms.quorum, entitled) if terms.quorum_on is QuorumOn.CAST else 1]
     if method in (Method.APPROVE, Method.CHOOSE):
         bases = {Base.ENTITLED: entitled, Base.PRESENT: present}
         needed += [
-            threshold.needed(bases[threshold.base])
+            threshold.count_needed(bases[threshold.base])
             for threshold in terms.thresholds
             if threshold.base in bases
         ]

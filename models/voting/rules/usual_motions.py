@@ -26,8 +26,8 @@ from models.voting.rules.motion import (
     MotionTerms,
     Option,
     VotingForm,
+    build_usual_terms,
     get_default_voting_form,
-    usual_terms,
 )
 
 # -- nominees -------------------------------------------------------------------------------------
@@ -74,9 +74,9 @@ def list_nominees(
     others = tuple(member for member in members if not member.head) or tuple(members)
     nominated = {
         Nomination.FREE: others,
-        Nomination.ROTATION: _rotation(members, others),
+        Nomination.ROTATION: _pick_by_rotation(members, others),
         Nomination.DEPUTY: tuple(member for member in others if member.deputy),
-        Nomination.LEADER: _leader(members, ranked),
+        Nomination.LEADER: _pick_best_ranked(members, ranked),
     }
     heads = nominated[way] or others
     alone = heads if len(heads) == 1 else ()
@@ -84,11 +84,11 @@ def list_nominees(
     if way is Nomination.FREE or not alone:
         return heads, left
     if way is Nomination.LEADER:
-        return heads, _leader(left, ranked) or left
-    return heads, _rotation(members, left)
+        return heads, _pick_best_ranked(left, ranked) or left
+    return heads, _pick_by_rotation(members, left)
 
 
-def _rotation(members: Sequence[Member], others: Names) -> Names:
+def _pick_by_rotation(members: Sequence[Member], others: Names) -> Names:
     """Pick the unit that has waited longest; among equals, the first after the head."""
     at = next((place for place, member in enumerate(members) if member.head), -1)
     after = [*members[at + 1 :], *members[: at + 1]]
@@ -96,7 +96,7 @@ def _rotation(members: Sequence[Member], others: Names) -> Names:
     return tuple(sorted(waiting, key=lambda member: member.headed or date.min)[:1])
 
 
-def _leader(members: Sequence[Member], ranked: Groups) -> Names:
+def _pick_best_ranked(members: Sequence[Member], ranked: Groups) -> Names:
     """Pick the best-ranked unit, or all that share that rank, even the present head."""
     by_unit = {member.unit_id: member for member in members}
     for group in ranked:
@@ -176,12 +176,12 @@ def map_merits(
         values = [get_tie_breaker_value(step, candidate) for candidate in candidates]
         known_values = [merit for merit in values if merit is not None]
         if len(known_values) == len(values):
-            columns.append(_exactly(known_values))
+            columns.append(_scale_to_integers(known_values))
     keys = [option.key for option in options]
     return dict(zip(keys, zip(*columns, strict=True), strict=True))
 
 
-def _exactly(values: Sequence[Fraction]) -> list[str]:
+def _scale_to_integers(values: Sequence[Fraction]) -> list[str]:
     """Scale fractions to integers in the same order, since a third has no exact decimal."""
     common = lcm(*(fraction.denominator for fraction in values))
     return [str(int(fraction * common)) for fraction in values]
@@ -190,7 +190,7 @@ def _exactly(values: Sequence[Fraction]) -> list[str]:
 # -- the motions ------------------------------------------------------------------------------
 
 
-def unit_option(unit_id: int, name: str) -> Option:
+def make_unit_option(unit_id: int, name: str) -> Option:
     """Make the option that stands for a unit."""
     return Option(f"u{unit_id}", name, unit_id)
 
@@ -206,11 +206,11 @@ def draft_usual_motions(
     drafts: list[MotionDraft] = []
     waiting: list[Honour] = []
     if agreed is not None:
-        terms = usual_terms(MotionKind.SCORE_TABLE, ballot, source)
+        terms = build_usual_terms(MotionKind.SCORE_TABLE, ballot, source)
         about = {"period": agreed.period_id, "version": agreed.version}
         drafts.append(MotionDraft(MotionKind.SCORE_TABLE, VotingForm.OPEN, terms, subject=about))
-        drafts += _proposals(agreed, ballot, source)
-        chosen, waiting = _choices(agreed, ballot, source)
+        drafts += _draft_proposals(agreed, ballot, source)
+        chosen, waiting = _draft_choices(agreed, ballot, source)
         drafts += chosen
     drafts += draft_elections(agreed, list_nominees(members, Nomination.FREE), ballot, year, source)
     return UsualMotions(tuple(drafts), tuple(waiting))
@@ -218,7 +218,7 @@ def draft_usual_motions(
 
 def draft_criteria_motion(ballot: BallotRules, year: int, source: str) -> MotionDraft:
     """Draft the adoption of a year's criteria; its opening binds it to their newest version."""
-    terms = usual_terms(MotionKind.DOCUMENT, ballot, source)
+    terms = build_usual_terms(MotionKind.DOCUMENT, ballot, source)
     return MotionDraft(MotionKind.DOCUMENT, VotingForm.OPEN, terms, subject={"criteria": year})
 
 
@@ -241,13 +241,13 @@ def apply_tie_breaks(agreed: AgreedTable, passed: Collection[tuple[int, str]]) -
     return replace(agreed, units=units, undecided=open_)
 
 
-def _proposals(agreed: AgreedTable, ballot: BallotRules, source: str) -> list[MotionDraft]:
+def _draft_proposals(agreed: AgreedTable, ballot: BallotRules, source: str) -> list[MotionDraft]:
     """Draft a motion for each unit that the ranking gives an honour which needs a vote."""
     return [
         MotionDraft(
             MotionKind.HONOUR,
             get_default_voting_form(MotionKind.HONOUR, ballot),
-            usual_terms(MotionKind.HONOUR, ballot, source),
+            build_usual_terms(MotionKind.HONOUR, ballot, source),
             subject={"unit": unit.unit_id, "honour": honour.code, "period": agreed.period_id},
             unit_name=unit.name,
             honour=honour,
@@ -259,7 +259,7 @@ def _proposals(agreed: AgreedTable, ballot: BallotRules, source: str) -> list[Mo
     ]
 
 
-def _choices(
+def _draft_choices(
     agreed: AgreedTable, ballot: BallotRules, source: str
 ) -> tuple[list[MotionDraft], list[Honour]]:
     """Draft a choice among the tied units of each undecided honour.
@@ -272,30 +272,36 @@ def _choices(
     for honour in agreed.table.honours:
         if honour.code not in agreed.undecided:
             continue
-        equals = _equals(agreed, honour)
+        equals = _list_equals(agreed, honour)
         places = honour.count - sum(unit.honour == honour.code for unit in agreed.units)
         ids = {unit.unit_id for unit in equals}
         if not 1 <= places < len(equals) or asked & ids:
             waiting.append(honour)
             continue
         asked |= ids
-        options = tuple(unit_option(unit.unit_id, unit.name) for unit in equals)
+        options = tuple(make_unit_option(unit.unit_id, unit.name) for unit in equals)
         merits = map_merits(agreed.table, agreed.units, options)
-        terms = replace(usual_terms(MotionKind.CHOICE, ballot, source), seats=places, merits=merits)
+        terms = replace(
+            build_usual_terms(MotionKind.CHOICE, ballot, source), seats=places, merits=merits
+        )
         form = get_default_voting_form(MotionKind.CHOICE, ballot)
         about = {"honour": honour.code, "period": agreed.period_id}
         drafts.append(MotionDraft(MotionKind.CHOICE, form, terms, options, about, honour=honour))
     return drafts, waiting
 
 
-def _equals(agreed: AgreedTable, honour: Honour) -> tuple[Ranked, ...]:
+def _list_equals(agreed: AgreedTable, honour: Honour) -> tuple[Ranked, ...]:
     """Return the best eligible units without an honour that no tie-breaker separates."""
-    fit = [unit for unit in agreed.units if not unit.honour and _fits(agreed.table, honour, unit)]
+    fit = [
+        unit
+        for unit in agreed.units
+        if not unit.honour and _fits_honour(agreed.table, honour, unit)
+    ]
     if not fit:
         return ()
     best = min(unit.rank or len(agreed.units) for unit in fit)
     level = [unit for unit in fit if unit.rank == best]
-    options = [unit_option(unit.unit_id, unit.name) for unit in level]
+    options = [make_unit_option(unit.unit_id, unit.name) for unit in level]
     option_merits = map_merits(agreed.table, agreed.units, options)
     numbers = {key: tuple(map(Decimal, values)) for key, values in option_merits.items()}
     highest = max(numbers.values(), default=())
@@ -306,7 +312,7 @@ def _equals(agreed: AgreedTable, honour: Honour) -> tuple[Ranked, ...]:
     )
 
 
-def _fits(table: CriteriaTable, honour: Honour, unit: Ranked) -> bool:
+def _fits_honour(table: CriteriaTable, honour: Honour, unit: Ranked) -> bool:
     if unit.candidate is None or unit.rank is None:
         return False
     if any(code == honour.code for code, _ in find_barred_honours(table, unit.grounds)):
@@ -335,9 +341,9 @@ def draft_elections(
     """Draft the elections of head and deputy for the year after `year`."""
     drafts = []
     for kind, units in zip((MotionKind.HEAD, MotionKind.DEPUTY), standing, strict=True):
-        options = tuple(unit_option(unit.unit_id, unit.name) for unit in units)
+        options = tuple(make_unit_option(unit.unit_id, unit.name) for unit in units)
         merits = map_merits(agreed.table, agreed.units, options) if agreed else {}
-        terms = replace(usual_terms(kind, ballot, source), merits=merits)
+        terms = replace(build_usual_terms(kind, ballot, source), merits=merits)
         form = get_default_voting_form(kind, ballot)
         drafts.append(MotionDraft(kind, form, terms, options, {"year": year + 1}))
     return drafts

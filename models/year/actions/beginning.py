@@ -12,16 +12,16 @@ from models.people import access
 from models.people.access import Actor, Right
 from models.people.actions.audit_log import log_action
 from models.people.outbox import enqueue_daytime_letters, invalidate_screens, recheck_reminders
-from models.people.queries.members import joined_people
+from models.people.queries.members import list_joined_people
 from models.people.rules.beginning import Beginning, FirstStep
 from models.people.tables import Cluster, EmulationYear, Mandate, Membership, OfficeTerm
 from models.scoring.actions.cancelling import cancel_period
 from models.scoring.tables import NOT_CANCELLED, Period
-from models.shared.dates import local_date
-from models.shared.topic_names import cluster_topic
+from models.shared.dates import get_local_date
+from models.shared.topic_names import make_cluster_topic
 from models.year.actions.calendar import lock_year
 from models.year.queries.beginning import can_correct_beginning, load_beginning
-from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar import load_year_calendar
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.refusals import BeginningSettled, ReviewUnderWay
 from models.year.tables import CalendarStep
@@ -38,13 +38,13 @@ def correct_beginning(
     nothing. Refuses: NotForYou, NotYourCluster, BeginningSettled, ReviewUnderWay.
     """
     if me is not None:
-        access.require(me, cluster_id, Right.RUN)
+        access.require_right(me, cluster_id, Right.RUN)
     cluster = session.get_one(
         Cluster, cluster_id, with_for_update={"key_share": True}, populate_existing=True
     )
-    today = local_date(now)
+    today = get_local_date(now)
     old = load_beginning(session, cluster_id)
-    if new == old.as_of(today):
+    if new == old.narrow_to_day(today):
         _replace_first_year(session, cluster_id, old, new, today)
         return
 
@@ -72,7 +72,7 @@ def correct_beginning(
     log_action(session, me, cluster_id, thing, "began-anew", now, old=old.key, new=new.key)
     if had_dates:
         _tell_members(session, me, cluster_id, now)
-    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat if me else 0)
+    invalidate_screens(session, make_cluster_topic(cluster_id), but=me.chat if me else 0)
     recheck_reminders(session, cluster_id, now)
 
 
@@ -88,7 +88,7 @@ def begin_with_review(
 
 
 def _has_called_review(session: Session, cluster_id: int, year: int, now: datetime) -> bool:
-    calendar = year_calendar(session, cluster_id, year, now)
+    calendar = load_year_calendar(session, cluster_id, year, now)
     conferences = (calendar.state(review.conference) for review in REVIEW_OF.values())
     return any(state.link and calendar.is_ahead(state.step, now) for state in conferences)
 
@@ -142,7 +142,7 @@ def _fit_first_terms(
             if later.office is term.office and later.from_on > term.from_on
         ]
         term.from_on = min(term.from_on, first_day)
-        if term.to_on == old.year_kind.last_day(old.year):
+        if term.to_on == old.year_kind.get_last_day(old.year):
             term.to_on = min([last_day, *eves])
 
 
@@ -160,7 +160,7 @@ def _carry_table(session: Session, cluster_id: int, old: int, new: int, now: dat
 
 
 def _tell_members(session: Session, me: Actor | None, cluster_id: int, now: datetime) -> None:
-    people = set(joined_people(session, cluster_id, local_date(now)))
+    people = set(list_joined_people(session, cluster_id, get_local_date(now)))
     if me is not None:
         people.discard(me.person_id)
     key = f"{cluster_id}:{now.isoformat()}"

@@ -13,20 +13,20 @@ from sqlmodel import Session, delete
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
-from models.people.queries.members import joined_people, office_people
+from models.people.queries.members import list_joined_people, list_office_people
 from models.people.tables import EmulationYear
 from models.scoring.actions import cross_round
 from models.scoring.actions import period as period_act
 from models.shared.audit import write_audit_entry
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import DateInPast
 from models.shared.tables import insert_new
-from models.shared.text import many_lines
-from models.shared.topic_names import cluster_topic
+from models.shared.text import clean_lines
+from models.shared.topic_names import make_cluster_topic
 from models.year.actions.conference_kind import drop_conference_dates, find_replaced_conference
 from models.year.actions.conference_news import announce_cancellation, tell_groups_of_change
 from models.year.actions.review_stages import keep_stages_derived
-from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar import load_year_calendar
 from models.year.queries.calendar_state import LinkKind, YearCalendar
 from models.year.queries.conferences import CONFERENCE_OF
 from models.year.refusals import (
@@ -44,13 +44,13 @@ from models.year.rules.steps import (
     StepMove,
     Who,
     YearStep,
+    apply_moves,
+    compute_allowed_days,
+    compute_usual_moment,
     find_disorder,
     find_unordered,
-    first_and_last_day,
     list_move_changes,
-    moved_plan,
     place_dossier,
-    usual_moment,
 )
 from models.year.tables import CalendarStep, StepDone
 
@@ -80,7 +80,7 @@ def log_year_change(
 
 def invalidate_year_screens(session: Session, me: Actor, cluster_id: int) -> None:
     """Invalidate the screens about the cluster after a change to its year."""
-    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
+    invalidate_screens(session, make_cluster_topic(cluster_id), but=me.chat)
 
 
 def start_calendar(session: Session, cluster_id: int, year: int, now: datetime) -> None:
@@ -94,12 +94,12 @@ def start_calendar(session: Session, cluster_id: int, year: int, now: datetime) 
     if row.planned_at is not None:
         return
 
-    calendar = year_calendar(session, cluster_id, year, now)
+    calendar = load_year_calendar(session, cluster_id, year, now)
     for state in (*calendar.steps, *calendar.hidden):
         # A linked step falls back on this date if its period or meeting is cancelled.
         at = state.at if state.is_suggested else state.usual_at
         is_inherited = state.source is DateSource.LAST_YEAR
-        if is_inherited or at != usual_moment(state.step, year, calendar.year_kind):
+        if is_inherited or at != compute_usual_moment(state.step, year, calendar.year_kind):
             insert_new(
                 session,
                 CalendarStep,
@@ -148,8 +148,8 @@ def set_theme(
     Who: the cluster's head. Does: everybody sees it on the calendar.
     Refuses: NotForYou, NotYourCluster, NothingTyped, TextTooLong.
     """
-    access.require(me, cluster_id, Right.MANAGE, year)
-    theme = many_lines(" ".join(typed.split()), THEME_AT_MOST)
+    access.require_right(me, cluster_id, Right.MANAGE, year)
+    theme = clean_lines(" ".join(typed.split()), THEME_AT_MOST)
     row = lock_year(session, cluster_id, year)
     if row.theme == theme:
         return
@@ -176,7 +176,7 @@ def set_done(
     Who: the cluster's head. Does: stores the mark, which stops or resumes the reminders. Repeating
     it changes nothing. Refuses: NotForYou, NotYourCluster.
     """
-    unit_id = access.require(me, cluster_id, Right.MANAGE, year).unit_id or 0
+    unit_id = access.require_right(me, cluster_id, Right.MANAGE, year).unit_id or 0
     if not store_step_mark(session, me, (cluster_id, year, step, unit_id), done=done, now=now):
         return
     verb = "step-done" if done else "step-undone"
@@ -239,7 +239,7 @@ def _take_dossier_along(
 ) -> tuple[StepMove, ...]:
     """Keep a dossier that follows the conference behind it when the conference is put off."""
     dossier = calendar.state(YearStep.DOSSIER)
-    plan = moved_plan(calendar.plan, changes)
+    plan = apply_moves(calendar.plan, changes)
     is_overtaken = find_unordered(calendar.plan) and not find_unordered(plan)
     if not is_overtaken or dossier.done or any(change.step is dossier.step for change in changes):
         return changes
@@ -252,7 +252,7 @@ def require_order(calendar: YearCalendar, changes: Sequence[StepMove]) -> None:
 
     Raises StepsOutOfOrder, DateOutsideYear.
     """
-    plan = moved_plan(calendar.plan, changes)
+    plan = apply_moves(calendar.plan, changes)
     wrong = find_disorder(plan, [change.step for change in changes], calendar.unordered)
     if wrong is not None:
         fixed = wrong[0] if wrong[1] in {change.step for change in changes} else wrong[1]
@@ -262,8 +262,8 @@ def require_order(calendar: YearCalendar, changes: Sequence[StepMove]) -> None:
 
 
 def _require_within(calendar: YearCalendar, step: YearStep, at: datetime) -> None:
-    first, last = first_and_last_day(calendar.year, step, calendar.year_kind)
-    if not first <= local_date(at) <= last:
+    first, last = compute_allowed_days(calendar.year, step, calendar.year_kind)
+    if not first <= get_local_date(at) <= last:
         raise DateOutsideYear(calendar.year, first, last)
 
 
@@ -303,9 +303,9 @@ def move_step(
     Repeating it changes nothing. Refuses: NotForYou, NotYourCluster, StepIsDone, StepHasMeeting,
     StepIsDerived, DateInPast, DateOutsideYear, StepsOutOfOrder, StepMovedMeanwhile, ReviewUnderWay.
     """
-    access.require(me, cluster_id, Right.MANAGE, year)
+    access.require_right(me, cluster_id, Right.MANAGE, year)
     lock_year(session, cluster_id, year)
-    calendar = year_calendar(session, cluster_id, year, now)
+    calendar = load_year_calendar(session, cluster_id, year, now)
     has_dates = all(calendar.plan[change.step] == change.new for change in shown)
     if shown and has_dates and not calendar.state(step).is_called_off:
         return ()
@@ -321,12 +321,12 @@ def move_step(
         drop_conference_dates(session, calendar, replaced)
     with keep_stages_derived(session, cluster_id, year, now):
         for change in changes:
-            _write(session, me, calendar, change, now)
+            _write_step(session, me, calendar, change, now)
         session.flush()  # a step that had its usual date has only just got a row
         if stored := session.get(CalendarStep, (cluster_id, year, step.value)):
             stored.is_chosen = True
     start_calendar(session, cluster_id, year, now)
-    _tell(session, me, calendar, step, changes, now)
+    _tell_of_moved_steps(session, me, calendar, step, changes, now)
     for change in changes:
         if change.step in CONFERENCE_OF:
             tell_groups_of_change(session, calendar, change.step, now)
@@ -344,9 +344,9 @@ def drop_preparatory_date(
     nothing changes. Does: ends its reminders, and tells everybody. Refuses: NotForYou,
     NotYourCluster.
     """
-    access.require(me, cluster_id, Right.MANAGE, year)
+    access.require_right(me, cluster_id, Right.MANAGE, year)
     lock_year(session, cluster_id, year)
-    calendar = year_calendar(session, cluster_id, year, now)
+    calendar = load_year_calendar(session, cluster_id, year, now)
     if not calendar.can_drop_preparatory:
         return
     row = session.get_one(CalendarStep, (cluster_id, year, YearStep.PREPARATORY.value))
@@ -360,7 +360,7 @@ def drop_preparatory_date(
     recheck_reminders(session, cluster_id, now)
 
 
-def _write(
+def _write_step(
     session: Session, me: Actor, calendar: YearCalendar, change: StepMove, now: datetime
 ) -> None:
     key = (calendar.cluster_id, calendar.year)
@@ -386,7 +386,7 @@ def _write(
     )
 
 
-def _tell(
+def _tell_of_moved_steps(
     session: Session,
     me: Actor,
     calendar: YearCalendar,
@@ -400,9 +400,9 @@ def _tell(
     """
     told = [change for change in changes if calendar.state(change.step).link is None]
     common = [change for change in told if change.step in _CONCERN_ALL]
-    today = local_date(now)
-    heads = office_people(session, calendar.cluster_id, today)
-    everybody = joined_people(session, calendar.cluster_id, today)
+    today = get_local_date(now)
+    heads = list_office_people(session, calendar.cluster_id, today)
+    everybody = list_joined_people(session, calendar.cluster_id, today)
     for people, theirs in (
         (heads, told),
         ([person_id for person_id in everybody if person_id not in heads], common),

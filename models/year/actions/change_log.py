@@ -9,8 +9,8 @@ from models.people.access import Actor
 from models.people.actions.audit_log import log_action
 from models.people.outbox import enqueue_daytime_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import list_other_people
-from models.shared.dates import local_date
-from models.shared.topic_names import cluster_topic
+from models.shared.dates import get_local_date
+from models.shared.topic_names import make_cluster_topic
 
 
 def log_change(
@@ -18,7 +18,7 @@ def log_change(
 ) -> None:
     """Log what the actor did to `thing`, and invalidate the cluster's screens."""
     log_action(session, me, cluster_id, thing, verb, now, **facts)
-    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
+    invalidate_screens(session, make_cluster_topic(cluster_id), but=me.chat)
 
 
 def log_duty_change(
@@ -39,5 +39,5 @@ def tell_others(
     **facts: Any,
 ) -> None:
     """Queue a letter to everybody of the cluster but the actor, outside their quiet hours."""
-    people = list_other_people(session, me, cluster_id, local_date(now))
+    people = list_other_people(session, me, cluster_id, get_local_date(now))
     enqueue_daytime_letters(session, now, kind, str(key), people, **facts)

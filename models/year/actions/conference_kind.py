@@ -4,7 +4,7 @@ from datetime import datetime
 
 from sqlmodel import Session, col, delete
 
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.year.queries.calendar_state import STEP_OF, YearCalendar
 from models.year.queries.open_conferences import YearConference
 from models.year.queries.review_deadlines import REVIEW_OF
@@ -31,7 +31,7 @@ def find_replaced_conference(
         return None
     for other in _CONFERENCES:
         state = calendar.state(other)
-        is_meant = other is instead_of or local_date(state.at) == local_date(at)
+        is_meant = other is instead_of or get_local_date(state.at) == get_local_date(at)
         is_coming = calendar.is_dated(state) and state.at > now and not state.done
         if other is step or not (is_meant and is_coming):
             continue

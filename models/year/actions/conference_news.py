@@ -12,7 +12,7 @@ from models.people.outbox import (
     has_group_news,
 )
 from models.people.queries.members import list_other_people
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.year.queries.calendar_state import YearCalendar
 from models.year.rules.steps import YearStep
 
@@ -31,7 +31,7 @@ def announce_cancellation(
     Urgent news does not wait for the end of people's quiet hours.
     """
     state = before.get_conference(step)
-    people = list_other_people(session, me, before.cluster_id, local_date(now))
+    people = list_other_people(session, me, before.cluster_id, get_local_date(now))
     key = f"{before.cluster_id}:{before.year}:{step.value}:{now.isoformat()}"
     was = state.at.isoformat()
     facts = {"cluster": before.cluster_id, "year": before.year, "step": step.value, "was": was}

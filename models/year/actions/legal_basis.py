@@ -7,7 +7,7 @@ from sqlmodel import Session
 from models.people import access
 from models.people.access import Actor, Right
 from models.shared.refusals import NothingTyped
-from models.shared.text import many_lines, one_line
+from models.shared.text import clean_line, clean_lines
 from models.year.actions.calendar import invalidate_year_screens, lock_year, log_year_change
 from models.year.refusals import TooManyTexts
 from models.year.rules.legal_basis import LINE_AT_MOST, LINES_AT_MOST, read_basis
@@ -21,15 +21,15 @@ def set_basis(
     Who: the cluster's head. Does: papers made from now on begin with them. Repeating it changes
     nothing. Refuses: NotForYou, NotYourCluster, NothingTyped, TextTooLong, TooManyTexts.
     """
-    access.require(me, cluster_id, Right.MANAGE, year)
+    access.require_right(me, cluster_id, Right.MANAGE, year)
     lines: tuple[str, ...] = ()
     if typed:
-        lines = read_basis(many_lines(typed, LINES_AT_MOST * LINE_AT_MOST))
+        lines = read_basis(clean_lines(typed, LINES_AT_MOST * LINE_AT_MOST))
         if not lines:
             raise NothingTyped
         if len(lines) > LINES_AT_MOST:
             raise TooManyTexts(LINES_AT_MOST)
-    words = "\n".join(one_line(line, LINE_AT_MOST) for line in lines)
+    words = "\n".join(clean_line(line, LINE_AT_MOST) for line in lines)
     row = lock_year(session, cluster_id, year)
     if row.basis == words:
         return

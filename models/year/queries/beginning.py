@@ -9,7 +9,7 @@ from models.people.rules.beginning import Beginning, FirstStep
 from models.people.tables import EmulationYear
 from models.scoring.tables import NOT_CANCELLED, Entry, Evidence, Period, Sheet, SheetState
 from models.year.queries.half_years import find_dossier_sent_day
-from models.year.rules.steps import YearStep, first_and_last_day
+from models.year.rules.steps import YearStep, compute_allowed_days
 
 
 def load_beginning(session: Session, cluster_id: int) -> Beginning:
@@ -23,7 +23,7 @@ def load_beginning(session: Session, cluster_id: int) -> Beginning:
 def can_correct_beginning(session: Session, cluster_id: int, today: date) -> bool:
     """Say whether no sheet is begun yet, and the first year has not ended without sheets."""
     beginning = load_beginning(session, cluster_id)
-    _, last_day = first_and_last_day(beginning.year, YearStep.HANDOVER, beginning.year_kind)
+    _, last_day = compute_allowed_days(beginning.year, YearStep.HANDOVER, beginning.year_kind)
     if today > last_day or find_dossier_sent_day(session, cluster_id, beginning.year):
         return False
 

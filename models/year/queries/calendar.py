@@ -10,9 +10,9 @@ from models.meetings.tables import MeetingKind
 from models.people.queries.year_kind import load_year_kind
 from models.people.rules.features import Feature, read_features
 from models.people.tables import Office, ScoringScope
-from models.scoring.rules.periods import end_of_week, usual_due
+from models.scoring.rules.periods import compute_usual_deadline, end_of_week
 from models.scoring.tables import PeriodCode, Sheet
-from models.shared.dates import end_of_working_day, local_date
+from models.shared.dates import end_of_working_day, get_local_date
 from models.year.queries.calendar_rows import YearRecords, load_records
 from models.year.queries.calendar_state import (
     AFTER_CONFERENCE,
@@ -45,11 +45,11 @@ _AFTER_SHEETS = (YearStep.APPRAISAL, YearStep.CROSS, YearStep.PREPARATORY, YearS
 _YEAR_END_ADOPTED = REVIEW_OF[PeriodCode.YEAR_END].get_code(Milestone.OBJECTIONS)
 
 
-def year_calendar(
+def load_year_calendar(
     session: Session, cluster_id: int, year: int, now: datetime, unit_id: int | None = None
 ) -> YearCalendar:
     """Load a cluster's calendar as it stands at `now`; with `unit_id`, with that unit's limits."""
-    records = load_records(session, [cluster_id], [year - 1, year], local_date(now))
+    records = load_records(session, [cluster_id], [year - 1, year], get_local_date(now))
     periods = [row.id for row in records.periods if row.year == year]
     own = select(Sheet).where(Sheet.unit_id == unit_id, col(Sheet.period_id).in_(periods))
     return build_calendar(
@@ -134,7 +134,7 @@ def _find_launch(
         return launch
 
     typed_at = next((x.at for x in records.dates if x.code == signing.step and x.is_chosen), None)
-    if typed_at and local_date(typed_at) == local_date(signing.at):
+    if typed_at and get_local_date(typed_at) == get_local_date(signing.at):
         launch = replace(launch, at=typed_at)
     elif had_agreement or signing.source is not DateSource.LAST_YEAR:
         return None
@@ -221,7 +221,7 @@ def _map_dating_times(records: YearRecords) -> dict[YearStep, datetime]:
     for step, kind in MEETING_OF.items():
         row = rows.get(step)
         meeting = meetings.get(kind)
-        if meeting and (row is None or local_date(row.at) != local_date(meeting.starts_at)):
+        if meeting and (row is None or get_local_date(row.at) != get_local_date(meeting.starts_at)):
             times[step] = meeting.called_at
         elif row and row.source is DateSource.CALENDAR:
             times[step] = row.set_at
@@ -236,7 +236,7 @@ def _list_void_meetings(steps: Iterable[StepState], records: YearRecords) -> set
     set_up_on = next((row.closing_chosen_on for row in records.years), None)
 
     def has_lapsed(state: StepState) -> bool:
-        is_missed = set_up_on is not None and local_date(state.at) <= set_up_on
+        is_missed = set_up_on is not None and get_local_date(state.at) <= set_up_on
         return state.source is DateSource.USUAL and (is_missed or bool(records.dossiers))
 
     uncalled = (state for state in steps if state.step in MEETING_OF and state.link is None)
@@ -289,7 +289,7 @@ def _follow_closing_conference(steps: list[StepState], records: YearRecords) -> 
             return state
         if conference.is_called_off:
             return replace(state, is_suggested=True)
-        if conference.link and local_date(conference.at) > local_date(dated_at):
+        if conference.link and get_local_date(conference.at) > get_local_date(dated_at):
             earliest = end_of_working_day(conference.at, DAYS_FOR_DOSSIER)
             return replace(state, at=max(state.at, earliest))
         return state
@@ -345,7 +345,7 @@ def find_listed_date(state: StepState, steps: Iterable[StepState]) -> datetime:
     return min([state.at, *(other.at for other in steps if other.step in conferences)])
 
 
-def planned_due(
+def find_planned_deadline(
     session: Session, cluster_id: int, year: int, code: PeriodCode, now: datetime
 ) -> datetime | None:
     """Return the calendar's deadline for a period's sheets; None if it has passed.
@@ -354,10 +354,10 @@ def planned_due(
     step of the calendar, and gets its usual day. A week is due at the end of the current week.
     """
     if code.is_week:
-        return end_of_week(local_date(now))
+        return end_of_week(get_local_date(now))
     step = STEP_OF.get(code)
     if step is None:
-        at = usual_due(code, year, load_year_kind(session, cluster_id))
+        at = compute_usual_deadline(code, year, load_year_kind(session, cluster_id))
         return at if at > now else None
-    calendar = year_calendar(session, cluster_id, year, now)
+    calendar = load_year_calendar(session, cluster_id, year, now)
     return calendar.plan[step] if calendar.planned_at and calendar.plan[step] > now else None

@@ -19,7 +19,7 @@ from models.people.tables import (
     OfficeTerm,
     UnitName,
     holds_office_on,
-    valid_on,
+    is_valid_on,
 )
 from models.pledges.tables import Agreement, AgreementWord
 from models.reports.tables import UnitReport
@@ -99,7 +99,7 @@ def _select_yearly(table: Any, *wanted: Any) -> Select[Any]:
     )
 
 
-def _unite(parts: Mapping[str, Select[Any]]) -> CompoundSelect[Any]:
+def _unite_queries(parts: Mapping[str, Select[Any]]) -> CompoundSelect[Any]:
     """Stack queries, with NULL where one lacks a column. Columns of one name share one type."""
     types = {
         name: column.type
@@ -133,7 +133,7 @@ _ANSWERED = select_columns(AgreementWord.unit_id).where(
 )
 _UNSIGNED = select_columns(Membership.id).where(
     col(Membership.cluster_id) == Agreement.cluster_id,
-    valid_on(Membership, TODAY),
+    is_valid_on(Membership, TODAY),
     ~_ANSWERED.correlate(Agreement, Membership).exists(),
 )
 _EXPLAINED_BY = select_columns(func.max(col(Sheet.explain_until))).where(
@@ -188,7 +188,7 @@ _PARTS = {
         Membership.from_on,
         _select_unit_name(UnitName.name),
         _select_unit_name(UnitName.short_name),
-    ).where(col(Membership.cluster_id).in_(CLUSTERS), valid_on(Membership, TODAY)),
+    ).where(col(Membership.cluster_id).in_(CLUSTERS), is_valid_on(Membership, TODAY)),
     "offices": select_columns(
         OfficeTerm.cluster_id, OfficeTerm.unit_id, OfficeTerm.office, OfficeTerm.from_on
     ).where(col(OfficeTerm.cluster_id).in_(CLUSTERS), holds_office_on(TODAY)),
@@ -243,7 +243,7 @@ _PARTS = {
         OfficeTerm.cluster_id, OfficeTerm.unit_id, OfficeTerm.from_on, OfficeTerm.to_on
     ).where(col(OfficeTerm.cluster_id).in_(CLUSTERS), col(OfficeTerm.office) == Office.HEAD),
 }
-_RECORDS = _unite(_PARTS)
+_RECORDS = _unite_queries(_PARTS)
 
 
 def load_records(

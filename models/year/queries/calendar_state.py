@@ -10,7 +10,7 @@ from models.meetings.tables import MeetingKind
 from models.people.rules.features import Feature
 from models.people.tables import ClusterKind, OpeningMode, ScoringScope
 from models.scoring.tables import PeriodCode
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.years import YearKind
 from models.year.queries.conferences import CONFERENCE_OF, ConferenceStatus
 from models.year.queries.current_review import WAITS_FOR_HEAD
@@ -27,11 +27,11 @@ from models.year.rules.steps import (
     UsualDate,
     Who,
     YearStep,
+    apply_moves,
     compute_meeting_start,
     find_disorder,
     find_unordered,
     is_usual,
-    moved_plan,
 )
 
 MEETING_OF: Mapping[YearStep, MeetingKind] = MappingProxyType(
@@ -132,12 +132,12 @@ class StepState:
 
     def is_past(self, now: datetime) -> bool:
         """Say whether the step's day has gone by."""
-        return local_date(self.at) < local_date(now)
+        return get_local_date(self.at) < get_local_date(now)
 
     def is_postponed_by(self, at: datetime, now: datetime) -> bool:
         """Say whether a new date puts it off. Replacing a default that lies ahead does not."""
         has_day = self.source is not DateSource.USUAL or self.is_past(now)
-        return has_day and local_date(at) > local_date(self.at)
+        return has_day and get_local_date(at) > get_local_date(self.at)
 
     def is_held(self, now: datetime) -> bool:
         """Return whether the step is a meeting that has begun today and is not over."""
@@ -181,7 +181,7 @@ class YearCalendar:
 
     def has_begun(self, now: datetime) -> bool:
         """Say whether the year's first day has come."""
-        return self.year_kind.first_day(self.year) <= local_date(now)
+        return self.year_kind.get_first_day(self.year) <= get_local_date(now)
 
     @property
     def conferences(self) -> list[StepState]:
@@ -227,7 +227,7 @@ class YearCalendar:
             return state.is_chosen or (is_own and self.has_preparatory)
 
         sheets = self.state(_SHEETS_OF[step])
-        is_overtaken = local_date(sheets.at) > local_date(state.at)
+        is_overtaken = get_local_date(sheets.at) > get_local_date(state.at)
         return not (state.is_suggested and is_overtaken)
 
     def is_ahead(self, step: YearStep, now: datetime) -> bool:
@@ -278,7 +278,7 @@ class YearCalendar:
         """Say whether a step's date is only the day of the launch, and no agreement's deadline."""
         return state.step is YearStep.SIGNING and self.launch is not None and not state.is_sent
 
-    def scores(self, code: PeriodCode) -> bool:
+    def is_scored(self, code: PeriodCode) -> bool:
         """Say whether the cluster has not chosen to do without scoring in that period."""
         return is_in_scope(self.scoring_scope, code)
 
@@ -343,7 +343,9 @@ class YearCalendar:
         """Whether the dossier is due before the only meeting that can decide what it holds."""
         dossier = self.state(YearStep.DOSSIER)
         review = self.state(YearStep.YEAR_REVIEW)
-        is_before = local_date(dossier.at) < local_date(review.at) and not review.is_called_off
+        is_before = (
+            get_local_date(dossier.at) < get_local_date(review.at) and not review.is_called_off
+        )
         return is_before and not (dossier.done or review.done or self.has_preparatory)
 
     @property
@@ -365,7 +367,7 @@ class YearCalendar:
         """
         if not changes and self.is_dossier_early and self.state(YearStep.DOSSIER).at > now:
             return YearStep.YEAR_REVIEW, YearStep.DOSSIER
-        plan = moved_plan(self.plan, changes)
+        plan = apply_moves(self.plan, changes)
         moved = {change.step for change in changes}
         ahead = (x for x in self.steps if x.at > now or x.is_held(now))
         coming = {x.step for x in ahead if not (x.done or self.is_optional(x))}
@@ -423,7 +425,7 @@ class YearCalendar:
         )
         return next((state for state in waiting if state.link or state.at >= now), None)
 
-    def overdue(self, now: datetime) -> tuple[StepState, ...]:
+    def list_overdue(self, now: datetime) -> tuple[StepState, ...]:
         """Return the steps whose chosen date has passed and which nobody has done or begun.
 
         Cross-scoring is the head's choice: where no round was opened, nothing is missing.

@@ -10,7 +10,7 @@ from sqlalchemy import Row
 from models.meetings.tables import is_written_up
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import PeriodCode
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.years import YearKind
 from models.year.queries.calendar_rows import Rows, YearRecords
 from models.year.queries.calendar_state import (
@@ -33,10 +33,10 @@ from models.year.rules.steps import (
     DateSource,
     Who,
     YearStep,
+    compute_usual_moment,
+    compute_usual_working_moment,
     find_unordered,
     place_dossier,
-    usual_moment,
-    usual_working_moment,
 )
 
 Key = tuple[int, int]
@@ -86,15 +86,17 @@ def read_steps(
     typed = records.chosen
     states = []
     for step in YearStep:
-        link, at, over = _linked(step, periods)
+        link, at, over = _find_link(step, periods)
         scored = link is not None and step in PERIOD_OF  # then the sheets say who has done it
         done_units = set() if scored else told.get(step, set())
         by_units = USUAL[step].who is Who.UNITS
         done = over or (bool(done_units) and units <= done_units if by_units else step in finished)
-        usual_at = usual_working_moment(step, year, year_kind)
+        usual_at = compute_usual_working_moment(step, year, year_kind)
         # A calendar that an earlier version put in force keeps its days off.
         at = (
-            at or chosen.get(step) or (usual_moment(step, year, year_kind) if planned else usual_at)
+            at
+            or chosen.get(step)
+            or (compute_usual_moment(step, year, year_kind) if planned else usual_at)
         )
         last = periods.get(PeriodCode.YEAR_END)
         is_suggested = link is None and step in suggested
@@ -142,7 +144,9 @@ def read_conference(records: YearRecords, planned: StepState, now: datetime) -> 
 
     starts_at = meeting.starts_at
     is_on_paper = meeting.is_held_on_paper and starts_at <= now
-    is_time_up = now > starts_at + _A_MEETING_LASTS or local_date(now) > local_date(starts_at)
+    is_time_up = now > starts_at + _A_MEETING_LASTS or get_local_date(now) > get_local_date(
+        starts_at
+    )
     # Nobody is asked about a preparatory meeting, and the steps after it must not wait for it.
     ends_by_clock = is_held or planned.step is YearStep.PREPARATORY
     return replace(
@@ -179,7 +183,7 @@ def _date_dossier(
     return list(states.values())
 
 
-def _linked(
+def _find_link(
     step: YearStep, periods: Mapping[PeriodCode, Row[Any]]
 ) -> tuple[Link | None, datetime | None, bool]:
     """Return the link to the step's period or round, its date, and whether the step is over."""

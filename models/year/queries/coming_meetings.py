@@ -4,18 +4,18 @@ from datetime import date, datetime
 
 from models.year.queries.calendar_rows import YearRecords
 from models.year.queries.calendar_state import StepState, YearCalendar
-from models.year.rules.steps import YearStep, first_and_last_day
+from models.year.rules.steps import YearStep, compute_allowed_days
 
 
 def list_running_years(records: YearRecords, today: date) -> list[int]:
     """List the years of one cluster in which a step can lie today, the earlier one first."""
     year_kind = records.clusters[0].year_kind
-    this_year = year_kind.year_of(today)
+    this_year = year_kind.get_year(today)
     return [
         year
         for year in (this_year - 1, this_year)
         if records.has_year(year)
-        and today <= first_and_last_day(year, YearStep.HANDOVER, year_kind)[1]
+        and today <= compute_allowed_days(year, YearStep.HANDOVER, year_kind)[1]
     ]
 
 

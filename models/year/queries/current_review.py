@@ -7,10 +7,10 @@ from sqlmodel import Session
 from models.meetings.tables import MeetingKind
 from models.people.rules.beginning import FirstStep, propose_beginning
 from models.scoring.tables import REVIEWS, PeriodCode
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.year.queries.calendar_rows import YearRecords, load_records
 from models.year.queries.conferences import find_called_meeting, is_conference_held
-from models.year.queries.half_years import Half
+from models.year.queries.half_years import HalfYear
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.steps import DateSource, YearStep
 
@@ -25,30 +25,30 @@ def list_nearby_years(today: date) -> list[int]:
     return list(range(today.year - 2, today.year + 2))
 
 
-def find_current_review(session: Session, cluster_id: int, today: date) -> Half:
+def find_current_review(session: Session, cluster_id: int, today: date) -> HalfYear:
     """Load a cluster's records, and return the review that is under way or next."""
     records = load_records(session, [cluster_id], list_nearby_years(today), today)
     return pick_current_review(records, cluster_id, today)
 
 
-def pick_current_review(records: YearRecords, cluster_id: int, today: date) -> Half:
+def pick_current_review(records: YearRecords, cluster_id: int, today: date) -> HalfYear:
     """Return the review that is under way or next. Its year is the one that the cluster works on.
 
     A closing review stays current at least until its year ends, for its papers and the handover.
     """
-    year = records.get_year_kind(cluster_id).year_of(today)
+    year = records.get_year_kind(cluster_id).get_year(today)
     stored = [row.year for row in records.years if row.cluster_id == cluster_id]
     year = max(year, min(stored, default=year))  # a new cluster may begin with the coming year
 
     this = records.narrow(cluster_id, year)
-    closing = Half(cluster_id, year - 1, PeriodCode.YEAR_END)
+    closing = HalfYear(cluster_id, year - 1, PeriodCode.YEAR_END)
     if _is_still_closing(records.narrow(cluster_id, year - 1), this, closing, today):
         return closing
 
-    mid_year = Half(cluster_id, year, PeriodCode.MID_YEAR)
+    mid_year = HalfYear(cluster_id, year, PeriodCode.MID_YEAR)
     if not _has_begun_closing(this) and _is_unfinished(this, mid_year, today):
         return mid_year
-    return Half(cluster_id, year, PeriodCode.YEAR_END)
+    return HalfYear(cluster_id, year, PeriodCode.YEAR_END)
 
 
 def find_closing_year(session: Session, cluster_id: int, day: date) -> int:
@@ -68,7 +68,7 @@ def pick_closing_year(records: YearRecords, cluster_id: int, day: date) -> int:
     if code is PeriodCode.YEAR_END or not (has_past or _has_begun_closing(last)):
         return year
 
-    is_recent = day <= records.get_year_kind(cluster_id).closing_season(year - 1)[1]
+    is_recent = day <= records.get_year_kind(cluster_id).get_closing_season(year - 1)[1]
     is_overtaken = any(row.period in REVIEWS for row in records.narrow(cluster_id, year).periods)
     is_held = is_conference_held(last, YearStep.YEAR_REVIEW)
     is_left_over = _has_begun_closing(last) and not (is_held or last.dossiers or is_overtaken)
@@ -98,11 +98,11 @@ def find_year_to_plan(session: Session, cluster_id: int, day: date) -> int:
         return review.year
 
     sheets_day = _find_day(records.narrow(cluster_id, review.year), review, YearStep.YEAR_REPORT)
-    usual_day = records.get_year_kind(cluster_id).usual_day(YearStep.YEAR_REPORT, review.year)
+    usual_day = records.get_year_kind(cluster_id).get_usual_day(YearStep.YEAR_REPORT, review.year)
     return review.year + 1 if day >= min(sheets_day, usual_day) - PLANNED_AHEAD else review.year
 
 
-def _is_still_closing(last: YearRecords, this: YearRecords, review: Half, today: date) -> bool:
+def _is_still_closing(last: YearRecords, this: YearRecords, review: HalfYear, today: date) -> bool:
     """Say whether a year that has ended still has its review, dossier or handover ahead."""
     if not (last.years or last.periods or last.meetings):
         return False
@@ -133,17 +133,17 @@ def _has_begun_closing(own: YearRecords) -> bool:
     )
 
 
-def _is_unfinished(own: YearRecords, review: Half, today: date) -> bool:
+def _is_unfinished(own: YearRecords, review: HalfYear, today: date) -> bool:
     """Say whether a review's conference is ahead, or its work has lately been left undone."""
     step = REVIEW_OF[review.code].conference
     meeting = find_called_meeting(own, step)
     if meeting is None and is_conference_held(own, step):  # the whole review was done on paper
         return False
 
-    day = local_date(meeting.starts_at) if meeting else _find_day(own, review, step)
+    day = get_local_date(meeting.starts_at) if meeting else _find_day(own, review, step)
     period = next((row for row in own.periods if row.period is review.code), None)
     if period and not period.stage.is_fixed:
-        return today <= max(day, local_date(period.due_at)) + WAITS_FOR_HEAD
+        return today <= max(day, get_local_date(period.due_at)) + WAITS_FOR_HEAD
     if meeting:
         return today <= day and meeting.closed_at is None
 
@@ -155,6 +155,6 @@ def _is_unfinished(own: YearRecords, review: Half, today: date) -> bool:
     return today <= day
 
 
-def _find_day(own: YearRecords, review: Half, step: YearStep) -> date:
-    usual = own.get_year_kind(review.cluster_id).usual_day(step, review.year)
-    return next((local_date(row.at) for row in own.dates if row.code == step), usual)
+def _find_day(own: YearRecords, review: HalfYear, step: YearStep) -> date:
+    usual = own.get_year_kind(review.cluster_id).get_usual_day(step, review.year)
+    return next((get_local_date(row.at) for row in own.dates if row.code == step), usual)

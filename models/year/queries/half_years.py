@@ -9,7 +9,7 @@ from models.dossier.tables import Dossier
 from models.scoring.tables import PeriodCode
 
 
-class Half(NamedTuple):
+class HalfYear(NamedTuple):
     """The subject of a report: a cluster, a year, and its mid-year or year-end period."""
 
     cluster_id: int

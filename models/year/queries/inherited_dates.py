@@ -8,7 +8,7 @@ from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.queries.suggested_dates import list_suggested_steps
 from models.year.rules.expected_dates import carry_dates_over
 from models.year.rules.review_deadlines import Milestone
-from models.year.rules.steps import LATER, DateSource, YearStep, is_usual, usual_moment
+from models.year.rules.steps import LATER, DateSource, YearStep, compute_usual_moment, is_usual
 
 _MEETING_STEPS = {
     MeetingKind.PREPARATORY: YearStep.PREPARATORY,
@@ -46,7 +46,7 @@ def _map_calendar_dates(own: YearRecords, cluster_id: int, year: int) -> dict[Ye
     dates = {}
     for step in YearStep:
         row = rows.get(step)
-        at = row.at if row else usual_moment(step, year, year_kind)
+        at = row.at if row else compute_usual_moment(step, year, year_kind)
         is_typed = row and (row.is_chosen or row.source is DateSource.LAST_YEAR)
         # Earlier versions did not mark a typed date, and let the head accept all defaults.
         is_moved = row and row.source is DateSource.CALENDAR

@@ -7,7 +7,7 @@ from sqlmodel import Session, col
 
 from models.people.tables import EmulationYear
 from models.shared.tables import select_columns
-from models.year.rules.legal_basis import Expired, find_expired_laws, usual_basis
+from models.year.rules.legal_basis import Expired, find_expired_laws, list_usual_basis
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,5 +26,5 @@ def load_basis(session: Session, cluster_id: int, year: int, day: date) -> Basis
         col(EmulationYear.cluster_id) == cluster_id, col(EmulationYear.year) == year
     )
     typed = session.scalars(query).first()
-    lines = tuple(typed.splitlines()) if typed else usual_basis(day)
+    lines = tuple(typed.splitlines()) if typed else list_usual_basis(day)
     return Basis(lines, bool(typed), find_expired_laws(lines, day))

@@ -6,8 +6,8 @@ from datetime import datetime, timedelta
 from sqlmodel import Session
 
 from models.people.queries.year_kind import load_year_kind
-from models.shared.dates import local_date
-from models.year.queries.calendar import year_calendar
+from models.shared.dates import get_local_date
+from models.year.queries.calendar import load_year_calendar
 from models.year.queries.conferences import CONFERENCE_OF
 from models.year.queries.current_review import WAITS_FOR_HEAD
 from models.year.queries.open_conferences import YearConference
@@ -35,7 +35,7 @@ def load_review_date(
     session: Session, cluster_id: int, year: int, step: YearStep, now: datetime
 ) -> ReviewDate:
     """Load a step's date from the year's calendar."""
-    calendar = year_calendar(session, cluster_id, year, now)
+    calendar = load_year_calendar(session, cluster_id, year, now)
     state = calendar.get_conference(step)
     at = state.starts_at if step in CONFERENCE_OF else state.at
     return ReviewDate(
@@ -47,14 +47,14 @@ def find_coming_review(
     session: Session, cluster_id: int, step: YearStep, now: datetime, days_back: int = 0
 ) -> ReviewDate:
     """Return the first date of a step that lies ahead, or at most `days_back` days behind."""
-    today = local_date(now)
-    this_year = load_year_kind(session, cluster_id).year_of(today)
+    today = get_local_date(now)
+    this_year = load_year_kind(session, cluster_id).get_year(today)
     working_year = find_working_year(session, cluster_id, today)
     for year in (this_year - 1, this_year):
         review = load_review_date(session, cluster_id, year, step, now)
         # The calendar also has usual dates for a year that the cluster never worked on.
         is_real = year >= working_year or review.is_called_off or not review.is_expected
-        if is_real and local_date(review.at) >= today - timedelta(days=days_back):
+        if is_real and get_local_date(review.at) >= today - timedelta(days=days_back):
             return review
     return load_review_date(session, cluster_id, this_year + 1, step, now)
 
@@ -86,7 +86,7 @@ def find_conference_to_cancel(
     distances = {}
     for step in CONFERENCE_OF:
         planned = find_review_to_move(session, cluster_id, step, now)
-        calendar = year_calendar(session, cluster_id, planned.year, now)
+        calendar = load_year_calendar(session, cluster_id, planned.year, now)
         if calendar.can_call_off(step) and calendar.state(step).source is not DateSource.USUAL:
             distances[YearConference(planned.year, step)] = abs(planned.at - now)
     return min(distances, key=lambda conference: distances[conference], default=None)

@@ -33,7 +33,7 @@ def find_succession(records: YearRecords, year: int) -> Succession | None:
         return None
 
     # A term that ends in the first quarter only runs on until the year-end conference.
-    following = (x.unit_id for x in terms if x.to_on > year_kind.closing_season(year)[1])
+    following = (x.unit_id for x in terms if x.to_on > year_kind.get_closing_season(year)[1])
     return Succession(outgoing.unit_id, next(following, None))
 
 

@@ -10,7 +10,7 @@ from sqlalchemy import Row
 from sqlmodel import Session, col
 
 from models.meetings.tables import Meeting, MeetingKind
-from models.scoring.queries.sheet_deadlines import accepted_until, sheet_due
+from models.scoring.queries.sheet_deadlines import compute_late_limit, get_sheet_deadline
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode, Sheet
 from models.shared.dates import end_of_working_day
@@ -20,10 +20,10 @@ from models.year.queries.calendar_rows import CALLED, DATES, Rows, load_records
 from models.year.rules.review_deadlines import Milestone, Schedule
 from models.year.rules.steps import (
     YearStep,
-    appraisal_due,
+    compute_appraisal_deadline,
     compute_meeting_start,
+    compute_usual_moment,
     is_usual,
-    usual_moment,
 )
 
 
@@ -76,7 +76,9 @@ def load_schedules(session: Session, cluster_ids: Sequence[int], years: Sequence
 def build_schedules(steps: Rows, meetings: Rows, in_force: Rows = ()) -> Schedules:
     """Derive schedules from the calendars' dates, the called meetings and the years in force."""
     usual = {
-        (row.cluster_id, row.year): usual_moment(YearStep.APPRAISAL, row.year, row.year_kind)
+        (row.cluster_id, row.year): compute_usual_moment(
+            YearStep.APPRAISAL, row.year, row.year_kind
+        )
         for row in in_force
     }
     dates = {(row.cluster_id, row.year, row.code): row for row in steps}
@@ -185,16 +187,22 @@ def find_deadline(
     """
     planned = schedule.deadlines.get(stage)
     if stage is Milestone.SCORING or stage is Milestone.LATE:
-        due_at: datetime = sheet_due(sheet, cast("Period", period)) if sheet else period.due_at
+        due_at: datetime = (
+            get_sheet_deadline(sheet, cast("Period", period)) if sheet else period.due_at
+        )
         is_late = stage is Milestone.LATE
-        return accepted_until(due_at, period.grace_days, period.late_until) if is_late else due_at
+        return (
+            compute_late_limit(due_at, period.grace_days, period.late_until) if is_late else due_at
+        )
     if stage is Milestone.EXPLANATIONS:
         return (sheet.explain_until if sheet else None) or period.explain_until or planned
     if stage is Milestone.OBJECTIONS:
         return period.review_due_at or planned
     if (since := period.closed_at) is None:
         return planned
-    at = schedule.fit_deadline(stage, appraisal_due(since, schedule.appraisal_at), since)
+    at = schedule.fit_deadline(
+        stage, compute_appraisal_deadline(since, schedule.appraisal_at), since
+    )
     explained_by = getattr(period, "explained_by", None)  # only a row knows its sheets' limits
     if stage is Milestone.TABLE and explained_by and at < explained_by:
         at = end_of_working_day(explained_by, 1)  # opening sooner would cut that time short

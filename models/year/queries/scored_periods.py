@@ -6,10 +6,10 @@ from datetime import datetime
 from sqlmodel import Session
 
 from models.criteria.queries import get_cached_table
-from models.criteria.rules.derived_periods import parts_by_period
+from models.criteria.rules.derived_periods import map_period_parts
 from models.criteria.rules.table import CriteriaTable
 from models.people.tables import ScoringScope
-from models.scoring.queries.period import periods_in
+from models.scoring.queries.period import list_table_periods
 from models.scoring.tables import REVIEWS, PeriodCode
 from models.year.queries.calendar_rows import YearRecords
 
@@ -36,7 +36,7 @@ def list_scored_periods(session: Session, records: YearRecords, year: int) -> Se
     Without a table, both reviews are assumed.
     """
     table = find_latest_table(session, records, year)
-    codes = periods_in(table, records.clusters[0].year_kind) if table else REVIEWS
+    codes = list_table_periods(table, records.clusters[0].year_kind) if table else REVIEWS
     return tuple(code for code in codes if is_in_scope(records.clusters[0].scoring_scope, code))
 
 
@@ -47,7 +47,7 @@ def map_derived_periods(
     table = find_latest_table(session, records, year)
     if table is None:
         return {}
-    parts = parts_by_period((period.code, period.from_periods) for period in table.periods)
+    parts = map_period_parts((period.code, period.from_periods) for period in table.periods)
     return {PeriodCode(code): _find_last_lock(records, year, parts[code]) for code in parts}
 
 

@@ -7,10 +7,10 @@ from models.year.rules.review_deadlines import Milestone
 from models.year.rules.steps import (
     DateSource,
     YearStep,
+    build_usual_plan,
     find_unordered,
     is_usual,
     place_dossier,
-    usual_plan,
 )
 
 
@@ -23,7 +23,9 @@ def list_suggested_steps(records: YearRecords, cluster_id: int, year: int) -> fr
     year_kind = records.get_year_kind(cluster_id)
     rows = [row for row in records.dates if (row.cluster_id, row.year) == key]
     stored = {row.code: row.at for row in rows}
-    plan = {step: stored.get(step.value, at) for step, at in usual_plan(year, year_kind).items()}
+    plan = {
+        step: stored.get(step.value, at) for step, at in build_usual_plan(year, year_kind).items()
+    }
     overtaken = frozenset(
         step
         for row in records.meetings

@@ -8,14 +8,14 @@ from sqlmodel import Session
 from models.people.queries.year_kind import load_year_kind
 from models.people.tables import EmulationYear
 from models.scoring.tables import PeriodCode
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.year.queries.calendar import build_calendar
 from models.year.queries.calendar_rows import YearRecords, load_records
 from models.year.queries.current_review import find_current_review, pick_current_review
 from models.year.queries.progress import find_coming_term
 from models.year.rules.steps import (
     YearStep,
-    first_and_last_day,
+    compute_allowed_days,
 )
 
 
@@ -46,14 +46,14 @@ def is_year_over(records: YearRecords, cluster_id: int, year: int, now: datetime
     if calendar.is_planned(YearStep.YEAR_REVIEW):
         return False
 
-    current = pick_current_review(records, cluster_id, local_date(now))
+    current = pick_current_review(records, cluster_id, get_local_date(now))
     return calendar.state(YearStep.DOSSIER).done or year < current.year
 
 
-def year_range(session: Session, cluster_id: int, today: date) -> tuple[int, int]:
+def find_year_range(session: Session, cluster_id: int, today: date) -> tuple[int, int]:
     """Return the first and last year to browse; last year only if it was planned or may go on."""
     year_kind = load_year_kind(session, cluster_id)
-    year = year_kind.year_of(today)
+    year = year_kind.get_year(today)
     planned = is_calendar_in_force(session, cluster_id, year - 1)
-    going_on = today <= first_and_last_day(year - 1, YearStep.HANDOVER, year_kind)[1]
+    going_on = today <= compute_allowed_days(year - 1, YearStep.HANDOVER, year_kind)[1]
     return year - (planned or going_on), year + 1

@@ -5,11 +5,11 @@ from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 
 from models.shared.dates import (
-    days_between,
+    count_days_between,
     end_of_working_day,
-    local_date,
-    working_day_by,
-    working_day_from,
+    find_working_day_by,
+    find_working_day_from,
+    get_local_date,
 )
 from models.shared.years import YearKind
 from models.year.rules.review_deadlines import Milestone, Schedule, propose_deadlines
@@ -17,11 +17,11 @@ from models.year.rules.steps import (
     DAYS_TO_APPRAISE,
     Plan,
     YearStep,
+    compute_allowed_days,
     compute_meeting_start,
-    first_and_last_day,
+    compute_usual_working_moment,
     is_usual,
     place_dossier,
-    usual_working_moment,
 )
 
 _AMPLE_TIME = timedelta(days=50)
@@ -32,14 +32,14 @@ def carry_dates_over(last: Plan, year: int, year_kind: YearKind) -> dict[YearSte
     """Return last year's dates as dates of `year`: the same day, or the working day before it."""
     dates = {}
     for step, at in last.items():
-        first_day, last_day = first_and_last_day(year, step, year_kind)
-        day = add_a_year(local_date(at))
+        first_day, last_day = compute_allowed_days(year, step, year_kind)
+        day = add_a_year(get_local_date(at))
 
         if is_usual(step, year - 1, at, year_kind):
-            dates[step] = usual_working_moment(step, year, year_kind)
+            dates[step] = compute_usual_working_moment(step, year, year_kind)
         elif first_day <= day <= last_day:
-            working_day = max(working_day_by(day), working_day_from(first_day))
-            dates[step] = at + (working_day - local_date(at))
+            working_day = max(find_working_day_by(day), find_working_day_from(first_day))
+            dates[step] = at + (working_day - get_local_date(at))
     return dates
 
 
@@ -74,7 +74,7 @@ class GivenDates:
 
     def precedes(self, step: YearStep, other: YearStep) -> bool:
         """Say whether a step lies on an earlier day than another."""
-        return days_between(self.plan[step], self.plan[other]) > 0
+        return count_days_between(self.plan[step], self.plan[other]) > 0
 
 
 def derive_dates(given: GivenDates) -> dict[YearStep, datetime]:

@@ -95,15 +95,17 @@ class Expired:
     since: date
 
 
-def usual_basis(day: date) -> tuple[str, ...]:
+def list_usual_basis(day: date) -> tuple[str, ...]:
     """Return the default citations for a paper of that day: the laws then in force."""
     return tuple(law.words for law in LAWS if law.words and law.holds(day))
 
 
 def find_expired_laws(lines: Sequence[str], day: date) -> tuple[Expired, ...]:
     """Return the known laws cited in these lines that expired before that day."""
-    known = {_plain(law.number): law for law in LAWS}
-    named = dict.fromkeys(_plain(number) for line in lines for number in _NUMBER.findall(line))
+    known = {_normalize_number(law.number): law for law in LAWS}
+    named = dict.fromkeys(
+        _normalize_number(number) for line in lines for number in _NUMBER.findall(line)
+    )
     laws = [known[number] for number in named if number in known]
     return tuple(Expired(law.number, law.to_on + timedelta(1)) for law in laws if law.to_on < day)
 
@@ -114,7 +116,7 @@ def list_without_subject(lines: Sequence[str]) -> list[str]:
     return [numbers[0] for line in bare if len(numbers := _NUMBER.findall(line)) == 1]
 
 
-def _plain(number: str) -> str:
+def _normalize_number(number: str) -> str:
     return re.sub(r"\s", "", number).upper()
 
 

@@ -9,10 +9,16 @@ from itertools import accumulate
 
 from markupsafe import Markup
 
-from models.criteria.rules.points import closes_at
-from models.shared.dates import days_between, end_of_day, end_of_working_day, is_working, local_date
+from models.criteria.rules.points import compute_end_of_grace
+from models.shared.dates import (
+    count_days_between,
+    end_of_day,
+    end_of_working_day,
+    get_local_date,
+    is_working,
+)
 from models.shared.language import Language
-from models.year.rules.steps import StepMove, YearStep, at_hour
+from models.year.rules.steps import StepMove, YearStep, make_moment_at_hour
 
 
 class Milestone(StrEnum):
@@ -31,7 +37,7 @@ class Milestone(StrEnum):
         every = tuple(Milestone)
         return every[every.index(self) :]
 
-    def said(self, t: Language) -> Markup:
+    def describe(self, t: Language) -> Markup:
         """Return the milestone's translated name."""
         return {
             Milestone.SCORING: t("Self-scoring"),
@@ -74,7 +80,7 @@ def propose_deadlines(
     if 2 * len(days) >= sum(USUAL_DAYS[milestone] for milestone in first.onwards):
         shares = _share_slots(days, first.onwards)
         if Milestone.LATE in shares:
-            shares[Milestone.LATE] = end_of_day(local_date(shares[Milestone.LATE]))
+            shares[Milestone.LATE] = end_of_day(get_local_date(shares[Milestone.LATE]))
         return shares
     stages = [milestone for milestone in first.onwards if milestone is not Milestone.LATE]
     for slots, needed in (
@@ -103,8 +109,8 @@ def fit_late_sheets(
     share = propose_deadlines(meeting_at, since, Milestone.LATE).get(Milestone.LATE, since)
     until = min(wanted, max(share, plan_late_sheets(since)))
     while until > since and not propose_deadlines(meeting_at, until, Milestone.APPRAISAL):
-        day = local_date(until) - timedelta(days=1)
-        until = end_of_day(day) if day > local_date(due_at) else due_at
+        day = get_local_date(until) - timedelta(days=1)
+        until = end_of_day(day) if day > get_local_date(due_at) else due_at
     return until
 
 
@@ -118,8 +124,15 @@ def _list_slots(
     start: datetime, end: datetime, hours: Sequence[int], *, days_off: bool = False
 ) -> list[datetime]:
     """List the moments between `start` and `end` at which a deadline may fall."""
-    days = (local_date(start) + timedelta(days=n) for n in range(days_between(start, end) + 1))
-    slots = (at_hour(d, time(hour)) for d in days if days_off or is_working(d) for hour in hours)
+    days = (
+        get_local_date(start) + timedelta(days=n) for n in range(count_days_between(start, end) + 1)
+    )
+    slots = (
+        make_moment_at_hour(d, time(hour))
+        for d in days
+        if days_off or is_working(d)
+        for hour in hours
+    )
     return [at for at in slots if start + SHORTEST_STAGE <= at <= end - SHORTEST_STAGE]
 
 
@@ -163,7 +176,7 @@ class Schedule:
     def awaits_preparatory(self, now: datetime) -> bool:
         """Tell whether the day of a preparatory meeting, which agrees the scores, is not over."""
         at = self.preparatory_at
-        return at is not None and local_date(now) <= local_date(at)
+        return at is not None and get_local_date(now) <= get_local_date(at)
 
     def get_planned(self, milestone: Milestone, now: datetime) -> datetime | None:
         """Return the adopted deadline, if it lies between `now` and the conference, if any."""
@@ -191,7 +204,10 @@ class Schedule:
         if milestone is not Milestone.OBJECTIONS or meeting_at is None:
             return at
         full_day = end_of_working_day(since, 1)
-        is_short = at < at_hour(local_date(full_day), time(_EVENING[0])) and full_day < meeting_at
+        is_short = (
+            at < make_moment_at_hour(get_local_date(full_day), time(_EVENING[0]))
+            and full_day < meeting_at
+        )
         return full_day if is_short else at
 
     def propose_deadline(self, milestone: Milestone, usual: datetime, now: datetime) -> datetime:
@@ -202,12 +218,12 @@ class Schedule:
     def fit_grace_days(self, due_at: datetime, usual: int) -> int:
         """Count the late days after a deadline: those that were announced, or as many as fit."""
         if self.deadlines.get(Milestone.SCORING) == due_at:
-            return max(0, days_between(due_at, self.deadlines.get(Milestone.LATE, due_at)))
+            return max(0, count_days_between(due_at, self.deadlines.get(Milestone.LATE, due_at)))
         meeting_at = self.find_next_meeting(due_at)
         if meeting_at is None:
             return usual
-        wanted = plan_late_sheets(due_at) if self.deadlines else closes_at(due_at, usual)
-        return days_between(due_at, fit_late_sheets(due_at, wanted, meeting_at, due_at))
+        wanted = plan_late_sheets(due_at) if self.deadlines else compute_end_of_grace(due_at, usual)
+        return count_days_between(due_at, fit_late_sheets(due_at, wanted, meeting_at, due_at))
 
     def derive_stages(self, meeting_at: datetime, now: datetime) -> Deadlines:
         """Derive the stages after the sheets for a meeting; none once self-scoring has closed."""
@@ -272,4 +288,4 @@ class ScheduleProposal:
         """Whether a stage after the sheets ends on a weekend or a holiday."""
         later = Milestone.APPRAISAL.onwards
         proposed = (at for milestone, at in self.deadlines.items() if milestone in later)
-        return not all(is_working(local_date(at)) for at in proposed)
+        return not all(is_working(get_local_date(at)) for at in proposed)

@@ -9,14 +9,14 @@ from markupsafe import Markup
 
 from models.shared.dates import (
     ZONE,
-    days_between,
+    count_days_between,
     end_of_day,
     end_of_working_day,
+    find_working_day_by,
+    find_working_day_from,
+    get_local_date,
     is_working,
-    local_date,
     parse_moment,
-    working_day_by,
-    working_day_from,
 )
 from models.shared.language import Language
 from models.shared.refusals import Refusal
@@ -57,7 +57,7 @@ class YearStep(StrEnum):
     YEAR_REVIEW = "year_review"
     HANDOVER = "handover"
 
-    def said(self, t: Language) -> Markup:
+    def describe(self, t: Language) -> Markup:
         """Return the step's translated name."""
         return {
             YearStep.PLAN: t("Annual plan, regulations and criteria"),
@@ -107,7 +107,7 @@ _ASKED = (
 
 
 def _describe_usual(step: YearStep) -> UsualDate:
-    day = YearKind.CALENDAR.usual_day(step, MINYEAR)
+    day = YearKind.CALENDAR.get_usual_day(step, MINYEAR)
     who = Who.UNITS if step in _BY_UNITS else Who.HEAD
     return UsualDate(day.month, day.day, who, years=day.year - MINYEAR, asked=step in _ASKED)
 
@@ -115,32 +115,37 @@ def _describe_usual(step: YearStep) -> UsualDate:
 USUAL: Mapping[YearStep, UsualDate] = {step: _describe_usual(step) for step in YearStep}
 
 
-def usual_moment(step: YearStep, year: int, year_kind: YearKind = YearKind.CALENDAR) -> datetime:
+def compute_usual_moment(
+    step: YearStep, year: int, year_kind: YearKind = YearKind.CALENDAR
+) -> datetime:
     """Return the step's default deadline: the end of its usual day."""
-    return end_of_day(year_kind.usual_day(step, year))
+    return end_of_day(year_kind.get_usual_day(step, year))
 
 
-def usual_working_moment(step: YearStep, year: int, year_kind: YearKind) -> datetime:
+def compute_usual_working_moment(step: YearStep, year: int, year_kind: YearKind) -> datetime:
     """Return the end of the step's usual day, or of the last working day before it."""
-    return end_of_day(working_day_by(year_kind.usual_day(step, year)))
+    return end_of_day(find_working_day_by(year_kind.get_usual_day(step, year)))
 
 
 def compute_meeting_start(at: datetime) -> datetime:
     """Return when a meeting on a step's date begins: at the usual hour, unless one was given."""
-    day = local_date(at)
-    return at_hour(day) if at == end_of_day(day) else at
+    day = get_local_date(at)
+    return make_moment_at_hour(day) if at == end_of_day(day) else at
 
 
 def is_usual(step: YearStep, year: int, at: datetime, year_kind: YearKind) -> bool:
     """Return whether `at` is the step's default deadline, or that moved to a working day."""
-    return at in (usual_moment(step, year, year_kind), usual_working_moment(step, year, year_kind))
+    return at in (
+        compute_usual_moment(step, year, year_kind),
+        compute_usual_working_moment(step, year, year_kind),
+    )
 
 
 NEWCOMERS_HAVE = timedelta(days=14)
 """The least time that a unit gets for a step after it joins the cluster."""
 
 
-def due_for(at: datetime, joined_on: date) -> datetime:
+def compute_unit_deadline(at: datetime, joined_on: date) -> datetime:
     """Return a step's deadline for a unit that joined on that day; a newcomer's may be later."""
     return max(at, end_of_day(joined_on + NEWCOMERS_HAVE))
 
@@ -149,7 +154,7 @@ DAYS_TO_APPRAISE = 8
 """Working days for the appraisal after self-scoring closes, if the calendar has no later day."""
 
 
-def appraisal_due(closed_at: datetime, chosen: datetime | None) -> datetime:
+def compute_appraisal_deadline(closed_at: datetime, chosen: datetime | None) -> datetime:
     """Return the deadline for appraising sheets after self-scoring was closed at `closed_at`.
 
     It is the date that the head has `chosen`. Without such a date after `closed_at`, it is
@@ -189,7 +194,7 @@ LAST_MONTH = 6
 """The last month, in the following year, in which a year's handover may lie."""
 
 
-def _later_steps() -> dict[YearStep, frozenset[YearStep]]:
+def _map_later_steps() -> dict[YearStep, frozenset[YearStep]]:
     later_steps: dict[YearStep, frozenset[YearStep]] = {}
     for step in reversed(YearStep):
         nearest = [after for before, after in _IN_ORDER if before is step]
@@ -197,7 +202,7 @@ def _later_steps() -> dict[YearStep, frozenset[YearStep]]:
     return later_steps
 
 
-LATER: Mapping[YearStep, frozenset[YearStep]] = _later_steps()
+LATER: Mapping[YearStep, frozenset[YearStep]] = _map_later_steps()
 """Step -> all steps that must not come before it; the same day is in order."""
 
 
@@ -217,15 +222,15 @@ class MoveMode(StrEnum):
     ALONE = "alone"
 
 
-def first_and_last_day(year: int, step: YearStep, year_kind: YearKind) -> tuple[date, date]:
+def compute_allowed_days(year: int, step: YearStep, year_kind: YearKind) -> tuple[date, date]:
     """Return the first and last day on which that step of the emulation year may lie.
 
     A year's reviews end with its closing season. The handover may take a quarter longer.
     """
-    first_day = year_kind.first_day(year)
+    first_day = year_kind.get_first_day(year)
     if step is YearStep.HANDOVER:
         return first_day, year_kind.end_of_month(year + 1, LAST_MONTH)
-    return first_day, year_kind.closing_season(year)[1]
+    return first_day, year_kind.get_closing_season(year)[1]
 
 
 def parse_in_year(text: str, now: datetime, year: int, year_kind: YearKind) -> datetime:
@@ -234,21 +239,21 @@ def parse_in_year(text: str, now: datetime, year: int, year_kind: YearKind) -> d
     Raises what `parse_moment` raises.
     """
     moment = parse_moment(text, now)
-    begins = end_of_day(year_kind.last_day(year - 1))
+    begins = end_of_day(year_kind.get_last_day(year - 1))
     if moment > begins:
         return moment
     try:
         later = parse_moment(text, begins)
     except Refusal:  # the text names its year
         return moment
-    day = local_date(moment)
-    same = local_date(later)
+    day = get_local_date(moment)
+    same = get_local_date(later)
     return later if (day.month, day.day) == (same.month, same.day) else moment
 
 
-def usual_plan(year: int, year_kind: YearKind) -> dict[YearStep, datetime]:
+def build_usual_plan(year: int, year_kind: YearKind) -> dict[YearStep, datetime]:
     """Return the default deadline of every step of the year."""
-    return {step: usual_moment(step, year, year_kind) for step in YearStep}
+    return {step: compute_usual_moment(step, year, year_kind) for step in YearStep}
 
 
 def find_disorder(
@@ -260,7 +265,7 @@ def find_disorder(
     with the closest dates is returned.
     """
     gaps = [
-        (days_between(plan[after], plan[before]), before, after)
+        (count_days_between(plan[after], plan[before]), before, after)
         for before in YearStep
         for after in LATER[before]
         if before not in done and after not in done and {before, after} & set(changed)
@@ -283,7 +288,7 @@ def list_move_changes(
     With `along`, a follower moves by the same number of days if it would otherwise have less time
     after the step than it has now, and less than is usual. Steps in `fixed` stay.
     """
-    days = days_between(plan[step], at)
+    days = count_days_between(plan[step], at)
     moved = {step: at}
     waiting = [step] if along and days > 0 else []
     while waiting:
@@ -292,7 +297,7 @@ def list_move_changes(
             if (
                 after in moved
                 or after in fixed
-                or not _squeezed(plan, moved[before], before, after, year_kind)
+                or not _is_squeezed(plan, moved[before], before, after, year_kind)
             ):
                 continue
             moved[after] = plan[after] + timedelta(days=days)
@@ -304,37 +309,37 @@ def list_move_changes(
     )
 
 
-def _squeezed(
+def _is_squeezed(
     plan: Plan, at: datetime, before: YearStep, after: YearStep, year_kind: YearKind
 ) -> bool:
     """Return whether moving `before` to `at` leaves `after` less time than both usual and now."""
-    usual = year_kind.usual_day(after, MINYEAR) - year_kind.usual_day(before, MINYEAR)
-    left = days_between(at, plan[after])
-    return left < min(usual.days, days_between(plan[before], plan[after]))
+    usual = year_kind.get_usual_day(after, MINYEAR) - year_kind.get_usual_day(before, MINYEAR)
+    left = count_days_between(at, plan[after])
+    return left < min(usual.days, count_days_between(plan[before], plan[after]))
 
 
-def moved_plan(plan: Plan, changes: Collection[StepMove]) -> dict[YearStep, datetime]:
+def apply_moves(plan: Plan, changes: Collection[StepMove]) -> dict[YearStep, datetime]:
     """Return the plan with the changes applied."""
     return {**plan, **{change.step: change.new for change in changes}}
 
 
-def working_moment(at: datetime, now: datetime) -> datetime | None:
+def move_to_working_day(at: datetime, now: datetime) -> datetime | None:
     """Move a moment on a day off to the same hour of a working day; None if it is on one.
 
     The previous working day is chosen, or the next one if that moment has passed.
     """
-    day = local_date(at)
+    day = get_local_date(at)
     if is_working(day):
         return None
-    earlier = at - (day - working_day_by(day))
-    return earlier if earlier > now else at + (working_day_from(day) - day)
+    earlier = at - (day - find_working_day_by(day))
+    return earlier if earlier > now else at + (find_working_day_from(day) - day)
 
 
 def find_unordered(plan: Plan) -> frozenset[YearStep]:
     """Return the dossier if it follows the conference, whose minutes it then includes."""
     dossier = plan.get(YearStep.DOSSIER)
     review = plan.get(YearStep.YEAR_REVIEW)
-    follows = dossier and review and days_between(review, dossier) > 0
+    follows = dossier and review and count_days_between(review, dossier) > 0
     return frozenset({YearStep.DOSSIER} if follows else ())
 
 
@@ -347,20 +352,20 @@ def place_dossier(plan: Plan, year: int, *, has_preparatory: bool, year_kind: Ye
 
     That is the conference, unless a preparatory meeting is planned in time for the usual day.
     """
-    usual = usual_working_moment(YearStep.DOSSIER, year, year_kind)
+    usual = compute_usual_working_moment(YearStep.DOSSIER, year, year_kind)
     if has_preparatory and plan[YearStep.PREPARATORY] <= usual:
         return usual
     review = plan[YearStep.YEAR_REVIEW]
     handover = plan[YearStep.HANDOVER]
-    last = end_of_day(first_and_last_day(year, YearStep.DOSSIER, year_kind)[1])
+    last = end_of_day(compute_allowed_days(year, YearStep.DOSSIER, year_kind)[1])
     at = min(end_of_working_day(review, DAYS_FOR_DOSSIER), last)
-    return min(at, handover) if days_between(review, handover) > 0 else at
+    return min(at, handover) if count_days_between(review, handover) > 0 else at
 
 
 USUAL_HOUR = time(8)
 """The default start time of a meeting."""
 
 
-def at_hour(day: date, hour: time = USUAL_HOUR) -> datetime:
+def make_moment_at_hour(day: date, hour: time = USUAL_HOUR) -> datetime:
     """Return that local hour of a day as a moment in UTC."""
     return datetime.combine(day, hour, ZONE).astimezone(UTC)

@@ -11,7 +11,7 @@ from handlers.routing_tables import on
 from models.people.actions import mandates
 from models.people.actions.channels import notification_addresses
 from models.people.actions.signing_in import devices, logins, pins
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.people.tables import AddressKind, Invitation, NotificationAddress, PushSubscription
 from models.shared.messaging_tables import Card, ZaloGroup
 from tests.authorization.cast import ROLES
@@ -32,7 +32,7 @@ def play_settings(play):
     leader.press("settings.clocks", "bells.zalo:zalo-bot", "bells.bind:zalo-bot")
     leader.type("bells.mail", "an@example.org")
     code = do(
-        lambda s: notification_addresses.new_mail_code(
+        lambda s: notification_addresses.make_mail_code(
             s.get(NotificationAddress, (2, AddressKind.MAIL)), play.now, CHANCE
         )
     )
@@ -95,7 +95,7 @@ def play_seats(play):
     play.attempt("people.inviting:1", "units.show:1", "units.undo:1")
     play.attempt("seats.show:1:2")
     head.press("people.all:1:1", "units.undone:1", keep=False)
-    name, _ = play.database.do(lambda s: unit_names(s, [2], play.now.date()))[2]
+    name, _ = play.database.do(lambda s: map_unit_names(s, [2], play.now.date()))[2]
     head.type("units.name:1:rename:2:0", name.upper(), case="spelling")
     head.press("units.respell:*", keep=False)
     play.attempt("repairs.list:1", "trial.ask:1")

@@ -4,7 +4,7 @@ from bot.files.import_export import import_criteria
 from handlers.criteria.sheetbook.layout import compute_sheet_stamp
 from models.people.access import load_person_as_actor
 from models.people.tables import Cluster, Mandate, Membership, PointsVisible, Role
-from models.scoring.queries.sheets.sheet import my_sheet
+from models.scoring.queries.sheets.sheet import load_own_sheet_details
 from tests.authorization.cast import NEW_YEAR, make_criteria
 from tests.authorization.play import WORDS
 from tests.criteria.own_tables import word_file
@@ -56,7 +56,7 @@ def read_stamp(play):
 
     def work(session):
         leader = load_person_as_actor(session, 2, play.now.date())
-        return compute_sheet_stamp(my_sheet(session, leader, 2, play.now))
+        return compute_sheet_stamp(load_own_sheet_details(session, leader, 2, play.now))
 
     return play.database.do(work)
 

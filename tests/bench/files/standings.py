@@ -58,13 +58,13 @@ def _filled(folder):
     from bot.files.import_export import import_cluster, import_criteria
     from models.scoring.actions import period
     from models.scoring.tables import PeriodCode
-    from models.shared.dates import end_of_day, local_date
+    from models.shared.dates import end_of_day, get_local_date
     from tests.bench import clusters as bench_clusters
 
     database = Database(f"sqlite:///{folder / 'bench.db'}")
     database.upgrade()
     now = system_clock()
-    year = local_date(now).year
+    year = get_local_date(now).year
     bench_clusters.UNITS = UNITS
 
     def work(session):
@@ -74,7 +74,7 @@ def _filled(folder):
         )
         session.flush()
         me = _head(session, now)
-        due = end_of_day(local_date(now) + timedelta(days=7))
+        due = end_of_day(get_local_date(now) + timedelta(days=7))
         code = PeriodCode.YEAR_END
         return period.open_period(session, me, 1, year, code, due, 10, now)
 
@@ -109,10 +109,10 @@ def sample_document(items):
 def _head(session, now):
     from models.people import access as people_access
     from models.people.queries.members import list_representatives
-    from models.shared.dates import local_date
+    from models.shared.dates import get_local_date
 
-    for speaker in list_representatives(session, 1, local_date(now)):
-        me = people_access.load_person_as_actor(session, speaker.person_id, local_date(now))
+    for speaker in list_representatives(session, 1, get_local_date(now)):
+        me = people_access.load_person_as_actor(session, speaker.person_id, get_local_date(now))
         if any(people_access.has_right(seat, people_access.Right.RUN) for seat in me.seats):
             return me
     raise LookupError("no head")
@@ -122,9 +122,9 @@ def _rows(session, period_id, now):
     """What thirty units, sixty raters and the appraisers would have left behind."""
     from sqlmodel import select
 
-    from models.criteria.rules.answers import to_json
+    from models.criteria.rules.answers import serialize_answer
     from models.criteria.rules.kinds import RuleKind
-    from models.scoring.queries.progress_board import table_for
+    from models.scoring.queries.progress_board import load_period_criteria
     from models.scoring.rules.stages import Stage
     from models.scoring.tables import (
         Appraisal,
@@ -140,7 +140,7 @@ def _rows(session, period_id, now):
 
     period = session.get(Period, period_id)
     period.stage = Stage.APPRAISAL
-    loaded = table_for(session, period)
+    loaded = load_period_criteria(session, period)
     rng = Random(5)  # noqa: S311 - points of nobody
     sheets = session.exec(select(Sheet).order_by(Sheet.id)).all()
     person = _head(session, now).person_id
@@ -149,7 +149,8 @@ def _rows(session, period_id, now):
     for place, sheet in enumerate(sheets):
         sheet.state = SheetState.SUBMITTED
         for code, item in loaded.items.items():
-            session.add(Entry(sheet_id=sheet.id, code=code, answer=to_json(full_marks(item)),
+            answer = serialize_answer(full_marks(item))
+            session.add(Entry(sheet_id=sheet.id, code=code, answer=answer,
                               by=person, at=now, version=1))  # fmt: skip
             points = None if item.kind is RuleKind.TARGET_LEADER else item.max
             session.add(Appraisal(sheet_id=sheet.id, code=code, points=points, by=person,
@@ -169,15 +170,15 @@ def _rows(session, period_id, now):
 
 def _open(session, period_id):
     from bot.clock import system_clock
-    from models.scoring.queries.score_table.ranking import score_table
+    from models.scoring.queries.score_table.ranking import load_score_table
     from models.scoring.tables import Period
     from models.scoring.visibility import build_reader
-    from models.shared.dates import local_date
+    from models.shared.dates import get_local_date
 
     now = system_clock()
     period = session.get(Period, period_id)
-    reader = build_reader(session, _head(session, now), period, local_date(now))
-    table_state = score_table(session, period, reader, now, local_date(now))
+    reader = build_reader(session, _head(session, now), period, get_local_date(now))
+    table_state = load_score_table(session, period, reader, now, get_local_date(now))
     if len(table_state.rows) != UNITS or len(table_state.table.items) < ITEMS:
         raise RuntimeError("not the table that was meant")
 

@@ -137,7 +137,7 @@ def test_an_installation_moves_to_postgresql_and_goes_on(sqlite_url, empty_postg
     assert rows_of(empty_postgresql) == rows_of(sqlite_url)
     with pytest.raises(DatabaseInUse) as told:
         move_into(stage.database, empty_postgresql, unheard)
-    assert "postgres" in told.value.said(translator("vi"))
+    assert "postgres" in told.value.describe(translator("vi"))
     stage.database.close()
     stage.database = Database(empty_postgresql)
     assert foreign_keys_of(stage.database) == keys

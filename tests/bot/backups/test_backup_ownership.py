@@ -13,7 +13,7 @@ from bot.clock import system_clock
 from bot.config import load_config
 from bot.database import Database
 from bot.installation_folder import HOME
-from models.shared.dates import to_local_time
+from models.shared.dates import convert_to_local
 from tests.bot.backups.backup_helpers import unheard
 from tests.bot.backups.test_backup import empty_postgresql  # noqa: F401 - a fixture
 from tests.bot.cli_helpers import ROSTER, run
@@ -53,7 +53,7 @@ def pass_nights(folder, *ages):
 
 
 def back_up_without_mark(folder, days):
-    made_at = to_local_time(days_ago(days))
+    made_at = convert_to_local(days_ago(days))
     path = folder.with_name("shared") / f"nightly-{made_at:%Y-%m-%d-%H%M%S}.tar"
     assert run("--home", folder, "backup", path).exit_code == 0
     return path

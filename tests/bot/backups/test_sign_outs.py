@@ -35,7 +35,7 @@ from models.people.tables import (
     Role,
 )
 from models.shared.audit import Audit
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from tests.bot.backups.backup_helpers import config_of, flat, unheard  # noqa: F401 - a fixture
 from tests.bot.cli_helpers import run
 from tests.kills.absence_helpers import make_backup, restore
@@ -101,7 +101,7 @@ class Office:
         return {(login.kind, login.name) for login in restored}
 
     def load_her(self, session, now):
-        return access.find_actor(session, self.page, local_date(now))
+        return access.find_actor(session, self.page, get_local_date(now))
 
 
 @pytest.fixture
@@ -130,7 +130,7 @@ def stop_mail_codes(office, session, now):
 
 
 def end_seat(office, session, now):
-    close_mandate(session, session.get(Mandate, office.seat), Cause(now), local_date(now))
+    close_mandate(session, session.get(Mandate, office.seat), Cause(now), get_local_date(now))
 
 
 def withdraw_administrator(office, session, _now):
@@ -277,7 +277,7 @@ def test_the_seats_of_a_unit_that_has_left_return_with_the_unit(office):
         seat = session.get(Mandate, office.seat)
         place = {"cluster_id": seat.cluster_id, "unit_id": seat.unit_id}
         membership = session.exec(select(Membership).filter_by(**place)).one()
-        membership.to_on = seat.to_on = local_date(now) - timedelta(days=1)
+        membership.to_on = seat.to_on = get_local_date(now) - timedelta(days=1)
 
     office.note()
     backup, before = office.back_up(), office.list_names()

@@ -23,7 +23,7 @@ from handlers.scoring.sheets.importing import workbook
 from handlers.screen import Screen, button
 from handlers.turn import Turn
 from models.people.tables import Mandate, Role
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Inbox
 from models.shared.refusals import FileEmpty, FileNotExpected
 from tests.documents import sample_files as sample
@@ -238,7 +238,7 @@ async def test_a_person_who_has_lost_the_seat_is_not_served_on_an_old_card(stage
 
     def end_mandates(session):
         for row in session.exec(select(Mandate)):
-            row.to_on = local_date(stage.clock()) - timedelta(days=1)
+            row.to_on = get_local_date(stage.clock()) - timedelta(days=1)
 
     stage.do(end_mandates)
     await phone.send_file("a.pdf", sample.pdf())
@@ -338,7 +338,7 @@ async def test_only_a_real_workbook_reaches_its_reader(stage, monkeypatch):
     monkeypatch.setattr(Turn, "parse", lambda _turn, _reader, content: parsed.append(content))
     phone = await stage.joins("Kho bạc")
     await phone.send_file("a.xlsx", sample.docx())
-    assert FileNotExpected().said(translator("vi")) in phone.text
+    assert FileNotExpected().describe(translator("vi")) in phone.text
     await phone.send_file("a.docx", sample.xlsx())
 
     assert parsed == []
@@ -425,7 +425,7 @@ async def test_an_empty_download_is_tried_again_before_the_sender_is_blamed(
     await phone.send_file("a.pdf", sample.pdf())
 
     assert bool(desk.taken) is is_taken
-    assert (FileEmpty().said(translator("vi")) in phone.text) is not is_taken
+    assert (FileEmpty().describe(translator("vi")) in phone.text) is not is_taken
 
 
 async def test_a_file_that_is_temporarily_unavailable_is_tried_again(stage, desk):

@@ -4,7 +4,7 @@ import pytest
 
 from models.people.outbox import invalidate_screens
 from models.people.tables import Account
-from models.shared.topic_names import person_topic
+from models.shared.topic_names import make_person_topic
 
 REMINDER = "10h thứ sáu nhắc tôi xin chữ ký"
 
@@ -40,7 +40,7 @@ async def test_a_reply_outlasts_a_restart_a_night_and_a_change_elsewhere(stage, 
     assert (head.card, head.buttons) == written
 
     [account] = stage.rows(Account, user_id=head.user_id)
-    stage.do(lambda session: invalidate_screens(session, person_topic(account.person_id)))
+    stage.do(lambda session: invalidate_screens(session, make_person_topic(account.person_id)))
     await stage.later(seconds=5)
     assert (head.card, head.buttons) == written
 

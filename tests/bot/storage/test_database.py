@@ -17,7 +17,7 @@ from models.people.actions.roster import assign_target
 from models.people.tables import Cluster, Membership, Target, Unit
 from models.shared.audit import Audit, write_audit_entry
 from models.shared.messaging_tables import Inbox, Lease
-from models.shared.tables import fetch_prepared, insert_new, same_fields
+from models.shared.tables import copy_fields, fetch_prepared, insert_new
 
 NOW = datetime(2026, 11, 9, 1, 30, tzinfo=UTC)
 
@@ -170,9 +170,9 @@ def test_a_state_takes_from_its_row_only_what_means_the_same():
 
     row = Announcement(said="Họp lúc 8 giờ", by=7, at=NOW)
 
-    assert same_fields(Told, row) == {"said": "Họp lúc 8 giờ", "at": NOW}
+    assert copy_fields(Told, row) == {"said": "Họp lúc 8 giờ", "at": NOW}
     with pytest.raises(TypeError, match="by"):
-        Told(**same_fields(Told, row))
+        Told(**copy_fields(Told, row))
 
 
 def test_no_message_of_the_database_shows_what_was_stored(database):

@@ -20,7 +20,7 @@ from models.people.outbox import recheck_reminders
 from models.reminders.actions.due_reminders import queue_due_reminders
 from models.shared.messaging_tables import Alarm, Card, Letter, LetterState
 from models.shared.refusals import StaleCard
-from models.shared.topic_names import turnout_topic
+from models.shared.topic_names import make_turnout_topic
 from models.voting.actions import open_votes
 from models.voting.rules.motion import VotingForm
 from models.voting.tables import MotionState
@@ -230,9 +230,9 @@ def test_a_groups_card_that_is_locked_is_requeued_later(postgresql_stage):
     votes = SessionDriver(stage)
     motion_id = votes.add(form=VotingForm.OPEN)
     votes.open(motion_id)
-    requeue = partial(requeue_vote_cards, topics=[turnout_topic(motion_id)])
+    requeue = partial(requeue_vote_cards, topics=[make_turnout_topic(motion_id)])
 
-    assert run_beside_locked(stage, Letter, requeue) == {turnout_topic(motion_id)}
+    assert run_beside_locked(stage, Letter, requeue) == {make_turnout_topic(motion_id)}
     assert stage.do(partial(requeue, now=stage.clock())) == set()
 
 

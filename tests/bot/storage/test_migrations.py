@@ -116,7 +116,7 @@ def test_an_older_program_leaves_a_newer_database_alone(database):
     with pytest.raises(NewerDatabase) as told:
         database.upgrade()
 
-    assert "9999" in told.value.said(translator("vi"))
+    assert "9999" in told.value.describe(translator("vi"))
     assert not database.is_current()
 
 

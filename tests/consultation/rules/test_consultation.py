@@ -9,11 +9,11 @@ from models.consultation.rules.consultation import (
     ARTICLES_AT_MOST,
     append_text,
     apply_proposed_text,
+    assign_keys,
     diff_words,
     join_articles,
     read_articles,
     replace_article_text,
-    with_keys,
 )
 from models.shared.refusals import NothingTyped
 
@@ -136,7 +136,7 @@ def test_no_two_articles_have_one_key_and_what_is_unchanged_keeps_its_own(texts,
     first = read_articles("\n".join(f"Điều {n}. {text}" for n, text in enumerate(texts, start=1)))
     mixed = list(first)
     rng.shuffle(mixed)
-    after = with_keys(mixed, first)
+    after = assign_keys(mixed, first)
 
     assert len({article.key for article in after}) == len(after)
     texts_of = {article.key: article.text for article in first}

@@ -4,9 +4,9 @@ from hypothesis import strategies as st
 
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.kinds import COUNTING, RuleKind
-from models.shared.points import from_hundredths
+from models.shared.points import convert_from_hundredths
 
-AMOUNTS = st.integers(0, 20_000).map(from_hundredths)
+AMOUNTS = st.integers(0, 20_000).map(convert_from_hundredths)
 TIMES = st.integers(0, 60)
 LATE = st.integers(0, 40).map(lambda days: {"submission_log": days})
 
@@ -28,7 +28,7 @@ def answers_for(item):
     }
     kinds |= dict.fromkeys(COUNTING, st.builds(Answer, count=TIMES))
     kind = RuleKind.POINTS if item.is_given else item.kind
-    given_one = kinds.get(kind, st.just(item.rule.best(item, None)))
+    given_one = kinds.get(kind, st.just(item.rule.make_best_answer(item, None)))
     return given_one | st.just(Answer(not_assigned=True)) if item.na_allowed else given_one
 
 

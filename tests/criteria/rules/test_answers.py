@@ -5,15 +5,15 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from models.criteria.refusals import NotAssignable, UnknownLevel
-from models.criteria.rules.answers import Answer, from_json, to_json
+from models.criteria.rules.answers import Answer, deserialize_answer, serialize_answer
 from models.criteria.rules.items import check_answer, is_complete
-from models.shared.points import from_hundredths
+from models.shared.points import convert_from_hundredths
 from models.shared.refusals import NegativeNumber, OutOfRange, TooManyDecimals
 from tests.criteria.rules.criteria_tables import small_table
 
 SMALL = small_table()
 CODES = [item.code for item in SMALL.items]
-AMOUNTS = st.integers(0, 10**7).map(from_hundredths)
+AMOUNTS = st.integers(0, 10**7).map(convert_from_hundredths)
 TIMES = st.integers(0, 1000)
 ANSWERS = st.builds(
     Answer,
@@ -33,13 +33,13 @@ def exact(text):
 
 @given(ANSWERS)
 def test_an_answer_comes_back_from_json(answer):
-    assert from_json(to_json(answer)) == answer
+    assert deserialize_answer(serialize_answer(answer)) == answer
 
 
 def test_json_holds_decimals_as_text_and_leaves_out_what_was_not_stated():
-    assert to_json(Answer(actual=exact("92.50"))) == {"actual": "92.50"}
-    assert to_json(Answer()) == {}
-    assert to_json(Answer(met=False)) == {"met": False}
+    assert serialize_answer(Answer(actual=exact("92.50"))) == {"actual": "92.50"}
+    assert serialize_answer(Answer()) == {}
+    assert serialize_answer(Answer(met=False)) == {"met": False}
 
 
 @pytest.mark.parametrize(

@@ -32,16 +32,16 @@ def test_an_item_is_found_by_its_code_and_belongs_to_a_part():
     table = small_table()
 
     assert table.item("leader").kind is RuleKind.TARGET_LEADER
-    assert table.part_of("leader") is table.sections[0]
-    assert table.part_of("I.1") is table.sections[0]
-    assert table.part_of("T.2") is table.deductions
+    assert table.get_part("leader") is table.sections[0]
+    assert table.get_part("I.1") is table.sections[0]
+    assert table.get_part("T.2") is table.deductions
 
 
 def test_an_unknown_code_is_a_key_error():
     with pytest.raises(KeyError):
         small_table().item("nowhere")
     with pytest.raises(KeyError):
-        small_table().part_of("nowhere")
+        small_table().get_part("nowhere")
 
 
 def test_numbers_are_exact_decimals_however_they_are_written():

@@ -17,7 +17,7 @@ from models.criteria.rules.table import read_table
 from models.criteria.rules.validation import check_table
 from models.scoring.rules.ties_and_honours import find_barred_honours
 from models.shared.refusals import OutOfRange, Refusal, TextTooLong, UnknownButton
-from models.voting.rules.motion import MotionKind, usual_terms
+from models.voting.rules.motion import MotionKind, build_usual_terms
 from tests.criteria.imported import OPEN_BONUS, group, imported, item
 from tests.criteria.xlsx_file_helpers import TABLE
 from tests.tiers import list_seeds
@@ -201,7 +201,7 @@ def test_a_typed_flag_is_barred_like_any_flag():
 def test_a_majority_needs_so_many_of_twelve_votes(share, needed):
     ballot = read_table(settings.set_majority(imported(), Fraction(share))).ballot
 
-    assert usual_terms(MotionKind.HONOUR, ballot).thresholds[0].needed(12) == needed
+    assert build_usual_terms(MotionKind.HONOUR, ballot).thresholds[0].count_needed(12) == needed
 
 
 def test_a_table_moves_to_another_year_with_its_title_and_deadlines():

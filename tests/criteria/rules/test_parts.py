@@ -3,19 +3,28 @@
 from hypothesis import given
 from hypothesis import strategies as st
 
-from models.criteria.rules.parts import items_under, map_outside_bodies_to_codes, select_items
+from models.criteria.rules.parts import (
+    collect_item_codes,
+    map_outside_bodies_to_codes,
+    select_items,
+)
 from models.criteria.rules.points import sum_sheet
 from models.criteria.rules.validation import check_table
 from tests.criteria.rules.criteria_tables import sample_document, sample_table
 
 TABLE = sample_table()
-ANSWERS = {item.code: item.rule.best(item, None) for item in TABLE.items[::2]}
+ANSWERS = {item.code: item.rule.make_best_answer(item, None) for item in TABLE.items[::2]}
 
 
 def test_a_code_names_all_below_it():
-    assert items_under(TABLE, ["II.1", "III.2.1"]) == {"II.1.1", "II.1.2", "II.1.3", "III.2.1"}
-    assert items_under(TABLE, [part.code for part in TABLE.parts]) == set(TABLE.codes)
-    assert items_under(TABLE, ["IX", ""]) == frozenset()
+    assert collect_item_codes(TABLE, ["II.1", "III.2.1"]) == {
+        "II.1.1",
+        "II.1.2",
+        "II.1.3",
+        "III.2.1",
+    }
+    assert collect_item_codes(TABLE, [part.code for part in TABLE.parts]) == set(TABLE.codes)
+    assert collect_item_codes(TABLE, ["IX", ""]) == frozenset()
 
 
 @given(st.sets(st.sampled_from(TABLE.codes), min_size=1))

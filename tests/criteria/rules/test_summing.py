@@ -2,7 +2,7 @@ from decimal import Decimal
 
 from hypothesis import given
 
-from models.criteria.rules.points import earned_by_part, find_grade, sum_points, sum_sheet
+from models.criteria.rules.points import find_grade, sum_points, sum_points_by_part, sum_sheet
 from tests.criteria.rules.answer_strategies import LATE, sheets
 from tests.criteria.rules.criteria_tables import small_table
 from tests.scoring.rules.cluster_scores import FULL, LAYERS, SMALL, SOME, d
@@ -80,7 +80,7 @@ def test_an_optional_section_with_points_counts():
 
 
 def test_earned_points_are_summed_before_the_cap():
-    assert earned_by_part(SMALL, {"B.1": d("20"), "B.2": d("15"), "B.3": d("20")})["B"] == 55
+    assert sum_points_by_part(SMALL, {"B.1": d("20"), "B.2": d("15"), "B.3": d("20")})["B"] == 55
     assert sum_points(SMALL, {"B.1": d("20"), "B.2": d("15"), "B.3": d("20")}).bonus == 50
 
 

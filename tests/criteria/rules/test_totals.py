@@ -293,7 +293,7 @@ def test_a_section_below_its_floor_lowers_the_grade():
 
 def test_the_full_sample_is_worth_a_thousand():
     table = sample_table()
-    sheet = {item.code: item.rule.best(item, None) for item in table.items}
+    sheet = {item.code: item.rule.make_best_answer(item, None) for item in table.items}
     leaders = {item.code: item.max for item in table.items if isinstance(item.rule, Compared)}
 
     assert sum_sheet(table, sheet, leader=leaders).final == 1000

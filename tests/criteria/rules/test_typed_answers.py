@@ -17,9 +17,9 @@ from models.criteria.refusals import (
     WrongUnit,
     YesOrNoNeeded,
 )
-from models.criteria.rules.answers import Answer, from_json, to_json
+from models.criteria.rules.answers import Answer, deserialize_answer, serialize_answer
 from models.criteria.rules.items import check_answer, compute_item_points, is_complete, parse_answer
-from models.shared.points import from_hundredths
+from models.shared.points import convert_from_hundredths
 from models.shared.refusals import (
     HiddenCharacters,
     NegativeNumber,
@@ -35,7 +35,7 @@ from tests.criteria.rules.criteria_tables import sample_table, small_table
 
 SMALL = small_table()
 CODES = [item.code for item in SMALL.items]
-AMOUNTS = st.integers(0, 10**7).map(from_hundredths)
+AMOUNTS = st.integers(0, 10**7).map(convert_from_hundredths)
 TIMES = st.integers(0, 1000)
 
 
@@ -332,7 +332,7 @@ def test_any_text_is_an_answer_that_stands_the_check_or_a_refusal(code, text):
         return
 
     check_answer(SMALL.item(code), answer)
-    assert from_json(to_json(answer)) == answer
+    assert deserialize_answer(serialize_answer(answer)) == answer
 
 
 @given(AMOUNTS, AMOUNTS, st.sampled_from([",", "."]))

@@ -5,7 +5,7 @@ from decimal import Decimal
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.items import check_answer, compute_item_points
 from models.criteria.rules.kinds import RuleKind
-from models.criteria.rules.kinds.target_leader import leader_points
+from models.criteria.rules.kinds.target_leader import compute_leader_points
 from models.criteria.rules.points import find_highest_grade, sum_sheet
 
 HUNDRED = Decimal(100)
@@ -41,7 +41,7 @@ def _item_points(item, results):
     for answer in answers.values():
         check_answer(item, answer)
     if item.kind is RuleKind.TARGET_LEADER:
-        points = leader_points(item, answers)
+        points = compute_leader_points(item, answers)
         return [points[number] for number in answers]
     return [
         compute_item_points(item, answers[number], automatic=_automatic(item, result)).points

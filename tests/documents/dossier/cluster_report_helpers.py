@@ -6,7 +6,7 @@ from docx import Document
 
 from models.practices import actions as practice
 
-TOLD = practice.ToTell("x", "Thuế điện tử", "Nộp qua mạng.", "Giảm 30% thời gian.")
+TOLD = practice.NewPractice("x", "Thuế điện tử", "Nộp qua mạng.", "Giảm 30% thời gian.")
 
 
 def read(content):

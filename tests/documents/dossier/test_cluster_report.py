@@ -13,7 +13,7 @@ from handlers.documents.paper.letterhead import load_letterhead
 from handlers.documents.paper_content import render_docx
 from handlers.dossier.cluster_report import build_cluster_report_paper
 from handlers.dossier.cluster_report_scores import _compare_means, to_sentence_case
-from models.dossier.queries.cluster_report import cluster_report
+from models.dossier.queries.cluster_report import load_cluster_report
 from models.movements import actions as movement
 from models.movements.rules import MovementPlan
 from models.people import access
@@ -25,8 +25,8 @@ from models.pledges.tables import Agreement
 from models.practices import actions as practice
 from models.reports.actions import report
 from models.scoring.tables import PeriodCode
-from models.shared.dates import local_date
-from models.year.queries.half_years import Half
+from models.shared.dates import get_local_date
+from models.year.queries.half_years import HalfYear
 from tests.documents.dossier.cluster_report_helpers import TOLD, read
 from tests.documents.papers import VI
 from tests.documents.years import Year
@@ -41,10 +41,10 @@ def list_headings(lines):
 
 def write_report(stage, head, code, table=None, before=None, mid_year=None):
     def work(session):
-        now, half = stage.clock(), Half(1, 2026, code)
-        me = access.find_actor(session, head.user_id, local_date(now))
-        paper_head = load_letterhead(session, 1, local_date(now), "BC")
-        return cluster_report(session, me, half, now), paper_head
+        now, half = stage.clock(), HalfYear(1, 2026, code)
+        me = access.find_actor(session, head.user_id, get_local_date(now))
+        paper_head = load_letterhead(session, 1, get_local_date(now), "BC")
+        return load_cluster_report(session, me, half, now), paper_head
 
     return render_docx(
         build_cluster_report_paper(*stage.do(work), table, before, VI, mid_year, own=None), VI
@@ -63,7 +63,7 @@ def rank(table, *standings):
 
 def use_every_feature(year):
     """Record an agreement with targets, a movement, a practice, reports, and the next year."""
-    stage, half, now = year.stage, Half(1, 2026, PeriodCode.YEAR_END), year.stage.clock()
+    stage, half, now = year.stage, HalfYear(1, 2026, PeriodCode.YEAR_END), year.stage.clock()
     contents = read_contents("Chấp hành tốt pháp luật\nTrồng cây xanh | cây | 500")
     for of_year in (2026, 2027):
         year.by(

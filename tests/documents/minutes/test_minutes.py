@@ -21,7 +21,7 @@ from models.meetings.queries.rollcall import Roll, RollUnit, Stay, load_roll_cal
 from models.meetings.rules import Span
 from models.meetings.tables import MeetingKind, Reply
 from models.people.tables import Account, Mandate, Person, Role
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.queries.minutes import load_minutes
 from tests.documents.minutes.minutes_helpers import words
 from tests.documents.rendering_helpers import render_minutes_docx
@@ -57,7 +57,7 @@ def drawn(held, locale="vi", table=None):
     stage, meeting = held
 
     def work(session):
-        head, today = meeting.actor(session, "Cục Thuế"), local_date(stage.clock())
+        head, today = meeting.actor(session, "Cục Thuế"), get_local_date(stage.clock())
         return load_minutes(session, load_roll_call(session, head, meeting.id, today))
 
     return render_minutes_docx(stage.do(work), translator(locale), table)

@@ -20,7 +20,7 @@ from models.meetings.tables import Invitee, MeetingKind, Reply
 from models.people.tables import Account, Cluster, ClusterKind, Mandate, Person, Role
 from models.scoring.rules.proxy import Proxy
 from models.scoring.tables import Period
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.actions.show_of_hands import enter_remaining_hands
 from models.voting.actions.witnessing import count_or_ask
 from models.voting.queries.conferences.proceedings import HeldStep, Proceedings
@@ -110,7 +110,7 @@ class Conference(SessionDriver):
         def load(session):
             head = self.actor(session, self.head)
             return load_minutes(
-                session, load_roll_call(session, head, self.meeting.id, local_date(EIGHT))
+                session, load_roll_call(session, head, self.meeting.id, get_local_date(EIGHT))
             )
 
         return self.stage.do(load)
@@ -373,7 +373,10 @@ async def test_a_unit_that_voted_for_the_table_is_not_called_unconfirmed(stage):
         year.cast(motion, name, "no" if "Hải quan" in name else "yes")
     await year.run_out(motion)
     supporters = stage.do(lambda s: find_supporters(s, s.get_one(Period, year.period_id)))
-    table, proxy = score_table(2), Proxy(1, 1, "Lan", EIGHT, local_date(EIGHT), "", replacing=False)
+    table, proxy = (
+        score_table(2),
+        Proxy(1, 1, "Lan", EIGHT, get_local_date(EIGHT), "", replacing=False),
+    )
     rows = tuple(
         replace(row, unit_id=year.unit(name), proxy=proxy)
         for row, name in zip(table.rows, ("Kho bạc", "Hải quan"), strict=True)

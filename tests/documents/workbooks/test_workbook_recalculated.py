@@ -13,7 +13,7 @@ from handlers.scoring.sheet_workbook.book import build_sheet_workbook
 from models.criteria.rules.answers import Answer
 from models.scoring.queries.sheets.sheet import has_lateness_deduction
 from models.scoring.tables import PeriodCode
-from models.shared.points import ZERO, from_hundredths, round_points
+from models.shared.points import ZERO, convert_from_hundredths, round_points
 from tests.criteria.imported import OPEN_BONUS, imported
 from tests.criteria.rules.criteria_tables import (
     PROVINCES,
@@ -158,7 +158,9 @@ def _edges():
         answer = Answer(actual=Decimal(actual), target=Decimal(target))
         yield f"edge {number}", view_of(answers={"I.2.2": answer, "II.3.2": answer})
     for tenth in range(0, 1000, 77):
-        answers = {"I.1.3": Answer(actual=from_hundredths(9000 + tenth), counts={"overdue": 3})}
+        answers = {
+            "I.1.3": Answer(actual=convert_from_hundredths(9000 + tenth), counts={"overdue": 3})
+        }
         yield f"rounding {tenth}", view_of(answers=answers)
 
 

@@ -13,16 +13,16 @@ from models.meetings.rules import (
     check_times,
     clean_reason,
     clean_substitute_name,
+    compute_usual_answer_deadline,
     map_link,
     read_end,
     read_part,
     read_start,
     suggest_start_times,
-    usual_answer_by,
 )
-from models.shared.dates import end_of_day, is_working, local_date
+from models.shared.dates import end_of_day, get_local_date, is_working
 from models.shared.refusals import DateInPast, HiddenCharacters, NotADate, TextTooLong, WhyNeeded
-from models.year.rules.steps import at_hour
+from models.year.rules.steps import make_moment_at_hour
 
 NOW = datetime(2026, 11, 9, 1, 30, tzinfo=UTC)
 STARTS = datetime(2026, 12, 15, 1, tzinfo=UTC)
@@ -45,7 +45,9 @@ def test_a_day_without_an_hour_begins_at_eight():
 def test_today_begins_at_the_next_full_hour_once_the_usual_one_has_passed(typed_at, start):
     today = date(2026, 11, 9)
 
-    assert read_start("hôm nay", at_hour(today, typed_at)) == at_hour(today, start)
+    assert read_start("hôm nay", make_moment_at_hour(today, typed_at)) == make_moment_at_hour(
+        today, start
+    )
 
 
 def test_a_meeting_cannot_begin_in_the_past():
@@ -69,24 +71,30 @@ def test_it_cannot_end_before_it_begins(typed):
 
 
 def test_answers_are_wanted_two_days_before_on_a_working_day():
-    assert usual_answer_by(STARTS, NOW) == end_of_day(date(2026, 12, 11)), "not on a Sunday"
-    after_tet = at_hour(date(2027, 2, 11))
+    assert compute_usual_answer_deadline(STARTS, NOW) == end_of_day(date(2026, 12, 11)), (
+        "not on a Sunday"
+    )
+    after_tet = make_moment_at_hour(date(2027, 2, 11))
 
-    assert usual_answer_by(after_tet, NOW) == end_of_day(date(2027, 2, 3)), "Tết from 4/2 on"
+    assert compute_usual_answer_deadline(after_tet, NOW) == end_of_day(date(2027, 2, 3)), (
+        "Tết from 4/2 on"
+    )
 
 
 def test_for_a_meeting_soon_answers_are_wanted_as_late_as_there_is_time():
-    assert usual_answer_by(at_hour(date(2026, 11, 10)), NOW) == end_of_day(date(2026, 11, 9))
+    assert compute_usual_answer_deadline(
+        make_moment_at_hour(date(2026, 11, 10)), NOW
+    ) == end_of_day(date(2026, 11, 9))
     this_noon = NOW + timedelta(hours=3)
 
-    assert usual_answer_by(this_noon, NOW) == this_noon
+    assert compute_usual_answer_deadline(this_noon, NOW) == this_noon
 
 
 @given(st.integers(1, 60 * 24 * 300))
 def test_answers_are_always_wanted_ahead_and_before_it_begins(minutes):
     starts_at = NOW + timedelta(minutes=minutes)
 
-    assert NOW < usual_answer_by(starts_at, NOW) <= starts_at
+    assert NOW < compute_usual_answer_deadline(starts_at, NOW) <= starts_at
 
 
 def test_answers_are_not_wanted_after_it_has_begun():
@@ -117,8 +125,10 @@ def test_a_new_beginning_takes_the_end_and_the_day_for_answers_along():
 def test_the_calendars_day_is_offered_first_and_never_a_day_off():
     offers = suggest_start_times(date(2027, 1, 16), NOW)
 
-    assert offers[0] == at_hour(date(2027, 1, 15)), "a Saturday gives way to the day before"
-    assert all(is_working(local_date(offer)) for offer in offers)
+    assert offers[0] == make_moment_at_hour(date(2027, 1, 15)), (
+        "a Saturday gives way to the day before"
+    )
+    assert all(is_working(get_local_date(offer)) for offer in offers)
     assert suggest_start_times(date(2026, 7, 10), NOW) == suggest_start_times(None, NOW), (
         "what is over is not offered"
     )

@@ -11,10 +11,10 @@ from models.meetings.rules import (
     Span,
     compute_roll_call_end,
     compute_roll_call_start,
+    count_minutes_late,
     count_needed_units,
     find_quorate_spans,
     is_roll_current,
-    minutes_late,
     parse_share,
 )
 
@@ -115,7 +115,7 @@ def test_one_who_leaves_as_another_comes_keeps_the_quorum():
     ("seconds", "late"), [(-600, 0), (0, 0), (60, 0), (299, 0), (300, 5), (719, 11), (720, 12)]
 )
 def test_late_are_whole_minutes_after_the_beginning(seconds, late):
-    assert minutes_late(EIGHT + timedelta(seconds=seconds), EIGHT) == late
+    assert count_minutes_late(EIGHT + timedelta(seconds=seconds), EIGHT) == late
 
 
 def test_roll_can_be_called_from_an_hour_before_to_the_end_of_the_last_day():

@@ -25,7 +25,7 @@ from handlers.routing_tables import on
 from handlers.turn import Turn
 from models.people import access
 from models.people.tables import PAGE_NUMBERS
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Card, Letter, LetterState
 from models.shared.refusals import Refusal
 from tests.page.crawl import zalo
@@ -168,7 +168,7 @@ class Walk:
             "thidua_bot",
             PAGE_NUMBERS,
             self.user_id,
-            person=access.find_actor(self.session, self.user_id, local_date(self.now)),
+            person=access.find_actor(self.session, self.user_id, get_local_date(self.now)),
             kept=kept,
             keys=self.keys,
             page=ADDRESS,

@@ -13,7 +13,7 @@ from playwright.async_api import expect
 
 from bot.page.worksheets import grid_updates
 from bot.turns.lost_requests import LostTimes
-from models.criteria.rules.points import closes_at
+from models.criteria.rules.points import compute_end_of_grace
 from models.people.tables import Role
 from models.scoring.tables import Appraisal, Entry, Evidence, Sheet
 from tests.documents.sample_files import EXE, pdf, picture
@@ -233,7 +233,7 @@ async def test_an_untouched_worksheet_holds_one_request_and_shows_its_deadline(s
     officer = await Visitor(stage, page.site).joins(UNIT, role=Role.OFFICER)
     theirs = await Worksheet(officer, f"grid.sheet:{page.sheet_id}").load()
     period = stage.period()
-    stage.clock.set(closes_at(period.due_at, period.grace_days) - timedelta(seconds=1))
+    stage.clock.set(compute_end_of_grace(period.due_at, period.grace_days) - timedelta(seconds=1))
     await page.clock.install()
     async with page.expect_request("**/moi?*"):
         await page.reload()

@@ -10,7 +10,7 @@ from bot.files.import_export import SAMPLES, import_cluster, read_cluster
 from bot.page import long_polling
 from bot.page.worksheets import grid_updates
 from handlers.i18n import translator
-from models.criteria.rules.points import closes_at
+from models.criteria.rules.points import compute_end_of_grace
 from models.people.actions.mandates import end_mandate
 from models.people.outbox import invalidate_screens
 from models.people.tables import Mandate, Role
@@ -18,7 +18,7 @@ from models.scoring.actions.appraisal import appoint_appraiser, dismiss_appraise
 from models.scoring.actions.cancelling import cancel_period
 from models.scoring.actions.period import move_deadline, return_sheet
 from models.scoring.tables import Sheet
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import end_of_day, get_local_date
 from tests.databases import CLUSTER
 from tests.documents.sample_files import picture
 from tests.meetings.meetings import HEAD
@@ -134,7 +134,7 @@ async def test_the_deadline_and_the_end_of_the_grace_show_as_they_pass(office):
     stage, grid = office.stage, await office.open()
     due = stage.clock() + timedelta(hours=2)
     as_head(office, move_deadline, office.way.period_id, due)
-    closing = closes_at(due, stage.period().grace_days)
+    closing = compute_end_of_grace(due, stage.period().grace_days)
 
     for moment, shown in ((due, "Chậm 1 ngày"), (closing, "Đã hết thời gian nộp")):
         stage.clock.set(moment - SOON)
@@ -158,7 +158,7 @@ async def test_a_sign_out_a_cancelled_period_and_a_lost_seat_end_the_wait(office
     assert await hear(grid, held) == 403
 
     def resign(session, me, now):
-        end_mandate(session, me, me.seats[0].mandate_id, now, local_date(now))
+        end_mandate(session, me, me.seats[0].mandate_id, now, get_local_date(now))
 
     grid = Worksheet(head, "grid.outline:1")
     held = await hold(office, grid)
@@ -168,7 +168,7 @@ async def test_a_sign_out_a_cancelled_period_and_a_lost_seat_end_the_wait(office
 
 async def test_a_seat_that_ends_at_midnight_ends_the_wait(office):
     stage, grid = office.stage, await office.open(role=Role.OFFICER)
-    today = local_date(stage.clock())
+    today = get_local_date(stage.clock())
     stage.do(lambda s: s.execute(update(Mandate).filter_by(role=Role.OFFICER).values(to_on=today)))
     stage.clock.set(end_of_day(today) + timedelta(seconds=1) - SOON)
     held = await hold(office, grid)

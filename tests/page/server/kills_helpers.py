@@ -8,10 +8,10 @@ from sqlmodel import select
 from bot.files.import_export import import_criteria, read_sample_criteria
 from bot.page.signing_in.visitor_cookies import name_plain_http_cookie
 from models.people.actions.signing_in import devices
-from models.people.queries.members import member_units
+from models.people.queries.members import list_member_units
 from models.people.tables import Cluster, Role
 from models.scoring.tables import Sheet
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from tests.databases import CLUSTER
 from tests.page.visitor import plain_client
 
@@ -21,7 +21,7 @@ ANSWERS = 8
 def adopt_this_years_table(stage):
     """The real program lives in today's year, which need not be the sample's."""
     now = stage.clock()
-    table = read_sample_criteria() | {"year": local_date(now).year}
+    table = read_sample_criteria() | {"year": get_local_date(now).year}
     stage.do(lambda session: import_criteria(session, CLUSTER, table, now, adopted=True))
 
 
@@ -35,7 +35,7 @@ def seated(stage):
         cluster = session.exec(select(Cluster).where(Cluster.code == CLUSTER)).one()
         sheets = {sheet.unit_id: sheet.id for sheet in session.exec(select(Sheet)).all()}
         tokens = {}
-        for unit in member_units(session, cluster.id, local_date(now)):
+        for unit in list_member_units(session, cluster.id, get_local_date(now)):
             number = devices.draw_account_number(stage.rng)
             stage._seat(session, number, unit.name, Role.LEADER, CLUSTER)
             tokens[sheets[unit.unit_id]] = f"token-{unit.unit_id}"

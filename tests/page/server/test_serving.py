@@ -15,7 +15,7 @@ from bot.playground.mail_server import LocalMailServer
 from models.people.actions import mandates
 from models.people.queries.members import list_representatives
 from models.people.tables import Cluster
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from tests.bench import programs
 from tests.kills.nursery import Forked
 from tests.page.server.serving_helpers import said
@@ -30,7 +30,7 @@ def installation(sqlite_url, tmp_path):
     def work(session):
         now = system_clock()
         cluster = session.exec(select(Cluster)).first()
-        who = list_representatives(session, cluster.id, local_date(now))[0]
+        who = list_representatives(session, cluster.id, get_local_date(now))[0]
         return mandates.create_invitation(session, None, who.mandate_id, now, SystemRandom())
 
     code = database.do(work)

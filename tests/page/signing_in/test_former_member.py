@@ -6,13 +6,13 @@ from models.admin.actions.clusters import set_archived
 from models.people.actions.mandates import close_mandate
 from models.people.actions.seat_notices import Cause, notify_holder_of_end
 from models.people.tables import Account, Mandate, Role
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from tests.page.visitor import Visitor, served
 from tests.scoring.way import PeriodDriver
 
 
 def end_seat(stage, mandate_id, session):
-    mandate, today = session.get_one(Mandate, mandate_id), local_date(stage.clock())
+    mandate, today = session.get_one(Mandate, mandate_id), get_local_date(stage.clock())
     close_mandate(session, mandate, Cause(stage.clock(), None), today)
     notify_holder_of_end(session, mandate, Cause(stage.clock(), None), today)
 

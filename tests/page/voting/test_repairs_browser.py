@@ -11,7 +11,7 @@ from models.meetings.tables import Meeting
 from models.people.tables import Account, Office
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Agreed, Entry, ProxySheet, Sheet, SheetState
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.tables import Motion, MotionState
 from tests.criteria.own_tables import DOCX, word_file
 from tests.honours.honour_years import reach_honours
@@ -146,7 +146,7 @@ async def test_a_conference_postponed_after_its_invitations(stage, tmp_path):
         await finger.card.locator("[name$=starts_at]").fill("08:00 28/12")
         assert await finger.repair("Tiếp tục", "Thay đổi và thông báo") == 3
 
-    assert local_date(stage.rows(Meeting)[0].starts_at) == date(2026, 12, 28)
+    assert get_local_date(stage.rows(Meeting)[0].starts_at) == date(2026, 12, 28)
 
 
 async def correct_score(stage, period_id, tmp_path, deputy):

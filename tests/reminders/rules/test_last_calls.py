@@ -9,8 +9,8 @@ from models.reminders.rules.plan import (
     list_reminder_items,
     sort_by_urgency,
 )
-from models.reminders.rules.schedule import USUAL, list_last_call, with_hour, with_overdue_days
-from models.shared.dates import ZONE, local_date
+from models.reminders.rules.schedule import USUAL, change_hour, change_overdue_days, list_last_call
+from models.shared.dates import ZONE, get_local_date
 from models.shared.duties import DutyKind
 from tests.reminders.rules.reminding_helpers import HEAD, HEAD_OFFICER, UNIT, at, book, sheet
 
@@ -19,7 +19,7 @@ HEADS_STEP = replace(sheet(HEAD), kind=DutyKind.DOCUMENT, thing="step", about={"
 
 def list_days(duty, schedule=None):
     snapshot = replace(book(duty), schedules={duty.kind: schedule} if schedule else {})
-    return [local_date(slot.at).day for slot in snapshot.steps(duty, ZONE.key)]
+    return [get_local_date(slot.at).day for slot in snapshot.list_steps(duty, ZONE.key)]
 
 
 @pytest.mark.parametrize(
@@ -33,7 +33,7 @@ def test_a_late_sheet_gets_a_last_call_unless_the_head_wants_no_late_reminders()
     duty = replace(sheet(UNIT), until=at(18, 23))
 
     assert 18 in list_days(duty)
-    assert list_days(duty, with_overdue_days(USUAL[duty.kind], 0))[-1] == 13
+    assert list_days(duty, change_overdue_days(USUAL[duty.kind], 0))[-1] == 13
 
 
 def test_an_unanswered_invitation_is_reminded_a_week_before_and_on_the_meetings_eve():
@@ -44,7 +44,7 @@ def test_an_unanswered_invitation_is_reminded_a_week_before_and_on_the_meetings_
 
 def test_the_heads_steps_are_fewer_unless_she_has_set_them():
     assert list_days(HEADS_STEP) == [6, 13, 20]
-    assert list_days(HEADS_STEP, with_hour(USUAL[DutyKind.DOCUMENT], 8)) == [6, 12, 13, 16, 20]
+    assert list_days(HEADS_STEP, change_hour(USUAL[DutyKind.DOCUMENT], 8)) == [6, 12, 13, 16, 20]
 
 
 def test_missing_sheets_come_before_the_heads_own_task_on_their_day():

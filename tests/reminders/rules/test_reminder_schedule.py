@@ -15,11 +15,11 @@ from models.reminders.rules.schedule import (
     ReminderStep,
     Tone,
     find_last_due_reminder,
+    find_next_time,
     list_reminder_times,
-    next_after,
     parse_reminder_schedule,
 )
-from models.shared.dates import end_of_day, is_working, working_day_by, working_day_from
+from models.shared.dates import end_of_day, find_working_day_by, find_working_day_from, is_working
 from models.shared.duties import DutyKind
 
 HANOI = "Asia/Ho_Chi_Minh"
@@ -127,7 +127,7 @@ def test_steps_stand_in_order_on_working_days_and_never_twice(schedule, due, zon
 @given(schedules, moments, zones, moments)
 def test_the_last_step_and_the_next_leave_none_between_them(schedule, due, zone, now):
     steps = list_reminder_times(schedule, due, zone)
-    last, following = find_last_due_reminder(steps, now), next_after(steps, now)
+    last, following = find_last_due_reminder(steps, now), find_next_time(steps, now)
 
     if last is not None:
         assert last.at <= now
@@ -143,7 +143,7 @@ def test_the_last_step_and_the_next_leave_none_between_them(schedule, due, zone,
 
 @given(schedules)
 def test_a_schedule_reads_as_it_was_stored(schedule):
-    assert parse_reminder_schedule(schedule.stored(), schedule.after_days) == schedule
+    assert parse_reminder_schedule(schedule.serialize(), schedule.after_days) == schedule
 
 
 @given(moments, zones, st.integers(0, 23), st.integers(0, 23))
@@ -161,6 +161,6 @@ def test_nobody_is_disturbed_in_their_quiet_hours_and_nothing_waits_a_day(at, zo
 
 @given(st.dates(date(2020, 1, 1), date(2035, 1, 1)))
 def test_working_days_are_found_on_both_sides(day):
-    assert working_day_by(day) <= day <= working_day_from(day)
-    assert is_working(working_day_by(day))
-    assert is_working(working_day_from(day))
+    assert find_working_day_by(day) <= day <= find_working_day_from(day)
+    assert is_working(find_working_day_by(day))
+    assert is_working(find_working_day_from(day))

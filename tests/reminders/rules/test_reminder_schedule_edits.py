@@ -14,13 +14,13 @@ from models.reminders.rules.schedule import (
     USUAL,
     Audience,
     Tone,
+    change_audience,
+    change_days,
+    change_hour,
+    change_overdue_days,
+    change_tone,
     parse_reminder_schedule,
     read_days,
-    with_audience,
-    with_days,
-    with_hour,
-    with_overdue_days,
-    with_tone,
 )
 from models.shared.duties import DutyKind
 from models.shared.refusals import StaleCard, UnknownButton
@@ -91,7 +91,7 @@ def test_an_empty_schedule_is_refused(typed):
 
 
 def test_steps_that_stay_are_as_they_were_and_a_new_one_is_like_its_nearest():
-    changed = with_days(SHEET, (10, 3, 0))
+    changed = change_days(SHEET, (10, 3, 0))
 
     assert days_of(changed) == [10, 3, 0]
     assert changed.steps[1:] == (SHEET.steps[2], SHEET.steps[4])
@@ -100,39 +100,39 @@ def test_steps_that_stay_are_as_they_were_and_a_new_one_is_like_its_nearest():
 
 @given(st.sets(st.integers(0, LONGEST_AHEAD), min_size=1, max_size=MOST_STEPS))
 def test_any_valid_days_make_a_schedule_that_reads_as_it_was_stored(days):
-    changed = with_days(SHEET, read_days(", ".join(map(str, days))))
+    changed = change_days(SHEET, read_days(", ".join(map(str, days))))
 
     assert days_of(changed) == sorted(days, reverse=True)
-    assert parse_reminder_schedule(changed.stored(), changed.after_days) == changed
+    assert parse_reminder_schedule(changed.serialize(), changed.after_days) == changed
 
 
 def test_one_hour_holds_for_all_steps_within_the_day():
-    assert {step.hour for step in with_hour(SHEET, 15).steps} == {15}
+    assert {step.hour for step in change_hour(SHEET, 15).steps} == {15}
     for hour in (6, 21, -1):
         with pytest.raises(UnknownButton):
-            with_hour(SHEET, hour)
+            change_hour(SHEET, hour)
 
 
 def test_the_days_after_the_deadline_have_an_end():
-    assert with_overdue_days(SHEET, 0).after_days == 0
-    assert with_overdue_days(SHEET, MOST_AFTER).after_days == MOST_AFTER
+    assert change_overdue_days(SHEET, 0).after_days == 0
+    assert change_overdue_days(SHEET, MOST_AFTER).after_days == MOST_AFTER
     for days in (-1, MOST_AFTER + 1):
         with pytest.raises(UnknownButton):
-            with_overdue_days(SHEET, days)
+            change_overdue_days(SHEET, days)
 
 
 def test_a_step_changes_alone_and_twice_is_once():
-    once = with_tone(SHEET, 7, Tone.URGENT)
-    both = with_audience(once, 7, frozenset({Audience.HEAD}))
+    once = change_tone(SHEET, 7, Tone.URGENT)
+    both = change_audience(once, 7, frozenset({Audience.HEAD}))
 
-    assert with_tone(once, 7, Tone.URGENT) == once
+    assert change_tone(once, 7, Tone.URGENT) == once
     assert [step for step in both.steps if step not in SHEET.steps] == [both.steps[1]]
 
 
 def test_a_step_for_nobody_is_refused_and_so_is_one_that_is_gone():
     with pytest.raises(ScheduleEmpty):
-        with_audience(SHEET, 7, frozenset())
+        change_audience(SHEET, 7, frozenset())
     with pytest.raises(StaleCard):
-        with_audience(SHEET, 8, frozenset(Audience))
+        change_audience(SHEET, 8, frozenset(Audience))
     with pytest.raises(StaleCard):
-        with_tone(SHEET, 8, Tone.CALM)
+        change_tone(SHEET, 8, Tone.CALM)

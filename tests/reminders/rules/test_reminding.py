@@ -173,7 +173,7 @@ def test_each_step_is_sent_exactly_once_however_often_it_is_checked(due_days, lo
 
     assert len(reminders) == len(set(reminders))
     for number, duty in enumerate(duties):
-        steps = [s.at for s in book(duty).steps(duty, ZONE.key) if start < s.at <= since]
+        steps = [s.at for s in book(duty).list_steps(duty, ZONE.key) if start < s.at <= since]
         mine = [slot for who_, slot in reminders if who_ == 100 + number]
         assert set(mine) <= set(steps)
         if steps and duty.due_at >= since:
@@ -184,7 +184,9 @@ def test_each_step_is_sent_exactly_once_however_often_it_is_checked(due_days, lo
 def test_the_next_look_is_never_after_the_next_step(minutes):
     now = at(1, 0, 10) + timedelta(minutes=minutes)
     cluster_book = book(sheet(UNIT))
-    following = [s.at for s in cluster_book.steps(cluster_book.duties[0], ZONE.key) if s.at > now]
+    following = [
+        s.at for s in cluster_book.list_steps(cluster_book.duties[0], ZONE.key) if s.at > now
+    ]
 
     assert (
         now < find_next_check_time(cluster_book, now) <= min([now + timedelta(days=7), *following])
@@ -194,7 +196,7 @@ def test_the_next_look_is_never_after_the_next_step(minutes):
 def test_a_weekly_sheet_has_one_reminder():
     weekly = replace(sheet(UNIT), about={"code": "W12", "year": 2026, "done": 0, "all": 42})
 
-    assert [slot.days for slot in book(weekly).steps(weekly, ZONE.key)] == [0]
+    assert [slot.days for slot in book(weekly).list_steps(weekly, ZONE.key)] == [0]
 
 
 @pytest.mark.slow
@@ -203,5 +205,5 @@ def test_an_officers_personal_duty_reaches_her_at_a_step_for_leaders():
     for_leaders = ReminderTime(at(10, 9), 3, Tone.PLAIN, frozenset({Audience.LEADER}))
     for_head = replace(for_leaders, audience=frozenset({Audience.HEAD}))
 
-    assert list(book(duty).addressed(duty, for_leaders)) == [(OFFICER, True)]
-    assert list(book(duty).addressed(duty, for_head)) == [(HEAD_OFFICER, False)]
+    assert list(book(duty).iterate_addressed(duty, for_leaders)) == [(OFFICER, True)]
+    assert list(book(duty).iterate_addressed(duty, for_head)) == [(HEAD_OFFICER, False)]

@@ -7,7 +7,7 @@ from random import Random
 import pytest
 
 from models.reminders.rules.timing import Frequency, ReviewOffset, Rhythm
-from models.shared.dates import ZONE, is_working, local_date
+from models.shared.dates import ZONE, get_local_date, is_working
 from models.year.rules.steps import YearStep
 from tests.reminders.rules.reminding_helpers import at
 
@@ -19,7 +19,7 @@ def list_days(rhythm, after, count, **options):
     days = []
     for _ in range(count):
         after = rhythm.find_next(after, **options)
-        days.append(local_date(after))
+        days.append(get_local_date(after))
     return days
 
 

@@ -8,8 +8,8 @@ import pytest
 
 from handlers.i18n import translator
 from handlers.reminders.duty_view import name_shared_duty
-from models.reminders.rules.schedule import TIME_TO_VOTE, USUAL, with_hour
-from models.shared.dates import ZONE, to_local_time
+from models.reminders.rules.schedule import TIME_TO_VOTE, USUAL, change_hour
+from models.shared.dates import ZONE, convert_to_local
 from models.shared.duties import Duty, DutyKind
 from tests.reminders.rules.reminding_helpers import UNIT, at, book
 from tests.year.rules.schedule_helpers import at as read_moment
@@ -22,7 +22,7 @@ def make_vote(opened_at, closes_at):
 
 
 def list_times(vote, schedules=None):
-    return [x.at for x in replace(book(vote), schedules=schedules or {}).steps(vote, ZONE.key)]
+    return [x.at for x in replace(book(vote), schedules=schedules or {}).list_steps(vote, ZONE.key)]
 
 
 @pytest.mark.parametrize(
@@ -43,7 +43,7 @@ def list_times(vote, schedules=None):
 def test_the_last_reminder_leaves_time_to_vote(opened, closes, expected):
     times = list_times(make_vote(read_moment(opened), read_moment(closes)))
 
-    assert ", ".join(f"{to_local_time(time):%d/%m %H:%M}" for time in times) == expected
+    assert ", ".join(f"{convert_to_local(time):%d/%m %H:%M}" for time in times) == expected
 
 
 def test_every_vote_of_a_day_or_more_is_reminded_by_day_and_in_time():
@@ -56,11 +56,11 @@ def test_every_vote_of_a_day_or_more_is_reminded_by_day_and_in_time():
 
         assert opened_at + timedelta(hours=6) <= times[0]
         assert times[-1] <= closes_at - TIME_TO_VOTE
-        assert {to_local_time(time).hour for time in times} <= {*range(7, 21)}
+        assert {convert_to_local(time).hour for time in times} <= {*range(7, 21)}
 
 
 def test_a_clusters_own_schedule_stays_as_it_was_set():
-    own = {DutyKind.BALLOT: with_hour(USUAL[DutyKind.BALLOT], 15)}
+    own = {DutyKind.BALLOT: change_hour(USUAL[DutyKind.BALLOT], 15)}
 
     assert list_times(make_vote(at(9, 16), at(10, 16)), own) == [at(10, 15)]
 

@@ -5,7 +5,7 @@ from models.people.actions import joining, mandates
 from models.people.actions.outside_bodies import name_body, set_outside_body_items
 from models.people.queries.members import list_representatives
 from models.people.tables import Role
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 
 
 async def comes(stage, *codes, body="Sở Tài chính", cluster_id=1):
@@ -19,7 +19,7 @@ async def comes(stage, *codes, body="Sở Tài chính", cluster_id=1):
 
 def _seat(session, stage, number, codes, body, cluster_id):
     now = stage.clock()
-    today = local_date(now)
+    today = get_local_date(now)
     unit_id = name_body(session, None, cluster_id, today.year, body, now)
     set_outside_body_items(session, None, cluster_id, today.year, unit_id, codes, now)
     head = _head(session, cluster_id, today)

@@ -7,7 +7,7 @@ import pytest
 from models.criteria.rules.answers import Answer
 from models.scoring.actions import appraisal, explanations
 from models.scoring.actions.score_table import correcting, review
-from models.scoring.queries.score_table.ranking import objections_in
+from models.scoring.queries.score_table.ranking import load_objections
 from models.scoring.tables import Agreed, Appraisal, Exchange, Reopening
 from models.voting.tables import MotionState
 from tests.page.scoring.worksheet import Worksheet
@@ -174,7 +174,7 @@ def test_an_objection_is_accepted_only_if_the_points_move_its_way(
     flat.do(lambda s: review.object_to(s, who(s), way.sheet_id, code, WHY, flat.clock(), asked))
     as_head(way, review.answer_objection, 1, typed, "đã xem lại hồ sơ")
 
-    [objection] = flat.do(lambda s: objections_in(s, way.period_id, flat.clock().date()))
+    [objection] = flat.do(lambda s: load_objections(s, way.period_id, flat.clock().date()))
     assert objection.accepted is is_accepted
     assert flat.period().version == version
     assert objection.new_points == (way.standing.points[code] if version == 2 else None)

@@ -7,7 +7,7 @@ from sqlmodel import select
 
 from models.criteria.rules.answers import Answer
 from models.people.tables import Office, OfficeTerm, Role
-from models.reminders.queries import own_duties
+from models.reminders.queries import load_own_duties
 from models.scoring.actions import appraisal
 from models.scoring.actions.sheets import evidence
 from models.scoring.actions.sheets.evidence import NewEvidence
@@ -16,7 +16,7 @@ from models.scoring.tables import Appointment, Appraisal, EvidenceKind, Period, 
 from models.shared.audit import Audit
 from models.shared.duties import DutyKind
 from models.shared.messaging_tables import Inbox, Letter
-from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar import load_year_calendar
 from models.year.rules.steps import YearStep
 from tests.databases import OTHER_CLUSTER
 from tests.scoring.appraising.appraisal_helpers import (
@@ -665,8 +665,8 @@ async def test_every_screen_says_the_same_last_day_of_the_appraisal(stage, plann
         cluster = session.get_one(Period, way.period_id).cluster_id
         if planned:
             store_issued_calendar(session, way.head(session), cluster, 2026, stage.clock())
-        year = year_calendar(session, cluster, 2026, stage.clock())
-        owed = own_duties(session, way.head(session), stage.clock())
+        year = load_year_calendar(session, cluster, 2026, stage.clock())
+        owed = load_own_duties(session, way.head(session), stage.clock())
         due = next(duty.due_at for duty in owed if duty.kind is DutyKind.APPRAISAL)
         return year.state(YearStep.APPRAISAL).at, due
 

@@ -11,7 +11,7 @@ from models.scoring.actions.explanations import answer_explanation
 from models.scoring.refusals import AnsweredAlready
 from models.scoring.tables import Evidence, Exchange, Sheet
 from models.shared.audit import Audit
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Letter
 from tests.documents.sample_files import pdf
 from tests.scoring.appraising.appraisal_helpers import (
@@ -446,7 +446,7 @@ async def test_an_explanation_goes_to_its_appraiser_or_else_to_the_offices(stage
     named = await stage.joins("Thống kê")
     head, way = await closed(stage)
     sheet_id = way.sheet_of(UNIT)
-    appraiser = stage.do(lambda s: find_actor(s, named.user_id, local_date(stage.clock())))
+    appraiser = stage.do(lambda s: find_actor(s, named.user_id, get_local_date(stage.clock())))
     key = (way.period_id, appraiser.seat.unit_id)
     as_head(way, appoint_appraiser, *key)
     now = stage.clock()
@@ -458,5 +458,5 @@ async def test_an_explanation_goes_to_its_appraiser_or_else_to_the_offices(stage
     await explains(await stage.joins(UNIT))
 
     told_ids = {letter.person_id for letter in stage.rows(Letter, kind="explained")}
-    head_id = stage.do(lambda s: find_actor(s, head.user_id, local_date(now))).person_id
+    head_id = stage.do(lambda s: find_actor(s, head.user_id, get_local_date(now))).person_id
     assert told_ids == {appraiser.person_id if is_still_named else head_id}

@@ -10,7 +10,7 @@ from handlers.i18n import translator
 from handlers.routing_tables import on
 from handlers.turn import Turn
 from models.criteria.actions import add_version, adopt_version
-from models.criteria.queries import current_set, read_table_document
+from models.criteria.queries import load_current_criteria, read_table_document
 from models.criteria.rules.answers import Answer
 from models.people import access
 from models.people.actions import mandates
@@ -19,9 +19,9 @@ from models.people.refusals import NotYourCluster
 from models.people.tables import Charge, Mandate, Role
 from models.reminders.queries import list_all_duties
 from models.scoring.actions.outside_bodies import assign_items
-from models.scoring.queries.outside_bodies import appraised_codes
+from models.scoring.queries.outside_bodies import map_appraised_codes
 from models.scoring.tables import Appraisal, Sheet
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.duties import DutyKind
 from models.shared.messaging_tables import Letter
 from models.shared.refusals import Refusal
@@ -157,7 +157,7 @@ async def test_until_a_body_has_scored_the_head_does_the_rest_and_can_do_without
 
     way.appraise_all()
     way.open()
-    done = stage.do(lambda session: appraised_codes(session, [way.period_id]))
+    done = stage.do(lambda session: map_appraised_codes(session, [way.period_id]))
     assert {len(codes) for codes in done.values()} == {42}
     assert {row.unit_id for row in stage.rows(Appraisal, sheet_id=2)} == {1, body}
 
@@ -243,7 +243,7 @@ async def test_an_outside_scorer_can_open_only_their_own_screens(stage):
     def opened(session):
         now = stage.clock()
         me, turn_words = (
-            access.load_person_as_actor(session, person_id, local_date(now)),
+            access.load_person_as_actor(session, person_id, get_local_date(now)),
             translator("vi"),
         )
         for name, handler in {**on.ROUTES, **on.IDEMPOTENT_ACTS}.items():
@@ -263,7 +263,7 @@ async def test_an_outside_scorer_can_open_only_their_own_screens(stage):
 async def test_the_criteria_table_may_name_the_bodies_with_their_parts(stage):
     def adopt_anew(session):
         now = stage.clock()
-        content = deepcopy(dict(read_table_document(current_set(session, 1, 2026))))
+        content = deepcopy(dict(read_table_document(load_current_criteria(session, 1, 2026))))
         content["sections"][0]["scored_by"] = "Cục Thuế"
         content["sections"][1]["scored_by"] = "Sở Tài chính"
         adopt_version(session, add_version(session, 1, content, now), now)

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from models.scoring.queries.progress_board import table_for
+from models.scoring.queries.progress_board import load_period_criteria
 from models.scoring.tables import CrossScore, Exchange, Sheet
 from models.shared.points import parse_points
 from tests.scoring.appraising.appraisal_helpers import PLACE, UNIT, closed, rows, to_item, to_sheet
@@ -67,7 +67,7 @@ async def test_a_sheet_is_appraised_in_sentences(stage):
     await head.send("mục I.2.2")
     await head.send("trừ 5 điểm vì số liệu chưa khớp")
     await head.tap(SAVE)
-    table = stage.do(lambda session: table_for(session, stage.period())).table
+    table = stage.do(lambda session: load_period_criteria(session, stage.period())).table
     assert list_points(stage, way) == {
         "I.2.2": (table.item("I.2.2").max - 5, "số liệu chưa khớp"),
         "I.1.3": (table.item("I.1.3").max - 2, "báo cáo chậm"),

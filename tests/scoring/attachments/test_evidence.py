@@ -11,12 +11,12 @@ from models.people import tables as people_tables
 from models.people.tables import Role
 from models.scoring import access as scoring_access
 from models.scoring.actions.sheets import evidence as act
-from models.scoring.queries.progress_board import latest_period
-from models.scoring.queries.sheets.evidence import cross_duplicates
+from models.scoring.queries.progress_board import find_latest_period
+from models.scoring.queries.sheets.evidence import find_cross_duplicates
 from models.scoring.rules.evidence import PIECES_AT_MOST
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Entry, EvidenceKind, PeriodCode, Sheet, Submission
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from tests.documents import sample_files as sample
 from tests.scoring.attachments.evidence_helpers import (
     B1,
@@ -58,7 +58,7 @@ def tell(stage, sheet_id):
 
 def move_to(stage, goal):
     def work(session):
-        latest_period(session, 1).stage = goal
+        find_latest_period(session, 1).stage = goal
 
     stage.do(work)
 
@@ -501,7 +501,7 @@ def _sheet(stage, phone):
 
 def _unit(stage, phone):
     def work(session):
-        return access.find_actor(session, phone.user_id, local_date(stage.clock())).seat.unit_id
+        return access.find_actor(session, phone.user_id, get_local_date(stage.clock())).seat.unit_id
 
     return stage.do(work)
 
@@ -511,10 +511,10 @@ async def test_the_heads_own_unit_is_not_told_what_others_use(stage):
     head = await proven(stage, B4, "Cục Thuế")
 
     def told(session):
-        today = local_date(stage.clock())
+        today = get_local_date(stage.clock())
         me = access.find_actor(session, head.user_id, today)
-        open_sheet = scoring_access.own_sheet(session, me, sheet, today)
-        return cross_duplicates(session, me, open_sheet, today)
+        open_sheet = scoring_access.load_own_sheet(session, me, sheet, today)
+        return find_cross_duplicates(session, me, open_sheet, today)
 
     sheet = _sheet(stage, head)
 
@@ -654,8 +654,10 @@ async def test_later_evidence_does_not_prove_the_submitted_sheet(stage):
 
     def work(session, *, later):
         now = stage.clock()
-        me = access.find_actor(session, phone.user_id, local_date(now))
-        open_sheet = scoring_access.own_sheet(session, me, sheet, local_date(now), lock=True)
+        me = access.find_actor(session, phone.user_id, get_local_date(now))
+        open_sheet = scoring_access.load_own_sheet(
+            session, me, sheet, get_local_date(now), lock=True
+        )
         return act.add_evidence(session, me, open_sheet, "B.4", given, "", now, later=later).new
 
     assert stage.do(lambda session: work(session, later=True))

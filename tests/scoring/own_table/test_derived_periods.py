@@ -11,8 +11,8 @@ from sqlalchemy import delete, update
 
 from bot.files.import_export import import_criteria
 from models.criteria.rules import derived_periods
-from models.criteria.rules.answers import Answer, to_json
-from models.criteria.rules.derived_periods import list_averaged_parts, parts_by_period, weigh_parts
+from models.criteria.rules.answers import Answer, serialize_answer
+from models.criteria.rules.derived_periods import list_averaged_parts, map_period_parts, weigh_parts
 from models.people.tables import Membership
 from models.scoring.actions import stage_changes
 from models.scoring.actions.appraisal import agree_rest
@@ -244,7 +244,9 @@ def start_year_of_earlier_release(stage, how, gap):
     year = follow_year(third)
     sheet_id = year.sheet_of("Hải quan")
     author = stage.period().opened_by
-    entry = Entry(sheet_id=sheet_id, code="Q2", answer=to_json(gap), by=author, at=stage.clock())
+    entry = Entry(
+        sheet_id=sheet_id, code="Q2", answer=serialize_answer(gap), by=author, at=stage.clock()
+    )
     stage.do(lambda session: session.add(entry))
     return year
 
@@ -307,7 +309,7 @@ def lock_with_total(stage, code, total):
     ],
 )
 def test_equal_stretches_of_time_weigh_the_same(rows, weights):
-    codes = list_averaged_parts(parts_by_period(list_periods(f"{rows} TK*")), "TK")
+    codes = list_averaged_parts(map_period_parts(list_periods(f"{rows} TK*")), "TK")
 
     assert dict.fromkeys(codes, 1) | weigh_parts(codes, 2026, YearKind.CALENDAR) == weights
 

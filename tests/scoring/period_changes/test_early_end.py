@@ -14,7 +14,7 @@ from tests.scoring.way import PeriodDriver
 
 def count_late_days(session, head, sheet_id, day, _now):
     now = november(28, 9)
-    opened = access.proxy_sheet(session, head, sheet_id, now.date())
+    opened = access.load_proxy_sheet(session, head, sheet_id, now.date())
     received = Received({}, date(2026, 11, day))
     return preview_sheet(session, head, opened, received, now).status.late_days
 

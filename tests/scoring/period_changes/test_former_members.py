@@ -20,7 +20,7 @@ from models.scoring.refusals import OwnUnit
 from models.scoring.tables import CrossTask, Exchange, PeriodCode, SheetState
 from models.shared.messaging_tables import Inbox
 from models.voting.tables import Elector
-from models.year.queries.half_years import Half
+from models.year.queries.half_years import HalfYear
 from tests.people.units_helpers import ADD, END, MERGE
 from tests.scoring.period_changes.january_helpers import (
     LEAVER,
@@ -93,7 +93,7 @@ def test_a_leaver_opens_only_its_own_period(flat):
 
     def open_as_leaver(way):
         return flat.do(
-            lambda s: access.period_for(s, load_actor(s, person_id, cluster.today), way.period_id)
+            lambda s: access.load_period(s, load_actor(s, person_id, cluster.today), way.period_id)
         )
 
     assert open_as_leaver(mid_year).code is PeriodCode.MID_YEAR
@@ -112,7 +112,7 @@ def test_the_sheet_of_a_head_whose_unit_has_merged_is_appraised_by_the_deputy(fl
     sheet_id = cluster.find_sheet(way, "Cục Thuế").id
 
     def appraise_as(person):
-        return flat.do(lambda s: access.appraised_sheet(s, person(s), sheet_id, cluster.today))
+        return flat.do(lambda s: access.load_appraised_sheet(s, person(s), sheet_id, cluster.today))
 
     with pytest.raises(OwnUnit):
         appraise_as(way.head)
@@ -321,7 +321,7 @@ async def test_a_leaver_owes_no_report_and_its_draft_does_not_hold_up_its_sheet(
     cluster = ChangingCluster(stage)
     cluster.in_force()
     person_id = find_person(cluster, LEAVER)
-    report = (Half(cluster.cluster_id, 2026, PeriodCode.YEAR_END), cluster.find(LEAVER))
+    report = (HalfYear(cluster.cluster_id, 2026, PeriodCode.YEAR_END), cluster.find(LEAVER))
 
     def begin_report(session):
         me = load_actor(session, person_id, cluster.today)
@@ -418,7 +418,7 @@ async def test_a_leaver_reads_the_report_that_it_has_handed_in_and_no_other(stag
     leaver = await stage.joins(LEAVER)
     cluster = ChangingCluster(stage)
     person_id = find_person(cluster, LEAVER)
-    report = (Half(cluster.cluster_id, 2026, PeriodCode.YEAR_END), cluster.find(LEAVER))
+    report = (HalfYear(cluster.cluster_id, 2026, PeriodCode.YEAR_END), cluster.find(LEAVER))
 
     def write_report(session):
         me = load_actor(session, person_id, cluster.today)

@@ -16,7 +16,7 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import PeriodCode, Sheet, SheetState
 from models.shared.dates import end_of_day
 from models.voting.rules.motion import MotionKind
-from models.year.queries.half_years import Half
+from models.year.queries.half_years import HalfYear
 from tests.people.units_helpers import ADD, END, MERGE
 from tests.scoring.period_changes.january_helpers import (
     LEAVER,
@@ -156,7 +156,7 @@ def test_the_years_reports_are_those_of_its_units(flat):
     cluster = ChangingCluster(flat)
     of_the_year = list(cluster.ids.values())
     cluster.change_from(NEW_YEAR, MERGE, LEAVER, "Dự trữ", name=NEWCOMER)
-    year_end = Half(cluster.cluster_id, 2026, PeriodCode.YEAR_END)
+    year_end = HalfYear(cluster.cluster_id, 2026, PeriodCode.YEAR_END)
 
     reports = flat.do(lambda session: list_unit_reports(session, year_end, date(2027, 1, 5)))
 
@@ -166,7 +166,7 @@ def test_the_years_reports_are_those_of_its_units(flat):
 def test_a_later_member_can_open_its_report_but_owes_none(flat):
     cluster = ChangingCluster(flat)
     newcomer = cluster.change_from(NEW_YEAR, ADD, name=NEWCOMER).unit_id
-    year_end = Half(cluster.cluster_id, 2026, PeriodCode.YEAR_END)
+    year_end = HalfYear(cluster.cluster_id, 2026, PeriodCode.YEAR_END)
 
     reports = flat.do(lambda s: list_unit_reports(s, year_end, date(2027, 1, 5), own={newcomer}))
 

@@ -5,7 +5,7 @@ from decimal import Decimal
 from hypothesis import strategies as st
 
 from models.criteria.rules.settings import Layer
-from models.shared.points import from_hundredths, to_hundredths
+from models.shared.points import convert_from_hundredths, convert_to_hundredths
 from tests.criteria.rules.criteria_tables import small_document, small_table
 from tests.scoring.rules.unit_scores_helpers import make_unit_scores
 
@@ -59,8 +59,8 @@ ASKED = ["plan", "met", "waves"]
 
 def _points(rng, item):
     """Often none, half or all of the points, so that units are equal now and then."""
-    most = to_hundredths(item.max)
-    return from_hundredths(rng.choice([0, most // 2, most, rng.randint(0, most)]))
+    most = convert_to_hundredths(item.max)
+    return convert_from_hundredths(rng.choice([0, most // 2, most, rng.randint(0, most)]))
 
 
 def _whole(rng):

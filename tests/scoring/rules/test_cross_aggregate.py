@@ -10,14 +10,14 @@ from models.criteria.rules.settings import Aggregation
 from models.criteria.rules.validation import check_table
 from models.scoring.rules.final_points import (
     Aggregate,
+    aggregate_cross_score,
     aggregate_scores,
-    cross_score,
     measure_disagreement,
 )
-from models.shared.points import from_hundredths, half_up
+from models.shared.points import convert_from_hundredths, round_half_up
 from tests.criteria.rules.criteria_tables import small_document, small_table
 
-SCORES = st.lists(st.integers(0, 10_000).map(from_hundredths), min_size=1, max_size=30)
+SCORES = st.lists(st.integers(0, 10_000).map(convert_from_hundredths), min_size=1, max_size=30)
 POLICIES = st.sampled_from(list(Aggregation))
 
 
@@ -78,8 +78,8 @@ def test_an_unknown_policy_is_an_error():
 def test_mean_and_median_are_the_known_ones(scores):
     exact = [Fraction(score) for score in scores]
 
-    assert aggregate_scores(scores, "mean", None).points == half_up(mean(exact))
-    assert aggregate_scores(scores, "median", None).points == half_up(median(exact))
+    assert aggregate_scores(scores, "mean", None).points == round_half_up(mean(exact))
+    assert aggregate_scores(scores, "median", None).points == round_half_up(median(exact))
 
 
 @given(SCORES, POLICIES, st.none() | st.integers(3, 30), st.randoms(use_true_random=False))
@@ -115,7 +115,7 @@ def test_a_higher_score_never_lowers_the_points(scores, policy, data):
 
 @given(SCORES.filter(lambda scores: len(scores) >= 3), st.integers(0, 10_000))
 def test_one_liar_cannot_leave_the_range_of_the_honest(scores, lie):
-    came = aggregate_scores([*scores, from_hundredths(lie * 100)], "default", None).points
+    came = aggregate_scores([*scores, convert_from_hundredths(lie * 100)], "default", None).points
 
     assert min(scores) <= came <= max(scores)
 
@@ -152,17 +152,17 @@ def test_a_table_that_says_when_extremes_go_has_chosen_its_policy():
 def test_an_item_with_too_few_scores_has_no_cross_score():
     least = rule(reviewers_per_unit=3, min_received=2)
 
-    assert cross_score(points(7), least) is None
-    assert cross_score(points(7, 8), least).points == Decimal("7.50")
-    assert cross_score([], rule()) is None
+    assert aggregate_cross_score(points(7), least) is None
+    assert aggregate_cross_score(points(7, 8), least).points == Decimal("7.50")
+    assert aggregate_cross_score([], rule()) is None
 
 
 def test_the_rule_of_the_table_aggregates():
     scores = points(9, 0, 8, 7, 7)
 
-    assert cross_score(scores, rule(trim_extremes_from=5)).points == Decimal("7.33")
-    assert cross_score(scores, rule(trim_extremes_from=6)).points == Decimal("6.20")
-    assert cross_score(scores, rule(aggregate="median")).points == Decimal("7.00")
+    assert aggregate_cross_score(scores, rule(trim_extremes_from=5)).points == Decimal("7.33")
+    assert aggregate_cross_score(scores, rule(trim_extremes_from=6)).points == Decimal("6.20")
+    assert aggregate_cross_score(scores, rule(aggregate="median")).points == Decimal("7.00")
 
 
 def test_cross_scoring_may_be_switched_off_without_a_fault():

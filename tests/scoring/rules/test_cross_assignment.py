@@ -7,10 +7,10 @@ from hypothesis import strategies as st
 
 from models.criteria.rules.table import read_table
 from models.scoring.rules.cross_assignment import (
-    asked_of_peers,
     assign_raters,
+    count_most_reviewers,
     is_assignment_valid,
-    most_reviewers,
+    list_peer_items,
 )
 from tests.criteria.rules.criteria_tables import sample_table, small_document, small_table
 
@@ -25,7 +25,7 @@ def pairs_of(units):
 def clusters(draw, largest=12):
     """Units, reviewers for each, conflicts among them."""
     units = draw(st.lists(st.integers(1, 999), min_size=3, max_size=largest, unique=True))
-    per_unit = draw(st.integers(1, most_reviewers(len(units))))
+    per_unit = draw(st.integers(1, count_most_reviewers(len(units))))
     return units, per_unit, draw(st.frozensets(st.sampled_from(pairs_of(units))))
 
 
@@ -107,7 +107,7 @@ def test_nobody_has_more_than_asked_for_and_those_with_fewer_raters_are_named(cl
 @settings(deadline=None, max_examples=30)
 @given(st.integers(3, 60), st.data(), SEEDS)
 def test_without_conflicts_everybody_scores_and_is_scored_alike(count, data, rng):
-    per_unit = data.draw(st.integers(1, most_reviewers(count)))
+    per_unit = data.draw(st.integers(1, count_most_reviewers(count)))
     assignment = assign_raters(range(count), per_unit, NONE, rng)
 
     assert assignment.short == ()
@@ -127,7 +127,7 @@ def test_conflicts_cost_no_more_scores_than_they_must(cluster, rng):
 @settings(deadline=None)
 @given(st.integers(3, 20), st.data(), SEEDS)
 def test_where_nobody_has_two_conflicts_the_loads_differ_by_at_most_one(count, data, rng):
-    per_unit = data.draw(st.integers(1, most_reviewers(count)))
+    per_unit = data.draw(st.integers(1, count_most_reviewers(count)))
     twins = data.draw(st.integers(0, count // 2))
     conflicts = frozenset(frozenset((2 * n, 2 * n + 1)) for n in range(twins))
     assignment = assign_raters(range(count), per_unit, conflicts, rng)
@@ -179,7 +179,7 @@ def test_chance_prefers_nobody():
     ("units", "most"), [(3, 1), (4, 1), (5, 2), (6, 2), (7, 3), (8, 3), (60, 29)]
 )
 def test_at_most_half_of_the_others_can_be_reviewers(units, most):
-    assert most_reviewers(units) == most
+    assert count_most_reviewers(units) == most
 
 
 @pytest.mark.in_ci
@@ -205,7 +205,7 @@ def table_with(verifiers, **cross):
 def test_peers_are_asked_about_what_they_verify():
     table = table_with({"plan": "peer", "leader": "peer", "report": "system", "B.4": "peer"})
 
-    assert asked_of_peers(table) == {"plan", "B.4"}
+    assert list_peer_items(table) == {"plan", "B.4"}
 
 
 @pytest.mark.in_ci
@@ -213,23 +213,23 @@ def test_peers_may_be_asked_about_all_that_is_neither_computed_nor_known_to_the_
     table = table_with({"report": "system", "T.1": "peer"}, items="all")
     left_out = {"leader", "report", "T.1", "T.2"}
 
-    assert asked_of_peers(table) == {item.code for item in table.items} - left_out
+    assert list_peer_items(table) == {item.code for item in table.items} - left_out
 
 
 @pytest.mark.in_ci
 def test_peers_are_asked_about_nothing_where_no_unit_has_reviewers():
-    assert asked_of_peers(table_with({"plan": "peer"}, reviewers_per_unit=0)) == set()
+    assert list_peer_items(table_with({"plan": "peer"}, reviewers_per_unit=0)) == set()
 
 
 @pytest.mark.in_ci
 def test_peers_are_asked_about_all_where_no_item_is_marked_for_them():
     table = small_table()
 
-    assert asked_of_peers(table) == set(table.codes) - {"leader", "T.1", "T.2"}
+    assert list_peer_items(table) == set(table.codes) - {"leader", "T.1", "T.2"}
 
 
 def test_peers_are_asked_about_items_of_every_section_of_the_sample():
     table = sample_table()
-    parts = {table.part_of(code).code for code in asked_of_peers(table)}
+    parts = {table.get_part(code).code for code in list_peer_items(table)}
 
     assert parts == {"I", "II", "III", "B"}

@@ -5,9 +5,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from models.scoring.rules.final_points import find_outliers, needs_comment
-from models.shared.points import from_hundredths
+from models.shared.points import convert_from_hundredths
 
-SCORES = st.lists(st.integers(0, 2000).map(from_hundredths), max_size=20)
+SCORES = st.lists(st.integers(0, 2000).map(convert_from_hundredths), max_size=20)
 MAX = Decimal(20)
 
 
@@ -46,7 +46,7 @@ def test_far_from_the_median_is_measured_by_the_usual_distance(scores, expected)
     assert find_outliers(points(*scores), MAX) == expected
 
 
-@given(SCORES, st.integers(0, 1000).map(from_hundredths))
+@given(SCORES, st.integers(0, 1000).map(convert_from_hundredths))
 def test_shifting_all_scores_keeps_the_outliers(scores, more):
     assert find_outliers([score + more for score in scores], MAX) == find_outliers(scores, MAX)
 

@@ -5,7 +5,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from models.scoring.rules.cross_assignment import pair_up
+from models.scoring.rules.cross_assignment import pair_units
 
 SEEDS = st.integers(0, 999).map(Random)
 
@@ -38,7 +38,7 @@ def best(allowed, units, most):
 def test_the_pairs_are_as_many_and_as_even_as_can_be(conflicts, most, rng):
     units = range(5)
     allowed = [pair for pair in pairs_of(units) if pair not in conflicts]
-    partners = pair_up(units, most, conflicts, rng)
+    partners = pair_units(units, most, conflicts, rng)
 
     assert quality(pairs_in(partners), units) == best(allowed, units, most)
 
@@ -46,7 +46,7 @@ def test_the_pairs_are_as_many_and_as_even_as_can_be(conflicts, most, rng):
 @settings(deadline=None)
 @given(st.frozensets(st.sampled_from(pairs_of(range(12))), min_size=30), SEEDS)
 def test_nobody_has_more_partners_than_allowed_and_partners_have_each_other(conflicts, rng):
-    partners = pair_up(range(12), 4, conflicts, rng)
+    partners = pair_units(range(12), 4, conflicts, rng)
 
     assert all(one in partners[other] for one in partners for other in partners[one])
     assert max(map(len, partners.values())) <= 4
@@ -60,6 +60,6 @@ def test_a_trail_that_would_use_a_pair_twice_is_not_walked():
     units = range(6)
     conflicts = frozenset(pairs_of(units)) - allowed
     for seed in range(30):
-        partners = pair_up(units, 2, conflicts, Random(seed))  # noqa: S311 - the same chances each time
+        partners = pair_units(units, 2, conflicts, Random(seed))  # noqa: S311 - the same chances each time
 
         assert quality(pairs_in(partners), units) == best(allowed, units, 2)

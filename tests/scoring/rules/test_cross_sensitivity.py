@@ -11,9 +11,9 @@ from hypothesis import strategies as st
 
 from models.scoring.rules.final_points import (
     aggregate_scores,
+    apply_median_polish,
     can_polish,
-    median_polish,
-    methods_disagree,
+    do_methods_disagree,
 )
 
 VALUES = st.integers(0, 2000).map(lambda hundredths: Fraction(hundredths, 100))
@@ -41,13 +41,13 @@ def test_a_table_that_is_the_sum_of_rows_and_columns_is_taken_apart_exactly():
         for unit in worth
     }
 
-    assert median_polish(matrix) == worth
+    assert apply_median_polish(matrix) == worth
 
 
 def test_one_wild_cell_does_not_move_its_unit():
     matrix = {(rater, unit): Fraction(10 + unit) for rater in range(5) for unit in range(5)}
 
-    assert median_polish({**matrix, (0, 4): Fraction(0)}) == median_polish(matrix)
+    assert apply_median_polish({**matrix, (0, 4): Fraction(0)}) == apply_median_polish(matrix)
 
 
 @given(matrices(), st.data(), VALUES)
@@ -55,31 +55,31 @@ def test_a_raters_general_severity_changes_no_difference_between_units(matrix, d
     severe = data.draw(st.sampled_from(sorted({rater for rater, _ in matrix})))
     moved = {cell: value + more * (cell[0] == severe) for cell, value in matrix.items()}
 
-    assert differences(median_polish(moved)) == differences(median_polish(matrix))
+    assert differences(apply_median_polish(moved)) == differences(apply_median_polish(matrix))
 
 
 @given(matrices(), VALUES)
 def test_shifting_all_scores_shifts_every_unit_equally(matrix, more):
-    moved = median_polish({cell: value + more for cell, value in matrix.items()})
+    moved = apply_median_polish({cell: value + more for cell, value in matrix.items()})
 
-    assert moved == {unit: value + more for unit, value in median_polish(matrix).items()}
+    assert moved == {unit: value + more for unit, value in apply_median_polish(matrix).items()}
 
 
 @given(matrices(), st.randoms(use_true_random=False))
 def test_the_order_of_the_cells_does_not_matter(matrix, rng):
     shuffled = dict(rng.sample(list(matrix.items()), len(matrix)))
 
-    assert median_polish(shuffled) == median_polish(matrix)
+    assert apply_median_polish(shuffled) == apply_median_polish(matrix)
 
 
 @given(matrices())
 def test_every_unit_that_was_scored_has_a_value(matrix):
-    assert median_polish(matrix).keys() == {unit for _, unit in matrix}
+    assert apply_median_polish(matrix).keys() == {unit for _, unit in matrix}
 
 
 @pytest.mark.in_ci
 def test_without_scores_there_is_nothing_to_polish():
-    assert median_polish({}) == {}
+    assert apply_median_polish({}) == {}
 
 
 def test_with_two_raters_a_unit_severity_cannot_be_told_from_merit():
@@ -96,17 +96,17 @@ def test_with_two_raters_a_unit_severity_cannot_be_told_from_merit():
 def test_no_sweep_more_is_done_than_asked_for():
     matrix = {(1, 2): Fraction(4), (1, 3): Fraction(8), (2, 3): Fraction(1), (3, 2): Fraction(9)}
 
-    assert median_polish(matrix, sweeps=0) == {2: 0, 3: 0}
-    assert median_polish(matrix, sweeps=1) != median_polish(matrix, sweeps=2)
+    assert apply_median_polish(matrix, sweeps=0) == {2: 0, 3: 0}
+    assert apply_median_polish(matrix, sweeps=1) != apply_median_polish(matrix, sweeps=2)
 
 
 def test_the_result_is_sensitive_where_the_methods_name_different_winners():
     same = {"mean": frozenset({1, 2}), "median": frozenset({2, 1})}
 
-    assert not methods_disagree({})
-    assert not methods_disagree(same)
-    assert methods_disagree({**same, "polish": frozenset({1, 3})})
-    assert methods_disagree({**same, "polish": frozenset({1})})
+    assert not do_methods_disagree({})
+    assert not do_methods_disagree(same)
+    assert do_methods_disagree({**same, "polish": frozenset({1, 3})})
+    assert do_methods_disagree({**same, "polish": frozenset({1})})
 
 
 ROUNDS = 80
@@ -142,7 +142,7 @@ def shares(targeting=0, harsh=0):
             [points for (_, unit), points in matrix.items() if unit == column]
             for column in range(UNITS)
         ]
-        polished = median_polish({cell: Fraction(points) for cell, points in matrix.items()})
+        polished = apply_median_polish({cell: Fraction(points) for cell, points in matrix.items()})
         for method in first:
             values = [
                 polished[unit]

@@ -11,18 +11,18 @@ from models.scoring.refusals import DecisionIncomplete, NotALink
 from models.scoring.rules.evidence import (
     NAME_LIMIT,
     Decision,
-    asked_formats,
-    asked_types,
     asks_decision,
-    decision_key,
+    clean_file_name,
     get_link_host,
     is_public_link,
     link_key,
+    list_asked_formats,
+    list_asked_types,
+    make_decision_key,
     names_document,
     parse_decision,
     parse_link,
     reads_as_link,
-    shown_name,
 )
 from models.shared.refusals import (
     DateInFuture,
@@ -190,23 +190,27 @@ def test_case_marks_and_spaces_make_no_other_decision(number, on, rng):
         for character in number
     )
 
-    assert decision_key(typed, on) == decision_key(number, on)
+    assert make_decision_key(typed, on) == make_decision_key(number, on)
 
 
 def test_zeros_before_a_number_and_the_kind_of_dash_make_no_other_decision():
     assert (
-        decision_key(" 05/QĐ–ubnd", MARCH) == decision_key("5/QD-UBND", MARCH) == "5/qd-ubnd@2026"
+        make_decision_key(" 05/QĐ–ubnd", MARCH)
+        == make_decision_key("5/QD-UBND", MARCH)
+        == "5/qd-ubnd@2026"
     )
 
 
 @given(NUMBERS, DAYS, DAYS)
 def test_the_number_of_another_year_is_another_decision(number, on, other):
-    assert (decision_key(number, on) == decision_key(number, other)) == (on.year == other.year)
+    assert (make_decision_key(number, on) == make_decision_key(number, other)) == (
+        on.year == other.year
+    )
 
 
 def test_no_number_is_like_no_other():
-    assert decision_key("", MARCH) == ""
-    assert decision_key("5/QĐ", None) == "5/qd@"
+    assert make_decision_key("", MARCH) == ""
+    assert make_decision_key("5/QĐ", None) == "5/qd@"
 
 
 # -- links ------------------------------------------------------------------------------------
@@ -328,21 +332,21 @@ def test_any_text_is_parsed_as_a_link_or_refused(text):
 
 @given(st.text(max_size=400))
 def test_a_name_is_one_short_line(name):
-    kept = shown_name(name)
+    kept = clean_file_name(name)
 
     assert len(kept) <= NAME_LIMIT
     assert "\n" not in kept
 
 
 def test_a_long_name_keeps_its_ending():
-    assert shown_name("a" * 1000 + ".docx").endswith("….docx")
-    assert shown_name("Quyết định.pdf") == "Quyết định.pdf"
+    assert clean_file_name("a" * 1000 + ".docx").endswith("….docx")
+    assert clean_file_name("Quyết định.pdf") == "Quyết định.pdf"
 
 
 def test_the_unit_is_asked_for_what_the_system_does_not_have():
     table = sample_table()
 
-    assert [evidence_type.code for evidence_type in asked_types(table, table.item("B.4"))] == [
+    assert [evidence_type.code for evidence_type in list_asked_types(table, table.item("B.4"))] == [
         "M18"
     ]
     assert asks_decision(table, table.item("B.4"))
@@ -354,7 +358,7 @@ def test_a_format_is_asked_for_where_every_document_has_one():
     both = table.item("I.1.1")
     anything = replace(table.evidence_types["M04"], formats=())
 
-    assert asked_formats(table, both) == ("pdf", "xlsx")
+    assert list_asked_formats(table, both) == ("pdf", "xlsx")
     table = replace(table, evidence_types={**table.evidence_types, "M04": anything})
-    assert asked_formats(table, both) == ()
-    assert asked_formats(table, replace(both, evidence=())) == ()
+    assert list_asked_formats(table, both) == ()
+    assert list_asked_formats(table, replace(both, evidence=())) == ()

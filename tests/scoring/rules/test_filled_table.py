@@ -67,7 +67,7 @@ def test_a_cell_that_cannot_be_taken_is_named(cell):
 def test_a_refusal_quotes_the_cell_as_it_is_written(cell):
     [(_, _, refusal)] = read(fill({10: cell})).refused
 
-    assert f"“{cell}”" in refusal.said(choose_translator())
+    assert f"“{cell}”" in refusal.describe(choose_translator())
 
 
 def read_workbook(rows, edit):

@@ -8,10 +8,10 @@ from hypothesis import strategies as st
 from models.criteria.rules.points import sum_points
 from models.criteria.rules.settings import FINAL_METHODS, Layer
 from models.scoring.rules.final_points import (
+    compute_final_points,
+    compute_layer_total,
     counts_cross_scores,
     drop_cross_scores,
-    final_points,
-    layer_total,
     requires_appraisal,
 )
 from models.scoring.rules.totals_only import WHOLE, list_covered
@@ -37,7 +37,7 @@ def unit(**layers):
 
 
 def plan(table, asked=(), **layers):
-    points, missing = final_points(
+    points, missing = compute_final_points(
         table, make_unit_scores(1, unit(**layers), asked_of_peers=frozenset(asked))
     )
     return None if "plan" in missing else points["plan"]
@@ -150,7 +150,7 @@ def test_a_weighted_item_is_rounded_half_up_once(own, appraised):
 @given(clusters())
 def test_every_counted_item_has_points_or_is_missing_and_never_both(table, units):
     for scores in units:
-        points, missing = final_points(table, scores)
+        points, missing = compute_final_points(table, scores)
         known = {code: layer for layer in scores.layers.values() for code in layer}
 
         assert not points.keys() & set(missing)
@@ -165,12 +165,12 @@ def test_an_optional_part_left_blank_lacks_nothing():
     points = {code: FULL[code] for code in ("plan", "leader", "level", "met")}
     blank = frozenset({"II", "B", "T"})
 
-    assert final_points(SMALL, scored(1, points, blank_parts=blank)) == (points, ())
-    assert len(final_points(SMALL, scored(1, points))[1]) == len(SMALL.items) - 4
+    assert compute_final_points(SMALL, scored(1, points, blank_parts=blank)) == (points, ())
+    assert len(compute_final_points(SMALL, scored(1, points))[1]) == len(SMALL.items) - 4
 
 
 def test_a_deduction_counts_even_where_its_part_was_left_blank():
-    points, missing = final_points(
+    points, missing = compute_final_points(
         SMALL, scored(1, {**FULL, "T.1": d("10.00")}, blank_parts=frozenset({"T"}))
     )
 
@@ -178,7 +178,7 @@ def test_a_deduction_counts_even_where_its_part_was_left_blank():
 
 
 def test_a_section_left_blank_has_no_points_whatever_its_layers_say():
-    points, missing = final_points(SMALL, scored(1, blank_parts=frozenset({"II"})))
+    points, missing = compute_final_points(SMALL, scored(1, blank_parts=frozenset({"II"})))
 
     assert "waves" not in points
     assert missing == ()
@@ -188,26 +188,26 @@ def test_a_section_left_blank_has_no_points_whatever_its_layers_say():
 def test_a_whole_layer_has_a_total_on_the_tables_scale(points):
     expected = sum_points(SMALL, points).final
 
-    assert layer_total(SMALL, scored(1, points, Layer.SELF), Layer.SELF) == expected
+    assert compute_layer_total(SMALL, scored(1, points, Layer.SELF), Layer.SELF) == expected
 
 
 @given(SOME.filter(lambda points: len(points) < len(SMALL.items)))
 def test_a_partial_layer_has_no_total(points):
-    assert layer_total(SMALL, scored(1, points, Layer.STANDING), Layer.STANDING) is None
+    assert compute_layer_total(SMALL, scored(1, points, Layer.STANDING), Layer.STANDING) is None
 
 
 def test_an_absent_layer_has_no_total():
     blank = frozenset({"I", "II", "B", "T"})
 
-    assert layer_total(SMALL, scored(1), Layer.STANDING) is None
-    assert layer_total(SMALL, scored(1, {}, blank_parts=blank), Layer.AGREED) is None
+    assert compute_layer_total(SMALL, scored(1), Layer.STANDING) is None
+    assert compute_layer_total(SMALL, scored(1, {}, blank_parts=blank), Layer.AGREED) is None
 
 
 def test_a_layers_total_leaves_out_what_was_not_assigned():
     points = {code: item_points for code, item_points in FULL.items() if code != "leader"}
     scores = scored(1, points, not_assigned=frozenset({"leader"}))
 
-    assert layer_total(SMALL, scores, Layer.AGREED) == 200
+    assert compute_layer_total(SMALL, scores, Layer.AGREED) == 200
 
 
 def test_the_peers_total_is_the_plain_sum_of_what_they_were_asked():
@@ -215,12 +215,12 @@ def test_the_peers_total_is_the_plain_sum_of_what_they_were_asked():
     given_ = {"plan": d("15.50"), "met": d("20.00"), "waves": d("3.00")}
     scores = scored(1, given_, Layer.CROSS, asked_of_peers=asked)
 
-    assert layer_total(SMALL, scores, Layer.CROSS) == d("35.50")
-    assert layer_total(SMALL, scored(1, given_, Layer.CROSS), Layer.CROSS) is None
+    assert compute_layer_total(SMALL, scores, Layer.CROSS) == d("35.50")
+    assert compute_layer_total(SMALL, scored(1, given_, Layer.CROSS), Layer.CROSS) is None
 
     partly = scored(1, {"plan": d("1.00")}, Layer.CROSS, asked_of_peers=asked)
 
-    assert layer_total(SMALL, partly, Layer.CROSS) is None
+    assert compute_layer_total(SMALL, partly, Layer.CROSS) is None
 
 
 @pytest.mark.slow

@@ -4,8 +4,8 @@ from datetime import date
 
 import pytest
 
-from models.scoring.rules.periods import usual_due
-from models.shared.dates import local_date
+from models.scoring.rules.periods import compute_usual_deadline
+from models.shared.dates import get_local_date
 from models.shared.period_days import find_period_days
 from models.shared.years import YearKind
 
@@ -26,4 +26,4 @@ def test_a_period_has_its_days_and_a_usual_deadline(code, first, last, due):
         date(2026, *last),
     )
     if due is not None:
-        assert local_date(usual_due(code, 2026)) == due
+        assert get_local_date(compute_usual_deadline(code, 2026)) == due

@@ -4,7 +4,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from models.criteria.rules.settings import Layer
-from models.scoring.rules.final_points import layer_total
+from models.scoring.rules.final_points import compute_layer_total
 from models.scoring.rules.ranking import rank_cluster
 from tests.criteria.rules.criteria_tables import sample_table, small_document, small_table
 from tests.scoring.rules.cluster_scores import (
@@ -191,7 +191,7 @@ def test_the_units_own_zero_counts_but_silence_of_the_appraisers_does_not():
 def test_without_lateness_the_final_score_is_the_total_of_the_layer_that_counts():
     unit = replace(worth(1, "150"), not_assigned=frozenset({"met"}))
 
-    assert finals(SMALL, [unit])[1] == layer_total(SMALL, unit, Layer.AGREED)
+    assert finals(SMALL, [unit])[1] == compute_layer_total(SMALL, unit, Layer.AGREED)
 
 
 def test_an_optional_section_left_blank_is_left_out_of_the_score():

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from handlers.scoring.score_table.ranking import _apply_votes
-from models.honours.queries.proposed import Voted
+from models.honours.queries.proposed import VotedHonours
 from tests.scoring.score_tables import score_table
 
 
@@ -24,13 +24,13 @@ def honours(found):
 
 
 def test_without_a_vote_the_places_propose(state):
-    assert _apply_votes(state, Voted()) == state
+    assert _apply_votes(state, VotedHonours()) == state
 
 
 def test_only_units_that_passed_the_vote_stay_proposed(state):
     first, second = state.rows[0], state.rows[1]
     flag = first.honour
-    table = _apply_votes(state, Voted({flag: frozenset({second.unit_id})}))
+    table = _apply_votes(state, VotedHonours({flag: frozenset({second.unit_id})}))
 
     assert honours(table)[:2] == ["", flag]
     assert table.rows[0].decided_by == ""
@@ -38,7 +38,7 @@ def test_only_units_that_passed_the_vote_stay_proposed(state):
 
 def test_an_honour_settled_by_ballot_is_no_longer_undecided(state):
     (certificate,) = state.undecided
-    table = _apply_votes(state, Voted({certificate: frozenset({state.rows[2].unit_id})}))
+    table = _apply_votes(state, VotedHonours({certificate: frozenset({state.rows[2].unit_id})}))
 
     assert table.undecided == ()
     assert honours(table)[:3] == [state.rows[0].honour, "", certificate]
@@ -46,7 +46,7 @@ def test_an_honour_settled_by_ballot_is_no_longer_undecided(state):
 
 def test_equals_whom_the_votes_did_not_tell_apart_still_wait(state):
     flag = state.rows[0].honour
-    table = _apply_votes(state, Voted({flag: frozenset()}, frozenset({flag})))
+    table = _apply_votes(state, VotedHonours({flag: frozenset()}, frozenset({flag})))
 
     assert table.undecided == (flag, *state.undecided)
     assert not any(honours(table))

@@ -6,13 +6,13 @@ from decimal import Decimal
 import pytest
 
 from models.criteria.rules.answers import Answer
-from models.scoring.access import any_sheet
+from models.scoring.access import load_any_sheet
 from models.scoring.actions.score_table import correcting, review
 from models.scoring.actions.sheets.proxy import Received, enter_sheet
 from models.scoring.refusals import AnsweredAlready, ObjectedAlready, PointsUnchanged
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Exchange, Reopening, ScoreChange
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from tests.scoring.period_changes.steps import WHY, as_deputy, as_head
 from tests.scoring.short_table_helpers import (
     COMPUTED,
@@ -35,7 +35,7 @@ def change_points(way, code, typed):
 
 def undo_change(way, change_id):
     def work(session, me, now):
-        opened = any_sheet(session, me, way.sheet_id, local_date(now))
+        opened = load_any_sheet(session, me, way.sheet_id, get_local_date(now))
         change = session.get_one(ScoreChange, change_id)
         correcting.undo_change(session, me, opened, change, now)
         session.delete(change)
@@ -98,7 +98,7 @@ def test_a_later_change_outlasts_the_undoing_of_an_earlier_one(flat):
 def test_undoing_a_change_leaves_a_sheet_that_was_entered_anew(flat):
     way = start_review_of_paper(flat)
     change = change_points(way, PLAIN, "20")
-    paper = Received(DECLARED | {PLAIN: Answer(Decimal(20))}, local_date(flat.clock()))
+    paper = Received(DECLARED | {PLAIN: Answer(Decimal(20))}, get_local_date(flat.clock()))
     way.do(way.head, enter_sheet, paper, 1)
 
     undo_change(way, change)

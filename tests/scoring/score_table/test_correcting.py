@@ -18,7 +18,7 @@ from models.migrations import versions
 from models.people.tables import Cluster, Office, OfficeTerm, Person, Role, UnitName
 from models.record.tables import RecordEntry
 from models.scoring.actions import stage_changes as steps
-from models.scoring.queries.progress_board import table_for
+from models.scoring.queries.progress_board import load_period_criteria
 from models.scoring.refusals import (
     NoReopening,
     OtherOfficeNeeded,
@@ -269,7 +269,7 @@ async def test_points_and_reason_may_come_one_after_the_other(stage):
 async def test_a_corrected_result_shows_the_points_that_it_will_give(stage):
     head, deputy, review = await stage.head(), await stage.joins(DEPUTY), Review(stage)
     review.lock()
-    items = enumerate(review.read(table_for).table.items, 1)
+    items = enumerate(review.read(load_period_criteria).table.items, 1)
     number = next(number for number, item in items if isinstance(item.rule, Compared))
     await show(head, f"agreeing.correct:{review.sheet_id}:{number}")
     await head.send(f"50 vì {REASON}")

@@ -5,7 +5,7 @@ from decimal import Decimal
 from bot.files.import_export import import_criteria, read_criteria
 from handlers.i18n import translator
 from models.scoring.tables import Entry
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from tests.databases import CLUSTER
 from tests.scoring.sheets.parts_helpers import UNIT
 from tests.scoring.sheets.sheet_helpers import by_parts
@@ -22,7 +22,7 @@ TWO_PARTS = (
 def adopt_table(stage, folder, rows, headings=HEADINGS):
     path = folder / "bang.csv"
     path.write_text(f"{headings}\n{rows}", "utf-8")
-    table = read_criteria(path, translator("vi"), local_date(stage.clock()))
+    table = read_criteria(path, translator("vi"), get_local_date(stage.clock()))
     stage.do(lambda session: import_criteria(session, CLUSTER, table, stage.clock(), adopted=True))
     by_parts(stage)
 

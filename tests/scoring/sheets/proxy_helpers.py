@@ -10,7 +10,7 @@ from models.scoring.tables import (
     Period,
     Sheet,
 )
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from tests.scoring.way import PeriodDriver
 
 UNIT = "Bảo hiểm"
@@ -49,7 +49,7 @@ class Absent(PeriodDriver):
         answers = {
             code: Answer(Decimal(points)) for code, points in (totals or {WHOLE: 950}).items()
         }
-        return proxy.Received(answers, local_date(self.stage.clock()))
+        return proxy.Received(answers, get_local_date(self.stage.clock()))
 
     def enter(self, seen=0, **totals):
         self.do(self.head, proxy.enter_sheet, self.paper(**totals), seen)

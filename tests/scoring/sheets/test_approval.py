@@ -7,7 +7,7 @@ from models.people.tables import Cluster, Role
 from models.scoring.actions.sheets.approval import return_sheet_to_officers
 from models.scoring.refusals import NotAwaitingApproval
 from models.scoring.tables import Sheet, SheetState
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from tests.remembered import remembered_conversation
 from tests.scoring.sheets.sheet_helpers import at_item, sheet_of
 
@@ -114,7 +114,7 @@ async def test_a_reason_for_a_sheet_that_does_not_wait_is_refused(stage):
     sheet_id, now = sheet_of(officer), stage.clock()
 
     def give_back(session):
-        me = access.find_actor(session, leader.user_id, local_date(now))
+        me = access.find_actor(session, leader.user_id, get_local_date(now))
         return_sheet_to_officers(session, me, sheet_id, "Số liệu chưa đúng", now)
 
     with pytest.raises(NotAwaitingApproval):

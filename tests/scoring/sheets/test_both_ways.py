@@ -19,9 +19,9 @@ from models.scoring.access import forget_sheets
 from models.scoring.actions.sheets import parts, submission
 from models.scoring.actions.sheets import sheet as act
 from models.scoring.queries.sheets.claims import identify_batch, list_claims
-from models.scoring.queries.sheets.sheet import my_sheet
+from models.scoring.queries.sheets.sheet import load_own_sheet_details
 from models.scoring.tables import Entry, Sheet, Submission
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.savepoint import open_savepoint
 from tests.scoring.sheets.parts_helpers import FIRST_PART, UNIT, at_first_part, read_answers
 from tests.scoring.way import PeriodDriver
@@ -34,12 +34,12 @@ class Unit:
 
     def __init__(self, session, sheet_id, now):
         self.session, self.sheet_id, self.now = session, sheet_id, now
-        unit_id, today = session.get_one(Sheet, sheet_id).unit_id, local_date(now)
+        unit_id, today = session.get_one(Sheet, sheet_id).unit_id, get_local_date(now)
         people = [one for one in list_representatives(session, 1, today) if one.unit_id == unit_id]
         self.me, self.colleague = (load_actor(session, one.person_id, today) for one in people[:2])
 
     def look(self):
-        return my_sheet(self.session, self.me, self.sheet_id, self.now)
+        return load_own_sheet_details(self.session, self.me, self.sheet_id, self.now)
 
     def answer(self, who, code, text):
         act.record_answer(self.session, who, self.sheet_id, code, text, None, self.now)
@@ -63,7 +63,7 @@ def make_up_truth(sheet, rng):
     truth, short = {}, set()
     for code in sheet.totals.missing:
         item = sheet.items[code].item
-        truth[code] = write_answer(item, item.rule.best(item, None))
+        truth[code] = write_answer(item, item.rule.make_best_answer(item, None))
         if rng.random() < 0.25 and (item.kind in BELOW or item.kind == "subtract"):
             truth[code] = BELOW.get(item.kind) or " ".join("1" * len(item.counted))
             short.add(code)
@@ -73,12 +73,12 @@ def make_up_truth(sheet, rng):
 def confirm_beside_colleague(unit, part, truth, short, rng):
     """Look at a part, let the colleague work in it, press, and check what the press has stored."""
     sheet = unit.look()
-    for state in sheet.in_part(part):
+    for state in sheet.list_in_part(part):
         if state.item.code in short and state.answer is None:
             unit.answer(unit.me, state.item.code, truth[state.item.code])
     sheet = unit.look()
-    seen = {claim.code: claim for claim in list_claims(sheet, sheet.in_part(part))}
-    touched = rng.sample([state.item.code for state in sheet.in_part(part)], 3)
+    seen = {claim.code: claim for claim in list_claims(sheet, sheet.list_in_part(part))}
+    touched = rng.sample([state.item.code for state in sheet.list_in_part(part)], 3)
     unit.answer(unit.colleague, touched[0], truth[touched[0]])
     for code in touched[1:]:  # an emptied item has a claim again, but not the one that was seen
         unit.answer(unit.colleague, code, truth[code])

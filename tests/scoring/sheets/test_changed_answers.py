@@ -6,7 +6,7 @@ import pytest
 
 from handlers.criteria.sheetbook.layout import compute_sheet_stamp
 from models.scoring.actions.sheets import evidence, sheet
-from models.scoring.queries.sheets.sheet import my_sheet
+from models.scoring.queries.sheets.sheet import load_own_sheet_details
 from models.scoring.tables import Entry, Evidence
 from tests.scoring.sheets.proxy_helpers import Absent
 
@@ -36,8 +36,8 @@ def test_an_emptied_cell_of_a_workbook_takes_its_points_away(way):
     way.do(way.unit, sheet.record_answer, ITEM, "77", None)
     assert way.sheet.points == 77
 
-    stamp = compute_sheet_stamp(way.do(way.unit, my_sheet))
-    way.do(way.unit, sheet.apply_workbook, {ITEM: sheet.Wanted(None, "")}, stamp)
+    stamp = compute_sheet_stamp(way.do(way.unit, load_own_sheet_details))
+    way.do(way.unit, sheet.apply_workbook, {ITEM: sheet.WantedEntry(None, "")}, stamp)
 
     assert (way.sheet.points, way.sheet.answered) == (0, 0)
 

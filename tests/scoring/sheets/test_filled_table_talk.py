@@ -4,7 +4,7 @@ import pytest
 
 from bot.files.import_export import import_criteria
 from models.people.tables import Account
-from models.schema import known_files
+from models.schema import list_known_files
 from models.scoring.tables import Entry, ProxySheet, Sheet, SheetFile, Submission
 from tests.criteria.long_tables_helpers import long_table
 from tests.criteria.own_tables import HEADINGS, word_file
@@ -59,7 +59,7 @@ async def test_the_head_enters_a_word_table_and_the_unit_confirms_when_it_joins(
     await unit.tap("hai-quan.docx")
 
     assert unit.files[-1] == ("hai-quan.docx", content)
-    assert stage.rows(SheetFile)[0].sha256 in stage.do(known_files)
+    assert stage.rows(SheetFile)[0].sha256 in stage.do(list_known_files)
 
 
 async def test_the_head_pastes_the_table(stage):

@@ -151,7 +151,7 @@ async def test_a_submitted_sheet_takes_no_paste(stage):
     for text in (write_text(ROWS), "lưu", "nộp"):
         await chat.send(text)
 
-    assert SheetHandedIn().said(load_zalo_translator("vi")) in await chat.send("1\n" * 36)
+    assert SheetHandedIn().describe(load_zalo_translator("vi")) in await chat.send("1\n" * 36)
     assert load_points(stage) == POINTS
 
 

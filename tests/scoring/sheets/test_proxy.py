@@ -15,7 +15,7 @@ from models.scoring.actions import appraisal, explanations
 from models.scoring.actions.score_table import review
 from models.scoring.actions.sheets import proxy, submission
 from models.scoring.actions.sheets import sheet as sheet_act
-from models.scoring.queries.sheets.sheet import my_sheet
+from models.scoring.queries.sheets.sheet import load_own_sheet_details
 from models.scoring.refusals import (
     EnteredByProxy,
     ExplanationsWaiting,
@@ -196,7 +196,7 @@ async def test_our_workbook_gives_results_and_needs_no_uploaded_evidence(stage):
     way.do(way.unit, sheet_act.record_answer, "I.1.3", "77", None)
     await head.tap_data(f"proxy.show:{way.sheet_id}")
     await head.tap("mẫu Excel")
-    book = WorkbookEditor(head.files[-1][1], way.do(way.unit, my_sheet))
+    book = WorkbookEditor(head.files[-1][1], way.do(way.unit, load_own_sheet_details))
     book.write("I.1.1", 90)
     book.write("B.1", 1)
     await head.send_file("bang.xlsx", book.save())

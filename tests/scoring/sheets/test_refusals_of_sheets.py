@@ -9,15 +9,15 @@ import pytest
 from bot.files.import_export import import_criteria
 from handlers.criteria.sheetbook.layout import compute_sheet_stamp
 from models.criteria.refusals import ResultNeeded
-from models.criteria.rules.answers import Answer, from_json
+from models.criteria.rules.answers import Answer, deserialize_answer
 from models.people import access
 from models.people.tables import Role
 from models.scoring.actions import cross_round, derived_periods
 from models.scoring.actions.score_table import review
 from models.scoring.actions.sheets import approval, evidence, proxy, sheet, sheet_files
-from models.scoring.actions.sheets.sheet import Wanted
+from models.scoring.actions.sheets.sheet import WantedEntry
 from models.scoring.actions.sheets.submission import submit_sheet
-from models.scoring.queries.sheets.sheet import my_sheet
+from models.scoring.queries.sheets.sheet import load_own_sheet_details
 from models.scoring.refusals import (
     ComesOfPeriods,
     EvidenceGone,
@@ -40,7 +40,7 @@ from models.scoring.tables import (
     Sheet,
     SheetFile,
 )
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Letter
 from tests.criteria.rules.criteria_tables import document_of
 from tests.databases import CLUSTER, SEEDED_AT
@@ -74,7 +74,7 @@ class UnitSheet(PeriodDriver):
 
     def read_answers(self):
         entries = self.stage.rows(Entry, sheet_id=self.id)
-        return {entry.code: from_json(entry.answer) for entry in entries}
+        return {entry.code: deserialize_answer(entry.answer) for entry in entries}
 
     def list_file_names(self):
         return [file.name for file in self.stage.rows(SheetFile, removed_at=None)]
@@ -87,12 +87,12 @@ class UnitSheet(PeriodDriver):
         return self.run(action, self.leader, self.id, *args)
 
     def apply_workbook(self, answers):
-        stamp = compute_sheet_stamp(self.run_as_unit(my_sheet))
-        changes = {code: Wanted(answer, "") for code, answer in answers.items()}
+        stamp = compute_sheet_stamp(self.run_as_unit(load_own_sheet_details))
+        changes = {code: WantedEntry(answer, "") for code, answer in answers.items()}
         return self.run_as_unit(sheet.apply_workbook, changes, stamp)
 
     def enter_by_proxy(self, answers):
-        received = proxy.Received(answers, local_date(self.stage.clock()))
+        received = proxy.Received(answers, get_local_date(self.stage.clock()))
         self.run(proxy.enter_sheet, self.cluster_head, self.id, received, 0)
 
     def open_table(self):
@@ -166,7 +166,7 @@ def test_a_workbook_must_give_a_compared_item_a_result_and_not_points(unit):
 async def test_a_sheet_is_sent_to_the_leader_once_and_never_empty(stage):
     await stage.joins(UNIT)  # only a leader who can be reached approves
     phone = await stage.joins(UNIT, Role.OFFICER)
-    officer = stage.do(lambda s: access.find_actor(s, phone.user_id, local_date(stage.clock())))
+    officer = stage.do(lambda s: access.find_actor(s, phone.user_id, get_local_date(stage.clock())))
     unit = UnitSheet(stage)
     unit.run(approval.set_approval_required, unit.cluster_head, unit.cluster_id, wanted=True)
 
@@ -351,7 +351,9 @@ def test_only_an_opened_round_of_cross_scoring_gets_another_deadline(flat):
 @pytest.mark.in_ci
 def test_an_entry_on_a_units_behalf_takes_no_more_files_than_its_own(unit):
     def set_pages(session, me, sheet_id, count, now):
-        open_sheet = sheet_files.access.own_sheet(session, me, sheet_id, local_date(now), lock=True)
+        open_sheet = sheet_files.access.own_sheet(
+            session, me, sheet_id, get_local_date(now), lock=True
+        )
         pages = {f"{page:064x}": f"trang-{page}.pdf" for page in range(count)}
         sheet_files.set_files(session, me, open_sheet, pages, now, by_proxy=True)
 

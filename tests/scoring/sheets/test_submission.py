@@ -9,7 +9,7 @@ from bot.files.import_export import SAMPLES, import_criteria, read_criteria
 from handlers.i18n import translator
 from models.criteria.tables import CriteriaSet, SetState
 from models.people.tables import Role
-from models.scoring.queries.progress_board import table_for
+from models.scoring.queries.progress_board import load_period_criteria
 from models.scoring.tables import Sheet, SheetState
 from models.shared.messaging_tables import Letter
 from tests.databases import CLUSTER
@@ -267,7 +267,9 @@ async def test_a_late_sheet_is_marked_with_days_and_points(stage):
 
 def get_lateness_item(stage):
     period = stage.period()
-    return [*stage.do(lambda session: table_for(session, period)).items].index("III.3.2") + 1
+    return [*stage.do(lambda session: load_period_criteria(session, period)).items].index(
+        "III.3.2"
+    ) + 1
 
 
 async def test_an_extension_clears_the_unit_that_handed_in_before_it(either_stage):

@@ -7,10 +7,10 @@ from random import Random
 import pytest
 
 from bot.files.import_export import import_criteria
-from models.scoring.access import own_sheet
-from models.scoring.queries.sheets.sheet import sheet_view
+from models.scoring.access import load_own_sheet
+from models.scoring.queries.sheets.sheet import load_sheet_details
 from models.scoring.tables import Entry, Sheet
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from tests.authorization.cast import make_criteria
 from tests.criteria.rules.criteria_tables import make_rows_of_every_kind
 from tests.databases import CLUSTER
@@ -59,7 +59,9 @@ def read_points(way):
 
     def read(session):
         me = way.actors(session)[session.get_one(Sheet, sheet_id).unit_id]
-        view = sheet_view(session, own_sheet(session, me, sheet_id, local_date(now)), now)
+        view = load_sheet_details(
+            session, load_own_sheet(session, me, sheet_id, get_local_date(now)), now
+        )
         return {code: state.points for code, state in view.items.items()}
 
     return way.stage.do(read)

@@ -13,10 +13,10 @@ from handlers.i18n import translator
 from models.criteria.rules.answers import Answer
 from models.people.tables import Role
 from models.scoring import access
-from models.scoring.queries.sheets.sheet import sheet_view
+from models.scoring.queries.sheets.sheet import load_sheet_details
 from models.scoring.tables import Entry, Evidence, Sheet
 from models.shared.audit import Audit
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from tests.scoring.sheets.sheet_helpers import at_item, entries, open_overview, sheet_of
 from tests.scoring.sheets.workbooks import WorkbookEditor, any_answers
 
@@ -27,7 +27,9 @@ def view_on(stage, phone):
     """The sheet that the phone's card is about, as it is now."""
     now, sheet_id = stage.clock(), sheet_of(phone)
     return stage.do(
-        lambda session: sheet_view(session, access._open(session, sheet_id, local_date(now)), now)
+        lambda session: load_sheet_details(
+            session, access._load_unchecked_sheet(session, sheet_id, get_local_date(now)), now
+        )
     )
 
 

@@ -18,8 +18,8 @@ from models.scoring.queries.period import PeriodState
 from models.scoring.queries.sheets.evidence import EvidenceCounts
 from models.scoring.queries.sheets.sheet import (
     ItemState,
+    SheetDetails,
     SheetStatus,
-    SheetView,
     compute_automatic_values,
 )
 from models.scoring.tables import PeriodCode, SheetState
@@ -96,7 +96,7 @@ def view_of(
         late_points,
         editable=state is not SheetState.SUBMITTED,
     )
-    return SheetView(status, loaded, items, totals, None)
+    return SheetDetails(status, loaded, items, totals, None)
 
 
 def _state(loaded, item, answers, notes, targets, totals, versions, proof):
@@ -139,9 +139,9 @@ def any_answer(item, rng: Random, assigned=None):
     times = Answer(count=rng.choice([0, 1, 2, 3, 7]))
     points = Answer(actual=item.max * 37 / 100)
     others = {RuleKind.POINTS: points, **dict.fromkeys(COUNTING, times)}
-    return others.get(RuleKind.POINTS if item.is_given else item.kind) or item.rule.best(
-        item, assigned
-    )
+    return others.get(
+        RuleKind.POINTS if item.is_given else item.kind
+    ) or item.rule.make_best_answer(item, assigned)
 
 
 def any_answers(view, seed, share=1.0):

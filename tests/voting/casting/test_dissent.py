@@ -7,7 +7,7 @@ import pytest
 from models.people.tables import Inquiry
 from models.scoring.tables import Exchange
 from models.shared.messaging_tables import Card
-from models.voting.rules.coded_choice import only_states_codes, split_off_reason
+from models.voting.rules.coded_choice import is_only_codes, split_off_reason
 from models.voting.rules.motion import VotingForm
 from tests.voting.casting.ballot_helpers import VOTER, opened, ready
 from tests.voting.deciding.deciding_helpers import open_table_vote
@@ -65,7 +65,7 @@ def test_a_reason_is_kept_as_it_was_typed():
     ],
 )
 def test_a_complaint_leaves_no_doubt_about_a_no(text, choice, is_cast):
-    assert only_states_codes(text, [(0, 2)], LABELS, [choice], unit_names=()) is is_cast
+    assert is_only_codes(text, [(0, 2)], LABELS, [choice], unit_names=()) is is_cast
 
 
 async def test_a_reason_in_zalo_reaches_the_head_only_when_she_sends_it(stage):

@@ -23,12 +23,12 @@ from models.scoring.actions import stage_changes
 from models.scoring.actions.cancelling import cancel_period
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, ScoreChange
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Card
 from models.voting.actions import agenda
 from models.voting.actions.conferences.acting_chair import take_chair, take_chair_back
 from models.voting.queries.minutes import load_minutes
-from models.voting.queries.motion import session_for
+from models.voting.queries.motion import load_session
 from models.voting.rules.motion import MotionKind, VotingForm
 from models.year.actions.legal_basis import set_basis
 from tests.documents.minutes.minutes_helpers import split_annex
@@ -129,7 +129,7 @@ async def test_the_chair_gives_no_right_beyond_its_meeting(stage):
     meeting = seat_deputy(stage)
     cluster_id = meeting.cluster_id
     acts = [
-        (record_sent, cluster_id, 2026, local_date(STARTS)),
+        (record_sent, cluster_id, 2026, get_local_date(STARTS)),
         (cancel_period, way.period_id),
         (set_basis, cluster_id, 2026, "Luật Thi đua, khen thưởng"),
         (
@@ -140,7 +140,7 @@ async def test_the_chair_gives_no_right_beyond_its_meeting(stage):
             STARTS + timedelta(days=1),
         ),
         (agenda.create_session, cluster_id, None, "Phiên khác", "key"),
-        (lambda session, me, _now: session_for(session, me, other.id, Right.RUN),),
+        (lambda session, me, _now: load_session(session, me, other.id, Right.RUN),),
         (take_chair_back, meeting.id),
     ]
 
@@ -188,7 +188,7 @@ async def test_the_deputy_in_the_chair_is_not_her_own_second_office(stage):
     await hall.phone.send(f"{DEPUTY} mục I.1.1 còn 30 vì đã bổ sung minh chứng")
     await hall.tap("xác nhận")
     request = stage.rows(ConsentRequest)[-1]
-    approvers = stage.do(lambda session: find_approvers(session, request, local_date(STARTS)))
+    approvers = stage.do(lambda session: find_approvers(session, request, get_local_date(STARTS)))
 
     assert len(stage.rows(ScoreChange)) == 1
     assert hall.votes.voter(DEPUTY)[0].id not in approvers
@@ -223,7 +223,7 @@ async def test_in_zalo_the_deputy_begins_and_the_head_takes_over(stage):
 
 def read_minutes(meeting):
     def render(session, me, now):
-        roll = load_roll_call(session, me, meeting.id, local_date(now))
+        roll = load_roll_call(session, me, meeting.id, get_local_date(now))
         return render_minutes_docx(load_minutes(session, roll, now), translator("vi"))
 
     return split_annex(meeting.by(render))[0]

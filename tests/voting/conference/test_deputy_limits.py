@@ -8,14 +8,14 @@ import pytest
 from models.honours.actions.honours import propose_units, set_quota, withdraw_proposal
 from models.honours.tables import HonourProposal, HonourState
 from models.meetings.tables import Meeting
-from models.people.access import Right, may
+from models.people.access import Right, holds_right
 from models.people.refusals import ChairNeedsVote, NotForYou
 from models.scoring.actions.period_helpers import list_period_heads
 from models.scoring.actions.score_table.self_scores import publish_self_scores
 from models.scoring.actions.stage_changes import ask_reopening, confirm_reopening
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import PeriodCode
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Card
 from models.voting.actions.conferences.acting_chair import take_chair
 from models.voting.actions.corrections.revoting import NewQuestion, draft_revote
@@ -83,7 +83,7 @@ async def test_the_deputy_gets_the_heads_letters_only_about_her_meeting(stage, k
     own = SessionDriver(stage, meeting_id=meeting.id)
     deputy = stage.do(lambda session: meeting.actor(session, DEPUTY)).person_id
     period = stage.period()
-    today = local_date(stage.clock())
+    today = get_local_date(stage.clock())
 
     assert (deputy in stage.do(lambda s: list_period_heads(s, period, stage.clock()))) is is_told
     assert deputy in stage.do(lambda session: list_session_heads(session, own.id, today))
@@ -112,12 +112,14 @@ async def test_the_heads_unit_can_deny_the_hand_that_the_deputy_has_entered(
 async def test_a_check_that_does_not_ask_for_the_chair_refuses_her(stage):
     meeting = seat_deputy(stage, "year_end")
     deputy = stage.do(lambda session: meeting.actor(session, DEPUTY))
-    chair = deputy.as_chair_of(meeting.id)
+    chair = deputy.grant_meeting_chair_rights(meeting.id)
 
-    assert may(chair, 1, Right.RUN, 2026)
-    assert not may(deputy, 1, Right.RUN, 2026)
-    assert not may(chair.as_chair_of(meeting.id + 1), 1, Right.RUN, 2026)
-    assert not may(chair.as_chair_of_review(2026, PeriodCode.MID_YEAR), 1, Right.RUN, 2026)
+    assert holds_right(chair, 1, Right.RUN, 2026)
+    assert not holds_right(deputy, 1, Right.RUN, 2026)
+    assert not holds_right(chair.grant_meeting_chair_rights(meeting.id + 1), 1, Right.RUN, 2026)
+    assert not holds_right(
+        chair.grant_review_chair_rights(2026, PeriodCode.MID_YEAR), 1, Right.RUN, 2026
+    )
 
 
 @pytest.mark.in_ci

@@ -12,7 +12,7 @@ from models.meetings.actions import rollcall
 from models.meetings.queries.rollcall import load_roll_call
 from models.meetings.rules import MeetingField
 from models.meetings.tables import Meeting, Presence
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import UnknownButton
 from models.voting.actions.conferences.acting_chair import take_chair, take_chair_back
 from models.voting.queries.minutes import load_minutes
@@ -47,7 +47,9 @@ BLANK_ENDING = "Cuộc họp kết thúc lúc ……………………"
 
 def load(meeting):
     def read(session, me, now):
-        return load_minutes(session, load_roll_call(session, me, meeting.id, local_date(now)), now)
+        return load_minutes(
+            session, load_roll_call(session, me, meeting.id, get_local_date(now)), now
+        )
 
     return meeting.by(read)
 

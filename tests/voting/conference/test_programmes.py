@@ -7,7 +7,7 @@ from models.scoring.actions.score_table.self_scores import publish_self_scores
 from models.scoring.refusals import AppraisalNeeded
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode, TableVersion
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import UnknownButton
 from models.voting.actions.conferences.conference import finish_spoken_step
 from models.voting.rules.conference import StepKind
@@ -76,7 +76,7 @@ async def test_a_mid_year_review_is_report_discussion_and_tasks(either_stage):
     assert "08:10" in minutes.partition("Địa điểm")[0], "the roll was called ten minutes late"
     assert not stage.rows(Motion)
 
-    day = local_date(stage.clock())
+    day = get_local_date(stage.clock())
     await stage.later(days=3)
     await head.send("/start")
     await head.tap_data("report.draft:1:2026:SK6")

@@ -16,7 +16,7 @@ from models.people.tables import OfficeTerm, Role
 from models.record.tables import RecordEntry
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Letter
 from models.voting.actions import tie_break_lots, witnessing
 from models.voting.actions.counting import number_count_minutes
@@ -104,7 +104,7 @@ async def test_a_conference_stops_once_for_its_witness(stage):
 
 async def test_final_actions_refuse_a_provisional_result(stage):
     hall, _ = await hold_conference(stage)
-    votes, today = hall.votes, local_date(stage.clock())
+    votes, today = hall.votes, get_local_date(stage.clock())
     election = stage.rows(Motion, kind=MotionKind.HEAD)[0]
     for action, *args in (
         (number_count_minutes, election.session_id),

@@ -19,9 +19,9 @@ from models.meetings.actions.rollcall import end_meeting
 from models.meetings.tables import Meeting
 from models.scoring.actions.score_table import review
 from models.scoring.actions.time_limits import end_timer
-from models.scoring.queries.progress_board import table_for
+from models.scoring.queries.progress_board import load_period_criteria
 from models.scoring.queries.score_table.changes import list_changes
-from models.scoring.queries.score_table.reopening import waiting_reopening
+from models.scoring.queries.score_table.reopening import find_waiting_reopening
 from models.scoring.queries.time_limits import Timer
 from models.scoring.refusals import AnsweredAlready, ChangeNeedsApproval, ObjectionLate
 from models.scoring.rules.appraiser_replies import asks_for_vote
@@ -279,7 +279,7 @@ def test_a_motion_is_drafted_once_and_keeps_its_words(stage):
 def test_denied_hands_undo_the_change_and_the_approval_that_followed(either_stage, is_computed):
     stage, room = either_stage, Sitting(either_stage)
     items = stage.do(
-        lambda session: table_for(session, session.get_one(Period, room.way.period_id))
+        lambda session: load_period_criteria(session, session.get_one(Period, room.way.period_id))
     ).table.items
     code = next(item.code for item in items if isinstance(item.rule, Compared) == is_computed)
     room.by(review.record_agreed_points, room.sheet_id, "I.1.1", "99", "cộng nhầm")
@@ -318,7 +318,7 @@ def test_a_change_is_voted_as_strictly_as_what_it_overturns(either_stage, first)
     stage, room = either_stage, Sitting(either_stage)
     early, is_table = room.draft("94"), first == "approved table"
     motion = room.add(kind=MotionKind.SCORE_TABLE) if is_table else room.draft("95")
-    terms = replace(read_terms(room.motion(motion).terms), min_yes=8).stored()
+    terms = replace(read_terms(room.motion(motion).terms), min_yes=8).serialize()
     strict = update(Motion).filter_by(id=motion).values(form=VotingForm.SECRET, terms=terms)
     stage.do(lambda session: session.execute(strict))
     room.decide(motion, "yes" if is_table else "no")
@@ -548,7 +548,7 @@ def test_a_vote_on_an_item_ends_the_request_that_waited_to_change_it(flat):
 
     room.decide(room.draft("95"), "no")
 
-    assert flat.do(lambda session: waiting_reopening(session, room.way.period_id)) is None
+    assert flat.do(lambda session: find_waiting_reopening(session, room.way.period_id)) is None
     assert list_agreed(flat) == []
 
 

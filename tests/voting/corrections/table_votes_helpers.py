@@ -9,7 +9,7 @@ from models.scoring.actions import stage_changes as steps
 from models.scoring.actions.score_table import review
 from models.scoring.actions.sheets import proxy
 from models.scoring.actions.time_limits import end_timer
-from models.scoring.queries.progress_board import table_for
+from models.scoring.queries.progress_board import load_period_criteria
 from models.scoring.queries.time_limits import Timer
 from models.scoring.rules.totals_only import WHOLE
 from models.scoring.tables import Exchange, Period
@@ -92,7 +92,7 @@ class Review(SessionDriver):
         self.close_early(motion)
 
     def record_ground(self):
-        ground = self.read(table_for).table.ineligibility[0].code
+        ground = self.read(load_period_criteria).table.ineligibility[0].code
         self.by(review.record_ineligibility, self.period_id, self.unit("Kho bạc"), ground, WHY)
 
     def reopen(self):

@@ -99,7 +99,7 @@ async def test_a_stored_request_is_refused_with_a_sentence_if_its_route_has_gone
     await confirm_from_home(deputy)
 
     assert len(list_proposed(stage)) == proposed
-    assert (RequestOutdated().said(translator("vi")) in living(deputy)) is (proposed == 3)
+    assert (RequestOutdated().describe(translator("vi")) in living(deputy)) is (proposed == 3)
 
 
 def waive_lesser_votes(honours):

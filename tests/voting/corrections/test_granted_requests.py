@@ -22,7 +22,7 @@ from models.scoring.queries.time_limits import Timer
 from models.scoring.rules.stages import Stage
 from models.scoring.rules.totals_only import WHOLE
 from models.scoring.tables import Agreed, Ineligible, Period, ProxySheet, Sheet, SheetState
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.actions.corrections.decision_guard import require_second_office
 from models.voting.actions.score_table_votes import lock_table
 from models.voting.actions.units.consent import grant_request
@@ -111,7 +111,7 @@ def test_a_period_with_other_units_sheets_is_cancelled_by_consent(flat):
 def test_a_voted_honour_is_recorded_as_refused_by_consent(flat):
     year = Honours(flat, TWO)
     year.voted("Kho bạc", FLAG)
-    year.by(forward_proposals, year.cluster_id, 2026, local_date(flat.clock()))
+    year.by(forward_proposals, year.cluster_id, 2026, get_local_date(flat.clock()))
     store_named_request(
         year, ConsentKind.NOT_AWARDED, proposal=year.proposal("Kho bạc").id, why=WHY
     )
@@ -238,7 +238,10 @@ def test_a_voter_moves_to_another_unit_by_consent(flat):
     def list_units():
         return [seat.unit_id for seat in flat.rows(Mandate, person_id=person.id, to_on=None)]
 
-    ask(sitting, lambda s, me, now: move_person(s, me, mandate.id, unit_id, now, local_date(now)))
+    ask(
+        sitting,
+        lambda s, me, now: move_person(s, me, mandate.id, unit_id, now, get_local_date(now)),
+    )
     assert list_units() == [mandate.unit_id]
 
     grant(sitting)

@@ -16,7 +16,7 @@ from models.people.queries.consent import find_approvers, list_second_offices
 from models.people.refusals import NotForYou
 from models.people.tables import ConsentRequest
 from models.scoring.tables import Reopening, Sheet
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Card
 from models.voting.actions.score_table_votes import lock_table
 from models.voting.actions.tie_break_lots import announce_lot, enter_drawn_number
@@ -44,7 +44,7 @@ SECOND_FOLLOWS = "Sau đồng chí, còn một đơn vị nữa phải xác nh�
 def is_asked(votes, unit, days=0):
     stage = votes.stage
     [request] = stage.rows(ConsentRequest)
-    day = local_date(stage.clock()) + timedelta(days=days)
+    day = get_local_date(stage.clock()) + timedelta(days=days)
     return votes.voter(unit)[0].id in stage.do(lambda s: find_approvers(s, request, day))
 
 
@@ -141,7 +141,7 @@ async def test_a_tied_deputy_confirms_only_a_lot_that_she_loses(stage, winner, r
 async def test_the_unit_that_gains_is_asked_if_no_other_has_joined(stage):
     own = {seat(await stage.head()).unit_id}
     deputy_id = seat(await stage.joins(DEPUTY)).unit_id
-    today = local_date(stage.clock())
+    today = get_local_date(stage.clock())
 
     units = stage.do(lambda s: list_second_offices(s, 1, own, today, gaining={deputy_id}))
 

@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 
 from models.scoring.actions.score_table import review
-from models.scoring.queries.score_table.ranking import objections_in
+from models.scoring.queries.score_table.ranking import load_objections
 from models.scoring.tables import Exchange
 from models.shared.messaging_tables import Letter
 from models.voting.actions.conferences.scoring_session import propose_change
@@ -26,7 +26,7 @@ def object_to(room, typed, unit, code="I.1.1"):
 def list_answers(room):
     """Return each objection's verdict and voted points, oldest first."""
     stage = room.stage
-    objections = stage.do(lambda s: objections_in(s, room.way.period_id, stage.clock().date()))
+    objections = stage.do(lambda s: load_objections(s, room.way.period_id, stage.clock().date()))
     return [(x.accepted, x.voted_points) for x in sorted(objections, key=lambda x: x.exchange_id)]
 
 

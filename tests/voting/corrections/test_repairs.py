@@ -10,7 +10,7 @@ from models.meetings.actions.rollcall import mark_unit_present, resume_meeting
 from models.meetings.tables import Meeting
 from models.people.tables import ConsentRequest, OfficeTerm
 from models.scoring.actions.score_table.correcting import ask_correction
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.actions.open_votes import void_vote
 from models.voting.actions.units.unit_spelling import respell_unit
 from models.voting.tables import Motion, MotionState, ReviewSession
@@ -48,7 +48,7 @@ async def test_a_conference_is_postponed_after_its_invitations_by_a_sentence_and
     await hall.phone.send("hoãn hội nghị sang 8 giờ ngày 28/12")
     assert await repair(hall, hall.action) == 1
 
-    assert local_date(stage.rows(Meeting)[0].starts_at) == date(2026, 12, 28)
+    assert get_local_date(stage.rows(Meeting)[0].starts_at) == date(2026, 12, 28)
     await stage.later(days=1)
     assert sees(member, "28/12")
 
@@ -365,7 +365,7 @@ async def test_a_head_in_office_by_mistake_hands_over_on_the_day_after_the_new_e
     hall = await begin_election(stage)
     await elect(hall, "Kho bạc")
     await close(hall)
-    await stage.later(days=(date(2027, 1, 4) - local_date(stage.clock())).days)
+    await stage.later(days=(date(2027, 1, 4) - get_local_date(stage.clock())).days)
     hall.phone = successor
     await successor.tap_data("results.show:1")
 

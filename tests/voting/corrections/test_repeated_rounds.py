@@ -14,9 +14,9 @@ from models.voting.rules.motion import (
     USUAL_BALLOT,
     MotionKind,
     TieStep,
+    build_usual_terms,
     read_options,
     read_terms,
-    usual_terms,
 )
 from models.voting.tables import MotionState
 from tests.voting.sessions import SessionDriver
@@ -38,7 +38,7 @@ def inherit_voting_rules(stage, rules):
 async def test_an_election_that_its_run_off_has_decided_can_be_held_again(stage, preset):
     inherit_voting_rules(stage, {})
     votes = SessionDriver(stage)
-    usual = usual_terms(MotionKind.HEAD, USUAL_BALLOT, "")
+    usual = build_usual_terms(MotionKind.HEAD, USUAL_BALLOT, "")
     terms = replace(usual, preset=preset, ties=(TieStep.RUN_OFF,))
     options = votes.unit_options("Kho bạc", "Hải quan")
     winner, loser = (option.key for option in options)
@@ -75,7 +75,7 @@ async def test_an_inherited_majority_holds_for_terms_that_do_not_show_it(
     inherit_voting_rules(stage, {"pass": {"min_share": 0.5}} if is_inherited else {})
     votes = SessionDriver(stage)
     options = votes.unit_options("Kho bạc", "Hải quan")
-    terms = usual_terms(MotionKind.HEAD, USUAL_BALLOT, "")
+    terms = build_usual_terms(MotionKind.HEAD, USUAL_BALLOT, "")
     first = votes.add(MotionKind.HEAD, options=options, subject={"year": 2027}, terms=terms)
     votes.open(first)
     votes.cast_all(first, *[option.key for option in options] * 4)

@@ -9,7 +9,7 @@ from sqlalchemy import update
 from models.elections.tables import Handover
 from models.honours.tables import HonourProposal, HonourState
 from models.people.tables import Office, OfficeTerm
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.actions.corrections.replacing import could_overrule
 from models.voting.actions.corrections.revoting import NewQuestion, draft_revote
 from models.voting.actions.motion import delete_motion
@@ -161,7 +161,7 @@ def test_a_head_who_has_taken_over_stays_until_the_day_after_the_new_election(fl
     sitting = Elections(flat)
     first = sitting.elected(MotionKind.HEAD, "Kho bạc")
     sitting.records(first)
-    flat.clock.advance(date(2027, 1, 4) - local_date(flat.clock()))
+    flat.clock.advance(date(2027, 1, 4) - get_local_date(flat.clock()))
     taken_over = update(Handover).values(outgoing_at=flat.clock(), incoming_at=flat.clock())
     flat.do(lambda session: session.execute(taken_over))
     sitting.head = "Kho bạc"

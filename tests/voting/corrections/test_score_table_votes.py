@@ -19,7 +19,7 @@ from models.scoring.queries.score_table.ranking import compute_unfiltered_score_
 from models.scoring.refusals import ApprovalOutdated
 from models.scoring.rules.stages import Stage, TableApproval
 from models.scoring.tables import Period
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Letter
 from models.voting.actions import agenda
 from models.voting.actions.open_votes import void_vote
@@ -107,7 +107,7 @@ def test_membership_targets_and_the_lock_leave_the_approved_table_as_it_is(stage
     stage.do(lambda s: assign_target(s, cluster_id, 2026, unit_id, "I.1.1", Decimal(500)))
     stage.clock.advance(timedelta(days=2))
     leaves = update(Membership).filter_by(unit_id=review.way.unit_id)
-    yesterday = local_date(stage.clock()) - timedelta(days=1)
+    yesterday = get_local_date(stage.clock()) - timedelta(days=1)
     stage.do(lambda s: s.execute(leaves.values(to_on=yesterday)).rowcount)
     stage.do(lambda s: align_sheets(s, cluster_id, stage.clock()))
     review.lock()

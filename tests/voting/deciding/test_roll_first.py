@@ -11,7 +11,7 @@ from models.scoring.rules.stages import Stage
 from models.voting.actions.conferences.scoring_session import propose_change
 from models.voting.queries.motion import list_unit_ids_on_ballot
 from models.voting.queries.opening import load_voting_rules
-from models.voting.rules.motion import PRESETS, MotionKind, VotingForm, usual_terms
+from models.voting.rules.motion import PRESETS, MotionKind, VotingForm, build_usual_terms
 from models.voting.tables import Motion, MotionState, ReviewSession
 from tests.databases import CLUSTER
 from tests.meetings.meetings import Gathering
@@ -30,7 +30,7 @@ def call_meeting(stage, hours=0.5):
 
 def draft_table_vote(review, form, **changes):
     ballot = review.stage.do(lambda session: load_voting_rules(session, 1, 2026))
-    terms = replace(usual_terms(MotionKind.SCORE_TABLE, ballot, ""), **changes)
+    terms = replace(build_usual_terms(MotionKind.SCORE_TABLE, ballot, ""), **changes)
     return review.add(MotionKind.SCORE_TABLE, form, terms=terms, subject={"period": 1})
 
 

@@ -6,9 +6,9 @@ from handlers.i18n import translator
 from handlers.voting.papers.resolution import describe_votes
 from handlers.voting.wording.result_sentence import state_result
 from models.elections.actions.election import record_elected_term
-from models.elections.rules.terms_of_office import usual_term
+from models.elections.rules.terms_of_office import compute_usual_term
 from models.people.tables import ConsentRequest
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.years import YearKind
 from models.voting.queries.results import load_group_result
 from models.voting.tables import Motion
@@ -140,7 +140,7 @@ async def test_an_elected_head_keeps_the_term_until_a_new_election_has_its_winne
     hall.meeting.by(
         record_elected_term,
         1,
-        usual_term(2026, local_date(stage.clock()), year_kind=YearKind.CALENDAR),
+        compute_usual_term(2026, get_local_date(stage.clock()), year_kind=YearKind.CALENDAR),
     )
     await hall.phone.tap_data(f"revote.preview:1:gone:{winner}")
     await hall.tap("Mở bầu lại")

@@ -11,9 +11,9 @@ from models.people.rules.zalo_posts import PostTopic
 from models.people.tables import Role
 from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.tables import EvidenceKind
-from models.shared.dates import to_local_time
+from models.shared.dates import convert_to_local
 from models.shared.messaging_tables import Letter, LetterState, ZaloGroup
-from models.shared.topic_names import turnout_topic
+from models.shared.topic_names import make_turnout_topic
 from models.voting.actions.open_votes import extend_vote
 from models.voting.actions.score_table_votes import lock_table, publish_table
 from models.voting.actions.tellers import enter_written_opinion
@@ -199,8 +199,8 @@ async def test_a_reminder_that_a_crash_defers_to_the_morning_holds_up_no_edit(st
     await vote.open_other_vote(VotingForm.OPEN)
     await vote.wait_for_reminder()
     [reminder] = [letter for letter in stage.rows(Letter) if ":due:ballot:" in letter.key]
-    night = to_local_time(stage.clock()).replace(hour=23)
-    topic = turnout_topic(vote.motion.id)
+    night = convert_to_local(stage.clock()).replace(hour=23)
+    topic = make_turnout_topic(vote.motion.id)
 
     def defer_and_requeue(session):
         letter = session.get_one(Letter, reminder.id)

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from models.record.tables import RecordEntry
 from models.scoring.actions.stage_changes import close_and_open_table
 from models.scoring.tables import Period, PeriodCode
-from models.shared.dates import to_local_time
+from models.shared.dates import convert_to_local
 from models.voting.rules.closing_time import choose_closing_time
 from tests.bot.group_helpers import Group as TelegramGroup
 from tests.voting.deciding.deciding_helpers import RemoteReview
@@ -108,7 +108,7 @@ class VoteChats:
         """Let the vote's last morning come."""
         for reader in (self.head_reads, self.member_reads, self.group_reads):
             reader.forget()
-        morning = to_local_time(self.motion.closes_at).replace(hour=9)
+        morning = convert_to_local(self.motion.closes_at).replace(hour=9)
         await self.wait(seconds=(morning - self.stage.clock()).total_seconds())
 
     async def wait_for_deadline(self):

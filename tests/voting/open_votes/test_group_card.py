@@ -9,7 +9,7 @@ from bot.playground.telegram.user_actions import migrate_to_supergroup, press_bu
 from bot.sending.group_letters import requeue_vote_cards
 from models.people.tables import Cluster, Role
 from models.shared.messaging_tables import Letter, LetterState
-from models.shared.topic_names import turnout_topic
+from models.shared.topic_names import make_turnout_topic
 from models.voting.rules.motion import VotingForm
 from models.voting.tables import Elector, Envelope, Motion, MotionState, OpenVote
 from tests.bot.group_helpers import Group, linked, list_buttons
@@ -271,7 +271,7 @@ async def test_the_bot_answers_commands_and_typed_choices_and_keeps_out_of_other
 async def test_a_card_under_way_is_edited_later_and_a_released_notice_never(stage):
     await linked(stage)
     sitting, motion = await open_named_vote(stage)
-    topic, (call,) = turnout_topic(motion), stage.rows(Letter, kind="ballot-opened")
+    topic, (call,) = make_turnout_topic(motion), stage.rows(Letter, kind="ballot-opened")
 
     def requeue(**values):
         stage.do(lambda session: session.get_one(Letter, call.id).sqlmodel_update(values))

@@ -8,7 +8,7 @@ import pytest
 
 from bot.files.import_export import export_roster_data, import_cluster
 from models.people.tables import Role
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Letter
 from models.voting.queries.opening import load_opening
 from models.voting.refusals import UnitIsVoting, UnitLeavesFirst
@@ -227,7 +227,7 @@ async def test_a_roster_ends_a_unit_only_after_its_open_vote(either_stage):
     roster = stage.do(lambda session: export_roster_data(session, CLUSTER, 2026))
 
     def end_unit(days):
-        roster["units"][-1]["to"] = local_date(stage.clock()) + timedelta(days)
+        roster["units"][-1]["to"] = get_local_date(stage.clock()) + timedelta(days)
         stage.do(lambda session: import_cluster(session, roster, stage.clock()))
 
     for days in (1, -1):

@@ -15,7 +15,7 @@ from models.people.queries.consent import find_approvers, find_hall_request
 from models.people.refusals import NotForYou, NotYoursToConfirm
 from models.people.tables import ConsentRequest, Mandate, Person, Role
 from models.personal_data import erase_person
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.actions.stand_ins import invite_stand_in
 from models.voting.rules.motion import VotingForm
 from models.voting.tables import Elector, Motion, OpenVote
@@ -79,7 +79,7 @@ async def open_quick_vote(hall, label):
 
 
 def list_approvers(stage):
-    request_id, today = stage.rows(ConsentRequest)[-1].id, local_date(stage.clock())
+    request_id, today = stage.rows(ConsentRequest)[-1].id, get_local_date(stage.clock())
     return stage.do(lambda s: {*find_approvers(s, s.get_one(ConsentRequest, request_id), today)})
 
 
@@ -439,7 +439,7 @@ async def test_the_leader_of_a_unit_ticked_in_without_a_name_is_not_called_absen
 @pytest.mark.in_ci
 async def test_the_outgoing_head_brings_in_a_substitute_but_no_leader(stage):
     hall, leader, _ = await begin(stage)
-    hand_over(hall.votes, local_date(stage.clock()))
+    hand_over(hall.votes, get_local_date(stage.clock()))
 
     await consents.use(stage.stranger(), await invite(hall))
     await consents.answer(leader)

@@ -14,7 +14,7 @@ from models.meetings.refusals import DelegateNeeded
 from models.meetings.tables import Meeting, Presence, Reply
 from models.people.refusals import NotForYou
 from models.people.tables import Mandate, Role
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Letter
 from models.voting.actions import open_votes
 from models.voting.actions.agenda import appoint_proxy
@@ -280,7 +280,7 @@ async def test_a_substitute_who_is_added_during_the_meeting_is_offered_the_vote(
 
     def make_substitute(session):
         seat = session.get_one(Mandate, mandate_id)
-        seat.role, seat.from_on = Role.SUBSTITUTE, local_date(stage.clock())
+        seat.role, seat.from_on = Role.SUBSTITUTE, get_local_date(stage.clock())
         return seat.person_id
 
     mandate_id = consents.mandate_of(stage, OFFICER)
@@ -307,7 +307,7 @@ async def test_the_list_of_voters_hands_a_vote_over_until_the_meeting_ends(eithe
     motion = hall.open_motions[0].id
     (attendee,) = meeting.by(
         lambda s, me, now: find_attendees(
-            s, load_roll_call(s, me, meeting.id, local_date(now)), [motion]
+            s, load_roll_call(s, me, meeting.id, get_local_date(now)), [motion]
         )
     )[unit_id]
     assert attendee.name == OFFICER

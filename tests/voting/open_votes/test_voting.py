@@ -11,7 +11,7 @@ from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import Account, Office, OfficeTerm
 from models.record.tables import RecordEntry
 from models.shared.audit import Audit
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import end_of_day, get_local_date
 from models.shared.messaging_tables import Card, Letter
 from models.shared.refusals import DateInPast, ReasonNeeded, TextTooLong
 from models.voting.actions import counting
@@ -359,7 +359,7 @@ async def test_a_small_cluster_is_told_that_choices_may_be_inferred(stage):
     sitting.add()
     meeting = Gathering(stage)
     for _, name in sitting.units()[-2:]:
-        meeting.leaves(name, local_date(stage.clock()) - timedelta(days=1))
+        meeting.leaves(name, get_local_date(stage.clock()) - timedelta(days=1))
     await head.tap_data(f"voting.open:{sitting.id}")
 
     assert "Chỉ có 6 đơn vị nên có thể suy ra" in living(head)
@@ -419,7 +419,11 @@ async def test_the_secretary_follows_and_reminds_but_ends_nothing(stage):
 
 
 def _gives_office(stage, sitting, unit, office, days=300):
-    unit_id, cluster_id, today = sitting.unit(unit), sitting.cluster_id, local_date(stage.clock())
+    unit_id, cluster_id, today = (
+        sitting.unit(unit),
+        sitting.cluster_id,
+        get_local_date(stage.clock()),
+    )
     term = {"from_on": today, "to_on": today + timedelta(days=days)}
     stage.do(
         lambda s: s.add(OfficeTerm(cluster_id=cluster_id, unit_id=unit_id, office=office, **term))
@@ -548,7 +552,7 @@ async def test_an_end_of_day_stays_an_end_of_day(stage):
     await head.tap("Hết hôm nay")
     await head.tap("🗳 Mở bỏ phiếu")
 
-    assert sitting.motion(motion).closes_at == end_of_day(local_date(stage.clock()))
+    assert sitting.motion(motion).closes_at == end_of_day(get_local_date(stage.clock()))
 
     await head.tap("Nội dung 1")
     await head.tap("Thêm")
@@ -618,7 +622,7 @@ async def test_a_head_who_left_office_runs_it_no_more_and_the_next_one_does(stag
     sitting.open(minutes=3 * 24 * 60)
     sitting.cast_all(motion, *(["yes"] * 8))
     await head.tap_data(f"voting.ending:{motion}")
-    yesterday = local_date(stage.clock()) - timedelta(days=1)
+    yesterday = get_local_date(stage.clock()) - timedelta(days=1)
 
     def hand_over(session):
         for term in session.exec(_terms()).all():
@@ -998,7 +1002,7 @@ async def test_the_late_count_of_a_named_vote_does_not_blame_the_keys(stage, mon
     head, sitting = await stage.head(), SessionDriver(stage)
     motion = sitting.add(form=VotingForm.OPEN)
     sitting.open(minutes=10)
-    monkeypatch.setattr("bot.jobs.vote_counting.due_motions", lambda *_: [])
+    monkeypatch.setattr("bot.jobs.vote_counting.list_due_motions", lambda *_: [])
     stage.clock.advance(timedelta(minutes=13))
 
     await head.tap_data(f"voting.show:{motion}")

@@ -19,9 +19,9 @@ from models.voting.actions import motion as order
 from models.voting.actions.open_votes import void_vote
 from models.voting.queries.results import (
     list_envelope_fingerprints,
-    named_votes,
-    result_for,
-    session_results,
+    load_named_votes,
+    load_result,
+    load_results_of_session,
 )
 from models.voting.refusals import NoFurtherRound, NotOpenYet, StillOpen
 from models.voting.rules.motion import (
@@ -60,7 +60,7 @@ def honour(sitting, **given):
 
 def result_of(sitting, motion_id, who="Cục Thuế"):
     stage = sitting.stage
-    return stage.do(lambda s: result_for(s, sitting.actor(s, who), motion_id))
+    return stage.do(lambda s: load_result(s, sitting.actor(s, who), motion_id))
 
 
 async def counted(sitting, motion_id, *choices, is_below_rule=False):
@@ -229,7 +229,9 @@ async def test_open_votes_and_drafts_have_no_result(stage):
         result_of(sitting, draft)
     with pytest.raises(NotForYou):
         result_of(sitting, draft, "Kho bạc")
-    agenda_results = stage.do(lambda s: session_results(s, sitting.actor(s, "Kho bạc"), sitting.id))
+    agenda_results = stage.do(
+        lambda s: load_results_of_session(s, sitting.actor(s, "Kho bạc"), sitting.id)
+    )
     assert [vote_result.count for vote_result in agenda_results.results] == [None]
     assert words.abbreviate_outcome(agenda_results.results[0], VI) == "đang bỏ phiếu"
     await sitting.run_out(motion)
@@ -255,11 +257,11 @@ async def test_another_cluster_reads_nothing(stage):
     other = SessionDriver(stage, cluster=OTHER_CLUSTER, head="Liên minh")
 
     with pytest.raises(NotYourCluster):
-        stage.do(lambda s: result_for(s, other.actor(s, "Liên minh"), motion))
+        stage.do(lambda s: load_result(s, other.actor(s, "Liên minh"), motion))
     with pytest.raises(NotYourCluster):
-        stage.do(lambda s: session_results(s, other.actor(s, "Liên minh"), sitting.id))
+        stage.do(lambda s: load_results_of_session(s, other.actor(s, "Liên minh"), sitting.id))
     with pytest.raises(NotYourCluster):
-        stage.do(lambda s: result_for(s, other.actor(s, "Liên minh"), 10**8))
+        stage.do(lambda s: load_result(s, other.actor(s, "Liên minh"), 10**8))
 
 
 # -- secrecy --------------------------------------------------------------------------------------
@@ -270,7 +272,7 @@ async def test_a_secret_result_says_of_no_unit_what_it_chose(stage):
     motion = honour(sitting)
     result = await counted(sitting, motion, *["yes"] * 7, "no")
 
-    assert stage.do(lambda s: named_votes(s, result)) == ()
+    assert stage.do(lambda s: load_named_votes(s, result)) == ()
     shown = stage.do(lambda s: list_envelope_fingerprints(s, result))
     assert len({mark for _, _, mark in shown}) == 8
     assert all(len(mark) == 64 for _, _, mark in shown)
@@ -295,7 +297,7 @@ async def test_few_valid_ballots_tell_the_outcome_only(stage, cast):
         words.describe_thresholds(result, VI)[0]
         == "ít nhất 3 phiếu, tức từ 1/3 trở lên trong tổng số 8 đơn vị có quyền biểu quyết"
     )
-    drawn = stage.do(lambda s: session_results(s, sitting.actor(s, "Cục Thuế"), sitting.id))
+    drawn = stage.do(lambda s: load_results_of_session(s, sitting.actor(s, "Cục Thuế"), sitting.id))
     assert bool(build_vote_picture_data(drawn, VI, stage.clock())["results"][0]["votes"]) is not few
     listed = words.abbreviate_outcome(result, VI)
     assert listed == ("đạt" if few else "đạt, 4/8 phiếu")
@@ -328,7 +330,7 @@ async def test_a_vote_by_name_says_who_voted_how(stage):
     assert "Đơn vị đã biểu quyết: 8" in living(member)
     await member.tap("Biểu quyết từng đơn vị")
 
-    votes = stage.do(lambda s: named_votes(s, result))
+    votes = stage.do(lambda s: load_named_votes(s, result))
     assert sorted(vote.marks for vote in votes) == [("abstain",), ("no",)] + [("yes",)] * 6
     card = living(member)
     assert card.count(": Đồng ý") == 6
@@ -517,7 +519,7 @@ async def test_pictures_take_any_names_and_any_number(stage):
         sitting.cast_all(motion_id, *["a"] * 8)
     await sitting.run_out(motions[0])
     agenda_results = stage.do(
-        lambda s: session_results(s, sitting.actor(s, "Cục Thuế"), sitting.id)
+        lambda s: load_results_of_session(s, sitting.actor(s, "Cục Thuế"), sitting.id)
     )
 
     leaves = count_vote_pictures(agenda_results, VI)

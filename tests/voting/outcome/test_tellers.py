@@ -8,7 +8,7 @@ import pytest
 from models.meetings.actions import rollcall
 from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import Role
-from models.schema import known_files
+from models.schema import list_known_files
 from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.tables import EvidenceKind
 from models.shared.audit import Audit
@@ -17,7 +17,7 @@ from models.shared.refusals import NothingTyped, TextTooLong
 from models.voting.actions import tellers as act
 from models.voting.actions.counting import close_agreed_count
 from models.voting.actions.open_votes import tell_of_extension, void_vote
-from models.voting.queries.tellers import paper_counts
+from models.voting.queries.tellers import load_paper_counts
 from models.voting.refusals import (
     CountsDiffer,
     CountsDoNotAddUp,
@@ -416,7 +416,9 @@ def test_an_office_without_a_count_sees_numbers_once_two_units_have_counted(flat
     sitting.open()
 
     def seen_by(unit):
-        state = flat.do(lambda s: paper_counts(s, sitting.actor(s, unit), motion, flat.clock()))
+        state = flat.do(
+            lambda s: load_paper_counts(s, sitting.actor(s, unit), motion, flat.clock())
+        )
         return [count.numbers is not None for count in state.counts]
 
     put(sitting, motion, "Kho bạc", GOOD)
@@ -475,7 +477,7 @@ async def test_the_head_enters_what_an_absent_unit_has_written(either_stage):
 
     row = stage.rows(OpenVote, unit_id=sitting.unit("Kho bạc"))[0]
     assert (row.marks, row.written_name) == (["no"], "y-kien.pdf")
-    assert row.written in stage.do(known_files)
+    assert row.written in stage.do(list_known_files)
 
     await head.tap_data(f"tellers.written:{motion}:0")
 

@@ -18,7 +18,7 @@ from models.voting.actions import tie_break_lots
 from models.voting.actions.counting import number_count_minutes
 from models.voting.actions.open_votes import draft_next_round
 from models.voting.queries.record import export_record
-from models.voting.queries.results import result_for
+from models.voting.queries.results import load_result
 from models.voting.refusals import (
     LotCommitted,
     LotNotCommitted,
@@ -116,7 +116,7 @@ async def test_a_lot_is_announced_drawn_confirmed_and_told(either_stage):
     await member.tap("Bốc thăm")
     assert "ai cũng có thể tính lại" in living(member)
 
-    result = stage.do(lambda s: result_for(s, sitting.actor(s, "Cục Thuế"), motion))
+    result = stage.do(lambda s: load_result(s, sitting.actor(s, "Cục Thuế"), motion))
     for withholds_figures in (False, True):
         minutes = describe_votes(replace(result, few=withholds_figures), (), VI)
         assert minutes.endswith("được phân định bằng bốc thăm công khai.")
@@ -278,7 +278,7 @@ async def test_where_nobody_else_holds_an_office_any_other_unit_confirms(stage):
         confirm(sitting, motion, "7", who="Cục Thuế")
     confirm(sitting, motion, "7", who="Kho bạc")
 
-    result = stage.do(lambda s: result_for(s, sitting.actor(s, "Kho bạc"), motion))
+    result = stage.do(lambda s: load_result(s, sitting.actor(s, "Kho bạc"), motion))
     assert len(result.elected) == 2
     assert result.passed
 

@@ -490,7 +490,7 @@ async def test_an_officer_of_the_unit_does_not_say_who_votes(stage):
     officer = await stage.joins("Cục Hải quan", Role.OFFICER)
     await presses(officer, f"agenda.voter:{sitting.id}:{customs}")
 
-    assert NotForYou().said(translator("vi")) in officer.toast
+    assert NotForYou().describe(translator("vi")) in officer.toast
 
 
 async def test_units_without_a_voter_are_named(stage):

@@ -18,7 +18,7 @@ from models.voting.actions import agenda as session_act
 from models.voting.actions import motion as act
 from models.voting.actions.agenda import add_criteria_motion
 from models.voting.actions.review_votes import set_nominees
-from models.voting.queries.agenda import MotionItem, motion_item
+from models.voting.queries.agenda import MotionItem, build_motion_item
 from models.voting.refusals import (
     MotionChanged,
     NotADraft,
@@ -248,9 +248,9 @@ async def test_one_candidate_is_approved_or_not_and_one_option_is_no_choice(stag
     head = sitting.add(MotionKind.HEAD, options=one)
     choice = sitting.add(MotionKind.CHOICE, options=one)
 
-    assert motion_item(motion(stage, head)).method is Method.APPROVE
-    assert motion_item(motion(stage, head)).missing is None
-    assert isinstance(motion_item(motion(stage, choice)).missing, OptionsNeeded)
+    assert build_motion_item(motion(stage, head)).method is Method.APPROVE
+    assert build_motion_item(motion(stage, head)).missing is None
+    assert isinstance(build_motion_item(motion(stage, choice)).missing, OptionsNeeded)
 
     phone = await stage.head()
     await presses(phone, f"agenda.motion:{head}")

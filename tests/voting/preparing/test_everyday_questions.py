@@ -270,7 +270,7 @@ def test_only_a_choice_that_says_so_goes_without_a_majority():
     usual = parse(OUTING)
     plurality = convert_to_plurality(usual).terms
 
-    assert usual.terms.thresholds[0].needed(8) == 5
+    assert usual.terms.thresholds[0].count_needed(8) == 5
     assert [can_be_foreseen(plurality, 8, cast) for cast in (3, 4)] == [False, True]
 
     for options, terms in (((), plurality), (usual.options, replace(plurality, preset=""))):

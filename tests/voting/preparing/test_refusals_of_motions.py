@@ -11,7 +11,7 @@ from models.consultation.tables import ConsultedDraft
 from models.meetings.tables import Meeting
 from models.people.refusals import NotForYou
 from models.people.tables import Mandate, Role
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import FileNotExpected, UnknownButton
 from models.voting.actions import agenda, motion
 from models.voting.actions.casting import store_named_answer
@@ -57,7 +57,7 @@ def test_a_person_who_leads_two_clusters_cannot_give_one_the_meeting_of_the_othe
     own, other = Gathering(flat), Gathering(flat, cluster=OTHER_CLUSTER, head=OTHER_HEAD)
     seat = {"cluster_id": other.cluster_id, "unit_id": other.unit(OTHER_HEAD), "role": Role.LEADER}
     person_id = flat.do(lambda session: own.actor(session, HEAD).person_id)
-    today = local_date(flat.clock())
+    today = get_local_date(flat.clock())
     flat.do(lambda session: session.add(Mandate(**seat, person_id=person_id, from_on=today)))
 
     with refused(flat, NotForYou):

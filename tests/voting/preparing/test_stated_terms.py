@@ -7,7 +7,7 @@ from random import Random
 import pytest
 
 from bot.sending.screen_json import restore_buttons
-from models.shared.dates import to_local_time
+from models.shared.dates import convert_to_local
 from models.shared.messaging_tables import Card
 from models.shared.text import fold_text
 from models.voting.rules.motion import USUAL_BALLOT, VotingForm, read_terms
@@ -122,7 +122,7 @@ async def test_the_main_button_first_applies_the_majority_of_a_title(stage, ques
     [motion] = stage.rows(Motion)
     [threshold] = read_terms(motion.terms).thresholds
 
-    assert threshold.needed(8) == votes
+    assert threshold.count_needed(8) == votes
 
 
 @pytest.mark.in_ci
@@ -145,7 +145,7 @@ async def test_an_order_does_not_lose_the_majority_that_follows_its_question(sta
     await head.tap("Mở biểu quyết công khai")
     [motion] = stage.rows(Motion)
 
-    assert read_terms(motion.terms).thresholds[0].needed(8) == 6
+    assert read_terms(motion.terms).thresholds[0].count_needed(8) == 6
 
 
 @pytest.mark.in_ci
@@ -163,7 +163,7 @@ async def test_a_majority_is_chosen_by_button_and_one_against_the_title_is_asked
     await head.tap(head.buttons[0])
     [motion] = stage.rows(Motion)
 
-    assert read_terms(motion.terms).thresholds[0].needed(8) == 6
+    assert read_terms(motion.terms).thresholds[0].count_needed(8) == 6
 
 
 async def test_two_options_are_chosen_in_zalo_once_the_head_has_applied_that(stage):
@@ -246,7 +246,7 @@ async def test_a_past_deadline_is_asked_for_again(stage, text):
     [motion] = stage.rows(Motion)
 
     assert motion.title == "Góp 2 triệu"
-    assert f"{to_local_time(motion.closes_at):%d/%m %H:%M}" == "13/11 17:00"
+    assert f"{convert_to_local(motion.closes_at):%d/%m %H:%M}" == "13/11 17:00"
 
 
 @pytest.mark.in_ci
@@ -312,7 +312,7 @@ def test_an_absolute_majority_in_a_title_means_five_of_eight_votes():
     content = parse_question("Góp 2 triệu?", VotingForm.OPEN, USUAL_BALLOT, at_meeting=False)
     content = replace(content, title="Góp 2 triệu nếu quá bán?", terms=USUAL)
 
-    assert find_wanted_majority(content, 8).needed(8) == 5
+    assert find_wanted_majority(content, 8).count_needed(8) == 5
 
 
 @pytest.mark.in_ci
@@ -392,4 +392,4 @@ async def test_an_option_stays_one_when_further_lines_follow(stage):
     [motion] = stage.rows(Motion)
 
     assert [x["label"] for x in motion.options] == ["Luân phiên", "Bốc thăm", "Bỏ phiếu kín"]
-    assert read_terms(motion.terms).thresholds[0].needed(8) == 6
+    assert read_terms(motion.terms).thresholds[0].count_needed(8) == 6

@@ -91,7 +91,7 @@ def _level(rng, method, keys, ballots):
 
 def terms_of(asked):
     """The same terms as the product keeps them."""
-    stored = MotionTerms(thresholds=()).stored() | {
+    stored = MotionTerms(thresholds=()).serialize() | {
         key: asked[key] for key in ("seats", "min_yes", "ties", "merits")
     }
     stored["thresholds"] = [
@@ -115,4 +115,4 @@ def counted(asked):
 
 def ours(asked):
     """The same, as it is stored."""
-    return counted(asked).stored()
+    return counted(asked).serialize()

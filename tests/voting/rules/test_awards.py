@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 from models.honours.rules.honour_plan import make_honour
 from models.honours.rules.honours import (
     Contender,
-    Why,
+    HonourObstacle,
     judge_unit,
     judge_units,
     strip_honour_prefix,
@@ -50,11 +50,11 @@ def test_names_lose_the_words_with_which_tables_begin_them():
 
 @pytest.mark.parametrize(("contender", "votes", "why"), [
     (unit(1), {1: True}, None),
-    (unit(1), {1: False}, Why.NOT_PASSED),
-    (unit(1), {}, Why.NO_BALLOT),
-    (unit(1, rank=None), {1: True}, Why.UNRANKED),
-    (unit(1, grade="HTNV"), {1: True}, Why.GRADE),
-    (unit(1, grade=""), {1: True}, Why.GRADE),
+    (unit(1), {1: False}, HonourObstacle.NOT_PASSED),
+    (unit(1), {}, HonourObstacle.NO_BALLOT),
+    (unit(1, rank=None), {1: True}, HonourObstacle.UNRANKED),
+    (unit(1, grade="HTNV"), {1: True}, HonourObstacle.GRADE),
+    (unit(1, grade=""), {1: True}, HonourObstacle.GRADE),
     (unit(1, grade="HTTNV"), {1: True}, None),
 ])  # fmt: skip
 def test_judging_a_unit_gives_the_reason_for_its_exclusion(contender, votes, why):
@@ -66,15 +66,18 @@ def test_a_ground_is_named():
     flag = honour("CTD_CP")
     verdict = judge_unit(table(), flag, unit(1, grounds=(bar,)), {1: True})
 
-    assert (verdict.why, verdict.ground) == (Why.GROUND, bar)
+    assert (verdict.why, verdict.ground) == (HonourObstacle.GROUND, bar)
 
 
 def test_without_a_vote_the_ranking_gives_the_honour():
     plain = honour(needs_ballot=False)
     assert judge_unit(table(), plain, unit(1, given=plain.code), {}).why is None
-    assert judge_unit(table(), plain, unit(1), {}).why is Why.LOWER
+    assert judge_unit(table(), plain, unit(1), {}).why is HonourObstacle.LOWER
     assert judge_unit(table(), plain, unit(1), {1: True}).why is None
-    assert judge_unit(table(), plain, unit(1, given=plain.code), {1: False}).why is Why.NOT_PASSED
+    assert (
+        judge_unit(table(), plain, unit(1, given=plain.code), {1: False}).why
+        is HonourObstacle.NOT_PASSED
+    )
 
 
 def test_a_shared_third_place_fills_two_places():
@@ -82,11 +85,14 @@ def test_a_shared_third_place_fills_two_places():
     votes = {1: True, 2: True, 3: True}
 
     assert whys(judge_units(table(), honour(), 2, ranked, votes, ())) == {
-        1: None, 2: None, 3: Why.QUOTA}  # fmt: skip
+        1: None, 2: None, 3: HonourObstacle.QUOTA}  # fmt: skip
     assert whys(judge_units(table(), honour(), 1, ranked, votes, ())) == {
-        1: Why.TIED, 2: Why.TIED, 3: Why.QUOTA}  # fmt: skip
+        1: HonourObstacle.TIED, 2: HonourObstacle.TIED, 3: HonourObstacle.QUOTA}  # fmt: skip
     assert whys(judge_units(table(), honour(), 3, ranked, votes, ())) == dict.fromkeys((1, 2, 3))
-    assert whys(judge_units(table(), honour(), 2, ranked, votes, {1})) == {2: None, 3: Why.QUOTA}
+    assert whys(judge_units(table(), honour(), 2, ranked, votes, {1})) == {
+        2: None,
+        3: HonourObstacle.QUOTA,
+    }
 
 
 @given(

@@ -8,7 +8,7 @@ import pytest
 from models.shared.text import fold_text
 from models.voting.rules.coded_choice import (
     find_named_title,
-    only_states_codes,
+    is_only_codes,
     read_named_choices,
     replaces_vote,
 )
@@ -24,7 +24,7 @@ def is_cast(text, labels):
     codes = [*re.finditer("[Pp]([1-4])", text)]
     choices = [[*labels][int(code[1]) - 1] for code in codes]
     spans = [code.span() for code in codes]
-    return only_states_codes(text, spans, labels, choices, ("UBND xã An Bình", "An Bình"))
+    return is_only_codes(text, spans, labels, choices, ("UBND xã An Bình", "An Bình"))
 
 
 @pytest.mark.parametrize(

@@ -23,8 +23,8 @@ RELEASED = [
         "changed": ["I.1"],
         "is_voted": True,
         "is_rejected": True,
-        "terms": USUAL.stored(),
-        "rule": USUAL.stored(),
+        "terms": USUAL.serialize(),
+        "rule": USUAL.serialize(),
         "entitled": 8,
     },
     {"kind": "period", "period": 1, "version": 2},
@@ -53,9 +53,9 @@ def test_order_and_new_descriptions_do_not_matter():
 def test_voting_terms_are_compared_as_they_are_read():
     criteria = RELEASED[2]
 
-    assert have_same_effect([criteria | {"terms": USUAL.stored() | {"note": 1}}], [criteria])
+    assert have_same_effect([criteria | {"terms": USUAL.serialize() | {"note": 1}}], [criteria])
     assert not have_same_effect(
-        [criteria | {"terms": USUAL.stored() | {"quorum": [1, 9]}}], [criteria]
+        [criteria | {"terms": USUAL.serialize() | {"quorum": [1, 9]}}], [criteria]
     )
 
 

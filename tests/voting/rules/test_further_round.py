@@ -20,16 +20,16 @@ from models.voting.rules.motion import (
     Option,
     TieStep,
     VotingForm,
-    usual_terms,
+    build_usual_terms,
 )
 from models.voting.rules.motion_edits import MotionContent, MotionPart, edit_content
 from models.voting.rules.tally import count_ballots
 
-DEFAULT = usual_terms(MotionKind.HEAD, USUAL_BALLOT, "Bảng tiêu chí thi đua năm 2026")
-STATED_HALF = usual_terms(
+DEFAULT = build_usual_terms(MotionKind.HEAD, USUAL_BALLOT, "Bảng tiêu chí thi đua năm 2026")
+STATED_HALF = build_usual_terms(
     MotionKind.HEAD, read_ballot({"pass": {"min_share": "0.5"}}), "Bảng tiêu chí thi đua năm 2026"
 )
-INHERITED_HALF = usual_terms(
+INHERITED_HALF = build_usual_terms(
     MotionKind.HEAD,
     read_ballot({"pass": {"min_share": "0.5"}}, from_file=False),
     "Bảng tiêu chí thi đua năm 2026",

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from models.record.rules import to_canonical_json
+from models.record.rules import serialize_canonically
 from models.voting.refusals import (
     OfficeShared,
     OptionTwice,
@@ -63,24 +63,24 @@ terms = st.builds(
 
 @given(terms)
 def test_terms_come_back_as_they_were_stored(terms):
-    stored = json.loads(to_canonical_json(terms.stored()))
+    stored = json.loads(serialize_canonically(terms.serialize()))
 
     assert read_terms(stored) == terms
-    assert read_terms(stored).stored() == terms.stored() == stored
+    assert read_terms(stored).serialize() == terms.serialize() == stored
 
 
 def test_options_come_back_as_they_were_stored():
     listed = (Option("u3", "Cụm 3", 3), Option("x", "Phương án khác"), Option("y"))
 
     assert (
-        read_options(json.loads(to_canonical_json([option.stored() for option in listed])))
+        read_options(json.loads(serialize_canonically([option.serialize() for option in listed])))
         == listed
     )
 
 
 @given(thresholds, st.integers(0, 60), st.integers(0, 60))
 def test_a_share_is_reached_by_as_many_votes_as_are_needed(threshold, votes, size):
-    assert threshold.reached(votes, size) == (votes >= threshold.needed(size))
+    assert threshold.reached(votes, size) == (votes >= threshold.count_needed(size))
 
 
 @pytest.mark.parametrize(
@@ -88,13 +88,13 @@ def test_a_share_is_reached_by_as_many_votes_as_are_needed(threshold, votes, siz
     [(Op.MORE_THAN, 15, 8), (Op.MORE_THAN, 14, 8), (Op.AT_LEAST, 15, 8), (Op.AT_LEAST, 14, 7)],
 )
 def test_more_than_half_is_not_half(op, size, needed):
-    assert Threshold(op, 1, 2, Base.ENTITLED).needed(size) == needed
+    assert Threshold(op, 1, 2, Base.ENTITLED).count_needed(size) == needed
 
 
 def test_the_same_share_in_other_numbers_needs_the_same():
     for size in range(61):
-        assert PRESETS["80"].threshold.needed(size) == (
-            Threshold(Op.AT_LEAST, 4, 5, Base.ENTITLED).needed(size)
+        assert PRESETS["80"].threshold.count_needed(size) == (
+            Threshold(Op.AT_LEAST, 4, 5, Base.ENTITLED).count_needed(size)
         )
 
 
@@ -204,7 +204,7 @@ def test_presets_are_shares_of_the_roll_under_their_own_codes():
     [("more_than_half", 8), ("two_thirds", 10), ("70", 11), ("75", 12), ("80", 12), ("90", 14)],
 )
 def test_presets_of_fifteen(code, needed):
-    assert PRESETS[code].threshold.needed(15) == needed
+    assert PRESETS[code].threshold.count_needed(15) == needed
 
 
 ELECTION_TERMS = MotionTerms((PRESETS["70"].threshold,), ties=(TieStep.LOT,))

@@ -21,10 +21,10 @@ from models.voting.rules.motion import (
 from models.voting.rules.motion_edits import (
     MotionContent,
     MotionPart,
+    add_text_options,
     edit_content,
     read_share,
-    with_lines,
-    with_unit,
+    toggle_unit,
 )
 
 SIMPLE = MotionContent(
@@ -135,26 +135,26 @@ def test_a_question_stays_open_and_an_order_is_not_voted_on_by_paper():
 
 
 def test_typed_options_get_keys_of_their_own():
-    some = with_lines(SIMPLE, "Một\nHai")
-    more = with_lines(some, "Ba")
+    some = add_text_options(SIMPLE, "Một\nHai")
+    more = add_text_options(some, "Ba")
 
     assert [option.key for option in more.options] == ["o1", "o2", "o3"]
     with pytest.raises(OptionTwice):
-        with_lines(more, "hai")
+        add_text_options(more, "hai")
 
 
 def test_a_unit_and_words_alike_are_one_option_too_many():
-    named = with_unit(SIMPLE, Option("u1", "Cục Thuế", 1), wanted=True)
+    named = toggle_unit(SIMPLE, Option("u1", "Cục Thuế", 1), wanted=True)
 
     with pytest.raises(OptionTwice):
-        with_lines(named, "cục thuế")
+        add_text_options(named, "cục thuế")
 
 
 def test_thirty_are_the_most():
-    many = with_lines(SIMPLE, "\n".join(map(str, range(30))))
+    many = add_text_options(SIMPLE, "\n".join(map(str, range(30))))
 
     with pytest.raises(OptionsNeeded):
-        with_unit(many, Option("u1", "Cục Thuế", 1), wanted=True)
+        toggle_unit(many, Option("u1", "Cục Thuế", 1), wanted=True)
 
 
 @pytest.mark.slow

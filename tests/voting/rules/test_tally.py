@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from models.record.rules import to_canonical_json
+from models.record.rules import serialize_canonically
 from models.voting.rules.motion import (
     ABSTAIN,
     NO,
@@ -21,9 +21,9 @@ from models.voting.rules.motion import (
 )
 from models.voting.rules.tally import (
     Need,
+    compute_quorum,
     count_ballots,
-    quorum_met,
-    quorum_needed,
+    is_quorum_met,
     read_count,
     tally_sums,
 )
@@ -173,13 +173,13 @@ def test_malformed_marks_count_as_an_invalid_ballot(marks):
     [((2, 3), 9, 6), ((2, 3), 10, 7), ((1, 2), 9, 5), ((1, 1), 7, 7), ((90, 100), 15, 14)],
 )
 def test_the_quorum_is_a_share_of_the_roll(quorum, entitled, needed):
-    assert quorum_needed(quorum, entitled) == needed
-    assert quorum_met(quorum, entitled, needed)
-    assert not quorum_met(quorum, entitled, needed - 1)
+    assert compute_quorum(quorum, entitled) == needed
+    assert is_quorum_met(quorum, entitled, needed)
+    assert not is_quorum_met(quorum, entitled, needed - 1)
 
 
 def test_a_roll_of_nobody_has_no_quorum():
-    assert not quorum_met((2, 3), 0, 0)
+    assert not is_quorum_met((2, 3), 0, 0)
 
 
 # -- choosing -------------------------------------------------------------------------------------
@@ -461,7 +461,7 @@ def test_the_order_of_ballots_marks_options_and_merits_changes_nothing(asked, rn
     one, other = counted(asked), counted(mixed)
 
     assert one == other
-    assert to_canonical_json(one.stored()) == to_canonical_json(other.stored())
+    assert serialize_canonically(one.serialize()) == serialize_canonically(other.serialize())
 
 
 @given(elections)
@@ -587,10 +587,10 @@ def test_a_further_round_is_among_unelected_candidates(asked):
 @given(elections)
 def test_a_count_comes_back_as_it_was_stored(asked):
     count = counted(asked)
-    stored = json.loads(to_canonical_json(count.stored()))
+    stored = json.loads(serialize_canonically(count.serialize()))
 
     assert read_count(stored) == count
-    assert read_count(stored).stored() == count.stored() == stored
+    assert read_count(stored).serialize() == count.serialize() == stored
 
 
 def test_an_independent_way_of_counting_agrees():

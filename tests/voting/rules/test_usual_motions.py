@@ -19,10 +19,10 @@ from models.voting.rules.motion import (
     Threshold,
     TieStep,
     VotingForm,
+    build_usual_terms,
     check_motion,
-    exact_share,
+    convert_to_exact_share,
     get_default_voting_form,
-    usual_terms,
 )
 from models.voting.rules.usual_motions import (
     AgreedTable,
@@ -32,8 +32,8 @@ from models.voting.rules.usual_motions import (
     draft_usual_motions,
     group_by_rank,
     list_nominees,
+    make_unit_option,
     map_merits,
-    unit_option,
 )
 from tests.scoring.rules.unit_scores_helpers import make_unit_scores
 from tests.scoring.score_tables import sample_table
@@ -248,13 +248,13 @@ def test_the_ranking_is_told_by_places():
     ],
 )
 def test_a_share_is_the_one_that_was_meant(written, share):
-    assert exact_share(Decimal(written)) == share
+    assert convert_to_exact_share(Decimal(written)) == share
 
 
 def test_twenty_of_thirty_are_two_thirds_however_they_are_written():
-    terms = usual_terms(MotionKind.HONOUR, ballot(min_share=Decimal("0.6667")))
+    terms = build_usual_terms(MotionKind.HONOUR, ballot(min_share=Decimal("0.6667")))
 
-    assert terms.thresholds[0].needed(30) == 20
+    assert terms.thresholds[0].count_needed(30) == 20
 
 
 @pytest.mark.parametrize(
@@ -276,7 +276,7 @@ def test_twenty_of_thirty_are_two_thirds_however_they_are_written():
     ],
 )
 def test_the_majority_is_that_of_the_criteria_table(rule, threshold, preset):
-    terms = usual_terms(MotionKind.HONOUR, ballot(**rule))
+    terms = build_usual_terms(MotionKind.HONOUR, ballot(**rule))
 
     assert (terms.thresholds, terms.preset) == ((threshold,), preset)
 
@@ -285,12 +285,12 @@ def test_the_other_defaults_of_the_table_are_taken_over():
     ballot_rules = read_ballot(
         {"quorum": "3/4", "secret": False, "own_unit_vote_allowed": False, "reopen_on_tie": False}
     )
-    terms = usual_terms(MotionKind.HONOUR, ballot_rules, "Bảng tiêu chí")
+    terms = build_usual_terms(MotionKind.HONOUR, ballot_rules, "Bảng tiêu chí")
 
     assert (terms.quorum, terms.own_unit) == ((3, 4), OwnUnitRule.EXCLUDED)
     assert terms.ties == (TieStep.CRITERIA, TieStep.LOT)
     assert not terms.source, "this table states no majority to be cited for"
-    assert usual_terms(MotionKind.HEAD, ballot_rules).own_unit is OwnUnitRule.ALLOWED
+    assert build_usual_terms(MotionKind.HEAD, ballot_rules).own_unit is OwnUnitRule.ALLOWED
     assert get_default_voting_form(MotionKind.HONOUR, ballot_rules) is VotingForm.OPEN
     assert get_default_voting_form(MotionKind.HONOUR, USUAL_BALLOT) is VotingForm.SECRET
     assert get_default_voting_form(MotionKind.SCORE_TABLE, USUAL_BALLOT) is VotingForm.OPEN
@@ -298,14 +298,14 @@ def test_the_other_defaults_of_the_table_are_taken_over():
 
 def test_orders_and_opinions_have_no_majority():
     for kind in (MotionKind.RANKING, MotionKind.QUESTION):
-        assert usual_terms(kind, SAMPLE_BALLOT).thresholds == ()
+        assert build_usual_terms(kind, SAMPLE_BALLOT).thresholds == ()
 
 
 # -- merits ---------------------------------------------------------------------------------------
 
 
 def options(*numbers):
-    return [unit_option(number, f"Đơn vị {number}") for number in numbers]
+    return [make_unit_option(number, f"Đơn vị {number}") for number in numbers]
 
 
 def test_merits_are_points_first_and_then_what_the_table_asks_for():

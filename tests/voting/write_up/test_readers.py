@@ -7,8 +7,8 @@ import pytest
 
 from handlers.write_up import readers
 from models.honours.rules.honour_plan import LEVELS
-from models.people.queries.members import member_units
-from models.shared.dates import local_date
+from models.people.queries.members import list_member_units
+from models.shared.dates import get_local_date
 from models.shared.refusals import Refusal
 from models.voting.refusals import HandsNotRead, HonoursNotRead, SlipsNotRead, UnitsNotRead
 from models.voting.rules.write_up import HallMatter
@@ -21,7 +21,9 @@ class Reader:
     """The readers, for the eight units of the sample cluster."""
 
     def __init__(self, stage):
-        self.members = stage.do(lambda session: member_units(session, 1, local_date(stage.clock())))
+        self.members = stage.do(
+            lambda session: list_member_units(session, 1, get_local_date(stage.clock()))
+        )
         self.listed = {unit.unit_id: unit for unit in self.members}
 
     def absent(self, text):

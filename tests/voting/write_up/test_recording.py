@@ -30,7 +30,7 @@ from models.voting.refusals import (
 from models.voting.rules.motion import NO, YES, MotionKind
 from models.voting.rules.write_up import HallMatter, PointChange, Way
 from models.voting.tables import Motion, MotionState
-from models.year.queries.half_years import Half
+from models.year.queries.half_years import HalfYear
 from tests.home.walking import draw, list_buttons
 from tests.meetings.meetings import STARTS
 from tests.record.record_helpers import exported
@@ -248,6 +248,6 @@ async def test_a_written_up_meeting_is_neither_reopened_nor_taken_back(stage):
 
     with pytest.raises(ReopeningTooLate):
         past.by(resume_meeting, past.id)
-    review = Half(1, 2026, PeriodCode.YEAR_END)
+    review = HalfYear(1, 2026, PeriodCode.YEAR_END)
     past.by(lambda session, me, now: mark_conference_held(session, me, review, now, is_held=False))
     assert past.row.is_held_on_paper

@@ -6,7 +6,7 @@ from random import Random
 
 import pytest
 
-from models.shared.dates import is_working, local_date, to_local_time
+from models.shared.dates import convert_to_local, get_local_date, is_working
 from models.year.rules.review_deadlines import Milestone, Schedule, propose_deadlines
 from tests.year.rules.schedule_helpers import CONFERENCE, at
 
@@ -27,7 +27,7 @@ def test_stages_shrink_with_the_time_that_is_left(now, expected):
     deadlines = propose_deadlines(CONFERENCE, at(now))
 
     assert (
-        ", ".join(f"{to_local_time(deadline):%d/%m %H:%M}" for deadline in deadlines.values())
+        ", ".join(f"{convert_to_local(deadline):%d/%m %H:%M}" for deadline in deadlines.values())
         == expected
     )
 
@@ -44,8 +44,8 @@ def test_deadlines_are_in_order_and_avoid_days_off_whenever_a_working_day_is_lef
         assert {*deadlines, Milestone.LATE} == {*first.onwards, Milestone.LATE}
         assert all(a < b for a, b in pairwise([now, *deadlines.values(), conference]))
         between = (now + timedelta(days=n) for n in range(1, (conference - now).days))
-        if any(is_working(local_date(deadline)) for deadline in between):
-            assert all(is_working(local_date(deadline)) for deadline in deadlines.values())
+        if any(is_working(get_local_date(deadline)) for deadline in between):
+            assert all(is_working(get_local_date(deadline)) for deadline in deadlines.values())
 
 
 @pytest.mark.parametrize(
@@ -117,4 +117,4 @@ def test_objections_get_a_full_working_day_if_the_conference_leaves_one(planned,
 
     end = schedule.fit_deadline(Milestone.OBJECTIONS, at("31/12 23:59"), at(opened))
 
-    assert f"{to_local_time(end):%d/%m %H:%M}" == expected
+    assert f"{convert_to_local(end):%d/%m %H:%M}" == expected

@@ -5,7 +5,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from models.shared.dates import days_between, end_of_day, local_date
+from models.shared.dates import count_days_between, end_of_day, get_local_date
 from models.shared.years import YearKind
 from models.year.rules.steps import (
     FOLLOWERS,
@@ -13,16 +13,16 @@ from models.year.rules.steps import (
     USUAL,
     StepMove,
     YearStep,
+    apply_moves,
+    build_usual_plan,
+    compute_allowed_days,
+    compute_usual_moment,
     find_disorder,
-    first_and_last_day,
     list_move_changes,
-    moved_plan,
     parse_in_year,
-    usual_moment,
-    usual_plan,
 )
 
-PLAN = usual_plan(2026, year_kind=YearKind.CALENDAR)
+PLAN = build_usual_plan(2026, year_kind=YearKind.CALENDAR)
 STEPS = st.sampled_from(list(YearStep))
 
 
@@ -31,10 +31,10 @@ def later(step, days):
 
 
 def test_the_usual_year_is_in_order_and_inside_its_days():
-    first, last = first_and_last_day(2026, YearStep.HANDOVER, YearKind.CALENDAR)
+    first, last = compute_allowed_days(2026, YearStep.HANDOVER, YearKind.CALENDAR)
 
     assert find_disorder(PLAN, list(YearStep)) is None
-    assert all(first <= local_date(at) <= last for at in PLAN.values())
+    assert all(first <= get_local_date(at) <= last for at in PLAN.values())
     assert all(earlier <= after for earlier, after in pairwise(PLAN.values()))
 
 
@@ -42,7 +42,9 @@ def test_the_usual_year_is_in_order_and_inside_its_days():
 def test_a_usual_date_is_the_end_of_its_day_in_any_year(year, step):
     usual = USUAL[step]
 
-    assert usual_moment(step, year) == end_of_day(date(year + usual.years, usual.month, usual.day))
+    assert compute_usual_moment(step, year) == end_of_day(
+        date(year + usual.years, usual.month, usual.day)
+    )
 
 
 def test_no_step_follows_itself():
@@ -116,7 +118,7 @@ def test_a_fixed_step_stays_and_holds_up_its_followers():
 
 def test_mid_year_after_year_end_is_out_of_order_and_both_are_named():
     at = later(YearStep.YEAR_REVIEW, 3)
-    plan = moved_plan(
+    plan = apply_moves(
         PLAN, list_move_changes(PLAN, YearStep.MID_REVIEW, at, year_kind=YearKind.CALENDAR)
     )
     only = {**PLAN, YearStep.MID_REVIEW: at}
@@ -148,11 +150,11 @@ def test_only_following_steps_move_and_they_keep_their_distance(step, days, fixe
         PLAN, step, later(step, days), fixed - {step}, year_kind=YearKind.CALENDAR
     )
     moved = {change.step for change in changes}
-    plan = moved_plan(PLAN, changes)
+    plan = apply_moves(PLAN, changes)
 
     assert moved <= {step} | LATER[step]
     assert not (moved - {step}) & fixed
-    assert all(days_between(change.old, change.new) == days for change in changes)
+    assert all(count_days_between(change.old, change.new) == days for change in changes)
     for before in moved:
         for after in FOLLOWERS.get(before, ()):
             if days > 0 and after not in fixed:
@@ -161,7 +163,7 @@ def test_only_following_steps_move_and_they_keep_their_distance(step, days, fixe
 
 @given(STEPS, st.integers(1, 120))
 def test_with_all_followers_moved_along_no_follower_is_passed(step, days):
-    plan = moved_plan(
+    plan = apply_moves(
         PLAN, list_move_changes(PLAN, step, later(step, days), year_kind=YearKind.CALENDAR)
     )
     wrong = find_disorder(plan, [step])
@@ -186,4 +188,4 @@ def test_with_all_followers_moved_along_no_follower_is_passed(step, days):
 def test_a_day_is_meant_in_the_year_that_is_planned(text, year, day):
     now = datetime(2026, 11, 21, 3, 0, tzinfo=UTC)
 
-    assert local_date(parse_in_year(text, now, year, year_kind=YearKind.CALENDAR)) == day
+    assert get_local_date(parse_in_year(text, now, year, year_kind=YearKind.CALENDAR)) == day

@@ -41,7 +41,9 @@ def serve_question_to_unit(facts: Facts, place: TypingPlace, sentence: Sentence)
     if not (sentence.find("trả lời") and grammar.is_question(sentence)) or sentence.find("họp"):
         return None
     appraisal = load_appraisal(turn.session, turn.me, sheet.sheet_id, turn.now)
-    questions = [x for y in appraisal.items.values() for x in y.of_kind(ExchangeKind.QUESTION)]
+    questions = [
+        x for y in appraisal.items.values() for x in y.list_exchanges(ExchangeKind.QUESTION)
+    ]
     lines = []
     for question in sorted(questions, key=lambda x: x.at)[-_REPLIES_SHOWN:]:
         matter = f"“{to_plain_text(question.said)}”"
@@ -71,7 +73,7 @@ def serve_appraised_unit(facts: Facts, sentence: Sentence) -> Reply | None:
     if not (facts.sheet and facts.sent) or facts.appraises or sentence.find(UNIT):
         return None
     appraisal = load_own_appraisal(turn.session, turn.me, facts.sheet, turn.now)
-    waiting = {x.code: x.exchange_id for x in appraisal.waiting(ExchangeKind.QUESTION)}
+    waiting = {x.code: x.exchange_id for x in appraisal.list_waiting(ExchangeKind.QUESTION)}
     if waiting and sentence.find("hỏi (?:\\S+ )?gì"):
         link = button("", "explaining.question", next(iter(waiting.values())))
         return ScreenOpening(link, is_explicit=True)

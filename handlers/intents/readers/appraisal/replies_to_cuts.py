@@ -13,7 +13,7 @@ from handlers.intents.request import extract_meaningful_words
 from handlers.intents.rulebook.subjects import find_item_subject, list_subjects
 from handlers.intents.typed_confirmations import point_to_button
 from handlers.screen import button
-from models.criteria.queries import Loaded
+from models.criteria.queries import LoadedCriteria
 from models.criteria.rules.item_names import MENTIONED, find_item_names
 from models.scoring.queries.appraisal import load_own_appraisal
 from models.scoring.queries.sheets.sheet import ItemState
@@ -67,7 +67,9 @@ def serve_reply_to_cuts(facts: Facts, place: TypingPlace, sentence: Sentence) ->
     return draft or ScreenOpening(link, is_explicit=True)
 
 
-def _find_contested(text: str, loaded: Loaded, changed: Mapping[str, ItemState]) -> Clause | None:
+def _find_contested(
+    text: str, loaded: LoadedCriteria, changed: Mapping[str, ItemState]
+) -> Clause | None:
     """Return the first clause about a changed item that does not accept the change."""
     clauses = read_clauses(text, loaded, nearby=changed)
     if not any(clause.items for clause in clauses):

@@ -44,7 +44,9 @@ def serve_score_change(turn: Turn, place: TypingPlace) -> Screen | None:
     facts = Facts(turn)
     shown = None
     if route in _SHEET_ROUTES:
-        shown = access.any_sheet(turn.session, turn.me, int(unpack(place.route)[1][0]), turn.today)
+        shown = access.load_any_sheet(
+            turn.session, turn.me, int(unpack(place.route)[1][0]), turn.today
+        )
     period = shown.period if shown else facts.latest
     if period is None or not period.stage.is_open or period.cluster_id != facts.cluster:
         return None

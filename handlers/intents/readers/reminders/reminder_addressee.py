@@ -23,7 +23,7 @@ def ask_for_addressee(turn: Turn, words: str, when: str) -> tuple[Layout, Rows]:
     choices = [button(t("Remind only me"), "ask.whom", 0)]
     question = t("Not set yet. I can send these words only to you, not to anybody else.")
 
-    if facts.cluster and access.may(turn.me, facts.cluster, get_needed_right(words)):
+    if facts.cluster and access.holds_right(turn.me, facts.cluster, get_needed_right(words)):
         likely = [
             button(name_units(facts, (unit_id,)), "ask.whom", 1, unit_id)
             for unit_id in _list_likely_units(facts, words)

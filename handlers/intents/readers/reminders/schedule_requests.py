@@ -51,7 +51,7 @@ def serve_schedule_change(turn: Turn, place: TypingPlace) -> Screen | None:
 
     name, args = unpack(place.route)
     cluster_id = int(args[0]) if is_at_reminders and args else get_selected_cluster(turn)
-    if not access.may(turn.me, cluster_id, Right.RUN):
+    if not access.holds_right(turn.me, cluster_id, Right.RUN):
         return None
     parts = _read_days_and_time(turn.text)
     if parts is None:

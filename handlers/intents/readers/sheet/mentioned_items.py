@@ -26,10 +26,10 @@ from handlers.scoring.sheets.attachments.last_sent import FOLLOWING_HANDLER, lis
 from handlers.scoring.sheets.loading import load_sheet
 from handlers.screen import Button, Screen, button, to_plain_text
 from handlers.turn import Turn
-from models.criteria.queries import Loaded
+from models.criteria.queries import LoadedCriteria
 from models.criteria.rules.item_codes import find_item_code
 from models.criteria.rules.table import Item
-from models.scoring.queries.sheets.sheet import SheetView
+from models.scoring.queries.sheets.sheet import SheetDetails
 from models.scoring.rules.item_mentions import (
     asks_for_evidence,
     asks_to_open_item,
@@ -79,7 +79,7 @@ def serve_item_beside_evidence(turn: Turn, place: TypingPlace) -> Reply | None:
     return _offer(turn, place, sheet, item, [question, *evidence])
 
 
-def _find_only_item(text: str, table: Loaded) -> Item | None:
+def _find_only_item(text: str, table: LoadedCriteria) -> Item | None:
     items = list_meant_items(text, table)
     return items[0] if len(items) == 1 else None
 
@@ -99,7 +99,7 @@ def offer_instead_of_opening(
         return None
 
     sheet = load_sheet(turn, int(args[0]))
-    item = sheet.loaded.item_by_number(int(args[1]))
+    item = sheet.loaded.find_item_by_number(int(args[1]))
     if item is None or not sheet.status.editable or not _mentions(turn, item):
         return None
     is_asked_for = asks_for_evidence if is_evidence else asks_to_open_item
@@ -128,7 +128,7 @@ def _link_question(item: Item, route: str, t: Translator) -> Button:
 
 
 def _offer(
-    turn: Turn, place: TypingPlace, sheet: SheetView, item: Item, links: list[Button]
+    turn: Turn, place: TypingPlace, sheet: SheetDetails, item: Item, links: list[Button]
 ) -> Screen:
     """Say that nothing was saved, above her screen if that awaits anything.
 

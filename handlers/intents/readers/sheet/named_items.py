@@ -57,7 +57,7 @@ from models.criteria.rules.sentence_answers.answers import (
 from models.criteria.rules.sentence_answers.sentences import write_figure
 from models.criteria.rules.spoken_answers import strip_wording
 from models.criteria.rules.table import Item
-from models.scoring.queries.sheets.sheet import SheetView
+from models.scoring.queries.sheets.sheet import SheetDetails
 from models.scoring.rules.appraiser_replies import (
     BECAUSE,
     parse_points_and_reason,
@@ -117,7 +117,7 @@ def propose_named_items(turn: Turn, place: TypingPlace) -> Reply | TypedPress | 
     is_list = bool(pending.figures) and not place.asks
     number = _find_disputed(pending, text) if is_list else place.is_at_item and place.exchange.item
     first, *others = clauses = _cut_message(place, sheet, text, number, is_list=is_list)
-    is_shown = sheet.loaded.item_by_number(number) in first.items
+    is_shown = sheet.loaded.find_item_by_number(number) in first.items
     is_named = first.code or (first.name and (is_list or not is_shown))
     rejects_shown = amendment and not split_off_address(amendment).corrects_last
     amends = is_correction(sentence) if is_list else rejects_shown
@@ -182,7 +182,7 @@ def _is_plain_denial(clause: Clause) -> bool:
 
 
 def _cut_message(
-    place: TypingPlace, sheet: SheetView, text: str, shown: int, *, is_list: bool
+    place: TypingPlace, sheet: SheetDetails, text: str, shown: int, *, is_list: bool
 ) -> list[Clause]:
     """Split a text into clauses, one for each item that it speaks of.
 
@@ -208,10 +208,10 @@ def _cut_message(
     )
     clauses = read() if is_list else []
     is_named = clauses and clauses[0].items
-    return clauses if is_named else read(shown=sheet.loaded.item_by_number(shown))
+    return clauses if is_named else read(shown=sheet.loaded.find_item_by_number(shown))
 
 
-def _list_other_items(sheet: SheetView, clause: Clause) -> list[str]:
+def _list_other_items(sheet: SheetDetails, clause: Clause) -> list[str]:
     """Return the parts of a clause that begin with the name of another item.
 
     An example is “giáo dục tốt” (education: good) within a clause on disbursement.
@@ -227,7 +227,7 @@ def _list_other_items(sheet: SheetView, clause: Clause) -> list[str]:
 
 
 def _ask_which_item(
-    turn: Turn, place: TypingPlace, sheet: SheetView, clause: Clause
+    turn: Turn, place: TypingPlace, sheet: SheetDetails, clause: Clause
 ) -> Reply | None:
     """Ask which item is meant if a figure comes with words that fit another than the open one."""
     if clause.item is None or clause.name or not any(map(str.isdigit, clause.value)):
@@ -241,7 +241,7 @@ def _ask_which_item(
 
 
 def _follow_question(
-    turn: Turn, place: TypingPlace, sheet: SheetView, clause: Clause
+    turn: Turn, place: TypingPlace, sheet: SheetDetails, clause: Clause
 ) -> Reply | None:
     """Propose an answer for the item that the writer has just asked a question about.
 
@@ -249,7 +249,7 @@ def _follow_question(
     offered, “ghi đi” (enter it).
     """
     answered = Conversation.load(turn.kept).side_question or ""
-    item = sheet.loaded.item_by_number(recall_exchange(answered).item)
+    item = sheet.loaded.find_item_by_number(recall_exchange(answered).item)
     if item is None or " " not in clause.text or is_question(clause.text):
         return None
     if not any(map(str.isdigit, clause.text)):
@@ -262,7 +262,7 @@ def _follow_question(
     return ScreenOpening(_link_clause(turn, sheet, about, item), is_explicit=True)
 
 
-def _find_open_sheet(turn: Turn, place: TypingPlace) -> SheetView | None:
+def _find_open_sheet(turn: Turn, place: TypingPlace) -> SheetDetails | None:
     """Return the own sheet, if it takes answers and the screen waits for nothing else."""
     if place.is_at_sheet or place.route.startswith("sheet.again"):
         sheet_id = int(unpack(place.asks or place.route)[1][0])
@@ -297,14 +297,14 @@ def _load_pending(turn: Turn, place: TypingPlace, *, is_rejected: bool) -> Propo
     return ProposedAnswers({})
 
 
-def _find_shown_page(place: TypingPlace, sheet: SheetView, number: int) -> PartPage | None:
+def _find_shown_page(place: TypingPlace, sheet: SheetDetails, number: int) -> PartPage | None:
     if get_route_name(place.route) == "sheet.part":
         return PartPage(*map(int, unpack(place.route)[1][1:3]))
-    item = sheet.loaded.item_by_number(number)
+    item = sheet.loaded.find_item_by_number(number)
     return find_page(sheet, item.code) if item else None
 
 
-def _read_clause(sheet: SheetView, clause: Clause, item: Item) -> str:
+def _read_clause(sheet: SheetDetails, clause: Clause, item: Item) -> str:
     """Return the answer that a clause gives an item; empty if there is none.
 
     A number of photos is no answer: “mai gửi 3 ảnh” (I will send 3 photos tomorrow).
@@ -318,7 +318,7 @@ def _read_clause(sheet: SheetView, clause: Clause, item: Item) -> str:
     return figures if _read_all_words(sheet, rest, item) == figures else ""
 
 
-def _read_all_words(sheet: SheetView, clause: Clause, item: Item) -> str:
+def _read_all_words(sheet: SheetDetails, clause: Clause, item: Item) -> str:
     """Return the answer that a clause's words give an item; empty if there is none.
 
     The words that name the item are tried too, since they may say which violation is counted.
@@ -354,11 +354,11 @@ def _may_answer_in_name(clause: Clause, item: Item) -> bool:
     return bool(clause.name and (len(item.tiers) > _YES_OR_NO_LEVELS or (is_yes_or_no and has_yes)))
 
 
-def _has_figures(sheet: SheetView, clause: Clause) -> bool:
+def _has_figures(sheet: SheetDetails, clause: Clause) -> bool:
     return any(_read_clause(sheet, clause, item) for item in clause.items)
 
 
-def _is_request(turn: Turn, place: TypingPlace, sheet: SheetView, clauses: list[Clause]) -> bool:
+def _is_request(turn: Turn, place: TypingPlace, sheet: SheetDetails, clauses: list[Clause]) -> bool:
     """Say whether a message is a request that mentions items, and gives them no answers.
 
     An example is “gửi minh chứng cho mục I.3” (send evidence for item I.3).
@@ -384,7 +384,7 @@ def _is_request(turn: Turn, place: TypingPlace, sheet: SheetView, clauses: list[
     return request.is_understood or request.is_refusal
 
 
-def _link_clause(turn: Turn, sheet: SheetView, clause: Clause, item: Item) -> Button:
+def _link_clause(turn: Turn, sheet: SheetDetails, clause: Clause, item: Item) -> Button:
     """Return the button that proposes a clause's figures for an item, or else opens the item."""
     args = sheet.status.sheet_id, sheet.items[item.code].number
     label = to_plain_text(name_with_number(item, turn.t.pick(item.name_vi, item.name_en)))
@@ -396,7 +396,7 @@ def _link_clause(turn: Turn, sheet: SheetView, clause: Clause, item: Item) -> Bu
 def _propose(
     turn: Turn,
     place: TypingPlace,
-    sheet: SheetView,
+    sheet: SheetDetails,
     pending: ProposedAnswers,
     clauses: list[Clause],
     *,
@@ -452,7 +452,7 @@ def _read_remark(clause: Clause, text: str) -> str:
     return remark or read_grounds(text)
 
 
-def _is_plain_score(place: TypingPlace, sheet: SheetView, clause: Clause) -> bool:
+def _is_plain_score(place: TypingPlace, sheet: SheetDetails, clause: Clause) -> bool:
     """Say whether a clause says no more than `7=5` would, of a blank item in the list on screen."""
     item = clause.item
     if item is None or not item.is_given or sheet.items[item.code].answer or clause.lead:
@@ -473,7 +473,7 @@ def _name_other_units(turn: Turn) -> str:
     return name_units(facts, tuple({*named} - {facts.unit}))
 
 
-def _read_answer(sheet: SheetView, clause: Clause, item: Item) -> str:
+def _read_answer(sheet: SheetDetails, clause: Clause, item: Item) -> str:
     """Return a clause's whole answer, if it has one. Raises WordsLeftOver if it says more."""
     target = sheet.items[item.code].target
     readings = _read_clause(sheet, clause, item).split(OR)
@@ -490,7 +490,7 @@ def _read_answer(sheet: SheetView, clause: Clause, item: Item) -> str:
     return OR.join(readings)
 
 
-def _find_rest(turn: Turn, place: TypingPlace, sheet: SheetView, numbers: list[int]) -> PartPage:
+def _find_rest(turn: Turn, place: TypingPlace, sheet: SheetDetails, numbers: list[int]) -> PartPage:
     """Return the items that “the rest” means: one page of the sheet, or the whole sheet.
 
     It is the page if all the answered items are on it, and it is on screen or the text says “phần”

@@ -25,7 +25,7 @@ from handlers.screen import Button, Screen, button
 from handlers.turn import Turn
 from models.criteria.rules.item_names import find_item_names
 from models.criteria.rules.partial_answers import is_answer
-from models.scoring.queries.sheets.sheet import ItemState, SheetView
+from models.scoring.queries.sheets.sheet import ItemState, SheetDetails
 from models.scoring.rules.appraiser_replies import (
     LoneFigure,
     find_lone_figure,
@@ -172,7 +172,7 @@ def _correct_saved_answer(turn: Turn, place: TypingPlace, figure: LoneFigure) ->
 
 
 def _link_numbered_rows(
-    turn: Turn, place: TypingPlace, sheet: SheetView, figure: LoneFigure
+    turn: Turn, place: TypingPlace, sheet: SheetDetails, figure: LoneFigure
 ) -> list[Button]:
     """Return buttons to the items whose number the figure may be; none if it is clearly a value."""
     if figure.is_count or figure.has_unit or names_points(turn.text):

@@ -15,7 +15,7 @@ from handlers.scoring.sheets.next_step import find_page, pack_step
 from handlers.screen import Button
 from handlers.turn import Turn
 from models.scoring.queries.sheets.claims import list_claims
-from models.scoring.queries.sheets.sheet import SheetView, my_sheet
+from models.scoring.queries.sheets.sheet import SheetDetails, load_own_sheet_details
 from models.scoring.refusals import ItemByItemRequired
 from models.scoring.rules.sheet_shortcuts import (
     SheetOrder,
@@ -45,7 +45,7 @@ def serve_sheet_order(turn: Turn, place: TypingPlace) -> Reply | TypedPress | No
     if order is SheetOrder.NONE:
         return None
     sheet_id = int(unpack(place.asks if place.is_at_sheet else place.route)[1][0])
-    sheet = my_sheet(turn.session, turn.me, sheet_id, turn.now)
+    sheet = load_own_sheet_details(turn.session, turn.me, sheet_id, turn.now)
     if order is SheetOrder.UNDO:
         return _undo(turn, place, sheet)
     if order is SheetOrder.ALL_MET:
@@ -65,7 +65,7 @@ def _confirm_part(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
     """
     if not (name := find_part_in_full(turn.text)):
         return None
-    sheet = my_sheet(turn.session, turn.me, int(unpack(place.asks)[1][0]), turn.now)
+    sheet = load_own_sheet_details(turn.session, turn.me, int(unpack(place.asks)[1][0]), turn.now)
     for index, part in enumerate(sheet.loaded.table.sections):
         if name in (part.code, str(index + 1)):
             lists = (x.to for x in place.actions if get_route_name(x.to) == "sheet.rest")
@@ -82,14 +82,14 @@ def _offer_rest(turn: Turn, place: TypingPlace) -> Reply | None:
     if not may_give_rest_full_marks(turn.text) or grammar.is_question(Sentence.read(turn.text)):
         return None
 
-    sheet = my_sheet(turn.session, turn.me, int(unpack(place.asks)[1][0]), turn.now)
-    here = sheet.loaded.item_by_number(place.exchange.item)
+    sheet = load_own_sheet_details(turn.session, turn.me, int(unpack(place.asks)[1][0]), turn.now)
+    here = sheet.loaded.find_item_by_number(place.exchange.item)
     if place.is_at_item and here and here.code in sheet.totals.missing:
         return None  # the words may hold this item's answer too
     return _show_claims(turn, place, sheet)
 
 
-def _undo(turn: Turn, place: TypingPlace, sheet: SheetView) -> Reply | TypedPress:
+def _undo(turn: Turn, place: TypingPlace, sheet: SheetDetails) -> Reply | TypedPress:
     """Undo the sheet's last change. If there is none, point to any button that undoes a list."""
     sheet_id = sheet.status.sheet_id
     last = sheet.undo
@@ -103,13 +103,13 @@ def _undo(turn: Turn, place: TypingPlace, sheet: SheetView) -> Reply | TypedPres
     return place.redraw().with_notice(turn.t("There is nothing to undo."))
 
 
-def _show_claims(turn: Turn, place: TypingPlace, sheet: SheetView, part: str = "") -> Reply:
+def _show_claims(turn: Turn, place: TypingPlace, sheet: SheetDetails, part: str = "") -> Reply:
     """Open the list of the items that “all met” would fill in, or say that there are none.
 
     It is the list of the given `part`, or else that of the item on screen, or else the first.
     """
     t = turn.t
-    here = None if part else sheet.loaded.item_by_number(place.exchange.item)
+    here = None if part else sheet.loaded.find_item_by_number(place.exchange.item)
     states = (state for state in sheet.items.values() if part in ("", state.part))
     if sheet.status.editable and not sheet.allows_parts:
         raise ItemByItemRequired

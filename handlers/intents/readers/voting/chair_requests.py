@@ -15,11 +15,11 @@ from handlers.voting.chair_screen.chair_view import load_meeting_step
 from models.autopilot.queries.ended_reviews import ASKED_WITHIN
 from models.meetings.queries.meeting_year import choose_meeting_year
 from models.meetings.queries.past_meeting import find_unclosed_meeting, identify_occasion
-from models.people.queries.members import member_units
-from models.shared.dates import local_date
+from models.people.queries.members import list_member_units
+from models.shared.dates import get_local_date
 from models.shared.vocabulary import OPENING, POLITE
 from models.voting.rules.voting_method import Manner
-from models.year.queries.calendar import year_calendar
+from models.year.queries.calendar import load_year_calendar
 from models.year.queries.calendar_state import MEETING_OF
 
 _FILLERS = f"{POLITE}|{OPENING}|bây giờ|chúng ta|ta|xin|thôi|nào|ngay|hôm nay|now"
@@ -60,11 +60,11 @@ def _find_todays_meeting(facts: Facts) -> str | None:
     if not (is_head or facts.look_up("take_chair")):
         return None
 
-    if is_head and not (facts.coming and local_date(facts.coming.starts_at) == turn.today):
-        calendar = year_calendar(turn.session, facts.cluster, facts.year, turn.now)
+    if is_head and not (facts.coming and get_local_date(facts.coming.starts_at) == turn.today):
+        calendar = load_year_calendar(turn.session, facts.cluster, facts.year, turn.now)
         for step, kind in MEETING_OF.items():
             state = calendar.state(step)
-            if not state.done and local_date(state.at) == turn.today:
+            if not state.done and get_local_date(state.at) == turn.today:
                 return pack("chair.new", facts.cluster, kind.value)
     return pack("chair.show", facts.chaired) if facts.chaired else None
 
@@ -79,7 +79,7 @@ def _find_past_meeting(facts: Facts) -> str | None:
 
     for step, kind in reversed([*MEETING_OF.items()]):
         year = choose_meeting_year(turn.session, facts.cluster, kind, turn.now)
-        state = year_calendar(turn.session, facts.cluster, year, turn.now).state(step)
+        state = load_year_calendar(turn.session, facts.cluster, year, turn.now).state(step)
         if not state.done and turn.now - ASKED_WITHIN <= state.starts_at <= turn.now:
             return pack("writeup.show", facts.cluster, kind, year, 0)
     return pack("meeting.new", facts.cluster)
@@ -106,7 +106,7 @@ def _find_nomination(turn: Turn, place: TypingPlace) -> TypedPress | str | None:
         return None
 
     conference = load_meeting_step(turn, int(unpack(routes[0])[1][0])).conference
-    members = member_units(turn.session, conference.cluster.id, turn.today)
+    members = list_member_units(turn.session, conference.cluster.id, turn.today)
     # Under keys that nobody can type: this screen does not number the units as the roll does.
     units = {-unit.unit_id: unit for unit in conference.units}
     named = parse_unit_list(turn.text, NAMES_ONLY, members, units)

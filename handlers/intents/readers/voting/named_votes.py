@@ -10,7 +10,7 @@ from handlers.route import pack, unpack
 from handlers.turn import Turn
 from models.shared.vocabulary import APPROVING
 from models.voting.queries.group_votes import find_last_ended_motion
-from models.voting.queries.motion import motion_for
+from models.voting.queries.motion import load_motion
 from models.voting.rules.motion import VotingForm
 from models.voting.tables import Motion, MotionState
 
@@ -44,7 +44,7 @@ def find_named_votes(turn: Turn, place: TypingPlace) -> str | None:
     facts = Facts(turn)
     if place.route.startswith(_SCREENS_OF_RESULT):
         shown_id = int(unpack(place.route)[1][0])
-        return _link_choices(motion_for(turn.session, turn.me, shown_id))
+        return _link_choices(load_motion(turn.session, turn.me, shown_id))
     if facts.votes:  # until the count, only the turnout is known
         is_named = all(vote.form is VotingForm.OPEN for vote in facts.votes)
         return pack("ask.answer", "turnout") if is_named else None

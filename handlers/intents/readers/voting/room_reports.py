@@ -39,7 +39,7 @@ from handlers.voting.wording.unit_numbers import (
     number_voting_units,
 )
 from models.meetings.queries.rollcall import RollUnit
-from models.people.queries.members import member_units
+from models.people.queries.members import list_member_units
 from models.shared.text import allow_bare_letters
 from models.voting.queries.show_of_hands import ShowOfHands, load_show_of_hands
 from models.voting.rules.motion import NO, Method
@@ -67,7 +67,7 @@ def _serve_attendance(turn: Turn, place: TypingPlace) -> Reply | None:
         return None
 
     units = number_invited_units(turn, context.conference)
-    members = member_units(turn.session, context.conference.cluster.id, turn.today)
+    members = list_member_units(turn.session, context.conference.cluster.id, turn.today)
     report = parse_unit_list(turn.text, ATTENDANCE, members, units)
     if report is None:
         return _ask_again(turn, place, ATTENDANCE) if is_asked else None
@@ -138,7 +138,7 @@ def _serve_raised_hands(turn: Turn, state: ShowOfHands, answer: str) -> str | No
     answer.
     """
     vote = state.board.progress
-    members = member_units(turn.session, vote.cluster_id, turn.today)
+    members = list_member_units(turn.session, vote.cluster_id, turn.today)
     units = number_units(state)
     if report := parse_unit_list(turn.text, NAMES_ONLY, members, units):
         return pack("hands.show", vote.motion_id, answer, encode_numbers(report.states))
@@ -178,7 +178,7 @@ def _serve_exceptions(
     if vote.method is not Method.APPROVE:
         return None
 
-    members = member_units(turn.session, vote.cluster_id, turn.today)
+    members = list_member_units(turn.session, vote.cluster_id, turn.today)
     report = parse_unit_list(text, HANDS, members, number_voting_units(vote))
     if not vote.is_by_hands:
         if report is None or not any(report.states.values()):

@@ -27,7 +27,7 @@ from handlers.voting.preparing.quick_vote import (
 from models.people.queries.members import name_head_unit
 from models.shared.vocabulary import APPROVING
 from models.voting.queries.asked_votes import list_asked_votes
-from models.voting.queries.ballot import ballot_state, votes_to_cast
+from models.voting.queries.ballot import list_votes_to_cast, load_ballot
 from models.voting.refusals import HeadOpensVotes, NothingToVoteOn
 
 _PROPOSING = rf"^(?:(?:có )?(?:{APPROVING}|thông qua)|có nên|approve|shall we) \S+ \S+"
@@ -59,8 +59,8 @@ def serve_vote_command(turn: Turn) -> Screen:
 def _find_own_ballot(turn: Turn, *, also_cast: bool) -> int | None:
     """Find an open vote of the reader's, an uncast one first."""
     asked = list_asked_votes(turn.session, turn.me, turn.now)
-    states = [ballot_state(turn.session, turn.me, motion_id, turn.now) for motion_id in asked]
-    votes = sorted(votes_to_cast(states, turn.now), key=lambda vote: vote[1].voted)
+    states = [load_ballot(turn.session, turn.me, motion_id, turn.now) for motion_id in asked]
+    votes = sorted(list_votes_to_cast(states, turn.now), key=lambda vote: vote[1].voted)
     return next((state.motion_id for state, line in votes if also_cast or not line.voted), None)
 
 

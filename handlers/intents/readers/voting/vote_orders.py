@@ -25,7 +25,7 @@ from handlers.voting.deciding.read_back import nominate_units
 from handlers.voting.due_decisions.next_step import has_own_decisions
 from models.scoring.tables import PeriodCode
 from models.voting.queries.due_decisions import Decision, load_review
-from models.year.queries.half_years import Half
+from models.year.queries.half_years import HalfYear
 
 
 def serve_vote_order(turn: Turn, place: TypingPlace) -> Screen | None:
@@ -114,7 +114,7 @@ def serve_nominees(turn: Turn, place: TypingPlace) -> Screen | None:
     if args[-1] != Decision.ELECTION or "?" in turn.text or len(turn.text) > LONGEST:
         return None
 
-    key = Half(int(args[0]), int(args[1]), PeriodCode(args[2]))
+    key = HalfYear(int(args[0]), int(args[1]), PeriodCode(args[2]))
     plan = plan_vote(turn, load_review(turn.session, key, turn.now), Decision.ELECTION)
     # Only the list shows numbers, so the read-back gets keys that nobody can type.
     sign = 1 if route == "decide.nominees" else -1

@@ -30,15 +30,15 @@ from handlers.voting.casting.dissent import (
 from models.people.actions.questions_to_head import ask_head
 from models.people.refusals import NotForYou
 from models.shared.refusals import StaleCard
-from models.shared.text import many_lines
-from models.voting.queries.ballot import BallotState, RollLine, Vote, ballot_state
+from models.shared.text import clean_lines
+from models.voting.queries.ballot import BallotState, RollLine, Vote, load_ballot
 
 _CITED_LENGTH = 120
 
 
 def _load_named_vote(turn: Turn, motion_id: int, unit_id: int) -> Vote:
     """Load a named vote that the reader has cast. Raises NotForYou for any other."""
-    state = ballot_state(turn.session, turn.me, motion_id, turn.now)
+    state = load_ballot(turn.session, turn.me, motion_id, turn.now)
     line = state.line(unit_id)
     if state.secret or not (line.mine and line.voted):
         raise NotForYou
@@ -80,7 +80,7 @@ def _read_draft(turn: Turn, motion_id: int, unit_id: int) -> str:
 @on.text("ask.reason_typed", kind=OwnDraft(_read_draft, takes_questions=True))
 def preview_reason(turn: Turn, motion_id: int, unit_id: int) -> Screen:
     """Read the typed reason back; the next button sends it."""
-    return _render_reason(turn, UnsentReason(motion_id, unit_id, many_lines(turn.text)))
+    return _render_reason(turn, UnsentReason(motion_id, unit_id, clean_lines(turn.text)))
 
 
 def _render_reason(turn: Turn, reason: UnsentReason) -> Screen:

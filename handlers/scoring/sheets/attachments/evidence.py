@@ -42,12 +42,17 @@ from models.scoring.queries.cross_scores import find_own_cross_task
 from models.scoring.queries.sheets.evidence import (
     Piece,
     Use,
-    cross_duplicates,
+    find_cross_duplicates,
     find_evidence_piece,
     find_reused_evidence,
     list_evidence_pieces,
 )
-from models.scoring.queries.sheets.sheet import ItemState, SheetView, my_sheet, sheet_view
+from models.scoring.queries.sheets.sheet import (
+    ItemState,
+    SheetDetails,
+    load_own_sheet_details,
+    load_sheet_details,
+)
 from models.scoring.refusals import (
     ChangedMeanwhile,
     DecisionIncomplete,
@@ -82,9 +87,9 @@ def convert_upload(upload: Upload) -> act.NewEvidence:
 # -- the unit's sheet -------------------------------------------------------------------------
 
 
-def _load_own_sheet(turn: Turn, sheet_id: int) -> tuple[OpenSheet, SheetView]:
-    opened = access.own_sheet(turn.session, turn.me, sheet_id, turn.today)
-    return opened, my_sheet(turn.session, turn.me, sheet_id, turn.now)
+def _load_own_sheet(turn: Turn, sheet_id: int) -> tuple[OpenSheet, SheetDetails]:
+    opened = access.load_own_sheet(turn.session, turn.me, sheet_id, turn.today)
+    return opened, load_own_sheet_details(turn.session, turn.me, sheet_id, turn.now)
 
 
 def _find_own_item_code(turn: Turn, sheet_id: int, number: int) -> str:
@@ -92,13 +97,13 @@ def _find_own_item_code(turn: Turn, sheet_id: int, number: int) -> str:
     return get_item_code(sheet, number)
 
 
-def _list_pieces(turn: Turn, sheet: SheetView, code: str) -> tuple[Piece, ...]:
+def _list_pieces(turn: Turn, sheet: SheetDetails, code: str) -> tuple[Piece, ...]:
     return tuple(
         filter(sheet.shows, list_evidence_pieces(turn.session, sheet.status.sheet_id, code))
     )
 
 
-def _load_sheet_of(turn: Turn, piece: Piece) -> tuple[OpenSheet, SheetView]:
+def _load_sheet_of(turn: Turn, piece: Piece) -> tuple[OpenSheet, SheetDetails]:
     opened, sheet = _load_own_sheet(turn, piece.sheet_id)
     if not sheet.shows(piece):
         raise EnteredByProxy
@@ -176,7 +181,9 @@ def attach_file(
     return receipt
 
 
-def _was_just_answered_by_caption(turn: Turn, sheet: SheetView, attached: act.Attached) -> bool:
+def _was_just_answered_by_caption(
+    turn: Turn, sheet: SheetDetails, attached: act.AttachedEvidence
+) -> bool:
     """Say whether an item's answer has come with an earlier file of the same album."""
     answered_at = sheet.items[attached.code].at
     album = list_album(turn, sheet.status.sheet_id, turn.require_upload().album)
@@ -204,7 +211,7 @@ def _answer_with_file(
     except ChangedMeanwhile as refusal:
         # The colleague's answer stays; this text describes the file.
         act.attach_file(turn.session, turn.me, sheet_id, code, file, text, turn.now)
-        return acknowledge_evidence(turn, sheet_id, attached).with_notice(refusal.said(turn.t))
+        return acknowledge_evidence(turn, sheet_id, attached).with_notice(refusal.describe(turn.t))
     if saved is None:
         return _confirm_answer(turn, sheet_id, state.number, text, expected_version)
     if is_asked and not turn.by_page:
@@ -257,10 +264,10 @@ def _awaits(piece: Piece, decision: Decision) -> bool:
 
 
 def acknowledge_evidence(
-    turn: Turn, sheet_id: int, attached: act.Attached, other: int = 0
+    turn: Turn, sheet_id: int, attached: act.AttachedEvidence, other: int = 0
 ) -> Screen:
     """List the item's evidence, confirming the new one and warning of its format or its reuse."""
-    opened = access.own_sheet(turn.session, turn.me, sheet_id, turn.today)
+    opened = access.load_own_sheet(turn.session, turn.me, sheet_id, turn.today)
     piece = find_evidence_piece(turn.session, attached.evidence_id)
     uses = find_reused_evidence(turn.session, opened).get(attached.evidence_id, ())
     loaded = get_cached_table(turn.session, opened.period.criteria_set_id, opened.content_hash)
@@ -285,7 +292,7 @@ def acknowledge_evidence(
 
 
 def _acknowledge_decision(turn: Turn, sheet_id: int, piece: Piece) -> Screen:
-    opened = access.own_sheet(turn.session, turn.me, sheet_id, turn.today)
+    opened = access.load_own_sheet(turn.session, turn.me, sheet_id, turn.today)
     uses = find_reused_evidence(turn.session, opened).get(piece.evidence_id, ())
     updated = find_evidence_piece(turn.session, piece.evidence_id) or piece
     confirmation = turn.t(
@@ -341,7 +348,7 @@ def ask_decision_reference(turn: Turn, evidence_id: int) -> Screen:
 def save_decision_reference(turn: Turn, evidence_id: int) -> Screen:
     """Save the typed number, date and issuer of the evidence."""
     piece = _load_piece(turn, evidence_id)
-    access.own_sheet(turn.session, turn.me, piece.sheet_id, turn.today)
+    access.load_own_sheet(turn.session, turn.me, piece.sheet_id, turn.today)
     decision = parse_decision(turn.text, turn.today)
     act.describe_evidence(turn.session, turn.me, piece.evidence_id, decision, turn.now)
     return _acknowledge_decision(turn, piece.sheet_id, piece)
@@ -387,7 +394,7 @@ def pack_removal(turn: Turn, sheet_id: int, on_screen: str) -> str:
     return pack("evidence.drop", max(ids)) if ids else ""
 
 
-def offer_moving_to(turn: Turn, sheet: SheetView, code: str) -> list[Button]:
+def offer_moving_to(turn: Turn, sheet: SheetDetails, code: str) -> list[Button]:
     """Return the button that moves what was just sent to an item; none if nothing is elsewhere."""
     sent = list_last_sent(turn, sheet.status.sheet_id)
     if not sent or sent[0].code == code:
@@ -444,10 +451,10 @@ def move_to_signed_copy(turn: Turn, evidence_id: int, first_id: int) -> Screen:
 # -- for reviewers ----------------------------------------------------------------------------
 
 
-def _load_for_reviewer(turn: Turn, sheet_id: int) -> tuple[OpenSheet, SheetView]:
+def _load_for_reviewer(turn: Turn, sheet_id: int) -> tuple[OpenSheet, SheetDetails]:
     opened = access.load_sheet_for_evidence(turn.session, turn.me, sheet_id, turn.today)
-    part = access.part_of_sheet(turn.session, turn.me, opened, turn.today)
-    return opened, sheet_view(turn.session, opened, turn.now, part=part)
+    part = access.find_permitted_items(turn.session, turn.me, opened, turn.today)
+    return opened, load_sheet_details(turn.session, opened, turn.now, part=part)
 
 
 @on.show("evidence.of")
@@ -458,7 +465,7 @@ def list_for_reviewer(turn: Turn, sheet_id: int, number: int, page: PageNumber =
 
 
 def _render_reviewer_list(
-    turn: Turn, opened: OpenSheet, sheet: SheetView, code: str, page: int
+    turn: Turn, opened: OpenSheet, sheet: SheetDetails, code: str, page: int
 ) -> Screen:
     if code not in sheet.items:
         raise NotForYou
@@ -484,7 +491,7 @@ def _find_cross_task(turn: Turn, opened: OpenSheet, code: str) -> int | None:
     task = find_own_cross_task(turn.session, turn.me, opened.sheet.id, turn.now, turn.today)
     reader = build_reader(turn.session, turn.me, opened.period, turn.today)
     if task is None or not (
-        reader.only_rates(opened.sheet) or turn.kept.get("task") == task.task_id
+        reader.is_only_rater(opened.sheet) or turn.kept.get("task") == task.task_id
     ):
         return None
     if code not in task.items:
@@ -495,19 +502,21 @@ def _find_cross_task(turn: Turn, opened: OpenSheet, code: str) -> int | None:
 def _find_other_uses(turn: Turn, opened: OpenSheet) -> dict[int, tuple[Use, ...]]:
     """Return where else the sheet's evidence is used, as far as this reader may know."""
     reader = build_reader(turn.session, turn.me, opened.period, turn.today)
-    if reader.only_rates(opened.sheet) or reader.sees_only_part(opened.sheet):
+    if reader.is_only_rater(opened.sheet) or reader.sees_only_part(opened.sheet):
         return {}  # this reader may not learn about other items or units
     uses = {
         # The year's other sheet of this unit may not be public yet.
         evidence_id: tuple(use for use in own if use.period is None)
         for evidence_id, own in find_reused_evidence(turn.session, opened).items()
     }
-    for evidence_id, others in cross_duplicates(turn.session, turn.me, opened, turn.today).items():
+    for evidence_id, others in find_cross_duplicates(
+        turn.session, turn.me, opened, turn.today
+    ).items():
         uses[evidence_id] = (*uses.get(evidence_id, ()), *others)
     return uses
 
 
-def _offer_back(turn: Turn, opened: OpenSheet, sheet: SheetView, code: str) -> Button:
+def _offer_back(turn: Turn, opened: OpenSheet, sheet: SheetDetails, code: str) -> Button:
     """Return a button to the item's appraisal, else to the open score table, else to the board."""
     sheet_id = sheet.status.sheet_id
     number = sheet.items[code].number

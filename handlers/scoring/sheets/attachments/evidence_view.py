@@ -45,10 +45,10 @@ from handlers.screen import (
 from models.criteria.rules.partial_answers import lacks_counts
 from models.criteria.rules.table import CriteriaTable
 from models.scoring.queries.sheets.evidence import Piece, Use, Uses
-from models.scoring.queries.sheets.sheet import ItemState, SheetView
-from models.scoring.rules.evidence import asked_formats, asks_decision, is_public_link
+from models.scoring.queries.sheets.sheet import ItemState, SheetDetails
+from models.scoring.rules.evidence import asks_decision, is_public_link, list_asked_formats
 from models.scoring.tables import EvidenceKind
-from models.shared.topic_names import sheet_topic
+from models.shared.topic_names import make_sheet_topic
 
 FORMATS = {
     EvidenceKind.PDF: "pdf",
@@ -102,7 +102,7 @@ def _name_senders(shown: Sequence[tuple[int, Piece]], t: Translator) -> Markup:
     return join_lines(*senders)
 
 
-def make_file(piece: Piece, view: SheetView, t: Translator) -> File:
+def make_file(piece: Piece, view: SheetDetails, t: Translator) -> File:
     """Return the evidence as a file to send: a picture as a photo, anything else as a document."""
     return File(
         piece.name,
@@ -125,7 +125,7 @@ SENT_AT_ONCE = 10
 
 
 def render_list(
-    view: SheetView,
+    view: SheetDetails,
     code: str,
     pieces: Sequence[Piece],
     uses: Uses,
@@ -190,13 +190,13 @@ def render_list(
             make_back_row(t, "sheet.item", *item_args, label=t("◀️ Back to the item")),
         ),
         route=route,
-        topic=sheet_topic(status.sheet_id),
+        topic=make_sheet_topic(status.sheet_id),
         asks=pack("evidence.typed", *item_args) if is_open else "",
         takes=pack("evidence.take", *take_args) if is_open else "",
     )
 
 
-def offer_mending(view: SheetView, fresh: Sequence[Piece], other: int, t: Translator) -> Rows:
+def offer_mending(view: SheetDetails, fresh: Sequence[Piece], other: int, t: Translator) -> Rows:
     """Offer to move or remove all that was just sent."""
     if not fresh:
         return ()
@@ -212,11 +212,11 @@ def offer_mending(view: SheetView, fresh: Sequence[Piece], other: int, t: Transl
     return set_button_role("notice", [[offer_move(view, fresh, other, t), remove]])
 
 
-def offer_move(view: SheetView, pieces: Sequence[Piece], number: int, t: Translator) -> Button:
+def offer_move(view: SheetDetails, pieces: Sequence[Piece], number: int, t: Translator) -> Button:
     """Offer to move pieces that were sent together to an item; with `number` 0, to any other."""
     first_id = pieces[0].evidence_id
     last_id = pieces[-1].evidence_id
-    item = view.loaded.item_by_number(number)
+    item = view.loaded.find_item_by_number(number)
     label = _name_move(pieces, t, cite_item(item.label, t) if item else "")
     if len(pieces) > 1:  # she may be thinking of the last one alone
         label = t("%(move)s (all %(count)s)", move=label, count=len(pieces))
@@ -242,7 +242,7 @@ def _count_pieces(pieces: Sequence[Piece], t: Translator) -> Status:
 
 
 def find_evidence_lacking_decision(
-    view: SheetView, state: ItemState, pieces: Sequence[Piece]
+    view: SheetDetails, state: ItemState, pieces: Sequence[Piece]
 ) -> Piece | None:
     """Return the evidence whose decision is to be asked for, if the item requires one.
 
@@ -263,9 +263,9 @@ def explain_adding_evidence(t: Translator) -> Markup:
     return t("To add evidence, send a file or photo (up to 20 MB), or paste a link.")
 
 
-def name_required_formats(view: SheetView, state: ItemState, t: Translator) -> Markup:
+def name_required_formats(view: SheetDetails, state: ItemState, t: Translator) -> Markup:
     """Name the formats that the criteria table requires for the evidence; otherwise empty."""
-    formats = list(asked_formats(view.loaded.table, state.item))
+    formats = list(list_asked_formats(view.loaded.table, state.item))
     if "pdf" in formats and "image" not in formats:
         formats[formats.index("pdf")] = t("pdf or a photo")
     return (
@@ -277,7 +277,7 @@ def name_required_formats(view: SheetView, state: ItemState, t: Translator) -> M
 
 def warn_other_format(table: CriteriaTable, piece: Piece, t: Translator) -> Markup:
     """Mention that another format is required. A photo of a paper is as good as its PDF."""
-    formats = asked_formats(table, table.item(piece.code))
+    formats = list_asked_formats(table, table.item(piece.code))
     is_scan = piece.kind is EvidenceKind.IMAGE and "pdf" in formats
     if not formats or is_scan or FORMATS[piece.kind] in formats:
         return NO_WORDS
@@ -306,7 +306,7 @@ def format_decision_example(t: Translator) -> Markup:
 
 
 def _offer_continuing(
-    view: SheetView, state: ItemState, t: Translator, *, has_evidence: bool
+    view: SheetDetails, state: ItemState, t: Translator, *, has_evidence: bool
 ) -> Rows:
     """Offer to go on: with what the item itself still lacks, or else with the next one."""
     code = state.item.code
@@ -332,7 +332,7 @@ def _offer_continuing(
 
 
 def render_evidence(
-    view: SheetView, piece: Piece, number: int, uses: Sequence[Use], t: Translator
+    view: SheetDetails, piece: Piece, number: int, uses: Sequence[Use], t: Translator
 ) -> Screen:
     """Show one of the unit's files or links, with buttons to see, describe, move or remove it."""
     state = view.items[piece.code]
@@ -359,7 +359,7 @@ def render_evidence(
             make_back_row(t, "evidence.show", status.sheet_id, state.number),
         ),
         route=pack("evidence.piece", piece.evidence_id),
-        topic=sheet_topic(status.sheet_id),
+        topic=make_sheet_topic(status.sheet_id),
         takes=takes,
     )
 
@@ -376,7 +376,7 @@ def offer_link(piece: Piece, t: Translator) -> tuple[Button, ...]:
     return (Button(to_plain_text(label), url=piece.url),)
 
 
-def _offer_changes(view: SheetView, piece: Piece, t: Translator) -> Rows:
+def _offer_changes(view: SheetDetails, piece: Piece, t: Translator) -> Rows:
     if not view.may_change(piece):
         return ()
     name = button(t("✏️ Number, date, issuer"), "evidence.describe", piece.evidence_id)
@@ -385,7 +385,7 @@ def _offer_changes(view: SheetView, piece: Piece, t: Translator) -> Rows:
     return set_button_role("menu", ([name], [move] if view.status.editable else [], [drop]))
 
 
-def list_destinations(view: SheetView, piece: Piece) -> list[ItemState]:
+def list_destinations(view: SheetDetails, piece: Piece) -> list[ItemState]:
     """List the items that are offered for a piece, which most likely belongs to a neighbour."""
     others = [state for code, state in view.items.items() if code != piece.code]
     start = max(view.items[piece.code].number - 1 - DESTINATIONS_OFFERED // 2, 0)
@@ -393,7 +393,7 @@ def list_destinations(view: SheetView, piece: Piece) -> list[ItemState]:
 
 
 def ask_item_to_move_evidence_to(
-    view: SheetView, piece: Piece, t: Translator, first_id: int, count: int
+    view: SheetDetails, piece: Piece, t: Translator, first_id: int, count: int
 ) -> Screen:
     """Ask to which item a piece is to move, or the `count` pieces from `first_id` up to it."""
     entries = tuple(
@@ -417,12 +417,14 @@ def ask_item_to_move_evidence_to(
         layout,
         ((signed,) if piece.is_file else (), make_back_row(t, "evidence.piece", piece.evidence_id)),
         route=pack("evidence.where", piece.evidence_id, first_id),
-        topic=sheet_topic(view.status.sheet_id),
+        topic=make_sheet_topic(view.status.sheet_id),
         asks=pack("evidence.moved", piece.evidence_id, "", first_id),
     )
 
 
-def render_decision_question(view: SheetView, piece: Piece, number: int, t: Translator) -> Screen:
+def render_decision_question(
+    view: SheetDetails, piece: Piece, number: int, t: Translator
+) -> Screen:
     """Ask for the number, date and issuer of one file or link."""
     layout = replace(
         lay_out_item(view, view.items[piece.code], t, describe_evidence(number, piece, (), t)),
@@ -433,12 +435,12 @@ def render_decision_question(view: SheetView, piece: Piece, number: int, t: Tran
         layout,
         (make_back_row(t, "evidence.show", view.status.sheet_id, view.items[piece.code].number),),
         route=pack("evidence.describe", piece.evidence_id),
-        topic=sheet_topic(view.status.sheet_id),
+        topic=make_sheet_topic(view.status.sheet_id),
         asks=pack("evidence.described", piece.evidence_id),
     )
 
 
-def confirm_removal(view: SheetView, piece: Piece, number: int, t: Translator) -> Screen:
+def confirm_removal(view: SheetDetails, piece: Piece, number: int, t: Translator) -> Screen:
     """Ask before evidence is removed; the main button keeps it."""
     layout = replace(
         lay_out_item(view, view.items[piece.code], t, describe_evidence(number, piece, (), t)),
@@ -452,7 +454,7 @@ def confirm_removal(view: SheetView, piece: Piece, number: int, t: Translator) -
         layout,
         rows,
         route=pack("evidence.drop", piece.evidence_id),
-        topic=sheet_topic(view.status.sheet_id),
+        topic=make_sheet_topic(view.status.sheet_id),
     )
 
 
@@ -460,7 +462,7 @@ def confirm_removal(view: SheetView, piece: Piece, number: int, t: Translator) -
 
 
 def render_reviewer_list(
-    view: SheetView,
+    view: SheetDetails,
     code: str,
     pieces: Sequence[Piece],
     uses: Uses,
@@ -508,5 +510,5 @@ def render_reviewer_list(
             (replace(back, role="back"),),
         ),
         route=current_page.route,
-        topic=sheet_topic(status.sheet_id),
+        topic=make_sheet_topic(status.sheet_id),
     )

@@ -10,17 +10,17 @@ from handlers.scoring.sheets.loading import load_sheet
 from handlers.turn import Turn
 from models.reports.queries.papers import SheetPaper, list_papers, select_missing_papers
 from models.scoring.queries.appraisal import load_own_appraisal
-from models.scoring.queries.progress_board import find_sheet_id, latest_period
-from models.scoring.queries.sheets.sheet import SheetStatus, SheetView
+from models.scoring.queries.progress_board import find_latest_period, find_sheet_id
+from models.scoring.queries.sheets.sheet import SheetDetails, SheetStatus
 from models.scoring.refusals import FileBesideQuestion, FileNeedsWithdrawal, FileTooLate
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import SheetState
 from models.shared.refusals import FileNotExpected, Refusal
-from models.shared.topic_names import read_topic_id, sheet_topic
+from models.shared.topic_names import make_sheet_topic, read_topic_id
 
 
 def _list_candidates(turn: Turn, about: str) -> list[int]:
-    sheet_on_screen = read_topic_id(about, sheet_topic)
+    sheet_on_screen = read_topic_id(about, make_sheet_topic)
     kept = (seat.places[-1].sheet_id for seat in turn.me.former)
     candidates = (sheet_on_screen, _find_newest_sheet(turn), *kept)
     return [sheet_id for sheet_id in candidates if sheet_id is not None]
@@ -30,11 +30,11 @@ def _find_newest_sheet(turn: Turn) -> int | None:
     seat = turn.me.seat
     if seat is None or seat.unit_id is None:
         return None
-    period = latest_period(turn.session, seat.cluster_id)
+    period = find_latest_period(turn.session, seat.cluster_id)
     return find_sheet_id(turn.session, period.id, seat.unit_id) if period else None
 
 
-def _load_own_sheets(turn: Turn, about: str) -> Iterator[SheetView]:
+def _load_own_sheets(turn: Turn, about: str) -> Iterator[SheetDetails]:
     for sheet_id in _list_candidates(turn, about):
         try:
             sheet = load_sheet(turn, sheet_id)
@@ -49,11 +49,11 @@ def find_open_sheet(turn: Turn, about: str) -> int | None:
     return next((sheet.status.sheet_id for sheet in sheets if _is_open(sheet)), None)
 
 
-def _is_open(sheet: SheetView) -> bool:
+def _is_open(sheet: SheetDetails) -> bool:
     return any(map(sheet.takes_evidence, sheet.items))
 
 
-def find_sheet_for_evidence(turn: Turn, about: str) -> SheetView | None:
+def find_sheet_for_evidence(turn: Turn, about: str) -> SheetDetails | None:
     """Return the unit's sheet that is open, or has an item to be explained."""
     sheets = _load_own_sheets(turn, about)
     return next((x for x in sheets if _is_open(x) or find_questioned_items(turn, x)), None)
@@ -66,7 +66,7 @@ def find_sheet_for_file(turn: Turn, about: str) -> int | None:
     return sheet.status.sheet_id if sheet else find_submitted_sheet(turn, about)
 
 
-def list_wanted_papers(turn: Turn, sheet: SheetView) -> list[SheetPaper]:
+def list_wanted_papers(turn: Turn, sheet: SheetDetails) -> list[SheetPaper]:
     """List the papers that are still to come with a sheet."""
     return select_missing_papers(sheet.status, list_papers(turn.session, sheet, turn.today))
 
@@ -82,7 +82,7 @@ def takes_signed_copy(status: SheetStatus) -> bool:
     return status.state is SheetState.SUBMITTED and not status.period.stage.is_fixed
 
 
-def find_questioned_items(turn: Turn, sheet: SheetView) -> frozenset[str]:
+def find_questioned_items(turn: Turn, sheet: SheetDetails) -> frozenset[str]:
     """Return the codes of the items that the unit may explain, or on which an answer is awaited."""
     if sheet.status.period.stage is not Stage.APPRAISAL:
         return frozenset()

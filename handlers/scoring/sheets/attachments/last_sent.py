@@ -12,7 +12,7 @@ from models.scoring.queries.sheets.evidence import (
     list_evidence_pieces,
     list_just_sent,
 )
-from models.scoring.queries.sheets.sheet import SheetView
+from models.scoring.queries.sheets.sheet import SheetDetails
 from models.scoring.rules.captions import list_caption_items
 
 PAGE_ALBUM_GAP = timedelta(seconds=5)
@@ -60,7 +60,7 @@ def list_album_codes(turn: Turn, sheet_id: int, album: str) -> list[str]:
     return [*reversed(latest_first)]
 
 
-def find_misplaced(sheet: SheetView, pieces: list[Piece]) -> tuple[list[Piece], int] | None:
+def find_misplaced(sheet: SheetDetails, pieces: list[Piece]) -> tuple[list[Piece], int] | None:
     """Return an album's last pieces whose caption names one other item, and that item's number.
 
     Pieces without a caption go with the caption before them, or else with the album's first.

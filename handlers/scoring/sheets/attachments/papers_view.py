@@ -14,10 +14,10 @@ from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.layouts import join_with_dots, lay_out_sheet_news
 from handlers.screen import Button, Screen, button, compose, join_lines, to_plain_text
 from models.reports.queries.papers import PaperPlace, PaperState, SheetPaper
-from models.scoring.queries.sheets.sheet import SheetStatus, SheetView
+from models.scoring.queries.sheets.sheet import SheetDetails, SheetStatus
 from models.scoring.rules.sheet_papers import ORIGINAL, SIGNED, is_outdated
 from models.scoring.tables import SheetFile
-from models.shared.topic_names import sheet_topic
+from models.shared.topic_names import make_sheet_topic
 
 NAME_LENGTH = 60
 REMOVALS_OFFERED = 6
@@ -76,7 +76,7 @@ def offer_paper(paper: SheetPaper, status: SheetStatus, t: Translator) -> Button
 
 
 def ask_for_paper(
-    view: SheetView,
+    view: SheetDetails,
     paper: SheetPaper,
     files: Sequence[SheetFile],
     others: Sequence[SheetPaper],
@@ -119,12 +119,12 @@ def ask_for_paper(
             make_back_row(t, onward, sheet_id, label=t("◀️ Back")),
         ),
         route=pack_paper_route(paper, status),
-        topic=sheet_topic(sheet_id),
+        topic=make_sheet_topic(sheet_id),
         takes=pack("sheetfiles.take", sheet_id, *position),
     )
 
 
-def _ask_to_send(view: SheetView, paper: SheetPaper, t: Translator) -> Markup:
+def _ask_to_send(view: SheetDetails, paper: SheetPaper, t: Translator) -> Markup:
     return join_lines(
         paper.signed_for is not None
         and t(
@@ -136,7 +136,7 @@ def _ask_to_send(view: SheetView, paper: SheetPaper, t: Translator) -> Markup:
     )
 
 
-def list_files(view: SheetView, files: Sequence[SheetFile], back: str, t: Translator) -> Screen:
+def list_files(view: SheetDetails, files: Sequence[SheetFile], back: str, t: Translator) -> Screen:
     """List all files of a sheet for reading; `back` is the route of the way back."""
     sheet_id = view.status.sheet_id
     layout = lay_out_sheet_news(
@@ -150,11 +150,11 @@ def list_files(view: SheetView, files: Sequence[SheetFile], back: str, t: Transl
         layout,
         ((Button(to_plain_text(t("◀️ Back to the sheet")), back, role="back"),),),
         route=pack("sheetfiles.show", sheet_id),
-        topic=sheet_topic(sheet_id),
+        topic=make_sheet_topic(sheet_id),
     )
 
 
-def _list_file(file: SheetFile, view: SheetView, t: Translator, *, names_paper: bool) -> Entry:
+def _list_file(file: SheetFile, view: SheetDetails, t: Translator, *, names_paper: bool) -> Entry:
     document = view.loaded.table.evidence_types.get(file.paper)
     is_old = is_outdated(file.paper, file.points, view.signed_points)
     if file.by_proxy:

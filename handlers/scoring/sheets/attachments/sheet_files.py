@@ -11,7 +11,11 @@ from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions.sheets import sheet_files as act
 from models.scoring.queries.sheets.proxy import list_files, select_handed_in
-from models.scoring.queries.sheets.sheet import SheetView, my_sheet, sheet_view
+from models.scoring.queries.sheets.sheet import (
+    SheetDetails,
+    load_own_sheet_details,
+    load_sheet_details,
+)
 from models.scoring.refusals import EvidenceGone
 from models.scoring.rules.sheet_papers import SIGNED
 from models.scoring.rules.stages import Stage
@@ -22,7 +26,7 @@ from models.shared.refusals import UnknownButton
 
 def _load_files(turn: Turn, sheet_id: int) -> tuple[OpenSheet, list[SheetFile]]:
     """Return the sheet and its visible files. They show all points: peers and bodies get none."""
-    opened = access.readable_sheet(turn.session, turn.me, sheet_id, turn.today)
+    opened = access.load_readable_sheet(turn.session, turn.me, sheet_id, turn.today)
     reader = build_reader(turn.session, turn.me, opened.period, turn.today)
     if not reader.sees_evidence(opened.sheet):
         raise NotForYou
@@ -34,7 +38,7 @@ def _is_own(turn: Turn, opened: OpenSheet) -> bool:
     return access.is_own_sheet(turn.me, opened)
 
 
-def _list_attachable(turn: Turn, sheet: SheetView) -> dict[int, SheetPaper]:
+def _list_attachable(turn: Turn, sheet: SheetDetails) -> dict[int, SheetPaper]:
     """Map positions to the papers that are kept with the sheet; 0 is the signed copy."""
     unasked = SheetPaper(PaperPlace.SIGNED_SHEET, PaperState.MISSING, required=False)
     papers = list_papers(turn.session, sheet, turn.today)
@@ -55,7 +59,9 @@ def _render_files(turn: Turn, sheet_id: int, position: int, code: str = SIGNED) 
     """Render the files; the unit gets those of the paper with this `code`, else at `position`."""
     opened, files = _load_files(turn, sheet_id)
     is_own = _is_own(turn, opened)
-    sheet = sheet_view(turn.session, opened, turn.now, turn.me.person_id if is_own else None)
+    sheet = load_sheet_details(
+        turn.session, opened, turn.now, turn.me.person_id if is_own else None
+    )
     if not is_own or opened.period.stage.is_fixed:
         return view.list_files(sheet, files, _find_back_route(turn, opened), turn.t)
     papers = _list_attachable(turn, sheet)
@@ -99,7 +105,7 @@ def attach_file(turn: Turn, sheet_id: int, position: int = 0) -> Screen:
 
 def attach_signed_copy(turn: Turn, sheet_id: int, files: act.Files, position: int = 0) -> Screen:
     """Attach files of one paper to the sheet of the person's unit, and list that paper's files."""
-    sheet = my_sheet(turn.session, turn.me, sheet_id, turn.now)
+    sheet = load_own_sheet_details(turn.session, turn.me, sheet_id, turn.now)
     paper = _list_attachable(turn, sheet).get(position)
     if paper is None:
         raise UnknownButton

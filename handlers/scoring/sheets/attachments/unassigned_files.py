@@ -43,20 +43,20 @@ from models.scoring.actions import explanations as explain
 from models.scoring.actions.sheets import evidence as act
 from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.queries.sheets.evidence import list_evidence_pieces
-from models.scoring.queries.sheets.sheet import ItemState, SheetView
+from models.scoring.queries.sheets.sheet import ItemState, SheetDetails
 from models.scoring.refusals import UnknownItem
 from models.scoring.rules.captions import count_first_subject, list_caption_items
 from models.scoring.rules.item_mentions import describes_subject, list_named_items
 from models.scoring.tables import REVIEWS, EvidenceKind
 from models.shared.refusals import FileNotExpected, StaleCard
-from models.year.queries.half_years import Half
+from models.year.queries.half_years import HalfYear
 
 HeldFiles = tuple[Mapping[str, Any], ...]
 """The files that wait for their item, as their card keeps them."""
 
 
 def _list_open_items(
-    turn: Turn, sheet: SheetView, origin: FileOrigin = NOWHERE, named: Collection[str] = ()
+    turn: Turn, sheet: SheetDetails, origin: FileOrigin = NOWHERE, named: Collection[str] = ()
 ) -> tuple[ItemState, ...]:
     """List the items that accept a file now, beginning with those that wait for one.
 
@@ -95,7 +95,7 @@ def _list_open_items(
     return tuple(sorted(open_items, key=order))
 
 
-def _find_requested_items(sheet: SheetView) -> set[str]:
+def _find_requested_items(sheet: SheetDetails) -> set[str]:
     """Return the codes of the items that are named in the reason for returning the sheet."""
     reason = sheet.status.returned_why or sheet.status.handed_back_why
     table = sheet.loaded
@@ -243,7 +243,7 @@ def _render_question(
 
 
 def _offer_text_for_picture(
-    turn: Turn, sheet: SheetView, files: Sequence[Mapping[str, Any]]
+    turn: Turn, sheet: SheetDetails, files: Sequence[Mapping[str, Any]]
 ) -> str:
     """Say how to paste as text, since a chat may make a picture of Excel's cells."""
     if turn.by_page or files[-1]["kind"] != "image":
@@ -310,7 +310,7 @@ def attach_to_typed_item(turn: Turn, sheet_id: int, listed: int = 0) -> Screen:
 def attach_to_chosen_item(turn: Turn, sheet_id: int, number: int, stamp: str = "") -> Screen:
     """Attach the waiting files to the item whose button was pressed."""
     _check_stamp(turn, sheet_id, stamp)
-    item = load_sheet(turn, sheet_id).loaded.item_by_number(number)
+    item = load_sheet(turn, sheet_id).loaded.find_item_by_number(number)
     if item is None:
         raise UnknownItem(str(number))
     return _attach_files(turn, sheet_id, item.code)
@@ -392,7 +392,7 @@ def hand_in_as_report(turn: Turn, sheet_id: int) -> Screen:
     period = status.period
     if len(files) != 1 or period.code not in REVIEWS:
         raise FileNotExpected
-    half = Half(period.cluster_id, period.year, period.code)
+    half = HalfYear(period.cluster_id, period.year, period.code)
     name = files[0]["name"]
     report.attach_report_file(
         turn.session, turn.me, half, status.unit_id, files[0]["sha256"], name, turn.now

@@ -16,8 +16,8 @@ from handlers.scoring.buttons import set_button_role
 from handlers.scoring.sheets.attachments.papers_view import name_paper
 from handlers.screen import Rows, Screen, button, compose, to_plain_text
 from models.reports.queries.papers import PaperPlace, SheetPaper
-from models.scoring.queries.sheets.sheet import ItemState, SheetView
-from models.shared.topic_names import sheet_topic
+from models.scoring.queries.sheets.sheet import ItemState, SheetDetails
+from models.shared.topic_names import make_sheet_topic
 
 ITEMS_OFFERED = 6
 """How many items get a button; the others are found by their parts."""
@@ -51,7 +51,7 @@ def may_be_criteria(files: Sequence[Mapping[str, Any]]) -> bool:
     return len(files) == 1 and CRITERIA_ROWS in files[0]
 
 
-def pack_file_route(view: SheetView, part_index: int | None, answered: ItemState | None) -> str:
+def pack_file_route(view: SheetDetails, part_index: int | None, answered: ItemState | None) -> str:
     """Return the route for a file that is sent to a part's list, or to the check after an answer.
 
     Many items are possible there, so it asks, unless the answer counts nothing without the file.
@@ -66,7 +66,7 @@ def pack_file_route(view: SheetView, part_index: int | None, answered: ItemState
 
 
 def ask_item(
-    view: SheetView,
+    view: SheetDetails,
     takers: Sequence[ItemState],
     files: Sequence[Mapping[str, Any]],
     t: Translator,
@@ -101,7 +101,7 @@ def ask_item(
         listed = select_page(near, page, PART_ITEMS_OFFERED, "filing.where", *args)
         offered = listed.rows or offered
         turning = listed.turning
-        first = next((state.number for state in view.in_part(part.code)), 0)
+        first = next((state.number for state in view.list_in_part(part.code)), 0)
     if len(offered) < len(takers):
         turning = (*turning, (button(t("Another item"), "filing.parts", sheet_id),))
     items = [
@@ -141,7 +141,7 @@ def ask_item(
         layout,
         set_button_role("link", others),
         route=pack("filing.where", sheet_id, *origin, page, make_stamp(files)),
-        topic=sheet_topic(sheet_id),
+        topic=make_sheet_topic(sheet_id),
         asks=pack("filing.typed", sheet_id, first),
         takes=pack("filing.take", *args),
         kept=_keep_files(sheet_id, files),
@@ -177,7 +177,7 @@ def format_caption(caption: str) -> str:
 
 
 def offer_as_signed_copy(
-    view: SheetView, files: Sequence[Mapping[str, Any]], t: Translator, *, takes_yes: bool
+    view: SheetDetails, files: Sequence[Mapping[str, Any]], t: Translator, *, takes_yes: bool
 ) -> Screen:
     """Ask whether the files are the signed copy of a submitted sheet, which takes nothing else.
 
@@ -201,13 +201,13 @@ def offer_as_signed_copy(
         layout,
         tuple(rows),
         route=pack("filing.where", sheet_id),
-        topic=sheet_topic(sheet_id),
+        topic=make_sheet_topic(sheet_id),
         takes=pack("filing.take", sheet_id),
         kept=_keep_files(sheet_id, files),
     )
 
 
-def _explain_closed_items(view: SheetView, t: Translator, *, has_open_items: bool) -> Markup:
+def _explain_closed_items(view: SheetDetails, t: Translator, *, has_open_items: bool) -> Markup:
     """Say what she can do if the file is evidence for an item that takes none now."""
     if not view.status.withdrawable:
         return Markup() if has_open_items else t("The sheet takes no more evidence.")
@@ -231,7 +231,7 @@ def _keep_files(sheet_id: int, files: Sequence[Mapping[str, Any]]) -> dict[str, 
 
 
 def ask_part(
-    question: Screen, view: SheetView, takers: Sequence[ItemState], t: Translator
+    question: Screen, view: SheetDetails, takers: Sequence[ItemState], t: Translator
 ) -> Screen:
     """List the parts in place of the `question` for an item, whose files go on waiting."""
     sheet_id = view.status.sheet_id

@@ -25,8 +25,8 @@ from handlers.screen import Screen, join_lines
 from handlers.turn import Turn
 from handlers.unsaved_input import UnsavedInput, Work
 from models.people.refusals import NotForYou
-from models.scoring.queries.progress_board import latest_period
-from models.scoring.queries.sheets.sheet import sheet_status
+from models.scoring.queries.progress_board import find_latest_period
+from models.scoring.queries.sheets.sheet import load_sheet_status
 from models.scoring.tables import Period
 from models.shared.refusals import StaleCard
 
@@ -38,7 +38,7 @@ def find_batch_period(turn: Turn, sheet_id: int = 0) -> Period | None:
     period = (
         open_sheet(turn, sheet_id).period
         if sheet_id
-        else latest_period(turn.session, turn.seat.cluster_id)
+        else find_latest_period(turn.session, turn.seat.cluster_id)
     )
     if period is None or period.stage.is_fixed:
         return None
@@ -127,7 +127,7 @@ def _add_file(turn: Turn, period: Period, earlier: Sequence[BatchFile], file: Ba
 
 def _render_list(turn: Turn, period: Period, files: Sequence[BatchFile], page: int = 0) -> Screen:
     opened = open_sheet(turn, min(name_fillable_sheets(turn, period)))
-    state = sheet_status(opened, turn.now).period
+    state = load_sheet_status(opened, turn.now).period
     return view.render_list(state, files, plan_batch(turn, files), page, turn.t)
 
 

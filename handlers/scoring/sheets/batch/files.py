@@ -24,13 +24,13 @@ from handlers.scoring.sheets.on_behalf.proxy_draft import ProxyDraft
 from handlers.scoring.sheets.submitting.submission_view import describe_lateness
 from handlers.turn import Turn
 from models.people.access import Right, list_own_unit_ids, may_in_review
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions.sheets.proxy import enter_sheet
-from models.scoring.actions.sheets.sheet import Wanted, apply_workbook
+from models.scoring.actions.sheets.sheet import WantedEntry, apply_workbook
 from models.scoring.actions.sheets.sheet_files import attach_files
-from models.scoring.queries.progress_board import find_sheet_id, sheets_in
+from models.scoring.queries.progress_board import find_sheet_id, list_sheets
 from models.scoring.queries.sheets.sheet import load_sheet_table
 from models.scoring.refusals import NoSelfScores, NoWorkbookChanges, OldWorkbook
 from models.scoring.rules.filled_table import FilledTable
@@ -72,10 +72,10 @@ class Outcome:
 
 def name_fillable_sheets(turn: Turn, period: Period) -> dict[int, str]:
     """Name by their ids the sheets of the person's units; for an organiser, those of all units."""
-    own = list_own_unit_ids(turn.me.for_period(period.id), period.cluster_id)
+    own = list_own_unit_ids(turn.me.add_period_seats(period.id), period.cluster_id)
     is_organiser = may_in_review(turn.me, period, Right.PREPARE)
-    sheets = [x for x in sheets_in(turn.session, period) if is_organiser or x.unit_id in own]
-    names = unit_names(turn.session, [sheet.unit_id for sheet in sheets], turn.today)
+    sheets = [x for x in list_sheets(turn.session, period) if is_organiser or x.unit_id in own]
+    names = map_unit_names(turn.session, [sheet.unit_id for sheet in sheets], turn.today)
     return {sheet.id: names[sheet.unit_id][1] for sheet in sheets}
 
 
@@ -120,7 +120,7 @@ def _read_workbook(turn: Turn, book: OpenedWorkbook) -> BatchFile:
 
 def open_sheet(turn: Turn, sheet_id: int) -> OpenSheet:
     """Load a sheet of one of the person's clusters, to learn its unit and period."""
-    return access.any_sheet(turn.session, turn.me, sheet_id, turn.today)
+    return access.load_any_sheet(turn.session, turn.me, sheet_id, turn.today)
 
 
 def is_own_sheet(turn: Turn, opened: OpenSheet) -> bool:
@@ -156,13 +156,13 @@ def _plan_file(turn: Turn, file: BatchFile, claims: Counter[int]) -> Outcome:
     if claims[opened.sheet.id] > 1:
         return Outcome(opened.unit_name, note=t("Several files for this unit; keep only one."))
     if file.points.criteria != opened.content_hash:
-        return Outcome(opened.unit_name, note=OldWorkbook().said(t))
+        return Outcome(opened.unit_name, note=OldWorkbook().describe(t))
 
     plan = _plan_own_draft if is_own_sheet(turn, opened) else _plan_entry
     try:
         return plan(turn, opened.sheet.id, file, file.points)
     except Refusal as refusal:
-        return Outcome(opened.unit_name, note=refusal.said(t))
+        return Outcome(opened.unit_name, note=refusal.describe(t))
 
 
 def _plan_own_draft(turn: Turn, sheet_id: int, file: BatchFile, points: ProxyDraft) -> Outcome:
@@ -176,7 +176,7 @@ def _plan_own_draft(turn: Turn, sheet_id: int, file: BatchFile, points: ProxyDra
     stamp = compute_sheet_stamp(sheet)
 
     def save() -> None:
-        wanted = {change.code: Wanted(change.new, change.note_new) for change in changes}
+        wanted = {change.code: WantedEntry(change.new, change.note_new) for change in changes}
         apply_workbook(turn.session, turn.me, sheet_id, wanted, stamp, turn.now)
         attach_files(turn.session, turn.me, sheet_id, {file.sha256: file.name}, turn.now, ORIGINAL)
 

@@ -36,7 +36,7 @@ from handlers.turn import Turn
 from models.criteria.rules.table import CriteriaTable
 from models.criteria.rules.transcript.model import FileRow, restore_rows
 from models.criteria.rules.transcript.structure.columns import get_cell
-from models.criteria.rules.transcript.wording import cell_points
+from models.criteria.rules.transcript.wording import parse_cell_points
 from models.people.queries.logins import list_channels, list_unconfirmed_input
 from models.scoring.rules.filled_table import FilledRow, FilledTable, read_self_scores
 from models.scoring.rules.score_column import (
@@ -161,7 +161,7 @@ def add_grid(
     filled = [row for row in filled_table.rows.values() if row.scanned.cell or row.is_lost]
     unused = sum(row.is_lost or row.code == SKIP for row in filled)
     ignored = sum(
-        bool(cell_points(cell))
+        bool(parse_cell_points(cell))
         for at, row in filled_table.rows.items()
         for cell in filled_table.file[at].cells[row.scanned.column + 1 :]
     )
@@ -203,7 +203,7 @@ def _build_section(
     """Build one table of the file; None for paragraphs and tables without a number."""
     cells = [filled_table.file[at].cells for at in places]
     read = [filled_table.rows[at] for at in places if at in filled_table.rows]
-    has_numbers = any(cell_points(cell) for row in cells for cell in row[1:])
+    has_numbers = any(parse_cell_points(cell) for row in cells for cell in row[1:])
     if not has_numbers and not any(row.scanned.cell for row in read):
         return None
     names = name_columns(cells)

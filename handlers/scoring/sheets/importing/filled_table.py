@@ -28,7 +28,7 @@ from models.people.queries.members import (
 )
 from models.people.tables import Cluster
 from models.scoring.queries.sheets.preview import preview_points
-from models.scoring.queries.sheets.sheet import ItemState, SheetView
+from models.scoring.queries.sheets.sheet import ItemState, SheetDetails
 from models.scoring.refusals import NotOurWorkbook
 from models.scoring.rules.file_owner import list_file_owners, read_heading
 from models.scoring.rules.filled_table import FilledTable, needs_result, read_self_scores
@@ -54,7 +54,7 @@ def sum_points(table: CriteriaTable, filled: FilledTable) -> Decimal:
 
 
 def compare_filled_table_to_sheet(
-    table: FilledTable, sheet: SheetView, t: Translator
+    table: FilledTable, sheet: SheetDetails, t: Translator
 ) -> tuple[tuple[WorkbookChange, ...], list[tuple[str, Markup]]]:
     """Return what a unit's filled table changes in its own sheet, and all warnings about it."""
     changes, warnings = compare_cells_to_sheet(table, sheet, t)
@@ -63,7 +63,7 @@ def compare_filled_table_to_sheet(
 
 
 def compare_cells_to_sheet(
-    table: FilledTable, sheet: SheetView, t: Translator
+    table: FilledTable, sheet: SheetDetails, t: Translator
 ) -> tuple[tuple[WorkbookChange, ...], list[tuple[str, Markup]]]:
     """Return what a filled table's cells change in a sheet, and the warnings about single cells.
 
@@ -77,7 +77,7 @@ def compare_cells_to_sheet(
     for code, state in sheet.items.items():
         answer = table.answers.get(code)
         if answer and needs_result(state.item, answer):
-            warnings.append((code, ResultNeeded().said(t)))
+            warnings.append((code, ResultNeeded().describe(t)))
             answer = None
         if answer is None or _gives_same_points(state, answer):
             answer = state.answer
@@ -96,7 +96,9 @@ def _gives_same_points(state: ItemState, answer: Answer) -> bool:
     return state.complete and working.points is not None and working.points == answer.points
 
 
-def sum_changed_sheet(turn: Turn, sheet: SheetView, changes: Sequence[WorkbookChange]) -> Decimal:
+def sum_changed_sheet(
+    turn: Turn, sheet: SheetDetails, changes: Sequence[WorkbookChange]
+) -> Decimal:
     """Return the total that the unit's own sheet will have once these changes are saved."""
     answers = {change.code: change.new for change in changes}
     return preview_points(turn.session, turn.me, sheet, answers, turn.today)

@@ -58,7 +58,7 @@ def describe_refused_cells(table: FilledTable, t: Translator) -> dict[str, Marku
         code: t(
             "“%(cell)s” was not taken. %(why)s",
             cell=to_plain_text(cell, CELL_SHOWN),
-            why=refusal.said(t),
+            why=refusal.describe(t),
         )
         for code, cell, refusal in table.refused
     }

@@ -45,11 +45,11 @@ from handlers.scoring.sheets.unsaved_answers import name_table_part
 from handlers.screen import File, Screen, join_lines, to_plain_text
 from handlers.turn import Turn, Upload
 from handlers.unsaved_input import UnsavedInput, Work
-from models.criteria.rules.answers import Answer, from_json, to_json
+from models.criteria.rules.answers import Answer, deserialize_answer, serialize_answer
 from models.scoring.actions.sheets import sheet as act
 from models.scoring.actions.sheets.sheet import lock_sheet_for_editing
 from models.scoring.actions.sheets.sheet_files import attach_files
-from models.scoring.queries.sheets.sheet import SheetView
+from models.scoring.queries.sheets.sheet import SheetDetails
 from models.scoring.refusals import (
     NoSelfScores,
     NotOurWorkbook,
@@ -134,7 +134,7 @@ def receive_unassigned_file(
     return attach_by_words(turn, sheet_id, placed_id) or _ask_what_it_proves(turn, sheet_id, origin)
 
 
-def _read_table(turn: Turn, sheet: SheetView, upload: Upload) -> FilledTable | None:
+def _read_table(turn: Turn, sheet: SheetDetails, upload: Upload) -> FilledTable | None:
     """Read a file as the sheet's filled table; None if it may be evidence instead.
 
     A text file is never evidence, so it is refused with the reason why it was not read.
@@ -178,7 +178,7 @@ def preview_table(turn: Turn, sheet_id: int, number: int = 0) -> Screen | None:
 
 
 def preview_pasted_table(
-    turn: Turn, sheet: SheetView, table: FilledTable, paste: KeptPaste
+    turn: Turn, sheet: SheetDetails, table: FilledTable, paste: KeptPaste
 ) -> Screen:
     """Show what a pasted table would change, with what she has corrected so far."""
     kept = _serialize_table(turn, sheet, table) | paste.store()
@@ -189,7 +189,7 @@ def preview_pasted_table(
     return _render_preview(replace(turn, kept=_apply_corrections(turn, sheet, kept)), sheet, 0)
 
 
-def _name_other_unit(turn: Turn, sheet: SheetView, table: FilledTable) -> str:
+def _name_other_unit(turn: Turn, sheet: SheetDetails, table: FilledTable) -> str:
     """Return the name of the unit that a table names in place of the sheet's own; else nothing."""
     period = sheet.status.period
     named = list_named_units(turn, period.cluster_id, period.year, table)
@@ -197,7 +197,7 @@ def _name_other_unit(turn: Turn, sheet: SheetView, table: FilledTable) -> str:
     return named[0].name if named and not is_own else ""
 
 
-def _serialize_table(turn: Turn, sheet: SheetView, table: FilledTable) -> dict[str, Any]:
+def _serialize_table(turn: Turn, sheet: SheetDetails, table: FilledTable) -> dict[str, Any]:
     changes, warnings = compare_cells_to_sheet(table, sheet, turn.t)
     return _serialize_preview(sheet, Filled(changes, ()), turn) | {
         "faults": _serialize_warnings(warnings),
@@ -224,12 +224,12 @@ def correct_reading(turn: Turn, sheet_id: int, rival: int | None = None) -> Scre
     return _render_preview(replace(turn, kept=_apply_corrections(turn, sheet, kept)), sheet, 0)
 
 
-def correct_preview(turn: Turn, sheet: SheetView, answers: Mapping[str, Answer]) -> Screen:
+def correct_preview(turn: Turn, sheet: SheetDetails, answers: Mapping[str, Answer]) -> Screen:
     """Put typed answers in place of the file's own, by item code. One press then saves all."""
     if not _is_current(turn.kept, sheet):
         return _render_expired(turn, sheet)
 
-    typed = {code: to_json(answer) for code, answer in answers.items()}
+    typed = {code: serialize_answer(answer) for code, answer in answers.items()}
     kept = {**turn.kept, "corrections": {**turn.kept.get("corrections", {}), **typed}}
     preview = _render_preview(replace(turn, kept=_apply_corrections(turn, sheet, kept)), sheet, 0)
     lines = (
@@ -243,7 +243,9 @@ def correct_preview(turn: Turn, sheet: SheetView, answers: Mapping[str, Answer])
     return replace(preview, below=turn.by_zalo).with_notice(join_lines(*lines))
 
 
-def _apply_corrections(turn: Turn, sheet: SheetView, kept: Mapping[str, Any]) -> Mapping[str, Any]:
+def _apply_corrections(
+    turn: Turn, sheet: SheetDetails, kept: Mapping[str, Any]
+) -> Mapping[str, Any]:
     """Return a stored preview in which the typed corrections outrank what the file says."""
     corrections = kept.get("corrections")
     if not corrections:
@@ -280,7 +282,7 @@ def _ask_what_it_proves(turn: Turn, sheet_id: int, origin: FileOrigin) -> Screen
     """Ask for a file's item. A workbook may have been meant as the sheet, so say what it lacks."""
     question = unassigned_files.keep_upload_and_ask_item(turn, sheet_id, origin)
     if turn.require_upload().kind == "xlsx" and load_sheet(turn, sheet_id).status.editable:
-        return question.with_notice(NoSelfScores().said(turn.t))
+        return question.with_notice(NoSelfScores().describe(turn.t))
     return question
 
 
@@ -293,7 +295,7 @@ def is_own_editable_workbook(turn: Turn, upload: Upload) -> bool:
         return False
 
 
-def _serialize_preview(sheet: SheetView, filled: Filled, turn: Turn) -> dict[str, Any]:
+def _serialize_preview(sheet: SheetDetails, filled: Filled, turn: Turn) -> dict[str, Any]:
     """Return what the card must keep for the confirmation; nothing is saved before that."""
     return {
         "workbook": sheet.status.sheet_id,
@@ -302,7 +304,11 @@ def _serialize_preview(sheet: SheetView, filled: Filled, turn: Turn) -> dict[str
         "both": _serialize_changes(filled.both),
         "is_rounded": filled.is_rounded,
         "faults": [
-            [error.cell, error.code, to_plain_text(error.refusal.said(turn.t), MAX_REASON_LENGTH)]
+            [
+                error.cell,
+                error.code,
+                to_plain_text(error.refusal.describe(turn.t), MAX_REASON_LENGTH),
+            ]
             for error in filled.faults
         ],
     }
@@ -310,7 +316,7 @@ def _serialize_preview(sheet: SheetView, filled: Filled, turn: Turn) -> dict[str
 
 def _serialize_changes(changes: Sequence[WorkbookChange]) -> dict[str, Any]:
     return {
-        change.code: [None if change.new is None else to_json(change.new), change.note_new]
+        change.code: [None if change.new is None else serialize_answer(change.new), change.note_new]
         for change in changes
     }
 
@@ -348,7 +354,7 @@ def show_sent_file(turn: Turn, sheet_id: int) -> Screen:
     return _render_preview(replace(turn, kept=kept), sheet, 0)
 
 
-def _render_preview(turn: Turn, sheet: SheetView, page: int) -> Screen:
+def _render_preview(turn: Turn, sheet: SheetDetails, page: int) -> Screen:
     kept = turn.kept
     if not _is_current(kept, sheet):
         return _render_expired(turn, sheet)
@@ -382,7 +388,7 @@ def _render_preview(turn: Turn, sheet: SheetView, page: int) -> Screen:
 
 
 def _list_changes(
-    sheet: SheetView, kept: Mapping[str, Any], key: str
+    sheet: SheetDetails, kept: Mapping[str, Any], key: str
 ) -> tuple[WorkbookChange, ...]:
     return tuple(
         WorkbookChange(code, state.answer, wanted.answer, state.note, wanted.note)
@@ -391,20 +397,20 @@ def _list_changes(
     )
 
 
-def _render_expired(turn: Turn, sheet: SheetView) -> Screen:
+def _render_expired(turn: Turn, sheet: SheetDetails) -> Screen:
     """Show the instructions: there was no file, or a colleague has changed the sheet since."""
     if PASTE in turn.kept and not sheet.status.editable:
         return show_sheet(turn, sheet.status.sheet_id)
     if PASTE in turn.kept:
-        notice = Markup("⚠️ ") + PasteAgain().said(turn.t)
+        notice = Markup("⚠️ ") + PasteAgain().describe(turn.t)
         return show_sheet(turn, sheet.status.sheet_id).with_notice(notice)
     screen = workbook_view.render_instructions(sheet, turn.t)
     if turn.kept.get("workbook") != sheet.status.sheet_id:
         return screen
-    return screen.with_notice(Markup("⚠️ ") + WorkbookAgain().said(turn.t))
+    return screen.with_notice(Markup("⚠️ ") + WorkbookAgain().describe(turn.t))
 
 
-def _is_current(kept: Mapping[str, Any], sheet: SheetView) -> bool:
+def _is_current(kept: Mapping[str, Any], sheet: SheetDetails) -> bool:
     return (
         kept.get("workbook") == sheet.status.sheet_id
         and kept.get("stamp") == compute_sheet_stamp(sheet)
@@ -412,9 +418,9 @@ def _is_current(kept: Mapping[str, Any], sheet: SheetView) -> bool:
     )
 
 
-def _read_changes(kept: Mapping[str, Any], key: str = "changes") -> dict[str, act.Wanted]:
+def _read_changes(kept: Mapping[str, Any], key: str = "changes") -> dict[str, act.WantedEntry]:
     return {
-        code: act.Wanted(None if answer is None else from_json(answer), note)
+        code: act.WantedEntry(None if answer is None else deserialize_answer(answer), note)
         for code, (answer, note) in kept.get(key, {}).items()
     }
 

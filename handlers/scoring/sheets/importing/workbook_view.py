@@ -44,8 +44,8 @@ from models.criteria.rules.answers import Answer
 from models.criteria.rules.items import compute_item_points
 from models.criteria.rules.kinds import ADDED
 from models.criteria.rules.table import Item
-from models.scoring.queries.sheets.sheet import SheetView
-from models.shared.topic_names import sheet_topic
+from models.scoring.queries.sheets.sheet import SheetDetails
+from models.shared.topic_names import make_sheet_topic
 
 LINES_PER_PAGE = 12
 """Lines of a preview on one screen: the longest still fit a message."""
@@ -94,7 +94,7 @@ class Preview:
     """The items whose typed answer has replaced the table's."""
 
 
-def render_instructions(view: SheetView, t: Translator) -> Screen:
+def render_instructions(view: SheetDetails, t: Translator) -> Screen:
     """Explain how the workbook is filled in and sent back; a file sent to this screen is read."""
     status = view.status
     instruction = (
@@ -114,12 +114,12 @@ def render_instructions(view: SheetView, t: Translator) -> Screen:
         layout,
         ((fetch,), make_back_row(t, "sheet.show", view.status.sheet_id)),
         route=pack("workbook.show", status.sheet_id),
-        topic=sheet_topic(status.sheet_id),
+        topic=make_sheet_topic(status.sheet_id),
         takes=pack_upload_route(view),
     )
 
 
-def pack_upload_route(view: SheetView) -> str:
+def pack_upload_route(view: SheetDetails) -> str:
     """Return the route that receives a workbook; empty if the sheet cannot be changed."""
     return pack("workbook.take", view.status.sheet_id) if view.status.editable else ""
 
@@ -130,7 +130,7 @@ def format_caption(t: Translator) -> Markup:
 
 
 def render_preview(
-    view: SheetView, preview: Preview, page: int, t: Translator, *, has_grid: bool = False
+    view: SheetDetails, preview: Preview, page: int, t: Translator, *, has_grid: bool = False
 ) -> Screen:
     """List the invalid cells and the changes, a page at a time, with buttons to apply them.
 
@@ -204,12 +204,14 @@ def render_preview(
         layout,
         rows,
         route=current_page.route,
-        topic=sheet_topic(status.sheet_id),
+        topic=make_sheet_topic(status.sheet_id),
         takes=pack_upload_route(view),
     )
 
 
-def _describe_paste(view: SheetView, preview: Preview, paste: KeptPaste, t: Translator) -> Markup:
+def _describe_paste(
+    view: SheetDetails, preview: Preview, paste: KeptPaste, t: Translator
+) -> Markup:
     """Say what a pasted table lacks, and which of its figures no total vouches for."""
     doubted = set(paste.cut_codes).difference(preview.unread, preview.corrected)
     cut = [change for change in preview.changes if change.code in doubted and not preview.adds_up]
@@ -230,7 +232,7 @@ def _describe_paste(view: SheetView, preview: Preview, paste: KeptPaste, t: Tran
 
 
 def _list_pasted_changes(
-    view: SheetView, preview: Preview, changes: Sequence[WorkbookChange], t: Translator
+    view: SheetDetails, preview: Preview, changes: Sequence[WorkbookChange], t: Translator
 ) -> list[Entry]:
     """List the warnings and changes. New points share a line, since each piece repeats them."""
     table = view.loaded.table
@@ -252,7 +254,7 @@ def _list_pasted_changes(
     return [*entries, *_list_changes(view, others, t), *_list_notes(view, new, t)]
 
 
-def _list_points(view: SheetView, changes: Sequence[WorkbookChange], t: Translator) -> str:
+def _list_points(view: SheetDetails, changes: Sequence[WorkbookChange], t: Translator) -> str:
     """Write changes as “I.1 (8/10), I.2 (4.5/8)”."""
     texts = []
     for change in changes:
@@ -265,7 +267,7 @@ def _list_points(view: SheetView, changes: Sequence[WorkbookChange], t: Translat
     return ", ".join(texts)
 
 
-def _gives_full_points(view: SheetView, change: WorkbookChange) -> bool:
+def _gives_full_points(view: SheetDetails, change: WorkbookChange) -> bool:
     """Return whether the change gives an unanswered item full points, and so needs no check."""
     state = view.items[change.code]
     if change.old is not None or change.new is None or state.item.kind in ADDED:
@@ -279,7 +281,7 @@ def _count_invalid_cells(preview: Preview) -> int:
     return sum(bool(error.cell) for error in preview.faults)
 
 
-def _list_errors(view: SheetView, faults: Sequence[CellFault], t: Translator) -> list[Entry]:
+def _list_errors(view: SheetDetails, faults: Sequence[CellFault], t: Translator) -> list[Entry]:
     entries = []
     for error in faults:
         item = view.loaded.table.get_label(error.code)
@@ -292,14 +294,14 @@ def _list_errors(view: SheetView, faults: Sequence[CellFault], t: Translator) ->
     return entries
 
 
-def _list_conflicts(view: SheetView, preview: Preview, t: Translator) -> list[Entry]:
+def _list_conflicts(view: SheetDetails, preview: Preview, t: Translator) -> list[Entry]:
     """List the items changed on both sides; the sheet wins unless the person chooses the file."""
     entries = _list_changes(view, preview.both, t)
     heading = t("Changed in the sheet as well, after this file was fetched (sheet → file)")
     return [replace(entry, heading=heading) for entry in entries[:1]] + entries[1:]
 
 
-def _list_unchanged(view: SheetView, preview: Preview, t: Translator) -> list[Entry]:
+def _list_unchanged(view: SheetDetails, preview: Preview, t: Translator) -> list[Entry]:
     """List the saved answers that stay, because the file has nothing in their place."""
     return [
         Entry(
@@ -314,7 +316,9 @@ def _list_unchanged(view: SheetView, preview: Preview, t: Translator) -> list[En
     ]
 
 
-def _list_changes(view: SheetView, changes: Sequence[WorkbookChange], t: Translator) -> list[Entry]:
+def _list_changes(
+    view: SheetDetails, changes: Sequence[WorkbookChange], t: Translator
+) -> list[Entry]:
     entries = []
     for change in changes:
         item = view.items[change.code].item
@@ -333,7 +337,9 @@ def _list_changes(view: SheetView, changes: Sequence[WorkbookChange], t: Transla
     return entries
 
 
-def _list_notes(view: SheetView, changes: Sequence[WorkbookChange], t: Translator) -> list[Entry]:
+def _list_notes(
+    view: SheetDetails, changes: Sequence[WorkbookChange], t: Translator
+) -> list[Entry]:
     entries = []
     for change in changes:
         if change.note_old != change.note_new:
@@ -348,7 +354,7 @@ def _shorten_answer(item: Item, answer: Answer | None, t: Translator) -> str:
     return to_plain_text(text, MAX_TEXT_LENGTH)
 
 
-def _offer_applying(view: SheetView, preview: Preview, t: Translator) -> Rows:
+def _offer_applying(view: SheetDetails, preview: Preview, t: Translator) -> Rows:
     count = len(preview.changes)
     total = len(preview.changes) + len(preview.both)
     args = (view.status.sheet_id, preview.checksum)

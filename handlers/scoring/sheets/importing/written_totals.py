@@ -9,9 +9,9 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.scoring.sheet_workbook.reading import WorkbookChange
 from handlers.scoring.sheets.importing.filled_table_view import compare_totals
-from models.criteria.rules.answers import from_json, to_json
+from models.criteria.rules.answers import deserialize_answer, serialize_answer
 from models.criteria.rules.points import sum_sheet
-from models.scoring.queries.sheets.sheet import SheetView
+from models.scoring.queries.sheets.sheet import SheetDetails
 from models.scoring.rules.filled_table import FilledTable, needs_result
 from models.scoring.rules.totals_only import WHOLE
 
@@ -23,7 +23,7 @@ class TotalsCheck(NamedTuple):
     adds_up: bool = False
 
 
-def keep_totals(sheet: SheetView, table: FilledTable) -> dict[str, Any]:
+def keep_totals(sheet: SheetDetails, table: FilledTable) -> dict[str, Any]:
     """Return what a preview keeps, so that it can compare anew after each correction.
 
     Points that only the comparison of all units can give are not saved, but her totals count them.
@@ -32,7 +32,7 @@ def keep_totals(sheet: SheetView, table: FilledTable) -> dict[str, Any]:
         "written_totals": {code: str(points) for code, points in table.totals.items()},
         "unread": [code for code in sheet.items if code not in table.answers],
         "claimed": {
-            code: to_json(answer)
+            code: serialize_answer(answer)
             for code, answer in table.answers.items()
             if needs_result(sheet.items[code].item, answer)
         },
@@ -40,7 +40,7 @@ def keep_totals(sheet: SheetView, table: FilledTable) -> dict[str, Any]:
 
 
 def check_totals(
-    kept: Mapping[str, Any], sheet: SheetView, changes: Sequence[WorkbookChange], t: Translator
+    kept: Mapping[str, Any], sheet: SheetDetails, changes: Sequence[WorkbookChange], t: Translator
 ) -> TotalsCheck:
     """Add up the changed sheet, before any deduction for lateness or evidence, and compare."""
     written = {code: Decimal(points) for code, points in kept.get("written_totals", {}).items()}
@@ -49,7 +49,7 @@ def check_totals(
 
     answers = {code: state.answer for code, state in sheet.items.items()}
     answers |= {change.code: change.new for change in changes}
-    answers |= {code: from_json(answer) for code, answer in kept["claimed"].items()}
+    answers |= {code: deserialize_answer(answer) for code, answer in kept["claimed"].items()}
     sums = sum_sheet(
         sheet.loaded.table,
         {code: answer for code, answer in answers.items() if answer},

@@ -40,10 +40,10 @@ from models.scoring.actions.sheets.sheet_files import FILES_AT_MOST
 from models.scoring.queries.progress_board import load_board
 from models.scoring.queries.sheets.proxy import list_files
 from models.scoring.queries.sheets.sheet import (
-    SheetView,
+    SheetDetails,
+    load_sheet_details,
+    load_sheet_status,
     load_sheet_table,
-    sheet_status,
-    sheet_view,
 )
 from models.scoring.refusals import OldWorkbook, ProxyChanged, SheetFilesFull
 from models.scoring.rules.filled_table import FilledTable, fill_with_totals
@@ -55,7 +55,7 @@ from models.shared.refusals import Refusal, StaleCard
 @on.show("proxy.units")
 def show_units(turn: Turn, period_id: int, page: int = 0) -> Screen:
     """List the units for which a sheet can be entered or corrected."""
-    period = access.period_for(turn.session, turn.me, period_id, Right.PREPARE)
+    period = access.load_period(turn.session, turn.me, period_id, Right.PREPARE)
     overview = load_board(turn.session, period, turn.me, turn.now, turn.today)
     own_unit_id = seat_in(turn.me, period.cluster_id).unit_id
     return view.list_units(overview, page, turn.t, own_unit_id, takes_files=not turn.by_zalo)
@@ -63,7 +63,7 @@ def show_units(turn: Turn, period_id: int, page: int = 0) -> Screen:
 
 def open_draft(turn: Turn, sheet_id: int) -> tuple[OpenSheet, ProxyDraft]:
     """Check the right; return the card's draft, or a new one that starts from the saved entry."""
-    opened = access.proxy_sheet(turn.session, turn.me, sheet_id, turn.today)
+    opened = access.load_proxy_sheet(turn.session, turn.me, sheet_id, turn.today)
     if "proxy" in turn.kept:
         stored = ProxyDraft.model_validate_json(turn.kept["proxy"])
         current = (sheet_id, opened.entry_number, opened.content_hash)
@@ -105,7 +105,7 @@ def convert_draft(table: CriteriaTable, draft: ProxyDraft) -> act.Received:
     return act.Received(answers, draft.received_on, draft.files, draft.notes)
 
 
-def preview_draft(turn: Turn, open_sheet: OpenSheet, draft: ProxyDraft) -> SheetView:
+def preview_draft(turn: Turn, open_sheet: OpenSheet, draft: ProxyDraft) -> SheetDetails:
     """Return the sheet as saving the draft would leave it."""
     received = convert_draft(_load_table(turn, open_sheet), draft)
     return act.preview_sheet(turn.session, turn.me, open_sheet, received, turn.now)
@@ -125,7 +125,7 @@ def show_form(turn: Turn, sheet_id: int) -> Screen:
     """Show the page's form for all points at once."""
     opened, draft = open_draft(turn, sheet_id)
     return view.render_form(
-        sheet_status(opened, turn.now), _load_table(turn, opened), draft, turn.t
+        load_sheet_status(opened, turn.now), _load_table(turn, opened), draft, turn.t
     )
 
 
@@ -215,13 +215,13 @@ def attach_original(turn: Turn, sheet_id: int) -> Screen:
             )
         except Refusal as refusal:
             notice = turn.t("📎 The file is attached as the original; no points were read from it.")
-            reason = not (draft.answers or draft.totals) and refusal.said(turn.t)
+            reason = not (draft.answers or draft.totals) and refusal.describe(turn.t)
             return _render_draft(turn, opened, draft).with_notice(join_lines(notice, reason))
         return _take_file(turn, opened, draft, keep_file(sheet_id, filled), filled)
     return _render_draft(turn, opened, draft)
 
 
-def _load_blank_sheet(turn: Turn, opened: OpenSheet) -> SheetView:
+def _load_blank_sheet(turn: Turn, opened: OpenSheet) -> SheetDetails:
     """Return the unit's sheet without any answer, so that nothing of its own draft shows."""
     blank = act.preview_sheet(turn.session, turn.me, opened, act.Received({}, turn.today), turn.now)
     status = replace(blank.status, editable=True, proxy=None)
@@ -268,7 +268,9 @@ def clear_draft(turn: Turn, sheet_id: int, files: bool) -> Screen:
 def ask_day_sheet_received(turn: Turn, sheet_id: int) -> Screen:
     """Ask on which day the sheet was received."""
     opened, draft = open_draft(turn, sheet_id)
-    return view.ask_day_sheet_received(sheet_status(opened, turn.now), draft, turn.today, turn.t)
+    return view.ask_day_sheet_received(
+        load_sheet_status(opened, turn.now), draft, turn.today, turn.t
+    )
 
 
 @on.act("proxy.dated")
@@ -301,14 +303,14 @@ def save_draft(turn: Turn, sheet_id: int, checksum: str) -> Screen:
 def ask_removal(turn: Turn, sheet_id: int) -> Screen:
     """Ask before an entry is removed."""
     opened, draft = open_draft(turn, sheet_id)
-    return view.ask_removal(sheet_status(opened, turn.now), draft, turn.t)
+    return view.ask_removal(load_sheet_status(opened, turn.now), draft, turn.t)
 
 
 @on.act("proxy.remove")
 def remove_entry(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Remove the entry that was on screen."""
     act.remove_entry(turn.session, turn.me, sheet_id, number, turn.now)
-    status = sheet_status(open_draft(turn, sheet_id)[0], turn.now)
+    status = load_sheet_status(open_draft(turn, sheet_id)[0], turn.now)
     return show_units(turn, status.period.period_id).with_notice(
         view.describe_removal(status, turn.t)
     )
@@ -336,7 +338,7 @@ def return_to_proxy_sheet(turn: Turn, sheet_id: int) -> Screen:
 
 
 def _open_for_letter(turn: Turn, params: Mapping[str, Any]) -> tuple[OpenSheet, bool]:
-    opened = access.readable_sheet(turn.session, turn.me, params["sheet"], turn.today)
+    opened = access.load_readable_sheet(turn.session, turn.me, params["sheet"], turn.today)
     return opened, access.is_own_sheet(turn.me, opened)
 
 
@@ -346,7 +348,9 @@ def write_entry_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     opened, is_own = _open_for_letter(turn, params)
     if opened.entry_number != params["number"]:
         return None
-    return view.write_receipt(sheet_view(turn.session, opened, turn.now), turn.t, own=is_own)
+    return view.write_receipt(
+        load_sheet_details(turn.session, opened, turn.now), turn.t, own=is_own
+    )
 
 
 @on.letter("proxy-removed")
@@ -355,7 +359,7 @@ def write_removal_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None
     opened, is_own = _open_for_letter(turn, params)
     if opened.sheet.state == SheetState.SUBMITTED:
         return None
-    status = sheet_status(opened, turn.now)
+    status = load_sheet_status(opened, turn.now)
     return view.compose_sheet_notice(
         view.describe_removal(status, turn.t), status, turn.t, own=is_own
     )
@@ -369,4 +373,4 @@ def write_replacement_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | 
         "%(unit)s has submitted its own sheet in place of the one entered for it.",
         unit=opened.unit_name,
     )
-    return view.compose_sheet_notice(text, sheet_status(opened, turn.now), turn.t, own=is_own)
+    return view.compose_sheet_notice(text, load_sheet_status(opened, turn.now), turn.t, own=is_own)

@@ -22,7 +22,7 @@ UNITS_SHOWN = 16
 
 
 def _load_entered_sheet(turn: Turn, sheet_id: int) -> OpenSheet:
-    opened = access.proxy_sheet(turn.session, turn.me, sheet_id, turn.today)
+    opened = access.load_proxy_sheet(turn.session, turn.me, sheet_id, turn.today)
     if opened.entry is None:
         raise ProxyChanged
     return opened
@@ -68,7 +68,7 @@ def preview_move(turn: Turn, sheet_id: int, target_id: int) -> Screen:
     """Show what moving the entry to another unit's sheet entails."""
     source = _load_entered_sheet(turn, sheet_id)
     t = turn.t
-    target = access.proxy_sheet(turn.session, turn.me, target_id, turn.today)
+    target = access.load_proxy_sheet(turn.session, turn.me, target_id, turn.today)
     stage = source.period.stage
     nothing = t("Not submitted")
     moved = t.points(source.sheet.points)
@@ -114,7 +114,7 @@ def move_sheet(
     move_entry(
         turn.session, turn.me, (sheet_id, entry_number), (target_id, target_number), turn.now
     )
-    target = access.proxy_sheet(turn.session, turn.me, target_id, turn.today)
+    target = access.load_proxy_sheet(turn.session, turn.me, target_id, turn.today)
     notice = turn.t(
         "✅ Entered for %(unit)s: %(points)s points.",
         unit=target.unit_name,

@@ -44,12 +44,12 @@ from models.criteria.rules.answers import Answer
 from models.criteria.rules.kinds import ADDED
 from models.criteria.rules.table import CriteriaTable
 from models.scoring.queries.progress_board import Board
-from models.scoring.queries.sheets.sheet import SheetStatus, SheetView
+from models.scoring.queries.sheets.sheet import SheetDetails, SheetStatus
 from models.scoring.rules.stages import Stage
 from models.scoring.rules.totals_only import WHOLE, collapse_parts, list_scorable
 from models.scoring.tables import PeriodCode
-from models.shared.dates import local_date
-from models.shared.topic_names import board_topic
+from models.shared.dates import get_local_date
+from models.shared.topic_names import make_board_topic
 
 UNITS_SHOWN = 12
 LINES_SHOWN = 10
@@ -110,7 +110,7 @@ def list_units(
         layout,
         (*main, *current_page.turning, (back,)),
         route=current_page.route,
-        topic=board_topic(period_id),
+        topic=make_board_topic(period_id),
         takes=pack("batch.take", period_id) if takes_files else "",
     )
 
@@ -122,7 +122,7 @@ def _lay_out_entry(status: SheetStatus, t: Translator) -> Layout:
 
 
 def render_draft(
-    view: SheetView,
+    view: SheetDetails,
     table: CriteriaTable,
     draft: ProxyDraft,
     page: int,
@@ -236,7 +236,7 @@ def _warn_of_saving(status: SheetStatus, draft: ProxyDraft, t: Translator) -> Ma
 
 
 def _list_warnings(
-    view: SheetView, table: CriteriaTable, draft: ProxyDraft, t: Translator
+    view: SheetDetails, table: CriteriaTable, draft: ProxyDraft, t: Translator
 ) -> Iterator[Entry]:
     answers = {code: state.answer for code, state in view.items.items() if state.answer}
     for label, reason in (
@@ -257,7 +257,7 @@ def _list_warnings(
         )
 
 
-def _list_points(view: SheetView, draft: ProxyDraft, t: Translator) -> Iterator[Entry]:
+def _list_points(view: SheetDetails, draft: ProxyDraft, t: Translator) -> Iterator[Entry]:
     if WHOLE not in view.items:
         for part in view.loaded.table.parts:
             yield make_part_entry(view, part, t)
@@ -275,7 +275,7 @@ def _list_points(view: SheetView, draft: ProxyDraft, t: Translator) -> Iterator[
             yield Entry(to_plain_text(format_with_code(state.item, t)), note=answer)
 
 
-def _find_full_items(view: SheetView, draft: ProxyDraft) -> set[str]:
+def _find_full_items(view: SheetDetails, draft: ProxyDraft) -> set[str]:
     return {
         code
         for code, state in view.items.items()
@@ -332,7 +332,7 @@ def ask_day_sheet_received(
 ) -> Screen:
     """Ask for the day received; offer the last days, and the deadline's if that has passed."""
     days = {today - timedelta(days=back) for back in range(DAYS_OFFERED)}
-    days.add(min(today, local_date(status.due_at)))
+    days.add(min(today, get_local_date(status.due_at)))
     offers = [button(t.date(day), "proxy.dated", status.sheet_id, day) for day in sorted(days)]
     layout = replace(
         _lay_out_entry(status, t),
@@ -375,7 +375,7 @@ def describe_removal(status: SheetStatus, t: Translator) -> Markup:
     )
 
 
-def write_receipt(view: SheetView, t: Translator, *, own: bool) -> Screen:
+def write_receipt(view: SheetDetails, t: Translator, *, own: bool) -> Screen:
     """Write the receipt of an entry, to the unit (`own`) or to the head."""
     text = join_paragraphs(
         t("The sheet was entered on the unit's behalf."),

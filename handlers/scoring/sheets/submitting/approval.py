@@ -18,7 +18,7 @@ from models.reports.actions.papers import submit_with_report
 from models.reports.queries.papers import list_papers
 from models.scoring.actions.sheets import approval as act
 from models.scoring.refusals import NotAwaitingApproval
-from models.shared.points import to_hundredths
+from models.shared.points import convert_to_hundredths
 
 
 @on.act("approval.choose")
@@ -31,7 +31,7 @@ def set_approval_required(turn: Turn, cluster_id: int, required: bool) -> Screen
 @on.act("approval.hand", concludes=Work.SHEET)
 def send_for_approval(turn: Turn, sheet_id: int, hundredths: int) -> Screen:
     """Send the sheet to the unit's leader, if its total is still the one shown."""
-    if to_hundredths(load_sheet(turn, sheet_id).points) != hundredths:
+    if convert_to_hundredths(load_sheet(turn, sheet_id).points) != hundredths:
         notice = turn.t("⚠️ The total has just changed. Please check it again before submitting.")
         return show_checklist(turn, sheet_id).with_notice(notice)
     leader = act.request_leader_approval(turn.session, turn.me, sheet_id, turn.now)
@@ -61,7 +61,7 @@ def ask_return_reason(turn: Turn, sheet_id: int) -> Screen:
     if not state.status.editable:
         return sheet.show_sheet(turn, sheet_id)
     if state.status.handed_up_at is None:
-        return sheet.show_sheet(turn, sheet_id).with_notice(NotAwaitingApproval().said(turn.t))
+        return sheet.show_sheet(turn, sheet_id).with_notice(NotAwaitingApproval().describe(turn.t))
     return view.ask_return_reason(state, turn.t)
 
 

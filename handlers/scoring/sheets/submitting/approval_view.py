@@ -24,12 +24,12 @@ from handlers.scoring.sheets.submitting.submission_view import (
 )
 from handlers.screen import Screen, button, compose, join_lines
 from models.reports.queries.papers import SheetPaper
-from models.scoring.queries.sheets.sheet import SheetStatus, SheetView
-from models.shared.topic_names import sheet_topic
+from models.scoring.queries.sheets.sheet import SheetDetails, SheetStatus
+from models.shared.topic_names import make_sheet_topic
 
 
 def render_approval_request(
-    view: SheetView, now: datetime, t: Translator, papers: Sequence[SheetPaper]
+    view: SheetDetails, now: datetime, t: Translator, papers: Sequence[SheetPaper]
 ) -> Screen:
     """Render the letter that asks the leader to approve the sheet, with its totals."""
     status = view.status
@@ -66,7 +66,7 @@ def render_approval_request(
     )
 
 
-def ask_return_reason(view: SheetView, t: Translator) -> Screen:
+def ask_return_reason(view: SheetDetails, t: Translator) -> Screen:
     """Ask the leader what the officer should correct."""
     sheet_id = view.status.sheet_id
     question = t("What should the officer correct?")
@@ -75,7 +75,7 @@ def ask_return_reason(view: SheetView, t: Translator) -> Screen:
         layout,
         (make_back_row(t, "sheet.show", sheet_id),),
         route=pack("approval.back", sheet_id),
-        topic=sheet_topic(sheet_id),
+        topic=make_sheet_topic(sheet_id),
         asks=pack("approval.why", sheet_id),
     )
 

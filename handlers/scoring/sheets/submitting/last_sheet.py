@@ -13,9 +13,9 @@ from handlers.layout import Layout
 from handlers.scoring.appraising_first import offer_appraisal
 from handlers.screen import Rows, Screen, button, compose
 from handlers.turn import Turn
-from models.people.access import Right, may
+from models.people.access import Right, holds_right
 from models.scoring.queries.last_sheet import find_last_submission
-from models.scoring.queries.progress_board import sheets_in
+from models.scoring.queries.progress_board import list_sheets
 from models.scoring.tables import REVIEWS, Period
 from models.voting.queries.due_decisions import Decision
 
@@ -51,14 +51,14 @@ def say_entry_was_last(turn: Turn, period_id: int) -> Markup:
 
 
 def _runs_period(turn: Turn, period: Period) -> bool:
-    me = turn.me.as_chair_of_review(period.year, period.code)
-    return may(me, period.cluster_id, Right.RUN, period.year)
+    me = turn.me.grant_review_chair_rights(period.year, period.code)
+    return holds_right(me, period.cluster_id, Right.RUN, period.year)
 
 
 def _say_all_submitted(turn: Turn, period: Period) -> Markup:
     return turn.t(
         "All %(count)s units have submitted for %(period)s.",
-        count=len(sheets_in(turn.session, period)),
+        count=len(list_sheets(turn.session, period)),
         period=period_name(period.code, period.year, turn.t),
     )
 

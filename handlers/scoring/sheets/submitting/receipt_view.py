@@ -21,14 +21,14 @@ from handlers.scoring.sheets.submitting.submission_view import (
 from handlers.scoring.wording.proxy_words import describe_entry_on_behalf
 from handlers.screen import Rows, Screen, button, compose, join_lines, split_into_rows
 from models.reports.queries.papers import PaperState, SheetPaper, select_missing_papers
-from models.scoring.queries.sheets.sheet import SheetStatus, SheetView
+from models.scoring.queries.sheets.sheet import SheetDetails, SheetStatus
 from models.scoring.rules.stages import Stage
 
 PAPERS_OFFERED = 4
 """How many missing papers are named and have a button; the others follow once these are in."""
 
 
-def lay_out_receipt(view: SheetView, papers: Sequence[SheetPaper], t: Translator) -> Layout:
+def lay_out_receipt(view: SheetDetails, papers: Sequence[SheetPaper], t: Translator) -> Layout:
     """Return the receipt: state, total and number, what counts 0, and which papers are missing."""
     status = view.status
     receipt = view.receipt
@@ -74,11 +74,11 @@ def _name_lateness(status: SheetStatus, t: Translator) -> Status | None:
     return Status(label, "waiting")
 
 
-def _warn_of_zeros(view: SheetView, t: Translator) -> tuple[Entry, ...]:
+def _warn_of_zeros(view: SheetDetails, t: Translator) -> tuple[Entry, ...]:
     """Say in one row how many items count 0. It leads to evidence that can still be sent."""
     sheet_id = view.status.sheet_id
     missing = set(view.totals.missing)
-    unproven = [state for state in view.unproven() if state.item.code not in missing]
+    unproven = [state for state in view.list_unproven() if state.item.code not in missing]
     if not (missing or unproven):
         return ()
     count = len(missing) + len(unproven)
@@ -101,7 +101,7 @@ def _warn_of_zeros(view: SheetView, t: Translator) -> tuple[Entry, ...]:
 
 
 def warn_of_papers(
-    view: SheetView, papers: Sequence[SheetPaper], t: Translator
+    view: SheetDetails, papers: Sequence[SheetPaper], t: Translator
 ) -> tuple[Entry, ...]:
     """Name in one row the papers that the unit still owes; no row if there are none."""
     names = [
@@ -114,7 +114,7 @@ def warn_of_papers(
     return (Entry(label, warns=True),) if names else ()
 
 
-def offer_missing_papers(view: SheetView, papers: Sequence[SheetPaper], t: Translator) -> Rows:
+def offer_missing_papers(view: SheetDetails, papers: Sequence[SheetPaper], t: Translator) -> Rows:
     """Return a button for each paper that the receipt names."""
     buttons = [
         offer_paper(paper, view.status, t)
@@ -123,7 +123,7 @@ def offer_missing_papers(view: SheetView, papers: Sequence[SheetPaper], t: Trans
     return split_into_rows(buttons, 2)
 
 
-def render_receipt(view: SheetView, t: Translator, papers: Sequence[SheetPaper]) -> Screen:
+def render_receipt(view: SheetDetails, t: Translator, papers: Sequence[SheetPaper]) -> Screen:
     """Render the letter that tells the submitter's colleagues of the submission."""
     link = button(t("📋 See the submitted sheet"), "sheet.show", view.status.sheet_id)
     layout = replace(

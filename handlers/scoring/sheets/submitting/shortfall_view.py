@@ -11,15 +11,15 @@ from handlers.scoring.sheets.answer_confirmation_view import TO_EDIT
 from handlers.scoring.sheets.next_step import has_one_part
 from handlers.scoring.wording.item_view import ITEMS_PER_PAGE, format_answer, is_in_points
 from handlers.screen import Screen, compose, to_plain_text
-from models.scoring.queries.sheets.sheet import ItemState, SheetView
+from models.scoring.queries.sheets.sheet import ItemState, SheetDetails
 from models.shared.points import ZERO
-from models.shared.topic_names import sheet_topic
+from models.shared.topic_names import make_sheet_topic
 
 ITEMS_NAMED = 3
 ITEMS_LISTED = 8
 
 
-def list_scored(view: SheetView) -> list[ItemState]:
+def list_scored(view: SheetDetails) -> list[ItemState]:
     """Return the standard items whose points are known, without those that were not assigned."""
     return [
         state
@@ -30,19 +30,19 @@ def list_scored(view: SheetView) -> list[ItemState]:
     ]
 
 
-def list_shortfalls(view: SheetView) -> list[ItemState]:
+def list_shortfalls(view: SheetDetails) -> list[ItemState]:
     """Return the scored items below their maximum, those that lose most first."""
     lost = {state.number: state.item.max - (state.points or ZERO) for state in list_scored(view)}
     short = (state for state in view.items.values() if lost.get(state.number, ZERO) > 0)
     return sorted(short, key=lambda state: -lost[state.number])
 
 
-def names_all_shortfalls(view: SheetView) -> bool:
+def names_all_shortfalls(view: SheetDetails) -> bool:
     """Say whether the check gives each item below its maximum a row of its own."""
     return has_one_part(view) and len(list_shortfalls(view)) <= ITEMS_LISTED
 
 
-def sum_up_shortfalls(view: SheetView, t: Translator) -> tuple[Entry, ...]:
+def sum_up_shortfalls(view: SheetDetails, t: Translator) -> tuple[Entry, ...]:
     """Return a row for each loss, or one that names the greatest and leads to all."""
     states = list_shortfalls(view)
     if names_all_shortfalls(view):
@@ -59,7 +59,7 @@ def sum_up_shortfalls(view: SheetView, t: Translator) -> tuple[Entry, ...]:
     return (row,)
 
 
-def _make_shortfall_row(view: SheetView, state: ItemState, t: Translator) -> Entry:
+def _make_shortfall_row(view: SheetDetails, state: ItemState, t: Translator) -> Entry:
     return Entry(
         name_row(view.loaded, state.item, t),
         _format_points(state, t),
@@ -69,7 +69,7 @@ def _make_shortfall_row(view: SheetView, state: ItemState, t: Translator) -> Ent
     )
 
 
-def render_shortfalls(view: SheetView, page: int, t: Translator) -> Screen:
+def render_shortfalls(view: SheetDetails, page: int, t: Translator) -> Screen:
     """List a page of the items below their maximum; each row opens its item."""
     sheet_id = view.status.sheet_id
     states = list_shortfalls(view)
@@ -91,7 +91,7 @@ def render_shortfalls(view: SheetView, page: int, t: Translator) -> Screen:
         section=t("Self-assessment"),
     )
     rows = (*listed.turning, make_back_row(t, "sheet.check", sheet_id))
-    return compose(layout, rows, route=listed.route, topic=sheet_topic(sheet_id))
+    return compose(layout, rows, route=listed.route, topic=make_sheet_topic(sheet_id))
 
 
 def _format_result(state: ItemState, t: Translator) -> str:

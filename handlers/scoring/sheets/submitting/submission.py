@@ -24,9 +24,9 @@ from models.scoring.actions.sheets.approval import find_approver
 from models.scoring.actions.sheets.parts import confirm_together
 from models.scoring.queries.sheets.claims import Claim, identify_batch, list_claims
 from models.scoring.queries.sheets.evidence import find_reused_evidence
-from models.scoring.queries.sheets.sheet import SheetView
+from models.scoring.queries.sheets.sheet import SheetDetails
 from models.scoring.tables import SheetState
-from models.shared.points import to_hundredths
+from models.shared.points import convert_to_hundredths
 from models.shared.refusals import UnknownButton
 
 
@@ -39,9 +39,9 @@ def show_checklist(turn: Turn, sheet_id: int) -> Screen:
     return render_checklist(turn, sheet)
 
 
-def render_checklist(turn: Turn, sheet: SheetView) -> Screen:
+def render_checklist(turn: Turn, sheet: SheetDetails) -> Screen:
     """Render the check before handing in."""
-    opened = access.own_sheet(turn.session, turn.me, sheet.status.sheet_id, turn.today)
+    opened = access.load_own_sheet(turn.session, turn.me, sheet.status.sheet_id, turn.today)
     leader = find_approver(turn.session, turn.me, opened, turn.now)
     uses = find_reused_evidence(turn.session, opened)
     name = leader.name if leader else ""
@@ -54,7 +54,7 @@ def render_checklist(turn: Turn, sheet: SheetView) -> Screen:
     return replace(screen, rows=(screen.rows[0], (fill,), *screen.rows[1:]))
 
 
-def _list_full_marks(sheet: SheetView) -> list[Claim]:
+def _list_full_marks(sheet: SheetDetails) -> list[Claim]:
     """Return the claims of the items without an answer, where they mean full marks."""
     return [x for x in list_claims(sheet, sheet.missing()) if not x.answer.not_assigned]
 
@@ -80,7 +80,7 @@ def submit_sheet(turn: Turn, sheet_id: int, hundredths: int | None = None) -> Sc
     sheet = load_sheet(turn, sheet_id)
     if hundredths is None:  # checked after the right, whose refusal says more
         raise UnknownButton
-    if to_hundredths(sheet.points) != hundredths:
+    if convert_to_hundredths(sheet.points) != hundredths:
         notice = turn.t("⚠️ The total has just changed. Please check it again before submitting.")
         return show_checklist(turn, sheet_id).with_notice(notice)
     submit_with_report(turn.session, turn.me, sheet, turn.now)

@@ -40,11 +40,11 @@ from handlers.screen import (
 from models.criteria.rules.plausibility import is_implausible
 from models.reports.queries.papers import SheetPaper
 from models.scoring.queries.sheets.evidence import Uses
-from models.scoring.queries.sheets.sheet import ItemState, SheetStatus, SheetView
+from models.scoring.queries.sheets.sheet import ItemState, SheetDetails, SheetStatus
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import SheetState
-from models.shared.points import ZERO, to_hundredths
-from models.shared.topic_names import sheet_topic
+from models.shared.points import ZERO, convert_to_hundredths
+from models.shared.topic_names import make_sheet_topic
 
 # -- submission -----------------------------------------------------------------------------------
 
@@ -82,12 +82,12 @@ def _name_state(status: SheetStatus, t: Translator) -> Status:
     return Status(t("Not submitted"), "bad" if status.late_days else "waiting")
 
 
-def make_total_figure(view: SheetView, t: Translator) -> Figure:
+def make_total_figure(view: SheetDetails, t: Translator) -> Figure:
     """Return the sheet's total as a screen's figure."""
     return Figure(t.points(view.points), t("self-scored points"))
 
 
-def explain_total(view: SheetView, t: Translator) -> Markup:
+def explain_total(view: SheetDetails, t: Translator) -> Markup:
     """Say what the total leaves out, and which points are still to be computed."""
     totals = view.totals
     to_come = sum((view.items[code].item.highest for code in totals.pending), ZERO)
@@ -123,7 +123,7 @@ def describe_lateness(status: SheetStatus, t: Translator) -> Markup:
     )
 
 
-def can_ask_for_time(view: SheetView) -> bool:
+def can_ask_for_time(view: SheetDetails) -> bool:
     """Return whether the unit still has to submit, and may ask the head for more time."""
     status = view.status
     period = view.status.period
@@ -131,7 +131,7 @@ def can_ask_for_time(view: SheetView) -> bool:
     return is_pending and not view.is_heads_own and not period.of_periods
 
 
-def list_lateness(view: SheetView, t: Translator) -> tuple[Entry, ...]:
+def list_lateness(view: SheetDetails, t: Translator) -> tuple[Entry, ...]:
     """Return a late draft's row. It leads to asking for more time where that is possible."""
     if not (lateness := describe_lateness(view.status, t)):
         return ()
@@ -142,7 +142,7 @@ def list_lateness(view: SheetView, t: Translator) -> tuple[Entry, ...]:
     return list_warnings(lateness, action=action, to=pack("extension.ask", view.status.sheet_id))
 
 
-def describe_receipt(view: SheetView, t: Translator) -> Markup:
+def describe_receipt(view: SheetDetails, t: Translator) -> Markup:
     """Give the receipt's number, who submitted when, and any lateness; empty for a draft."""
     receipt = view.receipt
     if receipt is None:
@@ -159,15 +159,15 @@ def describe_receipt(view: SheetView, t: Translator) -> Markup:
     )
 
 
-def warn_unproven_items(view: SheetView, t: Translator) -> Markup:
+def warn_unproven_items(view: SheetDetails, t: Translator) -> Markup:
     """Name the items that bring no points because their evidence is missing."""
-    if not view.unproven():
+    if not view.list_unproven():
         return NO_WORDS
     return t.n(
         "%(count)s item has no evidence yet and scores no points: %(codes)s",
         "%(count)s items have no evidence yet and score no points: %(codes)s",
-        len(view.unproven()),
-        codes=_join_codes(view.unproven(), t),
+        len(view.list_unproven()),
+        codes=_join_codes(view.list_unproven(), t),
     )
 
 
@@ -177,7 +177,7 @@ def _join_codes(states: Sequence[ItemState], t: Translator) -> str:
 
 
 def list_evidence_warnings(
-    view: SheetView, t: Translator, uses: Uses = NOT_USED_TWICE
+    view: SheetDetails, t: Translator, uses: Uses = NOT_USED_TWICE
 ) -> list[Entry]:
     """Warn of missing evidence, decisions without a number, and evidence that is used twice."""
 
@@ -189,9 +189,9 @@ def list_evidence_warnings(
         return replace(row, short=t("Evidence for %(code)s", code=cite_item(first.item.label, t)))
 
     warnings = []
-    if unproven := view.unproven():
+    if unproven := view.list_unproven():
         warnings.append(lead_to_first(unproven, warn_unproven_items(view, t), t("Send")))
-    if view.status.editable and (unnamed := view.unnamed()):
+    if view.status.editable and (unnamed := view.list_unnamed()):
         label = t(
             "%(codes)s: the decision's number is missing",
             codes=cite_item(_join_codes(unnamed, t), t),
@@ -219,7 +219,7 @@ def describe_approval(status: SheetStatus, t: Translator) -> Markup:
 
 
 def render_checklist(
-    view: SheetView,
+    view: SheetDetails,
     now: datetime,
     t: Translator,
     uses: Uses,
@@ -269,11 +269,11 @@ def render_checklist(
         layout,
         (*steps, (review,), make_back_row(t, "sheet.show", status.sheet_id)),
         route=pack("sheet.check", status.sheet_id),
-        topic=sheet_topic(status.sheet_id),
+        topic=make_sheet_topic(status.sheet_id),
     )
 
 
-def list_answer_warnings(view: SheetView, t: Translator) -> Iterator[Entry]:
+def list_answer_warnings(view: SheetDetails, t: Translator) -> Iterator[Entry]:
     """Warn of items without an answer, and of answers that look like slips."""
     sheet_id = view.status.sheet_id
     if missing := view.missing():
@@ -296,7 +296,7 @@ def list_answer_warnings(view: SheetView, t: Translator) -> Iterator[Entry]:
         )
 
 
-def _list_additions(view: SheetView, t: Translator) -> Iterator[Entry]:
+def _list_additions(view: SheetDetails, t: Translator) -> Iterator[Entry]:
     """Yield the row for bonuses and penalties that are not stated."""
     table = view.loaded.table
     sheet_id = view.status.sheet_id
@@ -311,7 +311,7 @@ def _list_additions(view: SheetView, t: Translator) -> Iterator[Entry]:
         )
 
 
-def _list_deductions(view: SheetView, t: Translator) -> Iterator[Entry]:
+def _list_deductions(view: SheetDetails, t: Translator) -> Iterator[Entry]:
     """Yield the row for the stated penalties, which lower the total."""
     part = view.loaded.table.deductions
     states = [view.items[item.code] for item in part.items] if part else []
@@ -328,7 +328,7 @@ def _list_deductions(view: SheetView, t: Translator) -> Iterator[Entry]:
     )
 
 
-def _describe_implausible(view: SheetView, t: Translator) -> dict[str, Markup]:
+def _describe_implausible(view: SheetDetails, t: Translator) -> dict[str, Markup]:
     """Return the stored answers that look like slips, in words, by their items' codes."""
     return {
         code: Markup("{} ({})").format(state.item.label, format_answer(state.item, state.answer, t))
@@ -341,7 +341,7 @@ def _join_first(names: Sequence[str], count: int) -> Markup:
     return Markup("; ").join(names[:count]) + ("; …" if len(names) > count else "")
 
 
-def warn_missing(view: SheetView, t: Translator) -> Markup:
+def warn_missing(view: SheetDetails, t: Translator) -> Markup:
     """Say how many items have no answer; empty if all have one."""
     if not view.totals.missing:
         return Markup()
@@ -352,15 +352,15 @@ def warn_missing(view: SheetView, t: Translator) -> Markup:
     )
 
 
-def offer_signed_copy(view: SheetView, t: Translator) -> Button:
+def offer_signed_copy(view: SheetDetails, t: Translator) -> Button:
     """Offer the unit to attach its signed sheet."""
     return button(t("Attach the signed sheet"), "sheetfiles.show", view.status.sheet_id)
 
 
-def _offer_submission(view: SheetView, t: Translator) -> Rows:
+def _offer_submission(view: SheetDetails, t: Translator) -> Rows:
     sheet_id = view.status.sheet_id
     missing = view.missing()
-    shown = to_hundredths(view.points)  # only the total that was shown may be submitted
+    shown = convert_to_hundredths(view.points)  # only the total that was shown may be submitted
     if missing:
         label = t("▶️ Complete %(code)s", code=cite_item(missing[0].item.label, t))
         fill = button(label, "sheet.item", sheet_id, missing[0].number, style="primary")
@@ -371,18 +371,18 @@ def _offer_submission(view: SheetView, t: Translator) -> Rows:
     return ((button(label, "sheet.submit", sheet_id, shown, style="primary"),),)
 
 
-def _offer_approval(view: SheetView, leader: str, t: Translator) -> Rows:
+def _offer_approval(view: SheetDetails, leader: str, t: Translator) -> Rows:
     """Offer to send the sheet to the unit's leader, unless it is waiting there unchanged."""
     sheet_id = view.status.sheet_id
     if view.status.handed_up_at is not None:
         return ()
     label = t("📨 To %(leader)s for approval", leader=address_as_comrade(leader, t))
     style = "" if view.missing() else "primary"
-    send = button(label, "approval.hand", sheet_id, to_hundredths(view.points), style=style)
+    send = button(label, "approval.hand", sheet_id, convert_to_hundredths(view.points), style=style)
     return ((send,),)
 
 
-def confirm_withdrawal(view: SheetView, t: Translator) -> Screen:
+def confirm_withdrawal(view: SheetDetails, t: Translator) -> Screen:
     """Ask before a submitted sheet is withdrawn; the main button keeps it."""
     sheet_id = view.status.sheet_id
     layout = Layout(
@@ -401,7 +401,7 @@ def confirm_withdrawal(view: SheetView, t: Translator) -> Screen:
         button(t("↩️ Withdraw"), "sheet.withdraw", sheet_id, style="danger"),
     )
     return compose(
-        layout, (row,), route=pack("sheet.recall", sheet_id), topic=sheet_topic(sheet_id)
+        layout, (row,), route=pack("sheet.recall", sheet_id), topic=make_sheet_topic(sheet_id)
     )
 
 
@@ -419,7 +419,7 @@ def render_withdrawal_letter(status: SheetStatus, t: Translator) -> Screen:
 # -- returning ------------------------------------------------------------------------------------
 
 
-def ask_return_reason(view: SheetView, t: Translator) -> Screen:
+def ask_return_reason(view: SheetDetails, t: Translator) -> Screen:
     """Ask the head why the sheet is returned for correction."""
     status = view.status
     layout = Layout(
@@ -438,7 +438,7 @@ def ask_return_reason(view: SheetView, t: Translator) -> Screen:
 
 
 def confirm_returning_sheet(
-    view: SheetView, why: str, dates: list[datetime], t: Translator
+    view: SheetDetails, why: str, dates: list[datetime], t: Translator
 ) -> Screen:
     """Read the reason back, and offer new deadlines; pressing one returns the sheet."""
     status = view.status

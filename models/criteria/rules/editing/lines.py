@@ -22,9 +22,9 @@ from models.criteria.rules.import_report import (
 from models.criteria.rules.kinds import RULES, RuleKind
 from models.criteria.rules.kinds.rule import BONUS, DEDUCTIONS, SECTIONS
 from models.criteria.rules.labels import find_hidden_prefix, write_label
-from models.criteria.rules.numbering import LONGEST, as_code
+from models.criteria.rules.numbering import LONGEST, convert_to_code
 from models.criteria.rules.validation import MOST_PARTS
-from models.shared.document_validation import as_list, as_mapping, as_text, read_number
+from models.shared.document_validation import coerce_list, coerce_mapping, coerce_text, read_number
 from models.shared.points import ZERO
 
 Data = Mapping[str, Any]
@@ -57,7 +57,7 @@ class EditorLine:
     @property
     def code(self) -> str:
         """Its code; of an unused row, the number that it has in the file."""
-        return as_text(self.node.get("code"))
+        return coerce_text(self.node.get("code"))
 
     @property
     def label(self) -> str:
@@ -67,7 +67,7 @@ class EditorLine:
     @property
     def name(self) -> str:
         """Its wording."""
-        return as_text(self.node.get("name_vi"))
+        return coerce_text(self.node.get("name_vi"))
 
     @property
     def points(self) -> Decimal | None:
@@ -77,7 +77,7 @@ class EditorLine:
     @property
     def values(self) -> Data:
         """Its keys together with its rule's parameters, wherever the document has them."""
-        return {**as_mapping(self.node.get("params")), **self.node}
+        return {**coerce_mapping(self.node.get("params")), **self.node}
 
     @property
     def is_heading(self) -> bool:
@@ -98,9 +98,9 @@ class EditorLine:
 
 def read_lines(data: Data) -> list[EditorLine]:
     """List a valid table's rows in order, each followed by the unused content at its place."""
-    scored = [line for part in data[SECTIONS] for line in _flatten(part, SECTIONS, 0, "")]
+    scored = [line for part in data[SECTIONS] for line in _flatten_node(part, SECTIONS, 0, "")]
     for area in (BONUS, DEDUCTIONS):
-        scored += _flatten(data[area], area, 0, "") if data.get(area) else ()
+        scored += _flatten_node(data[area], area, 0, "") if data.get(area) else ()
     hidden = find_hidden_prefix(data)
     scored = [replace(line, hidden=hidden) for line in scored]
     codes = {line.code for line in scored}
@@ -117,13 +117,13 @@ def read_lines(data: Data) -> list[EditorLine]:
     return after[""] + [listed_line for line in scored for listed_line in (line, *after[line.code])]
 
 
-def _flatten(node: Data, area: str, depth: int, parent: str) -> Iterator[EditorLine]:
+def _flatten_node(node: Data, area: str, depth: int, parent: str) -> Iterator[EditorLine]:
     inside = "children" if area == SECTIONS or depth else "items"
     yield EditorLine(
         {key: value for key, value in node.items() if key != inside}, area, depth, parent
     )
-    for child in as_list(node.get(inside)):
-        yield from _flatten(child, area, depth + 1, node["code"])
+    for child in coerce_list(node.get(inside)):
+        yield from _flatten_node(child, area, depth + 1, node["code"])
 
 
 def write_lines(data: Data, lines: Sequence[EditorLine]) -> Node:
@@ -131,7 +131,9 @@ def write_lines(data: Data, lines: Sequence[EditorLine]) -> Node:
     edited = deepcopy({key: data[key] for key in data.keys() - {SECTIONS, BONUS, DEDUCTIONS}})
     _drop_empty_headings(lines)
     taken = {line.code for line in lines if line.area and line.parent is not None}
-    edited[SECTIONS] = _build([line for line in lines if line.area == SECTIONS], "children", taken)
+    edited[SECTIONS] = _nest_lines(
+        [line for line in lines if line.area == SECTIONS], "children", taken
+    )
     edited["scale"]["base_max"] = write_number(_add_up(edited[SECTIONS]))
     for area in (BONUS, DEDUCTIONS):
         _write_added_part(edited, area, [line for line in lines if line.area == area], taken)
@@ -140,7 +142,7 @@ def write_lines(data: Data, lines: Sequence[EditorLine]) -> Node:
     _drop_lost_references(edited)
     unused = [write_unused(unused_row) for unused_row in _collect_unused(lines)]
     if unused or edited.get("source"):
-        edited["source"] = {**as_mapping(edited.get("source")), "unused": unused}
+        edited["source"] = {**coerce_mapping(edited.get("source")), "unused": unused}
     return edited
 
 
@@ -155,7 +157,7 @@ def _drop_empty_headings(lines: Sequence[EditorLine]) -> None:
         next_depth[line.area] = line.depth
 
 
-def _build(lines: Sequence[EditorLine], inside: str, taken: set[str]) -> list[Node]:
+def _nest_lines(lines: Sequence[EditorLine], inside: str, taken: set[str]) -> list[Node]:
     """Nest lines by depth, each under the nearest heading above it that is less deep."""
     parts: list[Node] = []
     open_headings = [(-1, "", parts)]
@@ -165,7 +167,7 @@ def _build(lines: Sequence[EditorLine], inside: str, taken: set[str]) -> list[No
         _, parent, rows = open_headings[-1]
         if line.parent != parent:
             # A row that moved is numbered by its new place; an unused one keeps the file's number.
-            own = as_code(line.code).rpartition(".")[2] if line.parent is None else ""
+            own = convert_to_code(line.code).rpartition(".")[2] if line.parent is None else ""
             line.node["code"] = _take_code(parent, own, len(rows) + 1, taken)
         node = dict(line.node)
         if line.is_heading:
@@ -224,7 +226,7 @@ def _write_added_part(
         for line in items:
             if (line.points or ZERO) > heading.points:
                 del line.node["max"]  # it is bounded by the part's cap
-    (edited[area],) = _build([heading, *items], "items", taken)
+    (edited[area],) = _nest_lines([heading, *items], "items", taken)
 
 
 def _drop_lost_references(edited: Node) -> None:
@@ -233,7 +235,7 @@ def _drop_lost_references(edited: Node) -> None:
     for period in edited["periods"]:
         if optional := period.get("optional_sections"):
             period["optional_sections"] = [code for code in optional if code in parts]
-    if steps := as_mapping(edited.get("ranking")).get("tie_breakers"):
+    if steps := coerce_mapping(edited.get("ranking")).get("tie_breakers"):
         kept = [step for step in steps if step.get("section") in {None, *sections}]
         edited["ranking"]["tie_breakers"] = kept
 

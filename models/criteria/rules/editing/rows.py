@@ -29,10 +29,10 @@ from models.criteria.rules.editing.values import (
 from models.criteria.rules.import_report import UnusedKind, write_number
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.kinds.rule import BONUS, DEDUCTIONS, SECTIONS
-from models.criteria.rules.numbering import LONGEST, as_code, rename_parts
+from models.criteria.rules.numbering import LONGEST, convert_to_code, rename_parts
 from models.criteria.rules.transcript.entries import IMPORTED, add_zero_level
 from models.criteria.rules.transcript.wording import note_gain, note_loss
-from models.shared.document_validation import as_list, read_number
+from models.shared.document_validation import coerce_list, read_number
 from models.shared.points import MINUS, ZERO
 from models.shared.refusals import Refusal, UnknownButton
 
@@ -164,7 +164,11 @@ def edit_row(data: Data, index: int, edit: RowEdit, typed: str = "") -> tuple[No
         data = rename_parts(data, {old_code: at.line.code})
     edited = write_lines(data, at.lines)
     require_valid(edited)
-    same = (n for n, line in enumerate(read_lines(edited)) if _key(line) == _key(at.line))
+    same = (
+        n
+        for n, line in enumerate(read_lines(edited))
+        if _make_line_key(line) == _make_line_key(at.line)
+    )
     return edited, min(same, key=lambda n: abs(n - index), default=0)
 
 
@@ -202,7 +206,7 @@ def give_rule(item: Node, rule: RowEdit, typed: str) -> Node | None:
     return {**at.line.node, "code": item["code"]} if is_same_worth else None
 
 
-def _key(line: EditorLine) -> tuple[str, str, str]:
+def _make_line_key(line: EditorLine) -> tuple[str, str, str]:
     return line.area, line.code, line.name
 
 
@@ -216,7 +220,7 @@ def _make_part(at: Cursor) -> None:
     rest = at.list_following(SECTIONS, 0)
     _detach_note(at)
     if line.area == SECTIONS:
-        _shift(inside, -line.depth)
+        _shift_lines(inside, -line.depth)
         parent = at.find_above(SECTIONS)
         if parent and read_number(parent.node, "stated_max") != parent.points:
             _restore_item(parent)
@@ -334,18 +338,18 @@ def _detach_note(at: Cursor) -> None:
             return
 
 
-def _ignore(at: Cursor) -> None:
+def _ignore_line(at: Cursor) -> None:
     _detach_note(at)
     for line in (at.line, *at.list_inside()):
         line.area = ""
 
 
-def _ungroup(at: Cursor) -> None:
+def _ungroup_line(at: Cursor) -> None:
     """Drop a heading alone. The items of a part join the part before; its groups become parts."""
     inside = at.list_inside()
     has_own_items = any(line.depth == 1 and not line.is_heading for line in inside)
     if not (has_own_items and at.find_above()):
-        _shift(inside, -1)
+        _shift_lines(inside, -1)
     at.line.area = ""
 
 
@@ -358,20 +362,20 @@ def _merge_levels(at: Cursor) -> None:
 # -- depth ----------------------------------------------------------------------------------------
 
 
-def _indent(at: Cursor) -> None:
+def _indent_line(at: Cursor) -> None:
     if above := at.find_above(SECTIONS, at.line.depth):
         above.make_heading()
-    _shift([at.line, *at.list_inside()], 1)
+    _shift_lines([at.line, *at.list_inside()], 1)
 
 
-def _outdent(at: Cursor) -> None:
+def _outdent_line(at: Cursor) -> None:
     """End the group before this line, so that the order of the rows stays that of the file."""
     if above := at.find_above(SECTIONS):
         _restore_item(above)
-    _shift([at.line, *at.list_following(SECTIONS, at.line.depth - 1)], -1)
+    _shift_lines([at.line, *at.list_following(SECTIONS, at.line.depth - 1)], -1)
 
 
-def _shift(lines: Sequence[EditorLine], by: int) -> None:
+def _shift_lines(lines: Sequence[EditorLine], by: int) -> None:
     for line in lines:
         line.depth += by
 
@@ -419,7 +423,7 @@ def _drop_limits(at: Cursor) -> None:
         at.line.node.pop(key, None)
 
 
-def _uncap(at: Cursor) -> None:
+def _remove_cap(at: Cursor) -> None:
     del at.line.node["max"]
 
 
@@ -436,7 +440,7 @@ def _set_wording(at: Cursor) -> None:
 
 
 def _set_code(at: Cursor) -> None:
-    code = as_code(read_name(at.typed, LONGEST))
+    code = convert_to_code(read_name(at.typed, LONGEST))
     others = {line.code.casefold() for line in at.lines if line.area and line is not at.line}
     if not code or code.casefold() in others:
         raise refusals.CodeNotFree
@@ -497,7 +501,7 @@ def _write_levels(line: EditorLine, levels: Sequence[tuple[str, Decimal]]) -> No
 
 def _set_violations(at: Cursor) -> None:
     """Set an item's violations. One with the same words keeps its code, which answers use."""
-    old = {violation["vi"]: violation for violation in as_list(at.line.node.get("violations"))}
+    old = {violation["vi"]: violation for violation in coerce_list(at.line.node.get("violations"))}
     used = {violation["code"] for violation in old.values()}
     free = (f"v{n}" for n in count(1) if f"v{n}" not in used)
     violations = []
@@ -519,13 +523,13 @@ _EDITS: Mapping[RowEdit, Callable[[Cursor], None]] = {
     RowEdit.BONUS: partial(_make_added, BONUS),
     RowEdit.DEDUCTION: partial(_make_added, DEDUCTIONS),
     RowEdit.NOTE: _make_note,
-    RowEdit.IGNORE: _ignore,
-    RowEdit.UNGROUP: _ungroup,
+    RowEdit.IGNORE: _ignore_line,
+    RowEdit.UNGROUP: _ungroup_line,
     RowEdit.MERGE_LEVELS: _merge_levels,
-    RowEdit.INDENT: _indent,
-    RowEdit.OUTDENT: _outdent,
+    RowEdit.INDENT: _indent_line,
+    RowEdit.OUTDENT: _outdent_line,
     RowEdit.POINTS: _set_points,
-    RowEdit.UNCAP: _uncap,
+    RowEdit.UNCAP: _remove_cap,
     RowEdit.CEILING: _set_ceiling,
     RowEdit.SUM: _drop_limits,
     RowEdit.WORDING: _set_wording,

@@ -19,7 +19,7 @@ from models.criteria.rules.editing.values import (
     require_valid,
 )
 from models.criteria.rules.import_report import write_number
-from models.criteria.rules.numbering import as_code
+from models.criteria.rules.numbering import convert_to_code
 from models.criteria.rules.setting_origins import (
     BALLOT,
     GRADES,
@@ -30,7 +30,7 @@ from models.criteria.rules.setting_origins import (
     regrade_honours,
 )
 from models.criteria.rules.settings import read_ballot
-from models.shared.document_validation import as_list, as_mapping, read_number
+from models.shared.document_validation import coerce_list, coerce_mapping, read_number
 from models.shared.refusals import OutOfRange
 from models.shared.text import fold_text
 
@@ -109,7 +109,7 @@ def set_honours(data: Data, typed: str) -> Node:
 
     An honour that keeps its name keeps its code and conditions: votes refer to it by that code.
     """
-    old = {honour["vi"]: honour for honour in as_list(data.get(HONOURS))}
+    old = {honour["vi"]: honour for honour in coerce_list(data.get(HONOURS))}
     taken = {honour["code"] for honour in old.values()}
     honours = []
     for rank, (name, value) in enumerate(read_entries(typed), 1):
@@ -124,7 +124,9 @@ def set_honours(data: Data, typed: str) -> Node:
 
 
 def _take_initials(name: str, taken: set[str], prefix: str = "") -> str:
-    initials = "".join(as_code(word)[:1] for word in fold_text(name).split()).upper()[:8] or "X"
+    initials = (
+        "".join(convert_to_code(word)[:1] for word in fold_text(name).split()).upper()[:8] or "X"
+    )
     codes = chain([prefix + initials], (f"{prefix}{initials}{n}" for n in count(2)))
     taken.add(code := next(code for code in codes if code not in taken))
     return code
@@ -146,14 +148,14 @@ def set_basis(data: Data, basis: str) -> Node:
 
 
 def _set_pass(data: Data, **values: object) -> Node:
-    ballot = as_mapping(data.get(BALLOT))
-    rule = {"basis": read_ballot(ballot).pass_basis, **as_mapping(ballot.get("pass")), **values}
+    ballot = coerce_mapping(data.get(BALLOT))
+    rule = {"basis": read_ballot(ballot).pass_basis, **coerce_mapping(ballot.get("pass")), **values}
     return _set_rule(data, BALLOT, {**ballot, "pass": rule})
 
 
 def set_quorum(data: Data, quorum: str) -> Node:
     """Return the table with the share of the members that must take part, such as "2/3"."""
-    return _set_rule(data, BALLOT, {**as_mapping(data.get(BALLOT)), "quorum": quorum})
+    return _set_rule(data, BALLOT, {**coerce_mapping(data.get(BALLOT)), "quorum": quorum})
 
 
 def remove_rule(data: Data, key: str) -> Node:
@@ -166,7 +168,7 @@ def remove_rule(data: Data, key: str) -> Node:
 def _set_rule(data: Data, key: str, value: object) -> Node:
     if normalize_value(value) == normalize_value(data.get(key)):
         return dict(data)
-    origins = {**as_mapping(data.get("origins")), key: RuleOrigin.HEAD.value}
+    origins = {**coerce_mapping(data.get("origins")), key: RuleOrigin.HEAD.value}
     edited = {**data, key: value, "origins": origins}
     require_valid(edited)
     return edited
@@ -174,7 +176,7 @@ def _set_rule(data: Data, key: str, value: object) -> Node:
 
 def credit_changed_rules(sent: Data, fetched: Collection[Data]) -> Data:
     """Set a sent workbook's origins: a rule that no table in `fetched` has is the head's."""
-    origins = as_mapping(sent.get("origins"))
+    origins = coerce_mapping(sent.get("origins"))
     changed = {
         key: RuleOrigin.HEAD.value
         for key in RULE_KEYS

@@ -13,7 +13,7 @@ from models.criteria.rules.validation import MOST_PARTS, MOST_ROWS, check_table
 from models.shared.document_validation import Fault
 from models.shared.points import parse_points, strip_hidden_characters
 from models.shared.refusals import NothingTyped, OutOfRange, TextTooLong
-from models.shared.text import fold_text, one_line
+from models.shared.text import clean_line, fold_text
 
 SHORT_NAME = 300
 LONG_NAME = 1000
@@ -24,7 +24,7 @@ _CAPPED = re.compile(r"(.*?)[ ,;(]+(?:tối đa|toi da|không quá|at most) ?([^
 
 def read_name(typed: str, limit: int) -> str:
     """Clean typed wording into one line; pasted text may have line breaks."""
-    return one_line(" ".join(typed.split()), limit)
+    return clean_line(" ".join(typed.split()), limit)
 
 
 def read_points(typed: str) -> Decimal:

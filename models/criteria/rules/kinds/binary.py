@@ -26,10 +26,12 @@ class Binary(Rule):
     def is_complete(self, item: Terms, answer: Answer, assigned: Target) -> bool:
         return answer.met is not None
 
-    def work_out(self, item: Terms, answer: Answer, automatic: Times, assigned: Target) -> Working:
+    def compute_points(
+        self, item: Terms, answer: Answer, automatic: Times, assigned: Target
+    ) -> Working:
         return cap_points(item, item.max if answer.met else ZERO)
 
-    def best(self, item: Terms, assigned: Target) -> Answer:
+    def make_best_answer(self, item: Terms, assigned: Target) -> Answer:
         return Answer(met=True)
 
 

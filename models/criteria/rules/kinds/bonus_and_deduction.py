@@ -12,7 +12,7 @@ from models.criteria.rules.kinds.points import PointsRule
 from models.criteria.rules.kinds.rule import BONUS, DEDUCTIONS, Target
 from models.criteria.rules.kinds.tiered import Tiered, check_levels_descend
 from models.criteria.rules.terms import Terms
-from models.shared.document_validation import Fault, Path, as_mapping, make_fault
+from models.shared.document_validation import Fault, Path, coerce_mapping, make_fault
 from models.shared.points import ZERO
 
 BESIDE = {name: check for name, check in CountRule.parameters.items() if name != "highest"}
@@ -21,7 +21,7 @@ BESIDE = {name: check for name, check in CountRule.parameters.items() if name !=
 
 def check_price_or_levels(path: Path, node: Mapping[Any, Any]) -> Iterator[Fault]:
     """Check that an item does not have both a price for each event and levels."""
-    if node.get("tiers") and {**as_mapping(node.get("params")), **node}.get("per_unit"):
+    if node.get("tiers") and {**coerce_mapping(node.get("params")), **node}.get("per_unit"):
         yield make_fault((*path, "tiers"), "unknown_key", key="tiers")
 
 
@@ -34,7 +34,7 @@ class Bonus(CountRule):
     needed = frozenset()
     agreements = (*CountRule.agreements, check_levels_descend, check_price_or_levels)
 
-    def best(self, item: Terms, assigned: Target) -> Answer:
+    def make_best_answer(self, item: Terms, assigned: Target) -> Answer:
         """Return no events: a unit can do all its work without earning a bonus."""
         return Answer(count=0)
 
@@ -50,7 +50,7 @@ class GivenBonus(PointsRule):
 
     part = BONUS
 
-    def best(self, item: Terms, assigned: Target) -> Answer:
+    def make_best_answer(self, item: Terms, assigned: Target) -> Answer:
         """Return zero points: nothing is added or taken."""
         return Answer(actual=ZERO)
 
@@ -66,7 +66,7 @@ class TieredBonus(Tiered):
 
     part = BONUS
 
-    def best(self, item: Terms, assigned: Target) -> Answer:
+    def make_best_answer(self, item: Terms, assigned: Target) -> Answer:
         """Return the last level, at which nothing is added or taken."""
         return Answer(tier=len(item.tiers))
 

@@ -19,7 +19,7 @@ from models.criteria.rules.terms import Terms
 from models.shared.document_validation import (
     Fault,
     Path,
-    as_mapping,
+    coerce_mapping,
     expect_integer,
     make_fault,
     read_number,
@@ -32,7 +32,7 @@ _HAPPENED = {"co": 1, "x": 1, "yes": 1, "khong": 0, "ko": 0, "chua": 0, "no": 0}
 
 def check_price_within_maximum(path: Path, node: Mapping[Any, Any]) -> Iterator[Fault]:
     """Check that one event is worth no more than the item's maximum."""
-    inside = read_number(as_mapping(node.get("params")), "per_unit")
+    inside = read_number(coerce_mapping(node.get("params")), "per_unit")
     beside = read_number(node, "per_unit")
     per_unit = inside if beside is None else beside
     most = read_number(node, "max")
@@ -59,9 +59,11 @@ class CountRule(Rule):
     def is_complete(self, item: Terms, answer: Answer, assigned: Target) -> bool:
         return answer.count is not None
 
-    def work_out(self, item: Terms, answer: Answer, automatic: Times, assigned: Target) -> Working:
+    def compute_points(
+        self, item: Terms, answer: Answer, automatic: Times, assigned: Target
+    ) -> Working:
         return cap_points(item, (item.per_unit or ZERO) * ((answer.count or 0) // item.every))
 
-    def best(self, item: Terms, assigned: Target) -> Answer:
+    def make_best_answer(self, item: Terms, assigned: Target) -> Answer:
         """Return the fewest events that reach the maximum."""
         return Answer(count=item.every * int(-(-item.max // (item.per_unit or item.max))))

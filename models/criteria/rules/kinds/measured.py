@@ -10,13 +10,13 @@ from models.criteria.rules.answers import (
     PERCENT,
     Answer,
     check_amount,
+    choose_target,
     read_amount,
-    target_for,
 )
 from models.criteria.rules.kinds.rule import Rule, Target
 from models.criteria.rules.kinds.violations import read_counts
 from models.criteria.rules.terms import Terms
-from models.shared.points import LARGEST, half_up
+from models.shared.points import LARGEST, round_half_up
 
 _RATE_PLACES = Decimal("0.0001")
 
@@ -36,7 +36,7 @@ class Measured(Rule):
             target=read_amount(item, target, actual) if slash else None,
             counts=read_counts(item, rest.strip()) if rest else {},
         )
-        if target_for(item, answer, assigned) is None:
+        if choose_target(item, answer, assigned) is None:
             raise TargetNeeded(item.label)
         self.check(item, answer, assigned)
         return answer if assigned is None else replace(answer, target=None)
@@ -55,7 +55,7 @@ class Measured(Rule):
 
 def compute_rate(item: Terms, answer: Answer, assigned: Target) -> Fraction | None:
     """Return result / target exactly; None without a result or a target above zero."""
-    target = target_for(item, answer, assigned)
+    target = choose_target(item, answer, assigned)
     if not target or answer.actual is None:
         return None
     return Fraction(answer.actual) / Fraction(target)
@@ -63,4 +63,4 @@ def compute_rate(item: Terms, answer: Answer, assigned: Target) -> Fraction | No
 
 def round_rate(rate: Fraction | None) -> Decimal | None:
     """Round a rate half up to four decimals, so that its percentage has two."""
-    return None if rate is None else (half_up(rate * 100) / 100).quantize(_RATE_PLACES)
+    return None if rate is None else (round_half_up(rate * 100) / 100).quantize(_RATE_PLACES)

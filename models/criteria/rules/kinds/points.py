@@ -27,9 +27,9 @@ class PointsRule(Rule):
 
     def read(self, item: Terms, line: str, assigned: Target) -> Answer:
         """Parse "7,5" or "7,5 điểm"; also "7,5/10" if 10 is the item's maximum."""
-        given, slash, most = _bare(line).partition("/")
-        points = _points(given)
-        if slash and _points(most) not in (item.max, item.highest):
+        given, slash, most = _strip_points_word(line).partition("/")
+        points = _parse_points(given)
+        if slash and _parse_points(most) not in (item.max, item.highest):
             raise OutOfRange(item.highest)
         return Answer(actual=points)
 
@@ -39,14 +39,16 @@ class PointsRule(Rule):
     def is_complete(self, item: Terms, answer: Answer, assigned: Target) -> bool:
         return answer.actual is not None
 
-    def work_out(self, item: Terms, answer: Answer, automatic: Times, assigned: Target) -> Working:
+    def compute_points(
+        self, item: Terms, answer: Answer, automatic: Times, assigned: Target
+    ) -> Working:
         return cap_points(item, answer.actual or ZERO)
 
-    def best(self, item: Terms, assigned: Target) -> Answer:
+    def make_best_answer(self, item: Terms, assigned: Target) -> Answer:
         return Answer(actual=item.max)
 
 
-def _bare(line: str) -> str:
+def _strip_points_word(line: str) -> str:
     """Strip the word for points from the end of a line, and a plus sign from its start."""
     text = line.strip().removeprefix("+")
     for unit in _UNITS:
@@ -55,5 +57,5 @@ def _bare(line: str) -> str:
     return text
 
 
-def _points(typed: str) -> Decimal:
-    return parse_decimal(_bare(typed).strip())
+def _parse_points(typed: str) -> Decimal:
+    return parse_decimal(_strip_points_word(typed).strip())

@@ -4,7 +4,7 @@ from decimal import Decimal
 from fractions import Fraction
 
 from models.criteria.refusals import TargetNotPositive
-from models.criteria.rules.answers import PERCENT, Answer, target_for
+from models.criteria.rules.answers import PERCENT, Answer, choose_target
 from models.criteria.rules.kinds.measured import Measured, compute_rate, round_rate
 from models.criteria.rules.kinds.rule import (
     HIGHEST,
@@ -25,7 +25,7 @@ from models.criteria.rules.kinds.violations import (
 )
 from models.criteria.rules.terms import Terms
 from models.shared.document_validation import expect_amount, expect_list
-from models.shared.points import HUNDREDTH, LARGEST, ZERO, half_up
+from models.shared.points import HUNDREDTH, LARGEST, ZERO, round_half_up
 
 FULL = Decimal(100)
 
@@ -58,15 +58,17 @@ class Proportional(Measured):
     def check(self, item: Terms, answer: Answer, assigned: Target) -> None:
         """Refuse invalid amounts and counts, and a target of 0."""
         super().check(item, answer, assigned)
-        if target_for(item, answer, assigned) == 0:
+        if choose_target(item, answer, assigned) == 0:
             raise TargetNotPositive(item.label)
         check_counts(item, answer.counts)
 
     def is_complete(self, item: Terms, answer: Answer, assigned: Target) -> bool:
         """Require a result and a target; item deductions count as none until stated."""
-        return answer.actual is not None and bool(target_for(item, answer, assigned))
+        return answer.actual is not None and bool(choose_target(item, answer, assigned))
 
-    def work_out(self, item: Terms, answer: Answer, automatic: Times, assigned: Target) -> Working:
+    def compute_points(
+        self, item: Terms, answer: Answer, automatic: Times, assigned: Target
+    ) -> Working:
         """Cap the points, subtract the deductions, apply the lower limit, then round once."""
         rate = compute_rate(item, answer, assigned) or Fraction(0)
         below = rate < Fraction(item.floor_rate or ZERO)
@@ -78,15 +80,15 @@ class Proportional(Measured):
             left -= Fraction(sum_violation_costs(item, gone))
         least = Fraction(item.lowest)
         return Working(
-            points=half_up(max(left, least)),
+            points=round_half_up(max(left, least)),
             rate=round_rate(rate),
-            raw=half_up(points),
+            raw=round_half_up(points),
             taken=gone,
             capped=points > most,
             floored=left < least,
             below_floor=below,
         )
 
-    def best(self, item: Terms, assigned: Target) -> Answer:
+    def make_best_answer(self, item: Terms, assigned: Target) -> Answer:
         given = assigned or item.target
         return Answer(given or FULL, None if given else FULL)

@@ -12,7 +12,7 @@ from models.shared.document_validation import (
     Check,
     Fault,
     Path,
-    as_mapping,
+    coerce_mapping,
     expect_amount,
     make_fault,
     read_number,
@@ -100,11 +100,13 @@ class Rule(ABC):
         """Tell whether `answer` has everything needed to compute the points."""
 
     @abstractmethod
-    def work_out(self, item: Terms, answer: Answer, automatic: Times, assigned: Target) -> Working:
+    def compute_points(
+        self, item: Terms, answer: Answer, automatic: Times, assigned: Target
+    ) -> Working:
         """Compute the points of a complete answer."""
 
     @abstractmethod
-    def best(self, item: Terms, assigned: Target) -> Answer:
+    def make_best_answer(self, item: Terms, assigned: Target) -> Answer:
         """Return the answer of a unit that has done everything, and nothing wrong."""
 
 
@@ -138,7 +140,7 @@ def sum_violation_costs(item: Terms, taken: Taken) -> Decimal:
 
 def check_highest_points(path: Path, node: Mapping[Any, Any]) -> Iterator[Fault]:
     """Check that an item's highest points are not below its standard points."""
-    inside = as_mapping(node.get("params"))
+    inside = coerce_mapping(node.get("params"))
     most = read_number(node, "max")
     for place, held in ((("highest",), node), (("params", "highest"), inside)):
         highest = read_number(held, "highest")

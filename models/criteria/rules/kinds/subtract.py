@@ -34,9 +34,11 @@ class Subtract(Rule):
         """
         return all(violation.code in answer.counts for violation in item.counted)
 
-    def work_out(self, item: Terms, answer: Answer, automatic: Times, assigned: Target) -> Working:
+    def compute_points(
+        self, item: Terms, answer: Answer, automatic: Times, assigned: Target
+    ) -> Working:
         return cap_points(item, item.max, list_violation_costs(item, answer, automatic))
 
-    def best(self, item: Terms, assigned: Target) -> Answer:
+    def make_best_answer(self, item: Terms, assigned: Target) -> Answer:
         """Return no violations."""
         return Answer(counts=dict.fromkeys((violation.code for violation in item.counted), 0))

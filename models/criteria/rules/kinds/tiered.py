@@ -20,8 +20,8 @@ from models.criteria.rules.terms import Terms, Tier
 from models.shared.document_validation import (
     Fault,
     Path,
-    as_mapping,
-    as_text,
+    coerce_mapping,
+    coerce_text,
     expect_list,
     expect_record,
     expect_text,
@@ -44,14 +44,14 @@ _GRADE = re.compile(
 def check_levels_descend(path: Path, node: Mapping[Any, Any]) -> Iterator[Fault]:
     """Check that levels descend from the item's highest points and have distinct names."""
     tiers = list(iterate_mappings(node, "tiers"))
-    inside = read_number(as_mapping(node.get("params")), "highest")
+    inside = read_number(coerce_mapping(node.get("params")), "highest")
     highest = read_number(node, "highest") if inside is None else inside
     most = highest or read_number(node, "max") or None
     names = set()
     above = None
     for place, tier in tiers:
         points = read_number(tier, "points")
-        name = fold_text(as_text(tier.get("vi")))
+        name = fold_text(coerce_text(tier.get("vi")))
         where = (*path, *place, "points")
         if points is not None and above is None and most not in (None, points):
             yield make_fault(where, "tier_max_differs", tier=points, max=most)
@@ -87,10 +87,12 @@ class Tiered(Rule):
     def is_complete(self, item: Terms, answer: Answer, assigned: Target) -> bool:
         return answer.tier is not None
 
-    def work_out(self, item: Terms, answer: Answer, automatic: Times, assigned: Target) -> Working:
+    def compute_points(
+        self, item: Terms, answer: Answer, automatic: Times, assigned: Target
+    ) -> Working:
         return cap_points(item, item.tiers[(answer.tier or 1) - 1].points)
 
-    def best(self, item: Terms, assigned: Target) -> Answer:
+    def make_best_answer(self, item: Terms, assigned: Target) -> Answer:
         return Answer(tier=1)
 
 
@@ -101,9 +103,9 @@ def read_level(tiers: tuple[Tier, ...], line: str) -> int:
     """
     by_number = {str(number): number for number in range(1, len(tiers) + 1)}
     try:
-        return by_number.get(line) or _by_points(tiers, line)
+        return by_number.get(line) or _find_level_by_points(tiers, line)
     except NotANumber:
-        return _by_words(tiers, line)
+        return _find_level_by_words(tiers, line)
 
 
 def list_grades(words: str) -> list[str]:
@@ -116,12 +118,14 @@ def has_grades(tiers: Iterable[Tier]) -> bool:
     return any(list_grades(tier.vi) for tier in tiers)
 
 
-def _by_points(tiers: tuple[Tier, ...], line: str) -> int:
+def _find_level_by_points(tiers: tuple[Tier, ...], line: str) -> int:
     points = parse_points(line)
-    return _only((n for n, tier in enumerate(tiers, 1) if tier.points == points), tiers, line)
+    return _require_one_level(
+        (n for n, tier in enumerate(tiers, 1) if tier.points == points), tiers, line
+    )
 
 
-def _by_words(tiers: tuple[Tier, ...], line: str) -> int:
+def _find_level_by_words(tiers: tuple[Tier, ...], line: str) -> int:
     words = fold_text(line)
     names = [(n, {fold_text(tier.vi), fold_text(tier.en)}) for n, tier in enumerate(tiers, 1)]
     exact = [n for n, tier_names in names if words in tier_names]
@@ -134,14 +138,14 @@ def _by_words(tiers: tuple[Tier, ...], line: str) -> int:
         exact = [n for n, _ in names if n == int(numbered[1])]
     # “Đúng” only agrees, though it looks like a part of “đúng hạn” or “nội dung”.
     if exact or len(words) < _LEAST_WORD or words in ("dung", "phai", "vang"):
-        return _only(exact, tiers, line)
+        return _require_one_level(exact, tiers, line)
     pieces = (
         n for n, tier_names in names if any(f" {words} " in f" {name} " for name in tier_names)
     )
-    return _only(pieces, tiers, line)
+    return _require_one_level(pieces, tiers, line)
 
 
-def _only(levels: Iterable[int], tiers: tuple[Tier, ...], line: str) -> int:
+def _require_one_level(levels: Iterable[int], tiers: tuple[Tier, ...], line: str) -> int:
     candidates = list(levels)
     if len(candidates) != 1:
         raise UnknownLevel(strip_hidden_characters(line), len(tiers))

@@ -12,8 +12,8 @@ from models.criteria.rules.terms import AUTO_SOURCES, Terms, Violation
 from models.shared.document_validation import (
     Fault,
     Path,
-    as_mapping,
     check_repeated_codes,
+    coerce_mapping,
     expect_choice,
     expect_code,
     expect_integer,
@@ -41,7 +41,7 @@ def check_prices_within_caps(path: Path, node: Mapping[Any, Any]) -> Iterator[Fa
 
     It may be more where the item says how far below 0 it goes, or has no standard points.
     """
-    inside = read_number(as_mapping(node.get("params")), "below_zero")
+    inside = read_number(coerce_mapping(node.get("params")), "below_zero")
     below = read_number(node, "below_zero") if inside is None else inside
     most = (read_number(node, "max") or None) if below is None else None
     for key in ("violations", "item_deductions"):
@@ -87,10 +87,12 @@ def check_counts(item: Terms, counts: Mapping[str, int]) -> None:
 
 def list_violation_costs(item: Terms, answer: Answer, automatic: Mapping[str, int]) -> Taken:
     """Return each violation with its count and its cost after its cap."""
-    return tuple(_one_taken(violation, answer, automatic) for violation in item.violations)
+    return tuple(
+        _compute_violation_cost(violation, answer, automatic) for violation in item.violations
+    )
 
 
-def _one_taken(
+def _compute_violation_cost(
     violation: Violation, answer: Answer, automatic: Mapping[str, int]
 ) -> tuple[Violation, int, Decimal]:
     if violation.auto_from is None:

@@ -73,7 +73,7 @@ def read_level(item: Item, line: str) -> Reading | None:
     return reading and Reading(reading.figures, reading.is_sure and not amounts)
 
 
-def _choose(levels: Sequence[int], *, is_sure: bool) -> Reading | None:
+def _choose_level(levels: Sequence[int], *, is_sure: bool) -> Reading | None:
     return Reading(str(levels[0]), is_sure) if len(set(levels)) == 1 else None
 
 
@@ -82,7 +82,7 @@ def _read_grade(tiers: Sequence[Tier], line: str) -> Reading | None:
     said = _list_affirmed_grades(line)
     levels = enumerate(tiers, 1)
     fitting = [level for level, tier in levels if said and said == _list_affirmed_grades(tier.vi)]
-    return _choose(fitting, is_sure=len(list_amounts(line)) <= 1 and not _DENIAL.search(line))
+    return _choose_level(fitting, is_sure=len(list_amounts(line)) <= 1 and not _DENIAL.search(line))
 
 
 def _list_affirmed_grades(words: str) -> set[str]:
@@ -100,7 +100,7 @@ def _read_numbers(
         is_denied = NEGATION.search(first.before)
         if first.after.startswith("diem"):
             matching_levels = [level for level, tier in levels if tier.points == first.value]
-            return None if is_denied else _choose(matching_levels, is_sure=True)
+            return None if is_denied else _choose_level(matching_levels, is_sure=True)
         label = re.search(r"\b(muc|nhom|loai|o|dong|phuong an)( so| thu)?$", first.before)
         if label and first.value <= len(levels) and not has_grades(item.tiers):
             matching_levels = [level for level, _ in levels if level == first.value]
@@ -108,7 +108,7 @@ def _read_numbers(
             return (
                 None
                 if is_denied or is_upward
-                else _choose(matching_levels, is_sure=label[1] == "muc")
+                else _choose_level(matching_levels, is_sure=label[1] == "muc")
             )
     if not has_bands:
         return None
@@ -119,10 +119,10 @@ def _read_numbers(
     ]
     is_plain = first.is_percent or bool(re.search(r"\b(thu|hang|nhom|top)$", first.before))
     is_exact = values == [first.value] and len(amounts) <= 1 and not NEGATION.search(line)
-    return _choose(matching_levels, is_sure=is_plain and is_exact)
+    return _choose_level(matching_levels, is_sure=is_plain and is_exact)
 
 
-def _nudge(amount: Amount) -> Decimal:
+def _nudge_number(amount: Amount) -> Decimal:
     """Return a number, moved a little to the side that “trên” or “dưới” puts it on."""
     if re.search(r"\bkhong (duoi|qua|thap hon)$", amount.before):
         return amount.value
@@ -140,7 +140,9 @@ def _list_shares(item: Item, amounts: list[Amount]) -> list[Decimal]:
     is_range = re.search(r"\btu$", amounts[0].before)
     shares = amounts if is_range else [amount for amount in amounts if amount.is_percent] or amounts
     return [
-        100 - share.value if NEGATION.match(share.after) and share.is_percent else _nudge(share)
+        100 - share.value
+        if NEGATION.match(share.after) and share.is_percent
+        else _nudge_number(share)
         for share in shares
         if not _CHANGE.search(share.before) and (share.is_percent or not _names_things(share))
     ]
@@ -164,7 +166,7 @@ def _list_ranks(amounts: list[Amount], line: str) -> list[Decimal]:
         and not (place and re.search(r"(/|\btren|\btrong)( tong)?( so)?$", amount.before))
     ]
     return [
-        _nudge(amount)
+        _nudge_number(amount)
         for amount in [amount for amount in stated if _RANK.search(amount.before)] or stated
     ]
 
@@ -202,7 +204,7 @@ def _read_position(tiers: Sequence[Tier], line: str) -> Reading | None:
     }
     if last % 2:
         places[last // 2 + 1] = _MIDDLE.search(text)
-    return _choose([level for level, match in places.items() if match], is_sure=False)
+    return _choose_level([level for level, match in places.items() if match], is_sure=False)
 
 
 def _read_words(item: Item, line: str) -> Reading | None:
@@ -238,11 +240,15 @@ def _read_words(item: Item, line: str) -> Reading | None:
     # “hoàn thành” is a part of every name, so it is only likely to be the plainest level.
     is_sure = is_sure and not affirmed_words & set().union(*sets) < shared
     return (
-        _choose(_match_words(sets, affirmed_words), is_sure=is_sure)
-        or _choose(_match_words(sets, affirmed_words - _FILLERS), is_sure=False)
-        or _choose(_match_words(sets, affirmed_words - _FILLERS - {"hoan", "thanh"}), is_sure=False)
-        or _choose(_match_words(sets, affirmed_words - _FILLERS - {"xep", "loai"}), is_sure=False)
-        or _choose(_match_most_words(sets, affirmed_words), is_sure=False)
+        _choose_level(_match_words(sets, affirmed_words), is_sure=is_sure)
+        or _choose_level(_match_words(sets, affirmed_words - _FILLERS), is_sure=False)
+        or _choose_level(
+            _match_words(sets, affirmed_words - _FILLERS - {"hoan", "thanh"}), is_sure=False
+        )
+        or _choose_level(
+            _match_words(sets, affirmed_words - _FILLERS - {"xep", "loai"}), is_sure=False
+        )
+        or _choose_level(_match_most_words(sets, affirmed_words), is_sure=False)
     )
 
 

@@ -11,13 +11,13 @@ from models.criteria.rules.transcript.provisos import find_proviso, find_step, j
 from models.criteria.rules.transcript.scoring import (
     find_loss,
     find_points,
-    sound_like_levels,
+    sounds_like_levels,
     split_rules,
 )
 from models.criteria.rules.transcript.tree import ZERO, Node
 from models.criteria.rules.transcript.wording import (
-    cell_points,
     find_reference,
+    find_total_limit,
     find_upper_bound,
     has_other_numbers,
     is_bonus,
@@ -26,11 +26,11 @@ from models.criteria.rules.transcript.wording import (
     is_minus,
     limits_losses,
     list_point_mentions,
-    most_in,
     parse_amount,
-    price_each,
+    parse_cell_points,
+    parse_deduction,
+    parse_price_each,
     states_gain,
-    taken_off,
 )
 
 
@@ -38,13 +38,13 @@ def extract_bonuses_and_deductions(root: Node) -> tuple[list[Node], list[Node]]:
     """Take the bonuses and the deductions out of a tree. An item keeps its own deductions."""
     bonus: list[Node] = []
     minus: list[Node] = []
-    _lift(root, bonus, minus, is_last=True)
+    _lift_added_rows(root, bonus, minus, is_last=True)
     return [reward for reward in bonus if _is_priced(reward)], [
         penalty for penalty in minus if _is_priced(penalty)
     ]
 
 
-def _lift(node: Node, bonus: list[Node], minus: list[Node], *, is_last: bool) -> None:
+def _lift_added_rows(node: Node, bonus: list[Node], minus: list[Node], *, is_last: bool) -> None:
     scored = [child for child in node.children if not child.is_aside and child.worth]
     is_repeated = any(child.worth == node.stated and not child.children for child in scored)
     is_item = node.at >= 0 and (not scored or is_repeated) and not node.holds_prices
@@ -64,13 +64,15 @@ def _lift(node: Node, bonus: list[Node], minus: list[Node], *, is_last: bool) ->
         elif child.is_aside:
             kept.append(replace(child, line=replace(line, points=None)))
         elif child.worth:
-            _lift(child, bonus, minus, is_last=is_last and child is scored[-1] and not minus)
+            _lift_added_rows(
+                child, bonus, minus, is_last=is_last and child is scored[-1] and not minus
+            )
             kept.append(child)
             numbered = bool(line.number) or line.assumed
-        elif _only_adds(child):
+        elif _is_only_adding(child):
             rewards.append(child)
             kept += _take_loss_caps(child)
-        elif not is_item and _only_takes(child, in_column=numbered):
+        elif not is_item and _is_only_deducting(child, in_column=numbered):
             minus.append(child)
         else:
             kept.append(child)
@@ -84,7 +86,7 @@ def _lift(node: Node, bonus: list[Node], minus: list[Node], *, is_last: bool) ->
             node.line = replace(node.line, plus=None)
 
 
-def _only_adds(node: Node) -> bool:
+def _is_only_adding(node: Node) -> bool:
     lines = [descendant.line for descendant in node.walk()]
     return any(line.plus for line in lines) and not any(line.minus for line in lines)
 
@@ -97,7 +99,7 @@ def _take_loss_caps(node: Node) -> list[Node]:
     return list(notes.values())
 
 
-def _only_takes(node: Node, *, in_column: bool) -> bool:
+def _is_only_deducting(node: Node, *, in_column: bool) -> bool:
     lines = (descendant.line for descendant in node.walk())
     return any((line.points or 0) < 0 or (in_column and line.minus) for line in lines)
 
@@ -150,7 +152,9 @@ def _is_loss(node: Node) -> bool:
         return line.direction == Direction.MINUS
     if find_loss(line.more) and not states_gain(line.text) and not line.is_scored:
         return True
-    return bool((line.points or 0) < 0 or line.minus or is_minus(line.name) or taken_off(line.name))
+    return bool(
+        (line.points or 0) < 0 or line.minus or is_minus(line.name) or parse_deduction(line.name)
+    )
 
 
 def _get_cell_points(node: Node) -> Decimal:
@@ -177,7 +181,7 @@ def _is_cap(node: Node) -> bool:
         is_remark
         and is_general
         and len(list_point_mentions(line.text)) == 1
-        and bool(most_in(line.text))
+        and bool(find_total_limit(line.text))
     )
 
 
@@ -190,9 +194,9 @@ def _is_about(remark: str, heading: Line) -> bool:
 def find_heading_cap(node: Node) -> Decimal | None:
     """Return the limit that a heading of bonuses or deductions states."""
     own = (row for row in node.children if _is_cap(row) and _is_about(row.line.text, node.line))
-    remarks = (most_in(row.line.text) for row in own)
+    remarks = (find_total_limit(row.line.text) for row in own)
     cell = None if node.line.each else _get_cell_points(node)
-    return cell or most_in(node.line.text) or next(remarks, None)
+    return cell or find_total_limit(node.line.text) or next(remarks, None)
 
 
 def find_stated_cap(parts: Sequence[Node]) -> Decimal | None:
@@ -260,7 +264,7 @@ def _list_items(node: Node, *, is_part: bool = False) -> Iterator[Node]:
 def _read_levels(node: Node, priced: Sequence[Node], cap: Decimal | None) -> Node | None:
     """Return the line as one item with levels, if that is what the lines inside are."""
     if any(
-        child.children or not find_price(child) or own_cap(child) != find_price(child)
+        child.children or not find_price(child) or find_own_cap(child) != find_price(child)
         for child in priced
     ):
         return None
@@ -272,7 +276,7 @@ def _read_levels(node: Node, priced: Sequence[Node], cap: Decimal | None) -> Nod
     is_list = is_bonus_or_deduction(node.line.name) and any(
         child.line.number.isdigit() for child in priced
     )
-    if is_list or cap not in (None, best) or not sound_like_levels([tier.line for tier in tiers]):
+    if is_list or cap not in (None, best) or not sounds_like_levels([tier.line for tier in tiers]):
         return None
     return replace(node, line=replace(node.line, points=best), children=tiers, levels=True)
 
@@ -295,10 +299,12 @@ def find_price(node: Node) -> Decimal:
         return ZERO
     prices = {_get_cell_points(detail) for detail in node.details if not detail.line.up_to}
     for rule in _list_rules(node):
-        rule_price = taken_off(rule) or price_each(rule)
+        rule_price = parse_deduction(rule) or parse_price_each(rule)
         if rule_price or not node.line.up_to:
             prices |= (
-                {rule_price.points} if rule_price else set(find_points(rule)) - {most_in(rule)}
+                {rule_price.points}
+                if rule_price
+                else set(find_points(rule)) - {find_total_limit(rule)}
             )
     prices -= {ZERO}
     if prices:
@@ -308,8 +314,8 @@ def find_price(node: Node) -> Decimal:
 
 def _is_plain_rate(line: Line) -> bool:
     """Tell whether a line's cell is a rate, and its words name the limit of that rate."""
-    amount = cell_points(line.written)
-    return bool(amount and amount.each and not amount.up_to and most_in(line.text))
+    amount = parse_cell_points(line.written)
+    return bool(amount and amount.each and not amount.up_to and find_total_limit(line.text))
 
 
 def find_open_proviso(node: Node) -> str:
@@ -346,7 +352,7 @@ def find_times(node: Node) -> str:
 def is_plain_amount(node: Node) -> bool:
     """Tell whether a line has one amount, of which the file does not say how often it counts."""
     is_stated = any(row.line.each or is_each(row.line.text) for row in node.walk())
-    return not is_stated and own_cap(node) == find_price(node) > 0
+    return not is_stated and find_own_cap(node) == find_price(node) > 0
 
 
 def are_counted(nodes: Sequence[Node]) -> bool:
@@ -369,13 +375,13 @@ def has_rule(node: Node) -> bool:
 
 def find_limit(node: Node, *, is_gain: bool = False) -> Decimal | None:
     """Return the most that a line counts: its own cap, unless that is only a price that repeats."""
-    own = own_cap(node)
+    own = find_own_cap(node)
     line = node.line
     if line.is_typed and line.points and not line.each and list_point_mentions(line.text):
         return abs(line.points)  # the words have the price, so the typed number is the limit
     if own and not node.whole and find_open_proviso(node):
         return _find_stated_limit(node, is_gain=is_gain)
-    is_price = own == find_price(node) and not most_in(line.text)
+    is_price = own == find_price(node) and not find_total_limit(line.text)
     is_price &= bool(line.times) or not is_gain  # a bonus's bare number is its maximum
     return None if is_price and find_times(node) == Times.EACH else own
 
@@ -387,17 +393,17 @@ def _find_stated_limit(node: Node, *, is_gain: bool) -> Decimal | None:
     prices = [*list_point_mentions(words), *map(parse_amount, AMOUNT.findall(words))]
     highest = max(filter(None, prices), default=ZERO)
     is_limit = cell > highest > 0 or (is_gain and not is_each(words))
-    return (cell if is_limit else None) or most_in(words)
+    return (cell if is_limit else None) or find_total_limit(words)
 
 
-def own_cap(node: Node) -> Decimal | None:
+def find_own_cap(node: Node) -> Decimal | None:
     """Return the most that all occasions of a line come to, where that is said."""
     cell = _get_cell_points(node)
     once = find_price(node)
     if node.whole or node.levels:
         return cell
     rules = _list_rules(node)
-    caps = set(filter(None, map(most_in, rules)))
+    caps = set(filter(None, map(find_total_limit, rules)))
     if cell > once and not node.line.each:
         return cell
     if len(caps) == 1:

@@ -62,11 +62,11 @@ from models.criteria.rules.transcript.structure.totals import TableBody, read_bo
 from models.criteria.rules.transcript.tree import describe_line
 from models.criteria.rules.transcript.wording import (
     MOST_POINTS,
-    cell_points,
     is_each,
+    parse_cell_points,
+    parse_deduction,
     remove_limit,
     split_clauses,
-    taken_off,
 )
 from models.shared.points import ZERO, parse_points
 from models.shared.refusals import OutOfRange, UnknownButton
@@ -353,7 +353,7 @@ def list_kind_keys(lines: Sequence[Line]) -> list[str]:
 def _take_fullest_grid(rows: Sequence[FileRow]) -> tuple[Block, TableBody]:
     def count_numbered(grid: TableRun) -> int:
         shown = (row for row in rows[grid.first : grid.end] if not row.hidden)
-        return sum(any(map(cell_points, row.cells[1:])) for row in shown)
+        return sum(any(map(parse_cell_points, row.cells[1:])) for row in shown)
 
     grid = max(list_grids(rows), key=count_numbered, default=None)
     if grid is None or count_numbered(grid) < _FEWEST_ROWS:
@@ -497,7 +497,7 @@ def _read_alone(row: FileRow, grids: Sequence[TableRun]) -> Iterator[UnplacedLin
     """Read a row that the table had left out, by all its text if it has no name."""
     columns = _find_columns(row, grids)
     entries, _ = read_entries([replace(row, hidden=False)], columns)
-    reading = cell_points(get_cell(row.cells, columns.points))
+    reading = parse_cell_points(get_cell(row.cells, columns.points))
     line = Line(0, "", row.text, reading.points if reading else None, row=row.at, cell=0)
     yield from entries or [UnplacedLine(line, RowNumber(), row, max(len(columns.texts) - 1, 0))]
 
@@ -521,7 +521,7 @@ def _mark_line(line: Line, marks: Mapping[str, str]) -> Line:
         line = replace(line, points=points or None, each=False, plus=None, minus=None)
     # A footnote may begin with other matters, whose numbers are not this deduction's.
     sentences = split_clauses(line.name)
-    start = next((at for at, words in enumerate(sentences) if taken_off(words)), 0)
+    start = next((at for at, words in enumerate(sentences) if parse_deduction(words)), 0)
     if start and kind == RowKind.DEDUCTION and not (line.written or line.minus):
         line = replace(line, name="; ".join(sentences[start:]), points=None, up_to=False)
     return replace(line, marked=kind)

@@ -20,12 +20,12 @@ from models.criteria.rules.transcript.bonuses_and_deductions import (
     find_limit,
     find_open_proviso,
     find_open_step,
+    find_own_cap,
     find_price,
     find_stated_cap,
     has_rule,
     is_plain_amount,
     list_leaves,
-    own_cap,
 )
 from models.criteria.rules.transcript.draft import TableDraft
 from models.criteria.rules.transcript.entries import (
@@ -55,12 +55,12 @@ from models.criteria.rules.transcript.provisos import Proviso, find_proviso, joi
 from models.criteria.rules.transcript.scoring import (
     SAID_AT_MOST,
     Scoring,
+    convert_to_document_number,
     find_loss,
     find_points,
     serialize_levels,
     shorten_text,
     split_rules,
-    to_document_number,
     write_every,
 )
 from models.criteria.rules.transcript.shared_limits import find_shared_limit
@@ -68,7 +68,7 @@ from models.criteria.rules.transcript.shortfalls import find_shortfall, is_plain
 from models.criteria.rules.transcript.tree import ZERO, Node, describe_line, list_levels
 from models.criteria.rules.transcript.wording import is_bonus_or_deduction, is_each, limits_losses
 from models.criteria.rules.validation import MOST_PARTS
-from models.shared.document_validation import as_list
+from models.shared.document_validation import coerce_list
 
 _CONTEXT_AT_MOST = 120
 _LINE = "line"
@@ -121,10 +121,10 @@ def write_document(
         "title_vi": title,
         "year": year,
         "scale": {
-            "base_max": to_document_number(draft.total),
+            "base_max": convert_to_document_number(draft.total),
             "may_exceed_base": bool(draft.bonus) and not source.is_total_capped,
         },
-        "periods": _periods(before),
+        "periods": _choose_periods(before),
         **complete_rules({GRADES: grades}, before),
         "sections": writer.write_sections(draft.base),
     }
@@ -135,7 +135,7 @@ def write_document(
         if nodes:
             data[key] = writer.write_beside(nodes, kind, cap)
         if nodes and cap:
-            data[key]["max"] = data["scale"][f"{kind.value}_max"] = to_document_number(cap)
+            data[key]["max"] = data["scale"][f"{kind.value}_max"] = convert_to_document_number(cap)
     if writer.proofs:
         data["evidence_types"] = {code: {"vi": words} for words, code in writer.proofs.items()}
     if draft.frame:
@@ -171,9 +171,9 @@ def _move_year(title: str, years: int) -> str:
     return _YEARS.sub(move, title, count=1)
 
 
-def _periods(before: Mapping[str, Any]) -> list[dict[str, Any]]:
+def _choose_periods(before: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Return the last table's periods without their optional sections, or the usual two."""
-    known = [{**period} for period in as_list(before.get("periods"))]
+    known = [{**period} for period in coerce_list(before.get("periods"))]
     for period in known:
         period.pop("optional_sections", None)
     return known or [{"code": code, "name_vi": name} for code, name in REVIEWS.items()]
@@ -189,7 +189,7 @@ def _write_grades(grades: Sequence[Grade], total: Decimal) -> Entry | None:
         {
             "code": usual.pop(grade.name.lower(), f"XL{place}"),
             "vi": grade.name,
-            "min_total": to_document_number(
+            "min_total": convert_to_document_number(
                 (100 * grade.least / total).quantize(Decimal("0.0001"), ROUND_DOWN)
             ),
         }
@@ -241,7 +241,7 @@ class _Writer:
     def write_sections(self, base: Sequence[Node]) -> list[Entry]:
         """Write each part as a group; a plain list of items becomes a single part."""
         if len(base) > MOST_PARTS or (len(base) > 1 and not any(map(_is_group, base))):
-            total = to_document_number(sum((node.worth or ZERO for node in base), ZERO))
+            total = convert_to_document_number(sum((node.worth or ZERO for node in base), ZERO))
             part = {
                 "code": "I",
                 "name_vi": ONLY_PART,
@@ -251,7 +251,9 @@ class _Writer:
             return [{**part, "children": list(self._write_entries(base, 2))}]
         parts = list(self._write_entries(base, 1))
         if (count := _count_orphans(base)) > 1:
-            total = to_document_number(sum((node.worth or ZERO for node in base[:count]), ZERO))
+            total = convert_to_document_number(
+                sum((node.worth or ZERO for node in base[:count]), ZERO)
+            )
             part = {"name_vi": FIRST_PART, "kind": RuleKind.GROUP.value}
             part |= {"code": "I" if base[count].line.number == "II" else "A", "max": total}
             parts[:count] = [{**part, "children": parts[:count]}]
@@ -274,7 +276,7 @@ class _Writer:
             elif depth <= DEEPEST:
                 yield self._write_group(node, depth)
             elif node.ceiling:
-                yield self._write_item(_fold(node))
+                yield self._write_item(_fold_ceiling(node))
             else:
                 yield from self._write_entries(node.children, depth)
 
@@ -291,16 +293,16 @@ class _Writer:
             self.unused[node.at] = [x for x in self.unused[node.at] if x.points not in applied]
         limit = find_shared_limit(node, Direction.MINUS)
         if limit and _are_losses_counted(entry, is_chosen=bool(node.line.loss_limit)):
-            entry["taken_max"] = to_document_number(limit)
+            entry["taken_max"] = convert_to_document_number(limit)
         limits = (entry.get("taken_max") and limit, self.bonus_limits.get(node.line.row))
         self.unused[node.at] = [
             x for x in self.unused[node.at] if not (x.points and x.points in limits)
         ]
         line = self.source.lines[node.at] if self.source.lines else None
         if line and line.is_scored and line.summing != RowKind.SUM:
-            entry["stated_max"] = to_document_number(line.points or ZERO)
+            entry["stated_max"] = convert_to_document_number(line.points or ZERO)
         ceiling = write_ceiling(node.worth or ZERO, entry) if node.ceiling else {}
-        return {**entry, "max": to_document_number(node.added), **ceiling}
+        return {**entry, "max": convert_to_document_number(node.added), **ceiling}
 
     def _write_item(self, node: Node) -> Entry:
         is_unanswered = node.line.direction != Direction.FREE and not node.line.times
@@ -325,7 +327,10 @@ class _Writer:
         if scoring.kind is RuleKind.POINTS and direction in (Direction.MINUS, Direction.PLUS):
             direction = ""  # a heading or a column has given one that makes no rule
         self._note_price(node, price, direction)
-        entry = {**self._write_words(node, scoring), "max": to_document_number(node.worth or ZERO)}
+        entry = {
+            **self._write_words(node, scoring),
+            "max": convert_to_document_number(node.worth or ZERO),
+        }
         if scoring.kind is RuleKind.SUBTRACT and node.line.direction != Direction.FREE:
             self.times.update(list_plain_losses(node))
         is_replaced = node.line.direction == Direction.FREE
@@ -347,7 +352,7 @@ class _Writer:
         if ruled is None:
             return free
         if shortfall:
-            ruled["target"] = to_document_number(shortfall.target)
+            ruled["target"] = convert_to_document_number(shortfall.target)
         if shortfall or (terms and not line.terms):
             self.unused[node.at] = [x for x in self.unused[node.at] if not x.points]
         return {**ruled, _LINE: node.at}
@@ -372,7 +377,7 @@ class _Writer:
         block = self._write_words(node, Scoring(RuleKind.GROUP, {}))
         self.unused[node.at] = [x for x in self.unused[node.at] if abs(x.points or ZERO) != cap]
         return convert_deduction(
-            {**block, "max": cap and to_document_number(cap), "children": entries}
+            {**block, "max": cap and convert_to_document_number(cap), "children": entries}
         )
 
     def _write_gains(self, node: Node, most: Decimal, depth: int) -> Entry:
@@ -382,7 +387,9 @@ class _Writer:
         entries = list(map(convert_bonus, entries))
         if rows[0].at == node.at:
             return entries[0]
-        block = self._write_words(node, Scoring(RuleKind.GROUP, {"max": to_document_number(most)}))
+        block = self._write_words(
+            node, Scoring(RuleKind.GROUP, {"max": convert_to_document_number(most)})
+        )
         self.unused[node.at] = [x for x in self.unused[node.at] if x.points != most]
         is_capped = sum(Decimal(str(entry["max"])) for entry in entries) > most
         return block | {"children": entries} | (write_ceiling(most, block) if is_capped else {})
@@ -391,7 +398,7 @@ class _Writer:
         """Write the part of bonuses or of deductions."""
         code, name = ("DT", "Điểm thưởng") if kind is RuleKind.BONUS else ("TR", "Điểm trừ")
         for row in (row for node in nodes for row in node.walk() if row.line.is_unsigned):
-            points = find_price(row) or own_cap(row) or ZERO
+            points = find_price(row) or find_own_cap(row) or ZERO
             loose = LoosePrice(describe_line(row.line), points, (Direction.MINUS, Direction.PLUS))
             self._note_price(row, loose, row.line.direction)
             if row.line.direction not in loose.directions:
@@ -431,21 +438,21 @@ class _Writer:
         self, rows: Sequence[Node], kind: RuleKind, cap: Decimal | None, depth: int
     ) -> list[Entry]:
         """Write the lines under a cap; those that share a cap of their own make a group."""
-        caps = [own_cap(row) or ZERO for row in rows]
+        caps = [find_own_cap(row) or ZERO for row in rows]
         are_caps = len(caps) > 1 and all(caps) and sum(caps) == cap
         entries = []
         for row, own in zip(rows, caps, strict=True):
             if row.ceiling and depth <= DEEPEST:
                 most = min(own, cap or own)
                 scoring = Scoring(
-                    RuleKind.GROUP, {"max": to_document_number(most)}, kept=list_words(row)
+                    RuleKind.GROUP, {"max": convert_to_document_number(most)}, kept=list_words(row)
                 )
                 entry = self._write_words(row, scoring)
                 self.unused[row.at] = [x for x in self.unused[row.at] if x.points != most]
                 entry["children"] = self._write_beside_rows(row.children, kind, most, depth + 1)
                 entries.append(entry | write_ceiling(most, entry))
             else:
-                node = _fold(row) if row.ceiling else row
+                node = _fold_ceiling(row) if row.ceiling else row
                 entry = self._write_beside_item(node, kind, cap, is_capped=are_caps)
                 is_free = row.at in self.free or row.line.direction == Direction.FREE
                 entries.append(self._replace_rule(node, entry) if is_free else entry)
@@ -456,9 +463,9 @@ class _Writer:
     ) -> Entry:
         """Write a bonus or deduction. `is_capped`: the rows' points add up to their part's cap."""
         own = find_limit(node, is_gain=kind is RuleKind.BONUS)
-        own = own_cap(node) if is_capped and not node.line.times else own
+        own = find_own_cap(node) if is_capped and not node.line.times else own
         most = min(filter(None, (own, cap)), default=None)
-        values: Entry = {"max": to_document_number(most)} if most else {}
+        values: Entry = {"max": convert_to_document_number(most)} if most else {}
         if kind is RuleKind.BONUS and most == node.worth and (levels := _find_worded_levels(node)):
             self.scored.add(node.at)
             return self._write_words(node, Scoring(kind, {**values, **levels}))
@@ -470,7 +477,7 @@ class _Writer:
             # A deduction's bare number is what it takes; a bonus's is only its maximum.
             rules = [x for inner in node.walk() for x in split_rules(inner.line.text) if is_each(x)]
             values |= {
-                "per_unit": to_document_number(min(once, most or once)),
+                "per_unit": convert_to_document_number(min(once, most or once)),
                 **write_every(" ".join(rules)),
             }
         if node.line.is_unsigned and node.at in self.free:
@@ -592,7 +599,7 @@ def _are_losses_counted(group: Entry, *, is_chosen: bool) -> bool:
     )
 
 
-def _fold(group: Node) -> Node:
+def _fold_ceiling(group: Node) -> Node:
     """Make one freely scored item of a ceiling that lies deeper than a table can nest."""
     return replace(group, children=[], details=[*group.details, *group.children], whole=True)
 

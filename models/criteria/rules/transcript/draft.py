@@ -13,11 +13,11 @@ from models.criteria.rules.import_report import UnusedKind
 from models.criteria.rules.transcript.bonuses_and_deductions import (
     extract_bonuses_and_deductions,
     find_cap,
+    find_own_cap,
     find_price,
     find_stated_cap,
     list_leaves,
     mark_as_losses,
-    own_cap,
 )
 from models.criteria.rules.transcript.model import (
     ASIDE,
@@ -47,10 +47,10 @@ __all__ = [
     "TableDraft",
     "build_draft",
     "find_chosen_table",
+    "find_own_cap",
     "find_price",
     "list_leaves",
     "list_levels",
-    "own_cap",
 ]
 
 WHOLE = -1
@@ -181,7 +181,7 @@ def build_draft(
         offers = tuple(DoubtAnswer(Say.YEAR, value=Decimal(year)) for year in years)
         doubts.insert(0, NumberDoubt(Open.YEAR, offers=offers))
     allowed = max(MOST_QUESTIONS - len(answers), year not in years)
-    base = _without_frame(root.children)
+    base = _drop_frame(root.children)
     frame = None if base is root.children else root.children[0]
     if stated is None and frame and transcript.lines[frame.at].points == total:
         stated = total  # “A. Điểm chuẩn: 100” above all parts is the file's total
@@ -355,7 +355,7 @@ def _uncount_bonus(root: Node, total: Decimal | None, grades: Sequence[Grade]) -
     return total
 
 
-def _without_frame(base: list[Node]) -> list[Node]:
+def _drop_frame(base: list[Node]) -> list[Node]:
     """Drop a single heading that holds all groups, so that these become the parts."""
     inside = base[0].children if len(base) == 1 else []
     groups = len(inside) > 1 and all(child.children for child in inside)
@@ -389,7 +389,7 @@ def _is_listed(node: Node) -> bool:
     return are_plain and fit and node.line.level > 0
 
 
-def _settle(node: Node) -> Iterator[NumberDoubt]:
+def _settle_node(node: Node) -> Iterator[NumberDoubt]:
     """Decide whether a line is a group, an item with levels, or an item with explanations."""
     if node.line.assumed:
         yield NumberDoubt(
@@ -442,7 +442,7 @@ def _settle_children(node: Node, missing: Decimal | None) -> Iterator[NumberDoub
         yield from (_ask_points(child, missing if len(blank) == 1 else None) for child in blank)
     _find_ceilings(items, do_add_up=not missing)
     for child in items:
-        yield from _settle(child)
+        yield from _settle_node(child)
 
 
 def _has_levels(node: Node) -> bool:

@@ -9,8 +9,12 @@ from typing import Any
 
 from models.criteria.rules.kinds import ADDED, RuleKind
 from models.criteria.rules.numbering import LONGEST, expand_codes
-from models.criteria.rules.transcript.scoring import find_points, shorten_text, to_document_number
-from models.criteria.rules.transcript.wording import most_in, note_loss
+from models.criteria.rules.transcript.scoring import (
+    convert_to_document_number,
+    find_points,
+    shorten_text,
+)
+from models.criteria.rules.transcript.wording import find_total_limit, note_loss
 
 NAME_AT_MOST = 1000
 IMPORTED = "bang-tieu-chi-"
@@ -51,8 +55,8 @@ def assign_codes(data: Entry) -> Entry:
 def write_ceiling(points: Decimal, entry: Entry) -> Entry:
     """Cap a group. Its name says so, because every screen and paper shows the name."""
     name = entry["name_vi"]
-    most = to_document_number(points)
-    suffix = "" if most_in(name) else f" (tối đa {most:g} điểm)".replace(".", ",")
+    most = convert_to_document_number(points)
+    suffix = "" if find_total_limit(name) else f" (tối đa {most:g} điểm)".replace(".", ",")
     return {
         "max": most,
         "ceiling": True,

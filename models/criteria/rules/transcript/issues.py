@@ -38,11 +38,11 @@ from models.criteria.rules.transcript.shortfalls import find_shortfall
 from models.criteria.rules.transcript.tree import ZERO, Node
 from models.criteria.rules.transcript.vocabulary import BONUS, DEDUCTION
 from models.criteria.rules.transcript.wording import (
+    find_total_limit,
     is_bonus_or_deduction,
     is_each,
     list_point_mentions,
-    most_in,
-    price_each,
+    parse_price_each,
     states_times,
 )
 
@@ -316,7 +316,7 @@ class _Finder:
         if item.violations and item.max:
             is_once = any(x.cap == x.points and x.points < item.max for x in item.violations)
             return is_once and bool(list_unstated_losses(line))
-        if states_times(line.text) or most_in(line.text):
+        if states_times(line.text) or find_total_limit(line.text):
             return False
         if item.violations or item.kind is RuleKind.DEDUCTION:
             return item.max != self.review.draft.minus_cap
@@ -443,7 +443,7 @@ class _Finder:
 
     def _names_price(self, text: str) -> bool:
         """Tell whether a text prices an occasion; “mỗi đơn vị có 100 điểm” does not."""
-        prices = filter(None, map(price_each, split_rules(text)))
+        prices = filter(None, map(parse_price_each, split_rules(text)))
         return any(2 * price.points < self.review.draft.total for price in prices)
 
     def check_provisos(self) -> Iterator[Issue]:

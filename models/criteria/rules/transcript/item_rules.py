@@ -20,13 +20,13 @@ from models.criteria.rules.transcript.wording import (
     Priced,
     clean_text,
     find_reference,
+    find_total_limit,
     find_upper_bound,
     is_each,
     is_minus,
     limits_losses,
-    most_in,
-    price_each,
-    unsigned_each,
+    parse_price_each,
+    parse_unsigned_price,
 )
 
 
@@ -70,7 +70,7 @@ def read_scoring(node: Node, direction: str) -> Scoring:
             return free
         elif loss and not line.plus and not (line.points and line.minus):
             words = clean_text(line.text)
-            losses.append(Priced(words, loss, most_in(words)))
+            losses.append(Priced(words, loss, find_total_limit(words)))
         elif limits_losses(line.text) and _names_other_row(line, node.line):
             remarks += split_rules(line.text)
         else:
@@ -109,8 +109,10 @@ def find_item_proviso(node: Node, scoring: Scoring) -> str:
 def find_direction(node: Node) -> str:
     """Return an item's direction: its own, or that of the heading above its unsigned prices."""
     lines = (row.line for row in list_details(node))
-    below = {line.direction for line in lines if any(map(unsigned_each, _list_rules(line)))}
-    is_headed = below == {Direction.MINUS} and not any(map(unsigned_each, _list_rules(node.line)))
+    below = {line.direction for line in lines if any(map(parse_unsigned_price, _list_rules(line)))}
+    is_headed = below == {Direction.MINUS} and not any(
+        map(parse_unsigned_price, _list_rules(node.line))
+    )
     is_headed &= node.line.direction not in (Direction.FREE, Direction.READ)
     return Direction.MINUS if is_headed else node.line.direction
 
@@ -119,7 +121,9 @@ def find_loose_price(node: Node, *, is_group: bool) -> LoosePrice | None:
     """Find a price of an item or a heading that counts nowhere, unless a direction is given."""
     lines = [node.line, *(row.line for row in list_details(node))]
     rules = [rule for line in lines for rule in _list_rules(line)]
-    price = next((x for rule in rules if (x := price_each(rule)) and x.points != node.worth), None)
+    price = next(
+        (x for rule in rules if (x := parse_price_each(rule)) and x.points != node.worth), None
+    )
     priced = lines[1:] if is_group else lines  # a heading's cell sums up those below it
     losses = [(line.name, get_loss(line)) for line in priced if get_loss(line)]
     losses += [(rule, points) for rule in rules if (points := find_loss(rule))]
@@ -177,7 +181,7 @@ def _list_rules(line: Line) -> list[str]:
 
 def _is_range(line: Line) -> bool:
     is_bound = not line.each and find_upper_bound(line.text) == get_loss(line)
-    return is_bound or (line.up_to and not most_in(line.text))
+    return is_bound or (line.up_to and not find_total_limit(line.text))
 
 
 def _names_other_row(note: Line, item: Line) -> bool:

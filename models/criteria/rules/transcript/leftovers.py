@@ -31,10 +31,10 @@ from models.criteria.rules.transcript.structure.row_numbers import split_leading
 from models.criteria.rules.transcript.structure.side_columns import find_unit
 from models.criteria.rules.transcript.vocabulary import BONUS, DEDUCTION
 from models.criteria.rules.transcript.wording import (
-    cell_points,
     find_reference,
     is_bonus_or_deduction,
     list_point_mentions,
+    parse_cell_points,
     qualifies_points,
     states_condition,
     states_rate,
@@ -273,7 +273,7 @@ class _Audit:
             return
         for at, role in enumerate(self.file.roles[grid.start]):
             cell = get_cell(row.cells, at)
-            amounts = [cell_points(line.lstrip(".…_ /")) for line in cell.splitlines()]
+            amounts = [parse_cell_points(line.lstrip(".…_ /")) for line in cell.splitlines()]
             is_bare = all(x and not x.each for x in amounts) or at == grid.columns.weight
             is_chosen = f"role.{self.file.leaders[grid.start]}.{at}" in self.file.marks
             is_retyped = role in _PRICED and f"points.{row.at}" in self.file.marks

@@ -13,11 +13,11 @@ from models.criteria.rules.transcript.vocabulary import BONUS, DEDUCTION, EACH, 
 from models.criteria.rules.transcript.wording import find_occasion_limit, is_each, parse_amount
 
 
-def _compile(*patterns: str) -> re.Pattern[str]:
+def _compile_mentions(*patterns: str) -> re.Pattern[str]:
     return re.compile("|".join(patterns), re.IGNORECASE)
 
 
-_NO_SCORE = _compile(
+_NO_SCORE = _compile_mentions(
     r"\b(?:ngày|trước|sau|hạn|từ|đến) [0-9]{1,2}[/.-][0-9]{1,2}\b(?![/.-][0-9]| ?(?:điểm|đ\b|%))",
     r"\b[0-9]{1,2}[/.-](?:[0-9]{1,2}[/.-])?(?:19|20)[0-9]{2}\b",
     r"\b(?:số:? )?[0-9]+[a-z]?(?:/[0-9]{4})?[/-](?-i:[A-ZĐ]{2})[\w/-]*",
@@ -32,7 +32,7 @@ _NO_SCORE = _compile(
     r"^\W*[0-9]{1,2}(?:\.[0-9]{1,2})*[.)] |\([0-9]{1,2}\)",
 )
 """Dates, years, legal references, names and the numbers of rows."""
-_OTHER_SENSE = _compile(
+_OTHER_SENSE = _compile_mentions(
     r"\b(?:địa|thời|trọng|kiểm|quan|thí|ưu|khuyết|nhược|cao|đặc|tụ|dứt|tiêu|hình|làm|đạo) điểm\b"
     r"(?! (?:trừ|cộng|thưởng))",
     r"\bđiểm (?:nóng|đen|danh|sáng|trường|mới|du lịch|bán|giao dịch|cầu|thi|tin|[a-e](?= khoản))\b",
@@ -41,23 +41,25 @@ _OTHER_SENSE = _compile(
     r"\bxử phạt\b",
 )
 _NUMBER = re.compile(r"[0-9]+(?:[.,][0-9]+)*")
-_UNIT = _compile(rf" ?{POINTS_UNIT.pattern}(?!\w)")
-_NO_UNIT = _compile(r" ?(?:$|[;),.]|/ ?[^\W\d])")
-_PRICING = _compile(r"(?:\b(?:trừ|cộng|thưởng|phạt|được|tối đa|không quá|là)|^|:) ?[-−–+(]? ?$")
-_LIMITING = _compile(
+_UNIT = _compile_mentions(rf" ?{POINTS_UNIT.pattern}(?!\w)")
+_NO_UNIT = _compile_mentions(r" ?(?:$|[;),.]|/ ?[^\W\d])")
+_PRICING = _compile_mentions(
+    r"(?:\b(?:trừ|cộng|thưởng|phạt|được|tối đa|không quá|là)|^|:) ?[-−–+(]? ?$"
+)
+_LIMITING = _compile_mentions(
     r"\b(?:tối đa|không (?:được )?(?:\w+ ){0,2}quá|nhiều nhất|cao nhất|trần|khống chế|giới hạn)\b"
     r"[^0-9,;]{0,40}$"
 )
-_RANGE = _compile(
+_RANGE = _compile_mentions(
     rf" ?{POINTS_UNIT.pattern}? ?(?:[-–—]|đến|tới|to) ?[0-9][0-9.,]* ?{POINTS_UNIT.pattern}(?!\w)"
 )
-_VERB = _compile(
+_VERB = _compile_mentions(
     r"\b(?:(trừ|phạt|giảm(?=(?: ở mục \w+)? (?:tối đa|không|cao nhất|nhiều nhất)))|cộng|thưởng)\b"
 )
 _SIGN = re.compile(r"(?:^|[ (:])(?:([-−–])|\+)$")
 _SENTENCES = re.compile(r"[;\n]+|(?<=[^\W\d_]|\))\.\s+")
 
-_EFFECT = _compile(
+_EFFECT = _compile_mentions(
     r"\b(?:trừ|cộng|thưởng|phạt|mất|giảm|hạ|không|chưa|nửa|nhân|chia|hủy|huỷ|bớt)"
     r"(?: (?:được|bị|có|cho|tính|chấm|đạt|hết|toàn|bộ|thêm|đi|một|nửa|số|vào|tổng|đôi|cả))* điểm\b",
     r"\bđiểm\b.{0,60}\b(?:trừ|nhân|chia|tỷ lệ|tỉ lệ|bình quân|trung bình cộng|làm tròn|âm|liệt"
@@ -74,17 +76,17 @@ _EFFECT = _compile(
 )
 """Words that change points wherever they stand."""
 _BY_SHARE = "theo (?:tỷ|tỉ) lệ"
-_GUIDANCE = _compile(
+_GUIDANCE = _compile_mentions(
     rf"\b(?:điểm|trừ|cộng|phạt|gấp|hệ số|{_BY_SHARE}|tương ứng|áp dụng|tối đa|trở đi)\b",
     r"\bkhông (?:được )?(?:tính|chấm)\b|\b(?:tính (?:là|bằng|như)|coi như)\b",
     rf"\b(?:{POINTS_UNIT.en} (?:are|is|if|for)|proportion(?:al|ally)?|all or nothing)\b",
 )
 """Words that do so where the file explains how points are given."""
-_NEUTRAL = _compile(
+_NEUTRAL = _compile_mentions(
     r"\b(?:tự )?(?:chấm|bảng|thang|phiếu|cách (?:tính|cho)) điểm\b(?<!không chấm điểm)",
     r"\b(?:(?:đạt|được|cho|chấm|tính) )?(?:(?:đủ|trọn) (?:số )?điểm|điểm (?:tối đa|chuẩn))\b",
 )
-_DENIED = _compile(r"\b(?:không|chưa|nửa|hết|mất|quá|%)\W*(?:số )?$")
+_DENIED = _compile_mentions(r"\b(?:không|chưa|nửa|hết|mất|quá|%)\W*(?:số )?$")
 
 
 @dataclass(frozen=True, slots=True)

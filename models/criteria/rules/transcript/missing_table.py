@@ -11,7 +11,7 @@ from models.criteria.refusals import (
 )
 from models.criteria.rules.transcript.model import FileRow
 from models.criteria.rules.transcript.structure.blocks import list_grids
-from models.criteria.rules.transcript.wording import cell_points
+from models.criteria.rules.transcript.wording import parse_cell_points
 from models.criteria.rules.validation import MOST_ROWS
 
 
@@ -20,7 +20,8 @@ def explain_missing_table(rows: Sequence[FileRow]) -> NoTableFound:
     below_headings = (row for grid in list_grids(rows) for row in rows[grid.first : grid.end])
     in_columns = [row for row in below_headings if not row.hidden and sum(map(bool, row.cells)) > 1]
     scored = sum(
-        any(cell_points(cell.removesuffix("%")) for cell in row.cells[1:]) for row in in_columns
+        any(parse_cell_points(cell.removesuffix("%")) for cell in row.cells[1:])
+        for row in in_columns
     )
 
     if not scored:

@@ -195,12 +195,12 @@ class Transcript:
     """The file's owner has chosen that bonuses do not lift a sheet above the total."""
 
 
-def as_data(transcript: Transcript) -> dict[str, Any]:
+def serialize_transcript(transcript: Transcript) -> dict[str, Any]:
     """Convert a transcript to plain values for storage."""
     return asdict(transcript)
 
 
-def from_data(data: Mapping[str, Any]) -> Transcript:
+def deserialize_transcript(data: Mapping[str, Any]) -> Transcript:
     """Restore a stored transcript. Numbers may have become text, and newer keys may be missing."""
     return Transcript(
         title=data["title"],

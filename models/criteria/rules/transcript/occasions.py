@@ -11,12 +11,12 @@ from models.criteria.rules.transcript.scoring import split_rules
 from models.criteria.rules.transcript.tree import ZERO, Node, describe_line
 from models.criteria.rules.transcript.wording import (
     clean_text,
+    find_total_limit,
     is_each,
-    most_in,
+    parse_deduction,
     split_clauses,
     states_rate,
     states_times,
-    taken_off,
 )
 
 
@@ -56,8 +56,14 @@ def list_unstated_losses(line: Line) -> list[str]:
 
 
 def _list_plain_losses(line: Line) -> list[str]:
-    stated = [clean_text(line.text)] if get_loss(line) else filter(taken_off, _list_sentences(line))
-    return [words for words in stated if not (line.each or is_each(words) or most_in(words))]
+    stated = (
+        [clean_text(line.text)]
+        if get_loss(line)
+        else filter(parse_deduction, _list_sentences(line))
+    )
+    return [
+        words for words in stated if not (line.each or is_each(words) or find_total_limit(words))
+    ]
 
 
 def _list_sentences(line: Line) -> list[str]:

@@ -21,9 +21,9 @@ from models.criteria.rules.transcript.bonuses_and_deductions import (
 from models.criteria.rules.transcript.model import BonusPlace, Line, RowKind, Times
 from models.criteria.rules.transcript.tree import ZERO, Node, describe_line
 from models.criteria.rules.transcript.wording import (
+    find_total_limit,
     has_other_numbers,
     is_each,
-    most_in,
     split_clauses,
     states_gain,
     states_rate,
@@ -75,7 +75,7 @@ def split_bonuses(heading: Node) -> Iterator[Node]:
                 more = _remove_sentence(more, rule)
             item.line = replace(line, name=name, more=more, plus=None)
         yield from split_bonuses(item)
-    limit = most_in(heading.line.text) if states_gain(heading.line.text) else None
+    limit = find_total_limit(heading.line.text) if states_gain(heading.line.text) else None
     if bonuses and limit:
         yield replace(_make_bonus(heading, "Điểm thưởng", limit), children=bonuses, whole=False)
     else:
@@ -86,14 +86,16 @@ def _split_off(item: Node, rules: Sequence[str]) -> Node:
     """Make a bonus of an item's sentences. It is counted if they give one plain price."""
     name = next(iter(split_clauses(item.line.name.partition("(")[0])), item.line.name)
     more = "; ".join(rules)
-    if item.line.plus and not most_in(more):  # its column of bonuses limits this very bonus
+    if item.line.plus and not find_total_limit(
+        more
+    ):  # its column of bonuses limits this very bonus
         more += f", tối đa {item.line.plus.normalize():f} điểm".replace(".", ",")
     words = f"{name}: {more}"
     line = Line(0, "", name, more=more, row=item.line.row, marked=RowKind.BONUS)
     counted = Node(item.at, replace(line, times=Times.EACH) if _is_per_event(line.more) else line)
     if len(rules) <= 1 and not find_open_proviso(counted) and find_exact_price(counted):
         return counted
-    return _make_bonus(item, words, most_in(words))
+    return _make_bonus(item, words, find_total_limit(words))
 
 
 def _is_per_event(rule: str) -> bool:
@@ -137,7 +139,10 @@ def return_bonuses(
         place = heading.line.bonus_place or (BonusPlace.INSIDE if is_proven else BonusPlace.OUTSIDE)
         if place == BonusPlace.INSIDE:
             bonuses[:] = [node for node in bonuses if node.at not in spans[heading.at]]
-            rows = [*heading.children, *(_wrap(node, limit) for node in _unpack(own, heading))]
+            rows = [
+                *heading.children,
+                *(_wrap_bonus(node, limit) for node in _unpack_bonuses(own, heading)),
+            ]
             heading.children = sorted(rows, key=lambda row: row.at)
             heading.holds_prices = True
         if place == BonusPlace.INSIDE or limit > heading.added or not heading.line.level:
@@ -145,14 +150,14 @@ def return_bonuses(
     return places
 
 
-def _unpack(bonuses: Sequence[Node], heading: Node) -> Iterator[Node]:
+def _unpack_bonuses(bonuses: Sequence[Node], heading: Node) -> Iterator[Node]:
     """Yield the bonuses without the heading's name, which told them apart among the table's."""
     for node in bonuses:
         rows = node.children if node.at == heading.at and not node.line.points else [node]
         yield from (replace(row, notes=[]) for row in rows)
 
 
-def _wrap(bonus: Node, limit: Decimal) -> Node:
+def _wrap_bonus(bonus: Node, limit: Decimal) -> Node:
     """Return a row that is worth the most that a bonus can give within a limit."""
     cap = min(find_stated_cap([bonus]) or limit, limit)
     most = sum((find_limit(row, is_gain=True) or cap for row in list_leaves([bonus])), ZERO)

@@ -21,11 +21,11 @@ from models.criteria.rules.transcript.scoring import find_loss, find_points, spl
 from models.criteria.rules.transcript.tree import ZERO, Node, describe_line
 from models.criteria.rules.transcript.wording import (
     find_reference,
+    find_total_limit,
     is_bonus,
     is_degree,
     is_minus,
-    most_in,
-    price_each,
+    parse_price_each,
     states_gain,
 )
 
@@ -92,7 +92,7 @@ def states_ceiling(node: Node) -> bool:
     rows = [row.line for row in node.children if row.worth]
     has_best = any(row.points == line.points for row in rows)
     are_degrees = has_best and 2 * sum(is_degree(row.name) for row in rows) > len(rows)
-    is_said = line.up_to and most_in(line.text) in (None, line.points) and not are_degrees
+    is_said = line.up_to and find_total_limit(line.text) in (None, line.points) and not are_degrees
     return is_said or _is_plus_block(node)
 
 
@@ -185,7 +185,7 @@ def _find_price(line: Line) -> Decimal | None:
     if line.each:
         return abs(line.points or line.plus or line.minus or ZERO)
     rules = [rule for rule in split_rules(line.text) if find_points(rule)]
-    price = price_each(rules[0]) if len(rules) == 1 and line.points is None else None
+    price = parse_price_each(rules[0]) if len(rules) == 1 and line.points is None else None
     return price.points if price else None
 
 
@@ -224,9 +224,9 @@ def _place_gain(row: Node, sign: Direction | None, limit: Decimal, *, is_capped:
         return False  # a bonus by its column, or by its sign among standard points
     price = _find_price(line)
     if price:
-        most = min(most_in(line.text) or limit, limit)
+        most = min(find_total_limit(line.text) or limit, limit)
         unit = line.written.partition("/")[2] or "lần"
-        rate = "" if price_each(line.text) else f"{price:f} điểm/{unit}".replace(".", ",", 1)
+        rate = "" if parse_price_each(line.text) else f"{price:f} điểm/{unit}".replace(".", ",", 1)
         more = f"{line.more}\n{rate}".strip()
         direction = line.direction or sign or ""
         line = replace(line, points=most, each=False, plus=None, more=more, direction=direction)

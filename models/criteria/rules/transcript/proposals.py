@@ -20,8 +20,8 @@ from models.criteria.rules.transcript.wording import (
     count_per_price,
     lacks_gain,
     lacks_loss,
+    parse_deduction,
     split_clauses,
-    taken_off,
 )
 from models.shared.points import ZERO
 
@@ -50,11 +50,13 @@ class RuleProposal:
 
 def list_proposals(data: Mapping[str, Any]) -> list[RuleProposal]:
     """List the rules of an imported table's document, which must be valid."""
-    proposals = (RuleProposal(item, tuple(_work_examples(item))) for item in read_table(data).items)
+    proposals = (
+        RuleProposal(item, tuple(_compute_examples(item))) for item in read_table(data).items
+    )
     return [proposal for proposal in proposals if proposal.examples]
 
 
-def _work_examples(item: Item) -> Iterator[Example]:
+def _compute_examples(item: Item) -> Iterator[Example]:
     def score(answer: Answer) -> Decimal:
         points = compute_item_points(item, answer).points or ZERO
         return ZERO - points if item.kind is RuleKind.DEDUCTION else points
@@ -93,8 +95,8 @@ def find_contradictions(table: CriteriaTable) -> list[RuleProposal]:
     in an imported table a price whose direction was guessed.
     """
     is_imported = table.id.startswith(IMPORTED)
-    items = (x for x in table.items if _contradicts(x) or (is_imported and _is_guessed(x)))
-    return [RuleProposal(item, tuple(_work_examples(item))) for item in items]
+    items = (x for x in table.items if _contradicts_wording(x) or (is_imported and _is_guessed(x)))
+    return [RuleProposal(item, tuple(_compute_examples(item))) for item in items]
 
 
 def _is_guessed(item: Item) -> bool:
@@ -103,9 +105,9 @@ def _is_guessed(item: Item) -> bool:
     return any(lacks_loss(loss.vi) for loss in item.violations)
 
 
-def _contradicts(item: Item) -> bool:
+def _contradicts_wording(item: Item) -> bool:
     if item.kind is RuleKind.SUBTRACT:
         return any(loss.every == 1 < count_per_price(loss.vi) for loss in item.violations)
     priced = [rule for rule in split_clauses(item.name_vi) if item.per_unit in find_points(rule)]
-    earns = item.kind is RuleKind.COUNT and any(map(taken_off, priced))
+    earns = item.kind is RuleKind.COUNT and any(map(parse_deduction, priced))
     return earns or (item.every == 1 and any(count_per_price(rule) > 1 for rule in priced))

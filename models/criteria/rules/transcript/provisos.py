@@ -15,8 +15,8 @@ from models.criteria.rules.transcript.model import Line
 from models.criteria.rules.transcript.vocabulary import EACH
 from models.criteria.rules.transcript.wording import (
     find_occasion_limit,
+    parse_deduction,
     split_clauses,
-    taken_off,
 )
 
 _N = r"(?<![0-9.,])[0-9]{1,4}(?:[.,][0-9]{1,2})?"
@@ -103,7 +103,7 @@ def find_proviso(text: str, *, is_priced: bool) -> str:
 
 def _find_low_limit(text: str) -> str:
     """Return a sentence whose limit is less than its price."""
-    losses = filter(None, map(taken_off, split_clauses(text)))
+    losses = filter(None, map(parse_deduction, split_clauses(text)))
     return next((loss.words for loss in losses if loss.cap and loss.cap < loss.points), "")
 
 

@@ -35,7 +35,7 @@ from models.criteria.rules.transcript.scoring import are_ordered, find_loss
 from models.criteria.rules.transcript.structure.blocks import TableRun
 from models.criteria.rules.transcript.structure.columns import get_cell
 from models.criteria.rules.transcript.tree import ZERO, Node
-from models.criteria.rules.transcript.wording import cell_points, list_point_mentions
+from models.criteria.rules.transcript.wording import list_point_mentions, parse_cell_points
 from models.criteria.rules.validation import check_table
 from models.shared.document_validation import Fault
 
@@ -225,7 +225,7 @@ def _add_rules(read: Review, rows: Sequence[RowReview], declined: set[str], year
 
 def _count_ignored(review: RowReview, roles: Sequence[ColumnRole]) -> int:
     places = (at for at, role in enumerate(roles) if role in _IGNORED and at not in review.unused)
-    return sum(bool(cell_points(get_cell(review.row.cells, at))) for at in places)
+    return sum(bool(parse_cell_points(get_cell(review.row.cells, at))) for at in places)
 
 
 def _find_open_cells(
@@ -234,7 +234,7 @@ def _find_open_cells(
     """Yield the columns, with their keys, in which a row may have a price that nothing reads."""
     for at, (cell, role) in enumerate(zip(review.row.cells, roles, strict=False)):
         key = f"role.{table.leaders[grid.start]}.{at}"
-        reading = cell_points(cell)
+        reading = parse_cell_points(cell)
         is_weight = at == grid.columns.weight and _changes_share(cell, review.points, total)
         is_number = role is ColumnRole.IGNORE and bool(is_weight or (reading and reading.points))
         may_be_rule = role in _UNREAD and (not reading or reading.each)
@@ -245,7 +245,7 @@ def _find_open_cells(
 
 def _changes_share(weight: str, points: Decimal | None, total: Decimal) -> bool:
     """Tell whether a weight in per cent differs from the share that a row has by its points."""
-    share = cell_points(weight.removesuffix("%"))
+    share = parse_cell_points(weight.removesuffix("%"))
     return bool(share and total and abs(share.points - 100 * (points or ZERO) / total) >= 1)
 
 
@@ -253,7 +253,7 @@ def _read_kinds(reviews: Sequence[RowReview], table: FileTable, draft: TableDraf
     """Give each row the kind of its innermost line, and the sums of its headings."""
     lines = table.transcript.lines
     innermost = {line.row: line.cell for line in lines if line.cell >= 0}
-    for node, kind, depth, is_explained in _walk(draft, lines):
+    for node, kind, depth, is_explained in _walk_nodes(draft, lines):
         line = lines[node.at]
         if line.row < 0:
             continue
@@ -291,7 +291,9 @@ def _list_split_off(draft: TableDraft) -> list[int]:
     return [at for bonus in (*draft.bonus, *inside) for node in bonus.walk() for at in node.sources]
 
 
-def _walk(draft: TableDraft, lines: Sequence[Line]) -> Iterator[tuple[Node, RowKind, int, bool]]:
+def _walk_nodes(
+    draft: TableDraft, lines: Sequence[Line]
+) -> Iterator[tuple[Node, RowKind, int, bool]]:
     """Yield each node with its kind, its depth, and whether its item accounts for its points."""
 
     def visit(node: Node, depth: int) -> Iterator[tuple[Node, RowKind, int, bool]]:
@@ -349,14 +351,14 @@ def _sort_numbers(review: RowReview, roles: Sequence[ColumnRole], table: FileTab
         counts = review.kind in ASIDE or (review.kind is not RowKind.SKIP and bool(review.points))
     is_lost = False
     readings = zip(
-        map(cell_points, row.cells), (*roles, *repeat(None, len(row.cells))), strict=False
+        map(parse_cell_points, row.cells), (*roles, *repeat(None, len(row.cells))), strict=False
     )
     is_item_price = is_note and any(
         x and (x.each or x.points < 0 or role is ColumnRole.MINUS) for x, role in readings
     )
     for at, cell in enumerate(row.cells):
         role = roles[at] if roles else ColumnRole.NAME
-        reading = cell_points(cell.partition("\n")[0])
+        reading = parse_cell_points(cell.partition("\n")[0])
         if role in _PRICED and re.search("[1-9]", cell):
             is_price = role is ColumnRole.MINUS or (
                 reading and (reading.points < 0 or reading.each)

@@ -12,20 +12,20 @@ from models.criteria.rules.transcript.model import Direction, Line, Times
 from models.criteria.rules.transcript.wording import (
     Priced,
     count_per_price,
+    find_total_limit,
     has_other_numbers,
     is_degree,
     limits_losses,
     list_point_mentions,
-    most_in,
     note_loss,
+    parse_deduction,
     parse_level,
-    price_each,
+    parse_price_each,
+    parse_unsigned_price,
     split_clauses,
     states_gain,
     states_rate,
     strip_marks,
-    taken_off,
-    unsigned_each,
 )
 from models.shared.text import fold_text
 
@@ -57,7 +57,7 @@ def serialize_levels(steps: Sequence[Priced]) -> Mapping[str, Any]:
     """Write levels in the document's shape."""
     return {
         "tiers": [
-            {"vi": shorten_text(step.words), "points": to_document_number(step.points)}
+            {"vi": shorten_text(step.words), "points": convert_to_document_number(step.points)}
             for step in steps
         ]
     }
@@ -82,7 +82,7 @@ def are_ordered(lines: Sequence[Line]) -> bool:
     return len(points) == len(lines) > 1 and sorted(set(points)) in (points, points[::-1])
 
 
-def sound_like_levels(lines: Sequence[Line]) -> bool:
+def sounds_like_levels(lines: Sequence[Line]) -> bool:
     """Tell whether lines name degrees of one thing, in the order of their points."""
     return are_ordered(lines) and 2 * sum(is_degree(line.name) for line in lines) > len(lines)
 
@@ -92,7 +92,13 @@ def split_rules(text: str) -> list[str]:
     rules = []
     for line in text.splitlines():
         parts = split_clauses(line)
-        readers = (taken_off, parse_level, price_each, _NOTHING.search, _EVERYTHING.search)
+        readers = (
+            parse_deduction,
+            parse_level,
+            parse_price_each,
+            _NOTHING.search,
+            _EVERYTHING.search,
+        )
         prices = sum(any(read(part) for read in readers) for part in parts)
         rules += parts if prices > 1 or len(parts) <= 1 else [strip_marks(line.strip(), " -–+•*;.")]
     return rules
@@ -100,7 +106,7 @@ def split_rules(text: str) -> list[str]:
 
 def find_points(rule: str) -> list[Decimal]:
     """Return the points that a sentence names, with or without the word for them."""
-    priced = parse_level(rule) or taken_off(rule)
+    priced = parse_level(rule) or parse_deduction(rule)
     return (
         [priced.points]
         if priced
@@ -115,7 +121,9 @@ def is_all_or_nothing(rule: str, most: Decimal | None) -> bool:
 
 def find_loss(text: str) -> Decimal | None:
     """Return the first price that a text says is taken off."""
-    return next((loss.points for rule in split_rules(text) if (loss := taken_off(rule))), None)
+    return next(
+        (loss.points for rule in split_rules(text) if (loss := parse_deduction(rule))), None
+    )
 
 
 def read_stated_scoring(
@@ -159,10 +167,14 @@ def _read_losses(
     caps = []
     rest = []
     for rule in rules:
-        if loss := taken_off(rule) or (direction == Direction.MINUS and unsigned_each(rule)):
+        if loss := parse_deduction(rule) or (
+            direction == Direction.MINUS and parse_unsigned_price(rule)
+        ):
             losses.append(loss)
-        elif limits_losses(rule) or (_BARE_LIMIT.fullmatch(rule) and most_in(rule) != most):
-            caps.append(most_in(rule) or most)
+        elif limits_losses(rule) or (
+            _BARE_LIMIT.fullmatch(rule) and find_total_limit(rule) != most
+        ):
+            caps.append(find_total_limit(rule) or most)
             rest.append(rule)
         elif set(find_points(rule)) - {most} or _FORMULA.search(rule) or _NOTHING.search(rule):
             return None
@@ -179,8 +191,8 @@ def _read_losses(
         if loss.cap is None and times.get(loss.words, usual) == Times.ONCE:
             losses[at] = replace(loss, cap=loss.points)
     values = {
-        **_violations(losses),
-        **({"params": {"taken_max": to_document_number(caps[0])}} if caps else {}),
+        **_build_violations(losses),
+        **({"params": {"taken_max": convert_to_document_number(caps[0])}} if caps else {}),
     }
     return Scoring(RuleKind.SUBTRACT, values, kept=tuple(rest))
 
@@ -205,19 +217,23 @@ def _read_count(
     rules: Sequence[str], most: Decimal, name: str, direction: str, times: Mapping[str, str]
 ) -> Scoring | None:
     priced = [rule for rule in rules if set(find_points(rule)) - {most} or parse_level(rule)]
-    gain = price_each(priced[0]) if len(priced) == 1 else None
+    gain = parse_price_each(priced[0]) if len(priced) == 1 else None
     if gain is None or gain.points >= most or gain.cap not in (None, most):
         return None
     # “Cộng” may come on top of the item's points, unless the price is all that the item says.
     is_whole_item = gain.words in name and not goes_beyond(name)
-    is_on_top = _ON_TOP.search(gain.words) and not is_whole_item and most not in map(most_in, rules)
+    is_on_top = (
+        _ON_TOP.search(gain.words)
+        and not is_whole_item
+        and most not in map(find_total_limit, rules)
+    )
     is_stated = states_gain(gain.words) and not is_on_top
     is_told = direction == Direction.PLUS and gain.words in times
     if (has_other_numbers(gain.words) and not is_told) or not (
         is_stated or direction == Direction.PLUS
     ):
         return None
-    params = {"per_unit": to_document_number(gain.points), **write_every(gain.words)}
+    params = {"per_unit": convert_to_document_number(gain.points), **write_every(gain.words)}
     return Scoring(RuleKind.COUNT, {"params": params}, kept=tuple(rules))
 
 
@@ -231,13 +247,13 @@ def write_every(rule: str) -> dict[str, int]:
     return {"every": every} if (every := count_per_price(rule)) > 1 else {}
 
 
-def _violations(losses: Sequence[Priced]) -> Mapping[str, Any]:
+def _build_violations(losses: Sequence[Priced]) -> Mapping[str, Any]:
     entries = []
     for at, loss in enumerate(losses, 1):
         words = shorten_text(note_loss(loss.words))
-        entry = {"code": f"v{at}", "vi": words, "points": to_document_number(loss.points)}
+        entry = {"code": f"v{at}", "vi": words, "points": convert_to_document_number(loss.points)}
         if loss.cap is not None and loss.cap >= loss.points:
-            entry["cap"] = to_document_number(loss.cap)
+            entry["cap"] = convert_to_document_number(loss.cap)
         entries.append(entry | write_every(loss.words))
     return {"violations": entries}
 
@@ -250,6 +266,6 @@ def shorten_text(words: str, limit: int = SAID_AT_MOST) -> str:
     return (whole_words or words[: limit - 1]) + "…"
 
 
-def to_document_number(points: Decimal) -> int | float:
+def convert_to_document_number(points: Decimal) -> int | float:
     """Convert points to an int or float for a document."""
     return int(points) if points == points.to_integral_value() else float(points)

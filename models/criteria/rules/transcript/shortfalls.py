@@ -10,7 +10,12 @@ from models.criteria.rules.transcript.item_rules import list_words
 from models.criteria.rules.transcript.provisos import find_proviso, find_step
 from models.criteria.rules.transcript.scoring import find_points, goes_beyond
 from models.criteria.rules.transcript.tree import Node
-from models.criteria.rules.transcript.wording import is_each, parse_amount, split_clauses, taken_off
+from models.criteria.rules.transcript.wording import (
+    is_each,
+    parse_amount,
+    parse_deduction,
+    split_clauses,
+)
 from models.shared.points import HUNDREDTH
 
 _PERCENTAGE = re.compile(r"(?<![0-9.,])([0-9]{1,3}(?:[.,][0-9]{1,2})?) ?%")
@@ -34,7 +39,7 @@ def find_shortfall(item: Node) -> Shortfall | None:
     """Return an item's one price for a step in per cent, if it names no other points."""
     sentences = (*split_clauses(item.line.name), *list_words(item))
     clauses = [x for text in sentences for part in split_clauses(text) for x in part.split(", ")]
-    losses = [loss for clause in clauses if (loss := taken_off(clause))]
+    losses = [loss for clause in clauses if (loss := parse_deduction(clause))]
     if len(losses) != 1 or find_proviso("\n".join(clauses), is_priced=True):
         return None
     [loss] = losses

@@ -135,14 +135,14 @@ def describe_line(line: Line) -> str:
     ):
         unit = "" if "đ" in line.written.lower() or line.each else " điểm"
         written = re.sub(r"(?<=[0-9]) ?/", " điểm/", line.written) if line.each else line.written
-        prices.append(f"{written or _write(line.points)}{unit}")
+        prices.append(f"{written or _format_points(line.points)}{unit}")
     for verb, points in (("cộng", line.plus), ("trừ", line.minus)):
         if points and points not in named_points:
-            prices.append(f"{verb} {_write(points)} điểm")
+            prices.append(f"{verb} {_format_points(points)} điểm")
     name = f"{line.name.rstrip(':.;')}: {', '.join(prices)}" if prices else line.name
     is_price = not (prices or named_points) and _BARE_PRICE.match(line.more)
     return f"{name.rstrip(':.;')}: {line.more}" if is_price else f"{name}\n{line.more}".strip()
 
 
-def _write(points: Decimal) -> str:
+def _format_points(points: Decimal) -> str:
     return f"{points:f}".replace(".", ",")

@@ -180,7 +180,7 @@ def parse_amount(written: str) -> Decimal | None:
     return value if value is not None and value <= MOST_POINTS else None
 
 
-def cell_points(cell: str) -> CellAmount | None:
+def parse_cell_points(cell: str) -> CellAmount | None:
     """Parse a cell of points: 20; 2,5 điểm; tối đa 5; 0 - 5; -2; 1 điểm/lần."""
     return _parse_cell(cell)
 
@@ -208,7 +208,7 @@ def _parse_cell(cell: str) -> CellAmount | None:
 def _parse_english_cell(text: str) -> CellAmount | None:
     """Parse “20 points”, “max 5” or “0 to 5 marks”."""
     match = _ENGLISH_CELL.fullmatch(text)
-    if match is None or (amount := cell_points(match["amount"])) is None:
+    if match is None or (amount := parse_cell_points(match["amount"])) is None:
         return None
     return CellAmount(amount.points, up_to=bool(match["limit"] or match["late_limit"]))
 
@@ -219,7 +219,7 @@ def spell_rate(cell: str) -> str:
     return f"{match[1]} điểm/{match[2]}" if match and parse_amount(match[1]) else ""
 
 
-def own_points(text: str) -> tuple[str, Decimal | None]:
+def split_own_points(text: str) -> tuple[str, Decimal | None]:
     """Return a text and the points that it states: “… (20 điểm)”, “…: 20 điểm”, “tối đa 20 điểm”.
 
     Points in brackets are removed from the text.
@@ -234,7 +234,9 @@ def own_points(text: str) -> tuple[str, Decimal | None]:
         _PRICING.search(before) and not is_bonus_or_deduction(before)
     )
     if is_price or (not match and (_TAKEN.search(text) or limits_losses(text))):
-        return text, None if "trừ" in text.lower() or _TAKEN.search(text) else most_in(text)
+        return text, None if "trừ" in text.lower() or _TAKEN.search(text) else find_total_limit(
+            text
+        )
     if match and match.re is _IN_BRACKETS and not _IN_BRACKETS.search(text, match.end()):
         return f"{before}{text[match.end() :]}".strip(), parse_amount(match[1])
     if match and re.search(r":\s*$", before):  # “Đi muộn: -1 điểm”
@@ -267,7 +269,9 @@ def split_clauses(text: str) -> list[str]:
 def _split_losses(clause: str) -> list[str]:
     """Split a sentence that is a list of deductions: “A trừ 2 điểm, B trừ 4 điểm”."""
     pieces = re.split(r"(?<=điểm), ", clause)
-    is_list = len(pieces) > 1 and all(taken_off(piece) and not most_in(piece) for piece in pieces)
+    is_list = len(pieces) > 1 and all(
+        parse_deduction(piece) and not find_total_limit(piece) for piece in pieces
+    )
     return pieces if is_list else [clause]
 
 
@@ -276,29 +280,29 @@ def strip_marks(text: str, marks: str = _EDGES) -> str:
     return text.rstrip(marks) if _SIGNED.match(text) else text.strip(marks)
 
 
-def taken_off(clause: str) -> Priced | None:
+def parse_deduction(clause: str) -> Priced | None:
     """Parse a deduction and its price: “Mỗi báo cáo chậm trừ 2 điểm”."""
     match = _TAKEN.search(clause)
     if match is None and is_each(clause) and not states_gain(clause):
         match = _TAKEN_EACH.search(_AT_MOST.sub("", clause))
     points = parse_amount(match[1]) if match else None
-    if match is None or not points or len(_MENTION.findall(clause)) > 1 + _capped(clause):
+    if match is None or not points or len(_MENTION.findall(clause)) > 1 + _has_cap(clause):
         return None
-    return Priced(clause, points, most_in(clause))
+    return Priced(clause, points, find_total_limit(clause))
 
 
-def price_each(clause: str) -> Priced | None:
+def parse_price_each(clause: str) -> Priced | None:
     """Parse a price for each event that is not said to be taken off: “Hội thi: 2 điểm/lần”."""
-    if _TAKEN.search(clause) or not _EACH.search(clause) or taken_off(clause):
+    if _TAKEN.search(clause) or not _EACH.search(clause) or parse_deduction(clause):
         return None
     figures = _MENTION.findall(_AT_MOST.sub("", clause))
     points = parse_amount(figures[0]) if len(figures) == 1 else None
-    return Priced(clause, points, most_in(clause)) if points else None
+    return Priced(clause, points, find_total_limit(clause)) if points else None
 
 
-def unsigned_each(clause: str) -> Priced | None:
+def parse_unsigned_price(clause: str) -> Priced | None:
     """Parse a price whose sentence does not say whether it is given or taken off."""
-    return None if states_gain(clause) else price_each(clause)
+    return None if states_gain(clause) else parse_price_each(clause)
 
 
 def states_gain(text: str) -> bool:
@@ -308,12 +312,12 @@ def states_gain(text: str) -> bool:
 
 def lacks_gain(name: str) -> bool:
     """Tell whether an item's wording has a price, and nowhere says that it is given."""
-    return any(map(unsigned_each, split_clauses(name))) and not states_gain(name)
+    return any(map(parse_unsigned_price, split_clauses(name))) and not states_gain(name)
 
 
 def lacks_loss(words: str) -> bool:
     """Tell whether a violation's wording has a price, and nowhere says that it is taken off."""
-    return unsigned_each(words) is not None and "trừ" not in words.lower()
+    return parse_unsigned_price(words) is not None and "trừ" not in words.lower()
 
 
 def note_gain(name: str) -> str:
@@ -373,7 +377,7 @@ def qualifies_points(level: str) -> bool:
     return _QUALIFIED.search(level) is not None and not _OUTCOME.search(level)
 
 
-def most_in(text: str) -> Decimal | None:
+def find_total_limit(text: str) -> Decimal | None:
     """Return the limit that a text names for all occasions together: “không quá 5 điểm”."""
     match = _find_limit(text)
     return parse_amount(match[1] if match else find_stated_limit(text))
@@ -402,7 +406,7 @@ def remove_limit(text: str) -> str:
     return _AT_MOST.sub(lambda limit: limit[0] if _quote_occasion_limit(limit) else "", text)
 
 
-def _capped(clause: str) -> bool:
+def _has_cap(clause: str) -> bool:
     return _AT_MOST.search(clause) is not None
 
 

@@ -6,13 +6,13 @@ from sqlalchemy import delete, update
 from sqlmodel import Session, col, select
 
 from models.people.outbox import enqueue_letters, invalidate_screens
-from models.people.queries.delivery_settings import bot_account
-from models.people.queries.members import office_people
+from models.people.queries.delivery_settings import find_bot_account
+from models.people.queries.members import list_office_people
 from models.people.tables import PAGE_NUMBERS, Account, Cluster
 from models.shared.audit import write_audit_entry
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Card, Inbox, Letter
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 
 
 def record_bot_account(session: Session, account: int, now: datetime) -> None:
@@ -22,7 +22,7 @@ def record_bot_account(session: Session, account: int, now: datetime) -> None:
     messages are no longer edited. Reachable heads get one list of these people, the others when
     they come back. The same id again changes nothing.
     """
-    known = bot_account(session)
+    known = find_bot_account(session)
     if known is not None and known.number == account:
         return
     write_audit_entry(
@@ -49,9 +49,12 @@ def record_bot_account(session: Session, account: int, now: datetime) -> None:
     # The new bot's update ids may repeat the old bot's.
     session.execute(delete(Inbox).where(col(Inbox.done_at).is_not(None)))
     for cluster_id in session.exec(select(Cluster.id).order_by(col(Cluster.id))).all():
-        invalidate_screens(session, cluster_topic(cluster_id))
+        invalidate_screens(session, make_cluster_topic(cluster_id))
         send_missing_people_list(
-            session, cluster_id or 0, office_people(session, cluster_id or 0, local_date(now)), now
+            session,
+            cluster_id or 0,
+            list_office_people(session, cluster_id or 0, get_local_date(now)),
+            now,
         )
 
 
@@ -62,7 +65,7 @@ def send_missing_people_list(
 
     It does nothing unless the bot's account has changed, and writes once for each new account.
     """
-    known = bot_account(session)
+    known = find_bot_account(session)
     if known is None or known.before is None:
         return
     reached = select(Account.person_id).where(

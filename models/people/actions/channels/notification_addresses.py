@@ -18,10 +18,10 @@ from models.people.refusals import NoSuchAddress, TooManyCodes
 from models.people.rules.email_addresses import read_address
 from models.people.tables import Account, AddressKind, AddressProblem, Device, NotificationAddress
 from models.shared.channel_status import record_traffic
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import Refusal
 from models.shared.tables import insert_new
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 
 MAIL_CODE_LASTS = timedelta(minutes=30)
 ZALO_CODE_LASTS = timedelta(minutes=5)
@@ -34,7 +34,7 @@ CODES_WITHIN = timedelta(days=1)
 TRIED_EVERY = timedelta(minutes=1)
 
 
-def addresses_topic(person_id: int) -> str:
+def make_addresses_topic(person_id: int) -> str:
     """Return the topic of the cards that show a person's notification addresses."""
     return f"bells:{person_id}"
 
@@ -67,10 +67,10 @@ def invalidate_address_screens(
 
     `but` is the chat whose own turn draws its card.
     """
-    invalidate_screens(session, addresses_topic(person_id), but=but)
-    me = access.load_person_as_actor(session, person_id, local_date(now))
+    invalidate_screens(session, make_addresses_topic(person_id), but=but)
+    me = access.load_person_as_actor(session, person_id, get_local_date(now))
     clusters = {seat.cluster_id for seat in me.everywhere} if me else set()
-    invalidate_screens(session, *map(cluster_topic, sorted(clusters)))
+    invalidate_screens(session, *map(make_cluster_topic, sorted(clusters)))
 
 
 # -- e-mail ---------------------------------------------------------------------------------------
@@ -121,7 +121,7 @@ def ask_way_back(session: Session, typed: str, now: datetime) -> None:
     for row in session.exec(mine.with_for_update()).all():
         with suppress(TooManyCodes):
             _count_code(row, now)
-            _works(row)
+            _clear_fault(row)
             row.wants_in = True
             row.due_at = now
 
@@ -147,7 +147,7 @@ def allow_sign_in(session: Session, me: Actor, now: datetime, *, allowed: bool) 
     invalidate_address_screens(session, me.person_id, now, me.chat)
 
 
-def new_mail_code(row: NotificationAddress, now: datetime, rng: Random) -> str:
+def make_mail_code(row: NotificationAddress, now: datetime, rng: Random) -> str:
     """Make the confirmation code that is about to be mailed; its hash replaces an earlier one."""
     code = "".join(rng.choice("0123456789") for _ in range(MAIL_CODE_LENGTH))
     row.code_hash = hash_code(code)
@@ -171,13 +171,13 @@ def confirm_mail(session: Session, me: Actor, typed: str, now: datetime) -> bool
         return False
     row.signs_in = row.signs_in and row.address == row.asked
     row.address = row.asked
-    _works(row)
+    _clear_fault(row)
     invalidate_address_screens(session, me.person_id, now, me.chat)
     record_traffic(session, AddressKind.MAIL.value, "heard_at", now)
     return True
 
 
-def _works(row: NotificationAddress) -> None:
+def _clear_fault(row: NotificationAddress) -> None:
     row.asked = ""
     row.code_hash = ""
     row.code_until = None
@@ -194,7 +194,7 @@ def _works(row: NotificationAddress) -> None:
 # -- Zalo -----------------------------------------------------------------------------------------
 
 
-def code_for_zalo(
+def make_zalo_code(
     session: Session, me: Actor, kind: AddressKind, now: datetime, rng: Random
 ) -> str:
     """Make a one-time code for the actor to send from Zalo within five minutes.
@@ -253,7 +253,7 @@ def set_zalo_address(
     if row.address != address:
         end_chat(session, person_id, kind, now)
     row.address = address
-    _works(row)
+    _clear_fault(row)
     invalidate_address_screens(session, person_id, now)
 
 
@@ -265,7 +265,7 @@ def unlink_zalo_address(session: Session, kind: AddressKind, address: str, now: 
     for row in session.exec(query.with_for_update()).all():
         end_chat(session, row.person_id, kind, now)
         row.address = ""
-        _works(row)
+        _clear_fault(row)
         invalidate_address_screens(session, row.person_id, now)
 
 
@@ -296,7 +296,7 @@ def remove_address(session: Session, me: Actor, kind: AddressKind, now: datetime
         row.address = ""
         row.rang_at = None
         row.signs_in = False
-        _works(row)
+        _clear_fault(row)
         invalidate_address_screens(session, me.person_id, now, me.chat)
 
 
@@ -355,7 +355,7 @@ def cancel_undelivered_code(session: Session, row: NotificationAddress) -> None:
     row.due_at = None
     row.attempts = 0
     row.wants_in = False
-    invalidate_screens(session, addresses_topic(row.person_id))
+    invalidate_screens(session, make_addresses_topic(row.person_id))
 
 
 def refresh_address_suspensions(

@@ -16,9 +16,9 @@ from models.people.queries.lost_people import (
 from models.people.tables import (
     Office,
 )
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Card
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 
 
 def set_reachable(session: Session, user_id: int, now: datetime, *, reachable: bool) -> int | None:
@@ -39,10 +39,10 @@ def set_reachable(session: Session, user_id: int, now: datetime, *, reachable: b
 def _tell_heads(session: Session, person_id: int, now: datetime, *, lost: bool) -> None:
     """Redraw the lists of people, and tell the heads if the person has become unreachable."""
     session.flush()  # who is lost is read from the accounts
-    today = local_date(now)
+    today = get_local_date(now)
     person = access.load_person_as_actor(session, person_id, today)
     for seat in person.everywhere if person else ():
-        invalidate_screens(session, cluster_topic(seat.cluster_id))
+        invalidate_screens(session, make_cluster_topic(seat.cluster_id))
         if not lost and Office.HEAD in seat.offices:
             send_missing_people_list(session, seat.cluster_id, [person_id], now)
         if not lost:
@@ -62,7 +62,7 @@ def _tell_heads(session: Session, person_id: int, now: datetime, *, lost: bool) 
 
 def report_lost_head(session: Session, cluster_id: int, now: datetime) -> bool:
     """Tell the deputy, at most once a week, if nothing reaches the head; return whether so."""
-    today = local_date(now)
+    today = get_local_date(now)
     if not is_head_lost(session, cluster_id, today):
         return False
     readers = list_stand_ins(session, cluster_id, today)

@@ -7,8 +7,8 @@ from sqlmodel import Session, col, select
 from models.people.outbox import enqueue_daytime_letters
 from models.people.queries.lost_people import list_head_or_deputy_people
 from models.people.queries.zalo_consent import ZALO_KINDS
-from models.people.tables import Account, AddressKind, Mandate, NotificationAddress, valid_on
-from models.shared.dates import local_date
+from models.people.tables import Account, AddressKind, Mandate, NotificationAddress, is_valid_on
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import ZaloGroup
 
 
@@ -19,7 +19,7 @@ def enqueue_channel_warning(
 
     A cluster that is only reminded there loses nothing, so its head is left alone.
     """
-    today = local_date(now)
+    today = get_local_date(now)
     for cluster_id in _list_dependent_clusters(session, channel, today):
         heads = list_head_or_deputy_people(session, cluster_id, today)
         enqueue_daytime_letters(
@@ -38,7 +38,7 @@ def _list_dependent_clusters(session: Session, channel: str, today: date) -> lis
     seats = (
         select(Mandate.cluster_id)
         .join(Account, col(Account.person_id) == Mandate.person_id)
-        .where(valid_on(Mandate, today))
+        .where(is_valid_on(Mandate, today))
     )
     if channel in ZALO_KINDS:
         there = select(NotificationAddress.person_id).where(

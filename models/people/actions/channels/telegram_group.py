@@ -15,9 +15,9 @@ from models.people.refusals import GroupTaken
 from models.people.tables import Account, Cluster
 from models.shared import audit_verbs
 from models.shared.audit import write_audit_entry
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import IS_WAITING, Card, Letter
-from models.shared.topic_names import group_topic
+from models.shared.topic_names import make_group_topic
 
 
 def link_group(session: Session, me: Actor, cluster_id: int, chat_id: int, now: datetime) -> None:
@@ -27,8 +27,8 @@ def link_group(session: Session, me: Actor, cluster_id: int, chat_id: int, now: 
     lives there from now on. Linking twice changes nothing. Refuses: NotForYou, NotYourCluster,
     GroupTaken.
     """
-    cluster = access.cluster_for(session, me, cluster_id, Right.RUN)
-    owner = _cluster_of(session, chat_id)
+    cluster = access.load_cluster(session, me, cluster_id, Right.RUN)
+    owner = _find_cluster(session, chat_id)
     if owner is not None and owner.id != cluster_id:
         raise GroupTaken
     if cluster.group_chat_id == chat_id:
@@ -37,17 +37,17 @@ def link_group(session: Session, me: Actor, cluster_id: int, chat_id: int, now: 
     old = cluster.group_chat_id
     log_action(session, me, cluster_id, thing, "linked", now, old=old, new=chat_id)
     cluster.group_chat_id = chat_id
-    invalidate_screens(session, group_topic(cluster_id))  # redraws the card in a former group
+    invalidate_screens(session, make_group_topic(cluster_id))  # redraws the card in a former group
     recheck_reminders(session, cluster_id, now)
 
 
-def _cluster_of(session: Session, chat_id: int) -> Cluster | None:
+def _find_cluster(session: Session, chat_id: int) -> Cluster | None:
     return session.exec(select(Cluster).where(Cluster.group_chat_id == chat_id)).first()
 
 
 def unlink_group(session: Session, chat_id: int, now: datetime) -> None:
     """Unlink a group from its cluster, when Telegram reports that the bot was removed."""
-    cluster = _cluster_of(session, chat_id)
+    cluster = _find_cluster(session, chat_id)
     # The row stays: should the bot come back, its next card is a new message, not an old edit.
     session.execute(
         update(Card)
@@ -65,7 +65,7 @@ def migrate_group(session: Session, old: int, new: int, now: datetime) -> None:
     Telegram reports this by a message or an error. The card is sent again in the new chat.
     Repeating it changes nothing.
     """
-    is_linked = _cluster_of(session, old) is not None
+    is_linked = _find_cluster(session, old) is not None
     session.execute(
         update(Cluster).where(col(Cluster.group_chat_id) == old).values(group_chat_id=new)
     )
@@ -95,24 +95,24 @@ def record_group_restriction(session: Session, chat_id: int, bar: Bar, now: date
     """
     if bar == find_group_restriction(session, chat_id):
         return
-    cluster = _cluster_of(session, chat_id)
+    cluster = _find_cluster(session, chat_id)
     cluster_id = cluster.id if cluster else None
     write_audit_entry(
         session, now, audit_verbs.GROUP_BARRED, f"chat:{chat_id}", cluster_id=cluster_id, new=bar
     )
     if cluster_id is not None:
-        invalidate_screens(session, group_topic(cluster_id))
+        invalidate_screens(session, make_group_topic(cluster_id))
     if bar:
         people = (
-            list_head_or_deputy_people(session, cluster_id, local_date(now))
+            list_head_or_deputy_people(session, cluster_id, get_local_date(now))
             if cluster_id is not None
-            else _who_added(session, chat_id)
+            else _list_adding_people(session, chat_id)
         )
         key = f"{chat_id}:{bar}:{now:%y%m%d%H%M}"
         enqueue_letters(session, now, "barred", key, people, chat=chat_id, cluster=cluster_id)
 
 
-def _who_added(session: Session, chat_id: int) -> list[int]:
+def _list_adding_people(session: Session, chat_id: int) -> list[int]:
     card = session.get(Card, chat_id)
     user_id = card.kept.get("by", 0) if card else 0
     return list(session.exec(select(Account.person_id).where(Account.user_id == user_id)).all())
@@ -145,9 +145,9 @@ def retry_group_messages(session: Session, chat_id: int, now: datetime) -> bool:
 
 def _replace_greeting(session: Session, chat_id: int) -> None:
     """Have the status card sent in place of a supergroup's greeting; only a new card is pinned."""
-    cluster = _cluster_of(session, chat_id)
+    cluster = _find_cluster(session, chat_id)
     if cluster is not None:
-        topic = group_topic(cluster.id)
+        topic = make_group_topic(cluster.id)
         card = update(Card).where(col(Card.chat_id) == chat_id)
         session.execute(card.values(topic=topic, fresh_from=Card.wanted + 1))
         invalidate_screens(session, topic)

@@ -6,7 +6,7 @@ from sqlalchemy import delete, update
 from sqlmodel import Session, col, select
 
 from models.people import access
-from models.people.queries.zalo_consent import ZALO_KINDS, number_chat
+from models.people.queries.zalo_consent import ZALO_KINDS, get_chat_number
 from models.people.refusals import NoSuchAddress, ZaloInUse
 from models.people.tables import Account, AddressKind, NotificationAddress
 from models.shared.audit import write_audit_entry
@@ -23,7 +23,7 @@ def allow_chat(session: Session, person_id: int, kind: AddressKind, now: datetim
     row = session.get(NotificationAddress, (person_id, kind), with_for_update=True)
     if kind not in ZALO_KINDS or row is None or not row.address:
         raise NoSuchAddress
-    chat = number_chat(kind, row.address)
+    chat = get_chat_number(kind, row.address)
     way = {"channel": "zalo"}
     if insert_new(session, Account, person_id=person_id, user_id=chat, made_at=now, **way):
         write_audit_entry(
@@ -42,7 +42,7 @@ def end_chat(session: Session, person_id: int, kind: AddressKind, now: datetime)
     mine = select(NotificationAddress.address).where(
         NotificationAddress.person_id == person_id, NotificationAddress.kind == kind
     )
-    chat = number_chat(kind, session.exec(mine).first() or "")
+    chat = get_chat_number(kind, session.exec(mine).first() or "")
     ended = session.execute(
         delete(Account)
         .where(col(Account.person_id) == person_id, col(Account.user_id) == chat)

@@ -16,14 +16,14 @@ from models.people.outbox import (
     invalidate_screens,
     recheck_reminders,
 )
-from models.people.queries.members import office_people
+from models.people.queries.members import list_office_people
 from models.people.queries.zalo_group import find_group_cluster
 from models.people.refusals import GroupTaken
 from models.people.rules.zalo_posts import PostTopic, read_topics
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import GroupProblem, ZaloGroup
 from models.shared.tables import insert_new
-from models.shared.topic_names import cluster_topic, zalo_group_topic
+from models.shared.topic_names import make_cluster_topic, make_zalo_group_topic
 
 CODE_LENGTH = 8
 CODE_LASTS = timedelta(minutes=30)
@@ -32,13 +32,15 @@ _CODE = re.compile(rf"(?<![\w-])[{CODE_LETTERS}]{{4}}[-–]?[{CODE_LETTERS}]{{4}
 
 
 def _lock_group(session: Session, me: Actor, cluster_id: int) -> ZaloGroup:
-    access.require(me, cluster_id, Right.RUN)
+    access.require_right(me, cluster_id, Right.RUN)
     insert_new(session, ZaloGroup, cluster_id=cluster_id, code_hash="", muted="")
     return session.get_one(ZaloGroup, cluster_id, with_for_update=True)
 
 
-def _redraw(session: Session, cluster_id: int, but: int | None = None) -> None:
-    invalidate_screens(session, zalo_group_topic(cluster_id), cluster_topic(cluster_id), but=but)
+def _redraw_screens(session: Session, cluster_id: int, but: int | None = None) -> None:
+    invalidate_screens(
+        session, make_zalo_group_topic(cluster_id), make_cluster_topic(cluster_id), but=but
+    )
 
 
 def make_link_code(session: Session, me: Actor, cluster_id: int, now: datetime, rng: Random) -> str:
@@ -74,7 +76,7 @@ def link_group(session: Session, address: str, text: str, now: datetime) -> bool
     log_action(session, None, cluster_id, f"cluster:{cluster_id}", "zalo-linked", now)
     for kind in ("linked", "due"):
         enqueue_group_post(session, now, kind, f"linked:{hashes[0][:20]}", cluster_id)
-    _redraw(session, cluster_id)
+    _redraw_screens(session, cluster_id)
     recheck_reminders(session, cluster_id, now)
     return True
 
@@ -90,7 +92,7 @@ def unlink_group(session: Session, me: Actor, cluster_id: int, now: datetime) ->
         return
     group.address = group.trouble = group.posted_at = None
     log_action(session, me, cluster_id, f"cluster:{cluster_id}", "zalo-unlinked", now)
-    _redraw(session, cluster_id, me.chat)
+    _redraw_screens(session, cluster_id, me.chat)
 
 
 def switch_topic(
@@ -104,7 +106,7 @@ def switch_topic(
     group.muted = " ".join(sorted(muted ^ {topic}))
     new = {topic.value: on}
     log_action(session, me, cluster_id, f"cluster:{cluster_id}", "zalo-switched", now, new=new)
-    _redraw(session, cluster_id, me.chat)
+    _redraw_screens(session, cluster_id, me.chat)
 
 
 def record_posting(
@@ -117,11 +119,11 @@ def record_posting(
     if problem is None:
         group.posted_at = now
     elif group.trouble is None:
-        today = local_date(now)
+        today = get_local_date(now)
         key = f"{cluster_id}:group:{today}"
         params = {"cluster": cluster_id, "people": []}
-        for head in office_people(session, cluster_id, today):
+        for head in list_office_people(session, cluster_id, today):
             enqueue_letter_at(session, now, now, "pass-on", key, head, params)
     if problem is not group.trouble:
         group.trouble = problem
-        _redraw(session, cluster_id)
+        _redraw_screens(session, cluster_id)

@@ -11,10 +11,10 @@ from models.people.actions.signing_in.logins import extract_sign_in_code, load_l
 from models.people.actions.signing_in.start_codes import use_start_code
 from models.people.queries.consent import is_waiting
 from models.people.queries.members import has_any_cluster
-from models.people.queries.zalo_consent import number_chat
+from models.people.queries.zalo_consent import get_chat_number
 from models.people.rules.consent import WAITS_FOR
 from models.people.tables import AddressKind, ConsentRequest, StartCode
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import ZaloGuest
 from models.shared.tables import insert_new
 
@@ -28,14 +28,14 @@ def admit_guest(session: Session, kind: AddressKind, address: str, text: str, no
     Anybody may try a start, invitation or sign-in code; the caller counts wrong ones with
     `count_wrong_code`. Raises WrongInvitation, InvitationOver, TooManyTries.
     """
-    chat = number_chat(kind, address)
+    chat = get_chat_number(kind, address)
     code = extract_invitation_code(text)
     if code and not has_any_cluster(session):
         use_start_code(session, chat, code, now)
     elif code:
-        load_invitation_for_code(session, chat, code, now, local_date(now))
+        load_invitation_for_code(session, chat, code, now, get_local_date(now))
     elif code := extract_sign_in_code(text):
-        load_link_offer(session, chat, code, now, local_date(now))
+        load_link_offer(session, chat, code, now, get_local_date(now))
     else:
         return ""
     insert_new(session, ZaloGuest, chat_id=chat, kind=kind.value, address=address, heard_at=now)

@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 from sqlmodel import Session, col, select
 
 from models.people.actions.channels.silent_channels import enqueue_channel_warning
-from models.people.queries.zalo_consent import number_chat
+from models.people.queries.zalo_consent import get_chat_number
 from models.people.tables import ZALO_NUMBERS, AddressKind, NotificationAddress
 from models.shared.channel_status import (
     NEARLY_FULL,
@@ -16,7 +16,7 @@ from models.shared.channel_status import (
     count_error,
     list_errors,
 )
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import end_of_day, get_local_date
 from models.shared.messaging_tables import Inbox
 from models.shared.tables import insert_new
 
@@ -34,7 +34,7 @@ def count_writer(session: Session, address: str, now: datetime) -> None:
     if not insert_new(
         session,
         Inbox,
-        update_id=number_chat(_BOT, address),
+        update_id=get_chat_number(_BOT, address),
         lane=0,
         body="",
         received_at=now,
@@ -47,7 +47,10 @@ def count_writer(session: Session, address: str, now: datetime) -> None:
     linked = select(NotificationAddress.address).where(
         NotificationAddress.kind == _BOT, NotificationAddress.address != ""
     )
-    chats = {*session.exec(writers), *(number_chat(_BOT, known) for known in session.exec(linked))}
+    chats = {
+        *session.exec(writers),
+        *(get_chat_number(_BOT, known) for known in session.exec(linked)),
+    }
     if len(chats) >= WARN_FROM:
         _report_limit(session, NEARLY_FULL, now)
 
@@ -59,7 +62,7 @@ def report_refused_reply(session: Session, now: datetime) -> None:
 
 def report_nearly_spent(session: Session, now: datetime) -> None:
     """Report that most of the month's messages are sent: once to each head, even a new one."""
-    first_day = local_date(now).replace(day=1)
+    first_day = get_local_date(now).replace(day=1)
     enqueue_channel_warning(session, _BOT.value, f"{NEARLY_SPENT}:{first_day}", now, NEARLY_SPENT)
 
     last_month_ended = end_of_day(first_day - timedelta(days=1))

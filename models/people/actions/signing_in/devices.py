@@ -14,7 +14,7 @@ from models.people.outbox import invalidate_screens
 from models.people.queries.logins import LASTS, SHOWN
 from models.people.tables import PAGE_NUMBERS, Device
 from models.shared.tables import execute_write, fetch_prepared, select_columns
-from models.shared.topic_versions import chat_topic
+from models.shared.topic_versions import make_chat_topic
 
 NOTED_EVERY = timedelta(hours=1)
 CODE_LASTS = timedelta(minutes=5)
@@ -92,7 +92,7 @@ def sign_out(session: Session, user_id: int, token: str, *, others: bool) -> Non
     this = col(Device.token_hash) == hash_of_token(token)
     mine = delete(Device).where(col(Device.user_id) == user_id)
     session.execute(mine.where(~this if others else this))
-    invalidate_screens(session, chat_topic(user_id))
+    invalidate_screens(session, make_chat_topic(user_id))
 
 
 def sign_out_browser(session: Session, user_id: int, browser: str) -> None:
@@ -103,7 +103,7 @@ def sign_out_browser(session: Session, user_id: int, browser: str) -> None:
                 col(Device.user_id) == user_id, col(Device.token_hash).startswith(browser)
             )
         )
-        invalidate_screens(session, chat_topic(user_id))
+        invalidate_screens(session, make_chat_topic(user_id))
 
 
 def create_sign_in_code(

@@ -17,7 +17,7 @@ from models.people.actions.signing_in.invitation_codes import (
 )
 from models.people.actions.signing_in.start_codes import revoke_start_codes
 from models.people.outbox import enqueue_letters, invalidate_screens
-from models.people.queries.members import office_people
+from models.people.queries.members import list_office_people
 from models.people.tables import (
     Account,
     Device,
@@ -25,11 +25,11 @@ from models.people.tables import (
     Mandate,
     NotificationAddress,
     is_usable_invitation,
-    valid_on,
+    is_valid_on,
 )
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import ZaloGroup
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 
 Exposed = defaultdict[int, defaultdict[str, list[int]]]
 """For each cluster: the mandates whose `invitations` or `personal` codes, or its `links`."""
@@ -56,7 +56,7 @@ def spend_exposed_codes(session: Session, text: str, now: datetime) -> bool:
         return had_start_code
     seats = select(Mandate).where(
         col(Mandate.id).in_(invited)
-        | (col(Mandate.person_id).in_(owners) & valid_on(Mandate, local_date(now)))
+        | (col(Mandate.person_id).in_(owners) & is_valid_on(Mandate, get_local_date(now)))
     )
     for seat in session.exec(seats.order_by(col(Mandate.id))).all():
         if seat.id in invited:
@@ -73,11 +73,11 @@ def _tell_heads(session: Session, exposed: Exposed, key: str, now: datetime) -> 
     for cluster_id, codes in sorted(exposed.items()):
         thing = f"cluster:{cluster_id}"
         log_action(session, None, cluster_id, thing, "code-exposed", now, new=codes)
-        heads = office_people(session, cluster_id, local_date(now))
+        heads = list_office_people(session, cluster_id, get_local_date(now))
         enqueue_letters(
             session, now, "code-exposed", f"{cluster_id}:{key}", heads, cluster=cluster_id, **codes
         )
-        invalidate_screens(session, cluster_topic(cluster_id))
+        invalidate_screens(session, make_cluster_topic(cluster_id))
 
 
 def _revoke_invitations(session: Session, hashes: Collection[str], now: datetime) -> set[int]:

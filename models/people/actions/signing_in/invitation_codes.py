@@ -36,13 +36,13 @@ def draw_code(rng: Random) -> str:
     return f"{code[:5]}-{code[5:]}"
 
 
-def _letters(code: str) -> str:
+def _normalize_code(code: str) -> str:
     return "".join(letter for letter in code.upper() if letter.isalnum())
 
 
 def looks_like_code(text: str) -> bool:
     """Return whether a text may be meant as a code; a greeting must not count as a wrong try."""
-    letters = _letters(text)
+    letters = _normalize_code(text)
     if len(letters) != CODE_LENGTH or not letters.isascii():
         return False
     if re.fullmatch(r"[A-Za-z0-9]{5}[-–—][A-Za-z0-9]{5}", text.strip()):
@@ -66,7 +66,7 @@ def extract_invitation_code(text: str) -> str:
 
 def hash_code(code: str) -> str:
     """Hash a code for storage, ignoring case, dashes and spaces."""
-    return hashlib.sha256(_letters(code).encode()).hexdigest()
+    return hashlib.sha256(_normalize_code(code).encode()).hexdigest()
 
 
 def hash_possible_codes(text: str, length: int) -> set[str]:
@@ -74,7 +74,7 @@ def hash_possible_codes(text: str, length: int) -> set[str]:
 
     Codes are accepted whatever their case, dashes and spaces, so a reader is not held up by those.
     """
-    runs = _RUN.findall(_letters(text))
+    runs = _RUN.findall(_normalize_code(text))
     return {hash_code(run[at : at + length]) for run in runs for at in range(len(run) - length + 1)}
 
 

@@ -15,10 +15,10 @@ from models.people.queries.logins import SHOWN, LinkOffer
 from models.people.queries.zalo_consent import find_link
 from models.people.refusals import RequestOutdated
 from models.people.tables import Account, Device, identify_channel
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Card, ZaloGuest
 from models.shared.tables import insert_new
-from models.shared.topic_names import person_topic
+from models.shared.topic_names import make_person_topic
 
 
 def vacate_login(session: Session, owner: Actor, browser: str, now: datetime) -> int:
@@ -50,7 +50,7 @@ def vacate_login(session: Session, owner: Actor, browser: str, now: datetime) ->
     if not has_joined(session, owner.person_id):
         logins.ensure_page_account(session, owner.person_id, now, rng)
     logins.notify_of_lost_login(session, owner.person_id, number, now)
-    invalidate_screens(session, person_topic(owner.person_id))
+    invalidate_screens(session, make_person_topic(owner.person_id))
     return number
 
 
@@ -100,7 +100,7 @@ def move_login_by_code(
     note_actor(session, None)  # the letters to her are not about an act of her own
     number = vacate_login(session, owner, browser, now)
     if identify_channel(number) != "page":
-        logins.link_account(session, number, offer.code_hash, now, local_date(now))
+        logins.link_account(session, number, offer.code_hash, now, get_local_date(now))
         return number
 
     session.execute(delete(Device).where(col(Device.token_hash) == offer.code_hash))

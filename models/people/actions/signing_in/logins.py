@@ -29,9 +29,9 @@ from models.people.queries.zalo_consent import find_reply_address
 from models.people.refusals import SomebodyElse, WrongInvitation
 from models.people.tables import Account, Device, Person, identify_channel
 from models.shared.audit import write_audit_entry
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Card, ZaloGuest
-from models.shared.topic_names import ended_login_topic, person_topic
+from models.shared.topic_names import make_ended_login_topic, make_person_topic
 
 _CODE = re.compile(rf"(?<!\w)([{CODE_LETTERS}]{{4}})(\s?[-–—]?\s?)([{CODE_LETTERS}]{{4}})(?!\w)")
 
@@ -109,7 +109,7 @@ def link_account(
     session.execute(
         update(Device).where(col(Device.user_id) == user_id).values(made_at=now, proved_at=None)
     )
-    _added(session, offer.person_id, user_id, now)
+    _announce_login(session, offer.person_id, user_id, now)
     session.flush()  # the letter names the account
     enqueue_letters(
         session,
@@ -133,7 +133,7 @@ def direct_letters_to_zalo(session: Session, chat: int, person_id: int, now: dat
         return
     for other in list_others_reminded(session, chat, session.get_one(Person, person_id).name):
         if other.id != person_id:
-            reader = access.load_actor(session, other.id, local_date(now))
+            reader = access.load_actor(session, other.id, get_local_date(now))
             remove_address(session, reader, link.kind, now)
             notify_of_lost_login(session, other.id, chat, now)
     set_zalo_address(session, person_id, link.kind, link.address, now)
@@ -142,7 +142,7 @@ def direct_letters_to_zalo(session: Session, chat: int, person_id: int, now: dat
     ensure_page_account(session, person_id, now, rng)
 
 
-def _added(session: Session, person_id: int, user_id: int, now: datetime) -> None:
+def _announce_login(session: Session, person_id: int, user_id: int, now: datetime) -> None:
     write_audit_entry(
         session,
         now,
@@ -151,7 +151,7 @@ def _added(session: Session, person_id: int, user_id: int, now: datetime) -> Non
         person_id=person_id,
         new={"channel": identify_channel(user_id)},
     )
-    invalidate_screens(session, person_topic(person_id), but=user_id)
+    invalidate_screens(session, make_person_topic(person_id), but=user_id)
 
 
 def ensure_page_account(session: Session, person_id: int, now: datetime, rng: Random) -> int:
@@ -166,7 +166,7 @@ def ensure_page_account(session: Session, person_id: int, now: datetime, rng: Ra
     number = draw_account_number(rng)
     account = Account(person_id=person_id, channel="page", user_id=number, made_at=now)
     session.add(account)
-    _added(session, person_id, number, now)
+    _announce_login(session, person_id, number, now)
     return number
 
 
@@ -222,7 +222,7 @@ def end_chat(session: Session, user_id: int, account_id: int, now: datetime) -> 
     ).first()
     if account is None:
         return
-    topic = ended_login_topic(account.user_id)
+    topic = make_ended_login_topic(account.user_id)
     session.execute(
         update(Card)
         .where(col(Card.chat_id) == account.user_id)
@@ -231,7 +231,7 @@ def end_chat(session: Session, user_id: int, account_id: int, now: datetime) -> 
     person_id = account.person_id
     session.delete(account)
     write_audit_entry(session, now, "way-ended", f"person:{person_id}", person_id=person_id)
-    invalidate_screens(session, topic, person_topic(person_id))
+    invalidate_screens(session, topic, make_person_topic(person_id))
 
 
 def redeem_sign_in_code(session: Session, code: str, now: datetime, rng: Random) -> int | None:

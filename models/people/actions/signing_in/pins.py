@@ -25,9 +25,9 @@ from models.people.rules.pin import MOST_TRIES, WARN_AFTER
 from models.people.tables import Account, Device, Invitation, Mandate, Pin, is_usable_invitation
 from models.shared import audit_verbs
 from models.shared.audit import Audit, write_audit_entry
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.tables import fetch_prepared, insert_new, select_columns
-from models.shared.topic_versions import chat_topic
+from models.shared.topic_versions import make_chat_topic
 
 Known = tuple[int, str]
 """A person's id and the hash of their PIN."""
@@ -96,7 +96,7 @@ def report_wrong_pin(session: Session, people: Iterable[int], now: datetime) -> 
     for pin in session.exec(select(Pin).where(col(Pin.person_id).in_(list(people)))).all():
         tries = max(pin.invitation_tries, pin.browser_tries)
         if tries >= WARN_AFTER:
-            key = f"{local_date(now)}:{tries >= MOST_TRIES}"
+            key = f"{get_local_date(now)}:{tries >= MOST_TRIES}"
             enqueue_letters(session, now, "wrong-pins", key, [pin.person_id])
 
 
@@ -131,7 +131,7 @@ def restore_seat_by_pin(
 # -- in a browser ---------------------------------------------------------------------------------
 
 
-def _person(session: Session, token: str) -> tuple[Device, int] | None:
+def _find_signed_in_person(session: Session, token: str) -> tuple[Device, int] | None:
     """Return the browser with this token, and the id of the person signed in there."""
     return session.exec(
         select(Device, Account.person_id)
@@ -146,7 +146,7 @@ def _person(session: Session, token: str) -> tuple[Device, int] | None:
 
 def load_stored_pin(session: Session, token: str) -> Pin | None:
     """Return the stored PIN of the person who is signed in with this token."""
-    device_and_person = _person(session, token)
+    device_and_person = _find_signed_in_person(session, token)
     return session.get(Pin, device_and_person[1]) if device_and_person else None
 
 
@@ -177,7 +177,7 @@ def try_in_browser(session: Session, token: str, now: datetime) -> str | None:
     After too many attempts the browser is signed out, and the result is None. Raises PinLocked
     after too many in all of the person's browsers.
     """
-    device_and_person = _person(session, token)
+    device_and_person = _find_signed_in_person(session, token)
     pin = session.get(Pin, device_and_person[1]) if device_and_person else None
     if device_and_person is None or pin is None or device_and_person[0].seen_at < now - LASTS:
         return None
@@ -185,7 +185,7 @@ def try_in_browser(session: Session, token: str, now: datetime) -> str | None:
     device.tries += 1
     if device.tries > MOST_TRIES:
         session.delete(device)
-        invalidate_screens(session, chat_topic(device.user_id))
+        invalidate_screens(session, make_chat_topic(device.user_id))
         return None
     counted = session.execute(
         update(Pin)
@@ -214,7 +214,7 @@ def store_pin(session: Session, token: str, hashed: str, now: datetime) -> None:
 
     If the browser is newer than the previous PIN, the caller must have asked for that one.
     """
-    device_and_person = _person(session, token)
+    device_and_person = _find_signed_in_person(session, token)
     if device_and_person is None:
         return
     _, person_id = device_and_person
@@ -236,7 +236,7 @@ def may_forget(session: Session, me: Actor) -> bool:
 def delete_forgotten_pin(session: Session, me: Actor, now: datetime) -> None:
     """Delete the actor's forgotten PIN if `may_forget` allows it; otherwise do nothing."""
     if may_forget(session, me):
-        _forget(session, me.person_id, now)
+        _forget_pin_of_person(session, me.person_id, now)
 
 
 def delete_pin(session: Session, token: str, now: datetime) -> None:
@@ -244,11 +244,11 @@ def delete_pin(session: Session, token: str, now: datetime) -> None:
 
     If the browser is newer than the PIN, the caller must have asked for it.
     """
-    device_and_person = _person(session, token)
+    device_and_person = _find_signed_in_person(session, token)
     if device_and_person is not None:
-        _forget(session, device_and_person[1], now)
+        _forget_pin_of_person(session, device_and_person[1], now)
 
 
-def _forget(session: Session, person_id: int, now: datetime) -> None:
+def _forget_pin_of_person(session: Session, person_id: int, now: datetime) -> None:
     session.execute(delete(Pin).where(col(Pin.person_id) == person_id))
     write_audit_entry(session, now, "pin-forgotten", f"person:{person_id}", person_id=person_id)

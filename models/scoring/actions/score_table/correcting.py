@@ -20,15 +20,15 @@ from models.scoring.actions.score_table.versions import begin_version
 from models.scoring.queries.score_table.changes import list_favoured_units
 from models.scoring.queries.score_table.reopening import (
     find_consent_request,
+    find_waiting_reopening,
     may_confirm,
-    waiting_reopening,
 )
 from models.scoring.refusals import NoReopening
 from models.scoring.tables import Agreed, Appraisal, Exchange, Reopening, ScoreChange
 from models.scoring.visibility import build_reader
 from models.shared import audit_verbs
-from models.shared.dates import end_of_day, local_date
-from models.shared.text import checked_reason
+from models.shared.dates import end_of_day, get_local_date
+from models.shared.text import require_reason
 
 
 def ask_correction(
@@ -48,9 +48,9 @@ def ask_correction(
     `draft_request` refuses.
     """
     request = draft_request(session, me, sheet_id, code, typed, why, now, exchange_id)
-    period = access.period_for(session, me, request.period_id)
-    opened = access.any_sheet(session, me, sheet_id, local_date(now))
-    reader = build_reader(session, me, period, local_date(now))
+    period = access.load_period(session, me, request.period_id)
+    opened = access.load_any_sheet(session, me, sheet_id, get_local_date(now))
+    reader = build_reader(session, me, period, get_local_date(now))
     tables = review.preview_change(session, reader, opened, code, request.typed, now)
     stage_changes.file_request(session, me, period, request, list_favoured_units(*tables))
 
@@ -70,13 +70,13 @@ def draft_request(
     `exchange_id` is the objection that it would accept. Refuses: NotForYou, NotYourCluster,
     AnsweredAlready, ReasonNeeded, TextTooLong, and what `check_proposed_points` refuses.
     """
-    opened = access.any_sheet(session, me, sheet_id, local_date(now))
-    period = access.period_to_finish(session, me, opened.period.id, lock=True)
+    opened = access.load_any_sheet(session, me, sheet_id, get_local_date(now))
+    period = access.load_period_to_finish(session, me, opened.period.id, lock=True)
     if exchange_id:
         review.require_waiting_objection(session, exchange_id, sheet_id, code)
     return Reopening(
         period_id=period.id,
-        why=checked_reason(why),
+        why=require_reason(why),
         by=me.person_id,
         at=now,
         sheet_id=sheet_id,
@@ -98,10 +98,10 @@ def apply_correction(
     NotYourCluster, NoReopening, OtherOfficeNeeded.
     """
     period = stage_changes.lock_period_to_answer(session, me, period_id, now)
-    request = waiting_reopening(session, period_id)
+    request = find_waiting_reopening(session, period_id)
     if request is None or request.id != request_id or request.sheet_id is None:
         raise NoReopening
-    today = local_date(now)
+    today = get_local_date(now)
     consent = find_consent_request(session, period, request)
     is_first = is_first_of_two(session, consent, today)
     if is_first and may_confirm(session, me, period, request, today):
@@ -109,7 +109,7 @@ def apply_correction(
         return
 
     stage_changes.record_second_office(session, me, period, request, now)
-    opened = access.any_sheet(session, me, request.sheet_id, today)
+    opened = access.load_any_sheet(session, me, request.sheet_id, today)
     change = make_approved_change(session, me, opened, request, now)
     if change is not None and me.person_id != request.by:
         change.confirmed_by = me.person_id
@@ -129,7 +129,7 @@ def make_approved_change(
     Raises what `change_points` does, before any write.
     """
     period = opened.period
-    asker = load_actor(session, request.by, local_date(now))
+    asker = load_actor(session, request.by, get_local_date(now))
     version = period.version
     if period.stage.is_fixed:
         _correct_locked_table(session, me, asker, opened, request, now)
@@ -155,7 +155,7 @@ def _correct_locked_table(
 ) -> None:
     period = opened.period
     version = opened.period.version
-    today = local_date(now)
+    today = get_local_date(now)
     moved = review.change_points(
         session, asker, opened, request.code, request.typed, request.why, None, now
     )
@@ -199,7 +199,7 @@ def undo_change(
     period = opened.period
     key = (change.sheet_id, change.code)
     if period.stage.is_fixed:
-        stage_changes.unlock_table(session, me, period, "", end_of_day(local_date(now)), now)
+        stage_changes.unlock_table(session, me, period, "", end_of_day(get_local_date(now)), now)
     else:
         begin_version(session, period, now)
     later = session.exec(

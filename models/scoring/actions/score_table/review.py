@@ -8,7 +8,12 @@ from typing import Any
 
 from sqlmodel import Session, col, select
 
-from models.criteria.rules.answers import Answer, from_json, to_json, with_target
+from models.criteria.rules.answers import (
+    Answer,
+    append_target,
+    deserialize_answer,
+    serialize_answer,
+)
 from models.criteria.rules.items import parse_answer, parse_given_points
 from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.settings import Layer
@@ -16,10 +21,10 @@ from models.criteria.rules.table import Item
 from models.people.access import Actor, Right, list_own_unit_ids, may_in_review
 from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import (
-    joined_people,
+    list_joined_people,
+    list_member_units,
+    list_office_people,
     list_review_people,
-    member_units,
-    office_people,
 )
 from models.people.refusals import NotYourCluster
 from models.people.tables import Office, Role
@@ -27,9 +32,12 @@ from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions.period_helpers import list_period_heads, list_sheet_people, log_change
 from models.scoring.actions.score_table.versions import begin_version
-from models.scoring.queries.progress_board import table_for
+from models.scoring.queries.progress_board import load_period_criteria
 from models.scoring.queries.score_table.changes import favours_units, is_item_voted
-from models.scoring.queries.score_table.ranking import compute_unfiltered_score_table, score_table
+from models.scoring.queries.score_table.ranking import (
+    compute_unfiltered_score_table,
+    load_score_table,
+)
 from models.scoring.queries.score_table.reopening import may_correct_alone
 from models.scoring.queries.score_table.scores import Recognised, Results, ScoreTable, gather_scores
 from models.scoring.queries.sheets.sheet import load_sheet_table
@@ -62,11 +70,11 @@ from models.scoring.tables import (
 )
 from models.scoring.visibility import Reader, build_reader
 from models.shared import audit_verbs
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.points import ZERO
 from models.shared.refusals import Refusal
-from models.shared.text import checked_reason, one_line
-from models.shared.topic_names import cluster_topic, sheet_topic
+from models.shared.text import clean_line, require_reason
+from models.shared.topic_names import make_cluster_topic, make_sheet_topic
 
 TYPED_AT_MOST = 200
 Moved = tuple[Decimal | None, Decimal | None] | None
@@ -100,9 +108,9 @@ def record_agreed_points(
     `parse_points` refuses.
     """
     access.hold_period(session, sheet_id, alone=True)
-    open_sheet = access.appraised_sheet(session, me, sheet_id, local_date(now), lock=True)
+    open_sheet = access.load_appraised_sheet(session, me, sheet_id, get_local_date(now), lock=True)
     require_review_stage(open_sheet.period)
-    reason = checked_reason(why)
+    reason = require_reason(why)
     _refuse_unapproved(session, me, open_sheet, code, typed, now)
     change_under_review(session, me, open_sheet, code, typed, reason, None, now)
 
@@ -136,7 +144,7 @@ def change_under_review(
 
     moved = change_points(session, me, opened, code, typed, reason, exchange_id, now)
     if all(x.unit_id != opened.sheet.unit_id for x, _ in answered):  # else the answer tells it
-        _tell(session, opened, code, moved, reason, now)
+        _tell_unit(session, opened, code, moved, reason, now)
     for objection, is_granted in answered:
         record_objection_answer(
             session, me, objection, opened, reason, now, accepted=is_granted, by_vote=by_vote
@@ -183,11 +191,13 @@ def preview_change(
 ) -> tuple[ScoreTable, ScoreTable]:
     """Return the table without and with a change. Raises what `change_points` raises."""
     change = read_change(session, opened, get_table_item(session, opened, code), typed)
-    args = (session, opened.period, reader, now, local_date(now))
+    args = (session, opened.period, reader, now, get_local_date(now))
     key = (opened.sheet.id, code)
     if change.result is None:
-        return score_table(*args), score_table(*args, {key: change.after or ZERO})
-    return score_table(*args), score_table(*args, results=_try_result(opened, code, change.result))
+        return load_score_table(*args), load_score_table(*args, {key: change.after or ZERO})
+    return load_score_table(*args), load_score_table(
+        *args, results=_try_result(opened, code, change.result)
+    )
 
 
 def _try_result(opened: OpenSheet, code: str, result: Answer) -> Results:
@@ -204,7 +214,7 @@ def needs_approval(
     it favours the unit of the head who makes it.
     """
     period = opened.period
-    own = list_own_unit_ids(me.for_period(period.id), period.cluster_id)
+    own = list_own_unit_ids(me.add_period_seats(period.id), period.cluster_id)
     is_head = may_in_review(me, period, Right.RUN)
     return (
         period.stage.is_fixed
@@ -219,7 +229,7 @@ def _refuse_unapproved(
 ) -> None:
     if may_correct_alone(session, me, opened.period.cluster_id, opened.period.year):
         return
-    reader = build_reader(session, me, opened.period, local_date(now))
+    reader = build_reader(session, me, opened.period, get_local_date(now))
     tables = preview_change(session, reader, opened, code, typed, now)
     if needs_approval(session, me, opened, code, tables):
         raise ChangeNeedsApproval
@@ -227,7 +237,7 @@ def _refuse_unapproved(
 
 def check_proposed_points(session: Session, opened: OpenSheet, code: str, typed: str) -> str:
     """Return proposed points as one line. Raises PointsUnchanged, and what `read_change` does."""
-    typed = one_line(typed, TYPED_AT_MOST)
+    typed = clean_line(typed, TYPED_AT_MOST)
     if read_change(session, opened, get_table_item(session, opened, code), typed).changes_nothing:
         raise PointsUnchanged
     return typed
@@ -244,7 +254,7 @@ def find_represented_unit(me: Actor, period: Period) -> int:
 
     Raises NotYourCluster for observers and strangers.
     """
-    for seat in (me.seat, *me.for_period(period.id).seats):
+    for seat in (me.seat, *me.add_period_seats(period.id).seats):
         if seat is None or seat.cluster_id != period.cluster_id:
             continue
         if seat.role != Role.OBSERVER and seat.unit_id:
@@ -286,28 +296,28 @@ def change_points(
         points = change.after or ZERO
         replaced = _agree_points(session, me, open_sheet, code, points, reason, exchange_id, now)
     else:
-        replaced = _recognise(session, me, open_sheet, code, change.result, reason, now)
+        replaced = _recognise_result(session, me, open_sheet, code, change.result, reason, now)
     points_moved = (change.before, change.after)
-    return _new_version(session, me, open_sheet, code, points_moved, replaced, reason, now)
+    return _write_version(session, me, open_sheet, code, points_moved, replaced, reason, now)
 
 
 def read_change(session: Session, opened: OpenSheet, item: Item, typed: str) -> PointsChange:
     """Read what was typed for an item, without saving it. Raises what `change_points` raises."""
     if opened.sheet.state != SheetState.SUBMITTED:
         raise SheetNotHandedIn
-    if item.code in gather_scores(session, opened.period).left_out(opened.sheet):
+    if item.code in gather_scores(session, opened.period).list_left_out(opened.sheet):
         raise LeftOut(item.label)
     before = find_item_points(session, opened, item.code)
     if not isinstance(item.rule, Compared):
         return PointsChange(before, parse_given_points(item, typed))
 
     entry = session.get(Entry, (opened.sheet.id, item.code))
-    declared = from_json(entry.answer) if entry is not None and entry.answer else None
+    declared = deserialize_answer(entry.answer) if entry is not None and entry.answer else None
     if opened.entry:
         declared = opened.entry.answers.get(item.code)
-    result = parse_answer(item, with_target(declared, typed), opened.targets.get(item.code))
+    result = parse_answer(item, append_target(declared, typed), opened.targets.get(item.code))
     appraisal = session.get(Appraisal, (opened.sheet.id, item.code))
-    present = from_json(appraisal.answer) if appraisal and appraisal.answer else declared
+    present = deserialize_answer(appraisal.answer) if appraisal and appraisal.answer else declared
     after = find_item_points(session, opened, item.code, _try_result(opened, item.code, result))
     return PointsChange(before, after, result, is_new_result=result != present)
 
@@ -346,7 +356,7 @@ def _agree_points(
     return replaced
 
 
-def _recognise(
+def _recognise_result(
     session: Session,
     me: Actor,
     open_sheet: OpenSheet,
@@ -365,7 +375,7 @@ def _recognise(
             sheet_id=sheet_id, code=code, version=0, by=me.person_id, unit_id=unit_id, at=now
         )
         session.add(row)
-    row.answer = to_json(result)
+    row.answer = serialize_answer(result)
     row.reason = reason
     row.by = me.person_id
     row.at = now
@@ -388,7 +398,7 @@ def find_item_points(
     return None
 
 
-def _new_version(
+def _write_version(
     session: Session,
     me: Actor,
     open_sheet: OpenSheet,
@@ -421,19 +431,19 @@ def _new_version(
         code,
         now,
         why,
-        old=_said(before),
-        new=_said(after),
+        old=_serialize_points(before),
+        new=_serialize_points(after),
     )
     return None if before == after else (before, after)
 
 
-def _tell(
+def _tell_unit(
     session: Session, open_sheet: OpenSheet, code: str, moved: Moved, why: str, now: datetime
 ) -> None:
     """Notify the unit whose points have changed of the old and new points and the reason."""
     if moved is None:
         return
-    before, after = (_said(state)["points"] for state in moved)
+    before, after = (_serialize_points(state)["points"] for state in moved)
     enqueue_letters(
         session,
         now,
@@ -448,7 +458,7 @@ def _tell(
     )
 
 
-def _said(points: Decimal | None) -> dict[str, str | None]:
+def _serialize_points(points: Decimal | None) -> dict[str, str | None]:
     return {"points": None if points is None else str(points)}
 
 
@@ -472,7 +482,10 @@ def invalidate_score_table_screens(session: Session, open_sheet: OpenSheet, me: 
     """Invalidate the screens of the score table, the sheet and the cluster."""
     period = open_sheet.period
     invalidate_screens(
-        session, sheet_topic(open_sheet.sheet.id), cluster_topic(period.cluster_id), but=me.chat
+        session,
+        make_sheet_topic(open_sheet.sheet.id),
+        make_cluster_topic(period.cluster_id),
+        but=me.chat,
     )
 
 
@@ -499,14 +512,16 @@ def object_to(
     """
     # Exclusive lock: the head may be agreeing the table, or a colleague objecting too.
     access.hold_period(session, sheet_id, alone=True)
-    open_sheet = access.readable_sheet(session, me, sheet_id, local_date(now), Layer.STANDING)
+    open_sheet = access.load_readable_sheet(
+        session, me, sheet_id, get_local_date(now), Layer.STANDING
+    )
     period = open_sheet.period
     unit_id = find_represented_unit(me, period)
     require_review_stage(period)
     if period.review_due_at is not None and now > period.review_due_at and not is_in_session:
         raise ObjectionLate(period.review_due_at)
     get_table_item(session, open_sheet, code)
-    reason = checked_reason(text)
+    reason = require_reason(text)
     if _is_objection_waiting(session, sheet_id=sheet_id, code=code, unit_id=unit_id):
         raise ObjectedAlready
     objection = Exchange(
@@ -524,7 +539,7 @@ def object_to(
     session.flush()  # the letter's key needs the id
     note_item(session, me, open_sheet, audit_verbs.OBJECTED, code, now, why=reason)
     heads = list_period_heads(session, period, now)
-    deputies = office_people(session, period.cluster_id, local_date(now), Office.DEPUTY)
+    deputies = list_office_people(session, period.cluster_id, get_local_date(now), Office.DEPUTY)
     # The unit whose points are in question is notified, so that it can be heard first.
     theirs = (
         list_sheet_people(session, open_sheet, now) if unit_id != open_sheet.sheet.unit_id else []
@@ -541,15 +556,15 @@ def object_to(
 def _list_stand_ins(session: Session, opened: OpenSheet, now: datetime) -> list[int]:
     """List the people of the appointed units, if the sheet is the head's own."""
     period = opened.period
-    today = local_date(now)
-    units = member_units(session, period.cluster_id, today)
+    today = get_local_date(now)
+    units = list_member_units(session, period.cluster_id, today)
     if not any(x.unit_id == opened.sheet.unit_id and Office.HEAD in x.offices for x in units):
         return []
     appointed = session.exec(select(Appointment.unit_id).where(Appointment.period_id == period.id))
     return [
         person
         for unit_id in appointed.all()
-        for person in joined_people(session, period.cluster_id, today, unit_id=unit_id)
+        for person in list_joined_people(session, period.cluster_id, today, unit_id=unit_id)
     ]
 
 
@@ -582,8 +597,8 @@ def answer_objection(
     asks, and tells its unit. Only a change begins a new version of the table. Refuses:
     AnsweredAlready, and what `record_agreed_points` refuses.
     """
-    objection, opened = _answering(session, me, exchange_id, now)
-    reason = checked_reason(why)
+    objection, opened = _load_objection_to_answer(session, me, exchange_id, now)
+    reason = require_reason(why)
     if weigh_objection_answer(session, opened, exchange_id, typed) is Outcome.KEPT:
         record_objection_answer(session, me, objection, opened, reason, now, accepted=False)
         return
@@ -598,14 +613,16 @@ def require_waiting_objection(session: Session, exchange_id: int, sheet_id: int,
         raise AnsweredAlready
 
 
-def _answering(
+def _load_objection_to_answer(
     session: Session, me: Actor, exchange_id: int, now: datetime
 ) -> tuple[Exchange, OpenSheet]:
     objection = session.get(Exchange, exchange_id)
     if objection is None or objection.kind != ExchangeKind.OBJECTION:
         raise NotYourCluster
     access.hold_period(session, objection.sheet_id, alone=True)
-    open_sheet = access.appraised_sheet(session, me, objection.sheet_id, local_date(now), lock=True)
+    open_sheet = access.load_appraised_sheet(
+        session, me, objection.sheet_id, get_local_date(now), lock=True
+    )
     # Read again under the sheet's lock: a colleague may have answered while this press waited.
     session.refresh(objection)
     require_review_stage(open_sheet.period)
@@ -639,7 +656,7 @@ def record_objection_answer(
         verb = audit_verbs.OBJECTION_VOTED if by_vote else audit_verbs.OBJECTION_DECLINED
     note_item(session, me, open_sheet, verb, objection.code, now, why=reason)
     people = list_review_people(
-        session, open_sheet.period.cluster_id, local_date(now), unit_id=objection.unit_id
+        session, open_sheet.period.cluster_id, get_local_date(now), unit_id=objection.unit_id
     )
     key = f"{objection.id}:{open_sheet.period.version}:{verb}"  # an annulled vote asks it again
     enqueue_letters(session, now, "objection-answered", key, people, exchange=objection.id)
@@ -669,10 +686,11 @@ def record_ineligibility(
     if find_active_ineligibility(session, period_id, unit_id, ground) is not None:
         return
     if ground not in {
-        known_ground.code for known_ground in table_for(session, period).table.ineligibility
+        known_ground.code
+        for known_ground in load_period_criteria(session, period).table.ineligibility
     }:
         raise NoSuchGround
-    reason = checked_reason(why)
+    reason = require_reason(why)
     session.add(
         Ineligible(
             period_id=period_id,
@@ -702,7 +720,7 @@ def lift_ineligibility(
     NotYourCluster, OwnUnit, WrongStage, NoSuchGround, ReasonNeeded, TextTooLong.
     """
     period = access.lock_unagreed_period(session, me, period_id)
-    if any(seat.unit_id == unit_id for seat in me.for_period(period_id).seats):
+    if any(seat.unit_id == unit_id for seat in me.add_period_seats(period_id).seats):
         raise OwnUnit
     row = find_active_ineligibility(session, period_id, unit_id, ground)
     if row is None:
@@ -710,7 +728,7 @@ def lift_ineligibility(
     row.lifted_at = now
     row.lifted_by = me.person_id
     _note_ground(
-        session, me, period, unit_id, audit_verbs.GROUND_LIFTED, ground, checked_reason(why), now
+        session, me, period, unit_id, audit_verbs.GROUND_LIFTED, ground, require_reason(why), now
     )
 
 
@@ -741,4 +759,4 @@ def _note_ground(
     if period.stage is Stage.REVIEW:  # a ground changes ranks and proposals
         begin_version(session, period, now)
     log_change(session, me, period, verb, now, unit_id=unit_id, part=ground, why=why)
-    invalidate_screens(session, cluster_topic(period.cluster_id), but=me.chat)
+    invalidate_screens(session, make_cluster_topic(period.cluster_id), but=me.chat)

@@ -19,7 +19,7 @@ def publish_self_scores(session: Session, me: Actor, period_id: int, now: dateti
     Who: the cluster's head. Repeating it changes nothing. Refuses: AppraisalNeeded, PointsMissing,
     NotForYou, NotYourCluster, ChairNeedsVote.
     """
-    period = access.period_to_finish(session, me, period_id, lock=True)
+    period = access.load_period_to_finish(session, me, period_id, lock=True)
     if period.is_unreviewed:
         return
     if not can_skip_appraisal(session, period, now):

@@ -8,7 +8,7 @@ from models.people.outbox import enqueue_letters
 from models.people.queries.members import list_review_people
 from models.people.tables import Target
 from models.scoring.tables import Period
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 
 
 def begin_version(session: Session, period: Period, now: datetime) -> None:
@@ -17,7 +17,7 @@ def begin_version(session: Session, period: Period, now: datetime) -> None:
     Every action that changes an open table calls this, holding the period's exclusive lock.
     """
     if period.voted_version == period.version:
-        people = list_review_people(session, period.cluster_id, local_date(now))
+        people = list_review_people(session, period.cluster_id, get_local_date(now))
         key = f"{period.id}:{period.version}"
         enqueue_letters(session, now, "table-changed", key, people, period=period.id)
     period.version += 1

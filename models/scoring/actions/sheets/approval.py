@@ -4,7 +4,7 @@ from datetime import datetime
 
 from sqlmodel import Session
 
-from models.people.access import Actor, Right, cluster_for
+from models.people.access import Actor, Right, load_cluster
 from models.people.outbox import enqueue_letters, invalidate_screens
 from models.people.queries.members import Speaker, list_review_speakers
 from models.people.refusals import NotForYou
@@ -13,9 +13,9 @@ from models.scoring.access import OpenSheet
 from models.scoring.actions.sheets.sheet import lock_sheet_for_editing, sum_up
 from models.scoring.refusals import LeaderApproves, NotAwaitingApproval, SheetEmpty
 from models.shared.audit import write_audit_entry
-from models.shared.dates import local_date
-from models.shared.text import checked_reason
-from models.shared.topic_names import cluster_topic
+from models.shared.dates import get_local_date
+from models.shared.text import require_reason
+from models.shared.topic_names import make_cluster_topic
 
 
 def set_approval_required(
@@ -26,13 +26,13 @@ def set_approval_required(
     Who: the cluster's head. Does: takes effect at once; repeating it changes nothing. Refuses:
     NotForYou, NotYourCluster.
     """
-    cluster = cluster_for(session, me, cluster_id, Right.RUN)
+    cluster = load_cluster(session, me, cluster_id, Right.RUN)
     if cluster.leaders_approve != wanted:
         cluster.leaders_approve = wanted
         verb = "leaders-approve" if wanted else "leaders-need-not-approve"
         write_audit_entry(session, now, verb, f"cluster:{cluster_id}", cluster_id=cluster_id,
              person_id=me.person_id)  # fmt: skip
-        invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
+        invalidate_screens(session, make_cluster_topic(cluster_id), but=me.chat)
 
 
 def find_approver(
@@ -47,7 +47,7 @@ def find_approver(
     unit_id = open_sheet.sheet.unit_id
     if not session.get_one(Cluster, cluster_id).leaders_approve:
         return None
-    people = list_review_speakers(session, cluster_id, local_date(now), unit_id=unit_id)
+    people = list_review_speakers(session, cluster_id, get_local_date(now), unit_id=unit_id)
     leaders = [speaker for speaker in people if speaker.role == Role.LEADER and speaker.reachable]
     if not leaders or me.person_id in {leader.person_id for leader in leaders}:
         return None
@@ -96,13 +96,13 @@ def return_sheet_to_officers(
     """
     desk = lock_sheet_for_editing(session, me, sheet_id, now)
     people = list_review_speakers(
-        session, desk.period.cluster_id, local_date(now), unit_id=desk.sheet.unit_id
+        session, desk.period.cluster_id, get_local_date(now), unit_id=desk.sheet.unit_id
     )
     if me.person_id not in {person.person_id for person in people if person.role == Role.LEADER}:
         raise NotForYou
     if desk.sheet.handed_up_at is None:
         raise NotAwaitingApproval
-    reason = checked_reason(why)
+    reason = require_reason(why)
     desk.sheet.handed_up_at = None
     desk.sheet.handed_back_why = reason
     others = {speaker.person_id for speaker in people if speaker.reachable} - {me.person_id}

@@ -27,22 +27,22 @@ from models.scoring.rules.evidence import (
     PIECES_AT_MOST,
     Decision,
     accepts_late_evidence,
-    decision_key,
+    clean_file_name,
     get_link_host,
     link_key,
+    make_decision_key,
     names_document,
     parse_decision,
     parse_link,
-    shown_name,
 )
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Entry, Evidence, EvidenceKind, SheetState
 from models.shared import audit_verbs
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import Refusal
 from models.shared.tables import select_columns
-from models.shared.text import many_lines, says_something
-from models.shared.topic_names import board_topic, sheet_topic
+from models.shared.text import clean_lines, says_something
+from models.shared.topic_names import make_board_topic, make_sheet_topic
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,7 +59,7 @@ class NewEvidence:
 
 
 @dataclass(frozen=True, slots=True)
-class Attached:
+class AttachedEvidence:
     """Evidence that is attached to an item. `new` is False if it was there already."""
 
     evidence_id: int
@@ -79,7 +79,7 @@ def attach_file(
     given: NewEvidence,
     caption: str,
     now: datetime,
-) -> Attached:
+) -> AttachedEvidence:
     """Attach a file to an item; `caption` names its decision, or is stored as its description.
 
     Who: anybody who speaks for the unit. When: the sheet is not handed in and still accepted; for
@@ -91,9 +91,9 @@ def attach_file(
     open_sheet, desk = _open_sheet(session, me, sheet_id, code, now)
     attached = add_evidence(session, me, open_sheet, code, given, caption, now, later=desk is None)
     if desk is not None:
-        _prove(desk, code)
+        _update_totals(desk, code)
     elif attached.new:
-        _to_be_seen_again(session, open_sheet, code, now)
+        _flag_for_review(session, open_sheet, code, now)
     return attached
 
 
@@ -102,7 +102,7 @@ def _open_sheet(
 ) -> tuple[OpenSheet, LockedSheet | None]:
     """Lock the sheet, and return it with its desk; with None if it only takes late evidence."""
     access.hold_period(session, sheet_id)
-    open_sheet = access.own_sheet(session, me, sheet_id, local_date(now), lock=True)
+    open_sheet = access.load_own_sheet(session, me, sheet_id, get_local_date(now), lock=True)
     sheet = open_sheet.sheet
     period = open_sheet.period
     item = load_sheet_table(session, open_sheet, draft=True).items.get(code)
@@ -118,7 +118,7 @@ def _open_sheet(
 
 def attach_link(
     session: Session, me: Actor, sheet_id: int, code: str, typed: str, now: datetime
-) -> Attached:
+) -> AttachedEvidence:
     """Attach a link to an item, as `attach_file` does a file. It is shown and never fetched.
 
     Raises what `attach_file` and `parse_link` raise.
@@ -139,7 +139,7 @@ def add_evidence(
     now: datetime,
     *,
     later: bool = False,
-) -> Attached:
+) -> AttachedEvidence:
     """Store evidence for an item of a locked sheet, log it, and invalidate its screens.
 
     The caller has checked the right and the stage. `later` marks evidence added after submission,
@@ -152,17 +152,23 @@ def add_evidence(
         raise UnknownItem(code)
     if not later and open_sheet.entry is None:
         check_item_due(item, sheet, period, now)
-    standing = _standing(session, sheet.id, code)
+    standing = _list_current_evidence(session, sheet.id, code)
     same = next((row for row in standing if row.sha256 == given.sha256), None)
     if same is not None:
         if same.later and not later:
             same.later = False
-            _to_be_seen_again(session, open_sheet, code, now)
+            _flag_for_review(session, open_sheet, code, now)
         if same.later == later and _keep_caption(same, caption, now):  # what is handed in stays
-            _note(
-                session, me, open_sheet, same, audit_verbs.EVIDENCE_DESCRIBED, now, new=_kept(same)
+            _log_evidence_change(
+                session,
+                me,
+                open_sheet,
+                same,
+                audit_verbs.EVIDENCE_DESCRIBED,
+                now,
+                new=_serialize_for_audit(same),
             )
-        return _attached(same, new=False)
+        return _describe_attachment(same, new=False)
     if len(standing) >= PIECES_AT_MOST:
         raise EvidenceFull(PIECES_AT_MOST)
     row = Evidence(
@@ -170,7 +176,7 @@ def add_evidence(
         code=code,
         kind=given.kind,
         sha256=given.sha256,
-        name=shown_name(given.name),
+        name=clean_file_name(given.name),
         size=given.size,
         url=given.url,
         later=later,
@@ -186,10 +192,12 @@ def add_evidence(
         else audit_verbs.EVIDENCE_ATTACHED
     )
     album = {"album": given.album} if given.album else {}
-    _note(session, me, open_sheet, row, verb, now, new=_kept(row) | album)
+    _log_evidence_change(
+        session, me, open_sheet, row, verb, now, new=_serialize_for_audit(row) | album
+    )
     if not later:
-        _to_be_seen_again(session, open_sheet, code, now)
-    return _attached(row, new=True)
+        _flag_for_review(session, open_sheet, code, now)
+    return _describe_attachment(row, new=True)
 
 
 def _keep_caption(row: Evidence, caption: str, now: datetime) -> bool:
@@ -202,17 +210,17 @@ def _keep_caption(row: Evidence, caption: str, now: datetime) -> bool:
     before = (row.doc_key, row.issuer, row.caption)
     needs_issuer = bool(row.issuer) or not names_document(caption)
     try:
-        decision = parse_decision(caption, local_date(now), needs_issuer=needs_issuer)
+        decision = parse_decision(caption, get_local_date(now), needs_issuer=needs_issuer)
     except Refusal:
         decision = None
     if decision:
-        _name(row, decision)
+        _set_decision(row, decision)
     if not (decision and decision.issuer):
-        row.caption = many_lines(shorten_caption(caption), NOTE_LIMIT)
+        row.caption = clean_lines(shorten_caption(caption), NOTE_LIMIT)
     return before != (row.doc_key, row.issuer, row.caption)
 
 
-def _to_be_seen_again(session: Session, open_sheet: OpenSheet, code: str, now: datetime) -> None:
+def _flag_for_review(session: Session, open_sheet: OpenSheet, code: str, now: datetime) -> None:
     """Show whoever has already scored an item that its evidence has changed since."""
     entry = session.get(Entry, (open_sheet.sheet.id, code))
     if entry is not None and open_sheet.period.stage is Stage.APPRAISAL:
@@ -228,15 +236,15 @@ def describe_evidence(
     evidence added since. Does: stores the number, date and issuer that identify the decision.
     Repeating it changes nothing. Refuses: EvidenceGone, NotYourUnit, SheetHandedIn, PeriodOver.
     """
-    open_sheet, _, row = _open(session, me, evidence_id, now)
+    open_sheet, _, row = _lock_evidence(session, me, evidence_id, now)
     if (row.doc_number, row.doc_on, row.issuer) != (
         decision.number,
         decision.on,
         decision.issuer,
     ):
-        old = _kept(row)
-        _name(row, decision)
-        _note(
+        old = _serialize_for_audit(row)
+        _set_decision(row, decision)
+        _log_evidence_change(
             session,
             me,
             open_sheet,
@@ -244,7 +252,7 @@ def describe_evidence(
             audit_verbs.EVIDENCE_DESCRIBED,
             now,
             old=old,
-            new=_kept(row),
+            new=_serialize_for_audit(row),
         )
     return row.code
 
@@ -255,27 +263,35 @@ def remove_evidence(session: Session, me: Actor, evidence_id: int, now: datetime
     Who: anybody who speaks for the unit. When: as `describe_evidence`. Does: hides it and stops
     counting it; its row stays. Refuses: EvidenceGone, NotYourUnit, SheetHandedIn, PeriodOver.
     """
-    open_sheet, desk, row = _open(session, me, evidence_id, now)
+    open_sheet, desk, row = _lock_evidence(session, me, evidence_id, now)
     row.removed_at = now
     row.removed_by = me.person_id
-    _note(session, me, open_sheet, row, audit_verbs.EVIDENCE_REMOVED, now, old=_kept(row))
-    _to_be_seen_again(session, open_sheet, row.code, now)
+    _log_evidence_change(
+        session,
+        me,
+        open_sheet,
+        row,
+        audit_verbs.EVIDENCE_REMOVED,
+        now,
+        old=_serialize_for_audit(row),
+    )
+    _flag_for_review(session, open_sheet, row.code, now)
     if desk is not None:
-        _prove(desk, row.code)
+        _update_totals(desk, row.code)
     return row.code
 
 
 def move_evidence(
     session: Session, me: Actor, evidence_id: int, code: str, now: datetime, album: str
-) -> Attached:
+) -> AttachedEvidence:
     """Move evidence, with its decision and caption, to another item of its sheet.
 
     It is attached there and removed here, so that both items' history and points follow. There it
     belongs to `album`. Who may, when, and what is raised: as `attach_file` and `remove_evidence`.
     """
-    _, _, row = _open(session, me, evidence_id, now)
+    _, _, row = _lock_evidence(session, me, evidence_id, now)
     if row.code == code:
-        return _attached(row, new=False)
+        return _describe_attachment(row, new=False)
     given = NewEvidence(row.kind, row.sha256, row.name, row.size, row.url, album)
     moved = attach_file(session, me, row.sheet_id, code, given, row.caption or "", now)
     if row.doc_on is not None:
@@ -293,7 +309,7 @@ def list_sent_together(session: Session, me: Actor, first_id: int, last_id: int)
         return [last_id]
     earlier = [
         row.id
-        for row in _standing(session, last.sheet_id, last.code)
+        for row in _list_current_evidence(session, last.sheet_id, last.code)
         if first_id <= row.id < last_id and row.by == me.person_id
     ]
     return [*sorted(earlier), last_id]
@@ -310,7 +326,7 @@ def include_late_evidence(session: Session, sheet_id: int) -> None:
     )
 
 
-def _open(
+def _lock_evidence(
     session: Session, me: Actor, evidence_id: int, now: datetime
 ) -> tuple[OpenSheet, LockedSheet | None, Evidence]:
     """Lock the evidence's sheet, then read the evidence: a colleague may just have removed it."""
@@ -327,28 +343,28 @@ def _open(
     return open_sheet, desk, row
 
 
-def _standing(session: Session, sheet_id: int, code: str) -> list[Evidence]:
+def _list_current_evidence(session: Session, sheet_id: int, code: str) -> list[Evidence]:
     query = select(Evidence).where(
         Evidence.sheet_id == sheet_id, Evidence.code == code, col(Evidence.removed_at).is_(None)
     )
     return list(session.exec(query).all())
 
 
-def _prove(desk: LockedSheet, code: str) -> None:
+def _update_totals(desk: LockedSheet, code: str) -> None:
     """Update the sheet's totals if the item's points depend on evidence."""
     if code in desk.loaded.evidence_required:
         sum_up(desk)
 
 
-def _name(row: Evidence, decision: Decision) -> None:
+def _set_decision(row: Evidence, decision: Decision) -> None:
     row.doc_number = decision.number
     row.doc_on = decision.on
     row.issuer = decision.issuer
-    row.doc_key = decision_key(decision.number, decision.on)
+    row.doc_key = make_decision_key(decision.number, decision.on)
 
 
-def _attached(row: Evidence, *, new: bool) -> Attached:
-    return Attached(
+def _describe_attachment(row: Evidence, *, new: bool) -> AttachedEvidence:
+    return AttachedEvidence(
         evidence_id=row.id,
         code=row.code,
         kind=row.kind,
@@ -359,13 +375,13 @@ def _attached(row: Evidence, *, new: bool) -> Attached:
     )
 
 
-def _kept(row: Evidence) -> dict[str, Any]:
+def _serialize_for_audit(row: Evidence) -> dict[str, Any]:
     """Return the details of a piece of evidence that go into the audit log."""
     kept = {"evidence": row.id, "name": row.name or get_link_host(row.url)}
     return kept | ({"number": row.doc_number} if row.doc_number else {})
 
 
-def _note(
+def _log_evidence_change(
     session: Session,
     me: Actor,
     open_sheet: OpenSheet,
@@ -377,4 +393,6 @@ def _note(
     sheet = open_sheet.sheet
     period = open_sheet.period
     log_change(session, me, period, verb, now, sheet, part=row.code, **change)
-    invalidate_screens(session, sheet_topic(sheet.id), board_topic(period.id), but=me.chat)
+    invalidate_screens(
+        session, make_sheet_topic(sheet.id), make_board_topic(period.id), but=me.chat
+    )

@@ -9,7 +9,7 @@ from sqlmodel import Session
 from models.people.access import Actor
 from models.scoring import access
 from models.scoring.actions.sheets import evidence, sheet
-from models.scoring.actions.sheets.sheet import Saved
+from models.scoring.actions.sheets.sheet import SavedAnswer
 from models.scoring.queries.sheets.evidence import Piece
 from models.scoring.queries.sheets.midyear import load_midyear
 from models.scoring.refusals import EvidenceFull
@@ -20,7 +20,7 @@ from models.shared.refusals import UnknownButton
 
 def copy_answer(
     session: Session, me: Actor, sheet_id: int, code: str, expected_version: int, now: datetime
-) -> Saved:
+) -> SavedAnswer:
     """Answer an item as at mid-year, with the note and the evidence of then.
 
     Who: anybody who speaks for the unit. When: an answer could be typed. Does: as `record_answer`

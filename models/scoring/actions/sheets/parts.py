@@ -11,8 +11,8 @@ from datetime import datetime
 
 from sqlmodel import Session, select
 
-from models.criteria.rules.answers import to_json
-from models.people.access import Actor, Right, cluster_for
+from models.criteria.rules.answers import serialize_answer
+from models.people.access import Actor, Right, load_cluster
 from models.people.outbox import invalidate_screens
 from models.people.tables import Person
 from models.scoring import access
@@ -22,13 +22,13 @@ from models.scoring.actions.sheets.sheet import (
     write_entry,
 )
 from models.scoring.queries.sheets.claims import Claim, identify_batch, list_claims
-from models.scoring.queries.sheets.sheet import sheet_view
+from models.scoring.queries.sheets.sheet import load_sheet_details
 from models.scoring.refusals import ItemByItemRequired, NothingToUndo
 from models.scoring.tables import Entry
 from models.shared import audit_verbs
 from models.shared.audit import write_audit_entry
-from models.shared.dates import local_date
-from models.shared.topic_names import cluster_topic
+from models.shared.dates import get_local_date
+from models.shared.topic_names import make_cluster_topic
 
 
 def confirm_together(
@@ -44,14 +44,20 @@ def confirm_together(
     desk = lock_sheet_for_editing(session, me, sheet_id, now)
     if desk.found.item_by_item:
         raise ItemByItemRequired
-    view = sheet_view(session, desk.found, now, me.person_id)
+    view = load_sheet_details(session, desk.found, now, me.person_id)
     claims = [claim for claim in list_claims(view, view.items.values()) if claim.stamp in stamps]
     batch = identify_batch(claims)
     for claim in claims:
         state = view.items[claim.code]
         entry = session.get(Entry, (sheet_id, claim.code)) if state.version else None
         write_entry(
-            desk, claim.code, entry, to_json(claim.answer), state.note, audit_verbs.ANSWERED, batch
+            desk,
+            claim.code,
+            entry,
+            serialize_answer(claim.answer),
+            state.note,
+            audit_verbs.ANSWERED,
+            batch,
         )
     if claims:
         finish_entering(desk)
@@ -107,7 +113,7 @@ def set_item_by_item_preference(
 
     Who: anybody who speaks for the sheet's unit. Refuses: NotYourUnit.
     """
-    access.own_sheet(session, me, sheet_id, local_date(now))
+    access.load_own_sheet(session, me, sheet_id, get_local_date(now))
     session.get_one(Person, me.person_id).item_by_item = item_by_item
 
 
@@ -119,10 +125,10 @@ def require_item_by_item(
     Who: the cluster's head. Does: takes effect at once; answers that were confirmed together stay.
     Repeating it changes nothing. Refuses: NotForYou, NotYourCluster.
     """
-    cluster = cluster_for(session, me, cluster_id, Right.RUN)
+    cluster = load_cluster(session, me, cluster_id, Right.RUN)
     if cluster.item_by_item != required:
         cluster.item_by_item = required
         verb = "item-by-item" if required else "parts-allowed"
-        topic = cluster_topic(cluster_id)
+        topic = make_cluster_topic(cluster_id)
         write_audit_entry(session, now, verb, topic, cluster_id=cluster_id, person_id=me.person_id)
         invalidate_screens(session, topic, but=me.chat)

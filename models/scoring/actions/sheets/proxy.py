@@ -7,7 +7,7 @@ from typing import Any, Self
 
 from sqlmodel import Session
 
-from models.criteria.rules.answers import Answer, from_json, to_json
+from models.criteria.rules.answers import Answer, deserialize_answer, serialize_answer
 from models.criteria.rules.items import check_answer
 from models.criteria.rules.kinds.rule import Compared
 from models.people.access import Actor
@@ -42,11 +42,11 @@ from models.scoring.actions.sheets.superseding import (
 from models.scoring.queries.period import is_of_periods
 from models.scoring.queries.sheets.proxy import list_files
 from models.scoring.queries.sheets.sheet import (
-    SheetView,
+    SheetDetails,
+    load_own_sheet_details,
+    load_sheet_status,
     load_sheet_table,
-    my_sheet,
     preview_entry,
-    sheet_status,
 )
 from models.scoring.refusals import (
     ComesOfPeriods,
@@ -62,8 +62,8 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import Appraisal, ProxySheet, SheetState
 from models.scoring.visibility import build_reader
 from models.shared import audit_verbs
-from models.shared.dates import local_date
-from models.shared.topic_names import sheet_topic
+from models.shared.dates import get_local_date
+from models.shared.topic_names import make_sheet_topic
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,21 +78,21 @@ class Received:
     @classmethod
     def from_json(cls, data: Mapping[str, Any]) -> Self:
         """Read what `to_json` has returned."""
-        answers = {code: from_json(answer) for code, answer in data["answers"].items()}
+        answers = {code: deserialize_answer(answer) for code, answer in data["answers"].items()}
         return cls(answers, date.fromisoformat(data["on"]), data["files"], data["notes"])
 
 
 def preview_sheet(
     session: Session, me: Actor, open_sheet: OpenSheet, received: Received, now: datetime
-) -> SheetView:
+) -> SheetDetails:
     """Return the view of the sheet as `enter_sheet` would leave it, without saving anything.
 
     Raises ComesOfPeriods, ReceivedDayNeeded.
     """
     if is_of_periods(open_sheet.period):
         raise ComesOfPeriods
-    year = min(open_sheet.period.year, local_date(open_sheet.period.opened_at).year)
-    if not date(year, 1, 1) <= received.on <= local_date(now):
+    year = min(open_sheet.period.year, get_local_date(open_sheet.period.opened_at).year)
+    if not date(year, 1, 1) <= received.on <= get_local_date(now):
         raise ReceivedDayNeeded(year)
     proxy = Proxy(
         number=0,
@@ -121,8 +121,8 @@ def enter_sheet(
     Who: the head or secretary, for another unit. When: the unit has handed in nothing itself and
     the score table is not agreed. Does: stores answers and originals apart from the unit's draft,
     counts lateness by the day received, issues a receipt, tells the unit and the head. Refuses:
-    what `proxy_sheet`, `preview_sheet`, `check_answer` and `retire_entry` refuse, ProxyChanged,
-    SheetEmpty, UnknownItem, SheetFilesFull.
+    what `load_proxy_sheet`, `preview_sheet`, `check_answer` and `retire_entry` refuse,
+    ProxyChanged, SheetEmpty, UnknownItem, SheetFilesFull.
     """
     open_sheet = _lock_sheet(session, me, sheet_id, expected_number, now)
     sheet = open_sheet.sheet
@@ -133,7 +133,7 @@ def enter_sheet(
         if code not in view.items:
             raise UnknownItem(code)
         check_answer(view.items[code].item, answer, open_sheet.targets.get(code))
-    answers = {code: to_json(answer) for code, answer in received.answers.items()}
+    answers = {code: serialize_answer(answer) for code, answer in received.answers.items()}
     entries = {
         code: {"answer": answers.get(code), "note": state.note, "points": str(state.points)}
         for code, state in view.items.items()
@@ -184,11 +184,13 @@ def enter_sheet(
     note_overwritten_changes(session, open_sheet, changed, now)
 
 
-def _accept_as_entered(desk: LockedSheet, view: SheetView) -> None:
+def _accept_as_entered(desk: LockedSheet, view: SheetDetails) -> None:
     """Accept an appraiser's own entry as appraised, since appraisal ended when the table opened."""
     session = desk.session
     sheet = desk.sheet
-    if not build_reader(session, desk.me, desk.period, local_date(desk.now)).may_appraise(sheet):
+    if not build_reader(session, desk.me, desk.period, get_local_date(desk.now)).may_appraise(
+        sheet
+    ):
         return
     for code, working in view.totals.workings.items():
         if session.get(Appraisal, (sheet.id, code)) is None:
@@ -211,7 +213,7 @@ def remove_entry(
     """Remove proxy entry number `expected_number`, so that the unit's sheet is no longer submitted.
 
     Who: the head or secretary. When: the score table is not agreed. Does: brings back the unit's
-    draft, tells the unit and the head. Refuses: what `proxy_sheet` and `retire_entry` refuse,
+    draft, tells the unit and the head. Refuses: what `load_proxy_sheet` and `retire_entry` refuse,
     ProxyChanged.
     """
     open_sheet = _lock_sheet(session, me, sheet_id, expected_number, now)
@@ -309,7 +311,7 @@ def confirm_entry(
         note_item(
             session, me, open_sheet, "proxy-confirmed", "", now, new={"number": expected_number}
         )
-        _refresh(session, me, open_sheet)
+        _refresh_sheet(session, me, open_sheet)
 
 
 def begin_replacing(session: Session, me: Actor, sheet_id: int, now: datetime) -> None:
@@ -320,20 +322,27 @@ def begin_replacing(session: Session, me: Actor, sheet_id: int, now: datetime) -
     NotYourUnit, ProxyChanged, WrongStage.
     """
     open_sheet, row = _lock_own_entry(session, me, sheet_id, now)
-    if open_sheet.entry is None or not sheet_status(open_sheet, now).replaceable:
+    if open_sheet.entry is None or not load_sheet_status(open_sheet, now).replaceable:
         raise WrongStage(open_sheet.period.stage)
     row.replacing = True
     row.confirmed_by = None
     note_item(session, me, open_sheet, "proxy-replacing", "", now)
-    _refresh(session, me, open_sheet)
-    if any(state.version for state in my_sheet(session, me, sheet_id, now).items.values()):
+    _refresh_sheet(session, me, open_sheet)
+    if any(
+        state.version for state in load_own_sheet_details(session, me, sheet_id, now).items.values()
+    ):
         return
     desk = lock_sheet_for_editing(session, me, sheet_id, now)
     for code, answer in open_sheet.entry.answers.items():
         item = desk.loaded.items.get(code)
         if item and not needs_result(item, answer):
             write_entry(
-                desk, code, None, to_json(answer), row.notes.get(code, ""), audit_verbs.ANSWERED
+                desk,
+                code,
+                None,
+                serialize_answer(answer),
+                row.notes.get(code, ""),
+                audit_verbs.ANSWERED,
             )
 
 
@@ -346,7 +355,7 @@ def keep_entry(session: Session, me: Actor, sheet_id: int, now: datetime) -> Non
     open_sheet, row = _lock_own_entry(session, me, sheet_id, now)
     row.replacing = False
     open_sheet.sheet.handed_up_at = None
-    _refresh(session, me, open_sheet)
+    _refresh_sheet(session, me, open_sheet)
 
 
 def _lock_sheet(
@@ -354,7 +363,7 @@ def _lock_sheet(
 ) -> OpenSheet:
     # The same locks as the unit's own submission takes, so whoever comes second sees the first.
     access.hold_period(session, sheet_id, alone=True)
-    open_sheet = access.proxy_sheet(session, me, sheet_id, local_date(now), lock=True)
+    open_sheet = access.load_proxy_sheet(session, me, sheet_id, get_local_date(now), lock=True)
     if expected_number != open_sheet.entry_number:
         raise ProxyChanged
     return open_sheet
@@ -364,7 +373,7 @@ def _lock_own_entry(
     session: Session, me: Actor, sheet_id: int, now: datetime
 ) -> tuple[OpenSheet, ProxySheet]:
     access.hold_period(session, sheet_id)
-    open_sheet = access.own_sheet(session, me, sheet_id, local_date(now), lock=True)
+    open_sheet = access.load_own_sheet(session, me, sheet_id, get_local_date(now), lock=True)
     if open_sheet.entry is None:
         raise ProxyChanged
     if open_sheet.period.stage.is_fixed:
@@ -385,12 +394,12 @@ def _update_period(session: Session, me: Actor, open_sheet: OpenSheet, now: date
         compute_leaders(session, period, now)
     if period.stage is Stage.REVIEW:
         begin_version(session, period, now)
-    _refresh(session, me, open_sheet)
+    _refresh_sheet(session, me, open_sheet)
     recheck_reminders(session, period.cluster_id, now)
 
 
-def _refresh(session: Session, me: Actor, open_sheet: OpenSheet) -> None:
+def _refresh_sheet(session: Session, me: Actor, open_sheet: OpenSheet) -> None:
     """Have the sheet read again in this transaction, and every card that shows it redrawn."""
     access.forget_sheets(session)
     topics = list_period_topics(open_sheet.period)
-    invalidate_screens(session, sheet_topic(open_sheet.sheet.id), *topics, but=me.chat)
+    invalidate_screens(session, make_sheet_topic(open_sheet.sheet.id), *topics, but=me.chat)

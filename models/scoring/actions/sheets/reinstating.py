@@ -8,7 +8,7 @@ from sqlmodel import Session, col, select
 from models.people.access import Actor
 from models.people.outbox import enqueue_letters
 from models.scoring.actions.period_helpers import list_recipients, lock_sheets, log_change
-from models.scoring.queries.progress_board import period_sheets
+from models.scoring.queries.progress_board import load_period_sheets
 from models.scoring.queries.returned_sheets import (
     list_edits_since,
     load_last_return,
@@ -46,7 +46,7 @@ def reinstate_sheet(
     _restore_evidence(session, submission, edits)
     sheet.state = SheetState.SUBMITTED
     sheet.points = submission.points
-    sheet.answered = period_sheets(session, period).totals(sheet).answered
+    sheet.answered = load_period_sheets(session, period).compute_totals(sheet).answered
     sheet.returned_why = sheet.time_asked_why = sheet.handed_back_why = ""
     sheet.handed_up_at = None
 

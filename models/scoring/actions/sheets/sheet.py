@@ -14,9 +14,15 @@ from typing import Any
 from sqlalchemy import bindparam
 from sqlmodel import Session, select
 
-from models.criteria.queries import Loaded, get_cached_table
+from models.criteria.queries import LoadedCriteria, get_cached_table
 from models.criteria.refusals import ResultNeeded
-from models.criteria.rules.answers import NOTE_LIMIT, Answer, from_json, keep_counts, to_json
+from models.criteria.rules.answers import (
+    NOTE_LIMIT,
+    Answer,
+    deserialize_answer,
+    keep_counts,
+    serialize_answer,
+)
 from models.criteria.rules.items import check_answer, compute_item_points, parse_answer
 from models.criteria.rules.plausibility import find_doubt
 from models.criteria.rules.points import Totals
@@ -29,9 +35,9 @@ from models.scoring.access import OpenSheet
 from models.scoring.actions.period_helpers import log_change
 from models.scoring.queries.sheet_deadlines import (
     check_item_due,
-    days_late,
+    compute_sheet_closing,
+    count_days_late,
     is_sheet_closed,
-    sheet_closes_at,
 )
 from models.scoring.queries.sheets.evidence import find_items_lacking_evidence
 from models.scoring.queries.sheets.sheet import (
@@ -54,10 +60,10 @@ from models.scoring.rules.stages import hash_sheet_inputs
 from models.scoring.tables import Entry, Period, Sheet, SheetState
 from models.shared import audit_verbs
 from models.shared.audit import Audit
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import Refusal
-from models.shared.text import many_lines
-from models.shared.topic_names import board_topic, sheet_topic
+from models.shared.text import clean_lines
+from models.shared.topic_names import make_board_topic, make_sheet_topic
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,7 +74,7 @@ class LockedSheet:
     me: Actor
     found: OpenSheet
     """The rows of the sheet and its period; `found.entry` is its proxy entry, if any."""
-    loaded: Loaded
+    loaded: LoadedCriteria
     """The criteria table."""
     targets: Mapping[str, Decimal | None]
     now: datetime
@@ -88,7 +94,7 @@ class LockedSheet:
         """How many days late the sheet is now; one that replaces a proxy entry keeps its days."""
         if self.sheet.state == SheetState.SUBMITTED:
             return self.sheet.late_days
-        return days_late(self.sheet, self.period, self.now)
+        return count_days_late(self.sheet, self.period, self.now)
 
     def log(self, verb: str, **facts: Any) -> None:
         """Add a line about the sheet to the audit log."""
@@ -97,7 +103,7 @@ class LockedSheet:
     def announce(self, verb: str, **facts: Any) -> None:
         """Log a change that concerns only the sheet's own screens, and have them redrawn."""
         self.log(verb, **facts)
-        invalidate_screens(self.session, sheet_topic(self.sheet.id), but=self.me.chat)
+        invalidate_screens(self.session, make_sheet_topic(self.sheet.id), but=self.me.chat)
 
 
 def lock_sheet_for_editing(
@@ -108,7 +114,7 @@ def lock_sheet_for_editing(
     Who: anybody who speaks for the unit. When: it is not handed in and still accepted. Refuses:
     NotYourUnit, SheetHandedIn, PeriodOver.
     """
-    open_sheet = access.own_sheet(session, me, sheet_id, local_date(now), lock=True)
+    open_sheet = access.load_own_sheet(session, me, sheet_id, get_local_date(now), lock=True)
     return require_editable_sheet(session, me, open_sheet, now)
 
 
@@ -125,7 +131,7 @@ def require_editable_sheet(
         if not open_sheet.is_being_replaced:
             raise EnteredByProxy if open_sheet.entry else SheetHandedIn
     elif is_sheet_closed(sheet, period, now):
-        raise PeriodOver(sheet_closes_at(sheet, period))
+        raise PeriodOver(compute_sheet_closing(sheet, period))
 
     loaded = get_cached_table(session, period.criteria_set_id, open_sheet.content_hash)
     return LockedSheet(
@@ -216,7 +222,7 @@ def _get_note(entry: Entry | None) -> str:
 
 
 @dataclass(frozen=True, slots=True)
-class Saved:
+class SavedAnswer:
     """A saved answer: its item's code, and whether the item was answered before."""
 
     code: str
@@ -237,7 +243,7 @@ def record_answer(
     text: str,
     expected_version: int | None,
     now: datetime,
-) -> Saved:
+) -> SavedAnswer:
     """Record a unit's answer to an item, given in the notation of `parse_answer`.
 
     Who: anybody who speaks for the unit. When: the sheet is not handed in and still accepted. Does:
@@ -263,7 +269,7 @@ def answer_if_clear(
     expected_version: int | None,
     now: datetime,
     beside: int = 0,
-) -> Saved | None:
+) -> SavedAnswer | None:
     """Record a typed answer as `record_answer` does; return None if it needs a question first.
 
     A question is needed if the text has two readings or looks like a typo. Without
@@ -318,7 +324,7 @@ def answer_many(
             item = _find_item(locked, key)
             answer = parse_answer(item, text, locked.targets.get(item.code))
             entry = entries.get(item.code)
-            stored = to_json(_merge_with_entry(entry, answer))
+            stored = serialize_answer(_merge_with_entry(entry, answer))
             if entry is None or entry.answer != stored:
                 entries[item.code] = write_entry(
                     locked, item.code, entry, stored, _get_note(entry), audit_verbs.ANSWERED
@@ -343,7 +349,7 @@ def enter_answer(desk: LockedSheet, item: Item, text: str) -> bool:
     stored = None
     if text:
         answer = parse_answer(item, text, desk.targets.get(item.code))
-        stored = to_json(_merge_with_entry(entry, answer))
+        stored = serialize_answer(_merge_with_entry(entry, answer))
     if stored == _get_answer(entry):
         return False
 
@@ -356,7 +362,7 @@ def enter_note(desk: LockedSheet, item: Item, text: str) -> bool:
 
     Call `finish_entering` after a change. Raises ItemOver, TextTooLong.
     """
-    text = many_lines(text, NOTE_LIMIT) if text.strip() else ""
+    text = clean_lines(text, NOTE_LIMIT) if text.strip() else ""
     entry = desk.session.get(Entry, (desk.sheet.id, item.code))
     if text == _get_note(entry):
         return False
@@ -370,7 +376,10 @@ def finish_entering(desk: LockedSheet) -> SheetRows:
     rows = load_sheet_rows(desk.session, desk.sheet.id)
     sum_up(desk, rows)
     invalidate_screens(
-        desk.session, sheet_topic(desk.sheet.id), board_topic(desk.period.id), but=desk.me.chat
+        desk.session,
+        make_sheet_topic(desk.sheet.id),
+        make_board_topic(desk.period.id),
+        but=desk.me.chat,
     )
     return rows
 
@@ -383,7 +392,7 @@ def _load_entries(locked: LockedSheet) -> dict[str, Entry]:
 def _merge_with_entry(entry: Entry | None, answer: Answer) -> Answer:
     if entry is None or entry.answer is None:
         return answer
-    return keep_counts(from_json(entry.answer), answer)
+    return keep_counts(deserialize_answer(entry.answer), answer)
 
 
 def list_losses(
@@ -414,7 +423,9 @@ def _find_loss(
     except Refusal:
         return None
 
-    before = compute_item_points(item, from_json(entry.answer), assigned_target=target).points
+    before = compute_item_points(
+        item, deserialize_answer(entry.answer), assigned_target=target
+    ).points
     after = compute_item_points(item, answer, assigned_target=target).points
     if before is None or after is None:  # the points depend on comparing all units
         return None
@@ -429,7 +440,7 @@ def record_parsed_answer(
     given: Answer,
     now: datetime,
     expected_version: int | None = None,
-) -> Saved:
+) -> SavedAnswer:
     """Record an already parsed answer, from a file or the demo, as `record_answer` does.
 
     Raises what `lock_sheet_for_editing` and `check_answer` raise, UnknownItem.
@@ -448,14 +459,17 @@ def _store_answer(
     entry: Entry | None,
     answer: Answer,
     expected_version: int | None,
-) -> Saved:
-    stored = to_json(answer)
-    saved = Saved(item.code, had_one=False)
+) -> SavedAnswer:
+    stored = serialize_answer(answer)
+    saved = SavedAnswer(item.code, had_one=False)
     if entry is not None and entry.answer is not None:
         last = find_last_answer(locked.session, locked.sheet.id, locked.me.person_id, locked.now)
         is_last = last is not None and last.part == item.code and not entry.batch
-        saved = Saved(
-            item.code, had_one=True, replaced=from_json(entry.answer), corrects_last=is_last
+        saved = SavedAnswer(
+            item.code,
+            had_one=True,
+            replaced=deserialize_answer(entry.answer),
+            corrects_last=is_last,
         )
 
     if entry is not None and entry.answer == stored:
@@ -478,11 +492,13 @@ def set_note(
     locked = lock_sheet_for_editing(session, me, sheet_id, now)
     if code not in locked.loaded.items:
         raise UnknownItem(code)
-    text = many_lines(text, NOTE_LIMIT) if text.strip() else ""
+    text = clean_lines(text, NOTE_LIMIT) if text.strip() else ""
 
     entry = session.get(Entry, (locked.sheet.id, code))
     write_entry(locked, code, entry, _get_answer(entry), text, audit_verbs.ANNOTATED)
-    invalidate_screens(session, sheet_topic(sheet_id), board_topic(locked.period.id), but=me.chat)
+    invalidate_screens(
+        session, make_sheet_topic(sheet_id), make_board_topic(locked.period.id), but=me.chat
+    )
 
 
 def undo_answer(session: Session, me: Actor, sheet_id: int, audit_id: int, now: datetime) -> str:
@@ -523,7 +539,7 @@ def undo_answer(session: Session, me: Actor, sheet_id: int, audit_id: int, now: 
 
 
 @dataclass(frozen=True, slots=True)
-class Wanted:
+class WantedEntry:
     """The answer and note that a workbook gives an item; None and an empty text clear them."""
 
     answer: Answer | None
@@ -532,14 +548,14 @@ class Wanted:
     @property
     def stored(self) -> Stored | None:
         """The answer as JSON."""
-        return None if self.answer is None else to_json(self.answer)
+        return None if self.answer is None else serialize_answer(self.answer)
 
 
 def apply_workbook(
     session: Session,
     me: Actor,
     sheet_id: int,
-    changes: Mapping[str, Wanted],
+    changes: Mapping[str, WantedEntry],
     stamp: str,
     now: datetime,
 ) -> int:
@@ -554,7 +570,9 @@ def apply_workbook(
     locked = lock_sheet_for_editing(session, me, sheet_id, now)
     entries = _load_entries(locked)
     changed = {
-        code: change for code, change in changes.items() if _differs(entries.get(code), change)
+        code: change
+        for code, change in changes.items()
+        if _differs_from_entry(entries.get(code), change)
     }
     if not changed:
         return 0
@@ -567,7 +585,7 @@ def apply_workbook(
     return len(changed)
 
 
-def _differs(entry: Entry | None, wanted: Wanted) -> bool:
+def _differs_from_entry(entry: Entry | None, wanted: WantedEntry) -> bool:
     return _get_answer(entry) != wanted.stored or _get_note(entry) != wanted.note
 
 
@@ -581,7 +599,7 @@ def _hash_sheet(locked: LockedSheet, entries: Mapping[str, Entry]) -> str:
     )
 
 
-def _apply_change(locked: LockedSheet, code: str, entry: Entry | None, wanted: Wanted) -> None:
+def _apply_change(locked: LockedSheet, code: str, entry: Entry | None, wanted: WantedEntry) -> None:
     item = locked.loaded.items.get(code)
     if item is None:
         raise UnknownItem(code)
@@ -590,7 +608,7 @@ def _apply_change(locked: LockedSheet, code: str, entry: Entry | None, wanted: W
         if needs_result(item, wanted.answer):
             raise ResultNeeded
     if wanted.note:
-        many_lines(wanted.note, NOTE_LIMIT)  # called only to validate the note
+        clean_lines(wanted.note, NOTE_LIMIT)  # called only to validate the note
 
     if wanted.stored != _get_answer(entry):
         entry = write_entry(

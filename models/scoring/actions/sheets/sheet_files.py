@@ -11,12 +11,12 @@ from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions.score_table.review import note_item
 from models.scoring.queries.sheets.proxy import list_files
-from models.scoring.queries.sheets.sheet import sheet_view
+from models.scoring.queries.sheets.sheet import load_sheet_details
 from models.scoring.refusals import SheetFilesFull, WrongStage
-from models.scoring.rules.evidence import shown_name
+from models.scoring.rules.evidence import clean_file_name
 from models.scoring.tables import SheetFile
-from models.shared.dates import local_date
-from models.shared.topic_names import sheet_topic
+from models.shared.dates import get_local_date
+from models.shared.topic_names import make_sheet_topic
 
 FILES_AT_MOST = 20
 Files = Mapping[str, str]
@@ -33,7 +33,7 @@ def attach_files(
     WrongStage, SheetFilesFull.
     """
     open_sheet, present = _lock_own_files(session, me, sheet_id, now)
-    points = sheet_view(session, open_sheet, now, me.person_id).signed_points
+    points = load_sheet_details(session, open_sheet, now, me.person_id).signed_points
     known = {row.sha256: row for row in present if row.paper == paper}
     if len(present) + len(files.keys() - known.keys()) > FILES_AT_MOST:
         raise SheetFilesFull(FILES_AT_MOST)
@@ -45,7 +45,7 @@ def attach_files(
         row = _add_file(session, me, open_sheet, sha256, name, now, by_proxy=False)
         row.paper = paper
         row.points = points
-    invalidate_screens(session, sheet_topic(sheet_id), but=me.chat)
+    invalidate_screens(session, make_sheet_topic(sheet_id), but=me.chat)
 
 
 def remove_file(session: Session, me: Actor, sheet_id: int, file_id: int, now: datetime) -> None:
@@ -58,14 +58,14 @@ def remove_file(session: Session, me: Actor, sheet_id: int, file_id: int, now: d
     for row in present:
         if row.id == file_id:
             _hide_file(session, me, open_sheet, row, now)
-    invalidate_screens(session, sheet_topic(sheet_id), but=me.chat)
+    invalidate_screens(session, make_sheet_topic(sheet_id), but=me.chat)
 
 
 def _lock_own_files(
     session: Session, me: Actor, sheet_id: int, now: datetime
 ) -> tuple[OpenSheet, list[SheetFile]]:
     access.hold_period(session, sheet_id)
-    open_sheet = access.own_sheet(session, me, sheet_id, local_date(now), lock=True)
+    open_sheet = access.load_own_sheet(session, me, sheet_id, get_local_date(now), lock=True)
     if open_sheet.period.stage.is_fixed:
         raise WrongStage(open_sheet.period.stage)
     return open_sheet, [file for file in list_files(session, sheet_id) if not file.by_proxy]
@@ -93,7 +93,7 @@ def set_files(
             _hide_file(session, me, open_sheet, row, now)
     for sha256, name in new.items():
         _add_file(session, me, open_sheet, sha256, name, now, by_proxy=by_proxy)
-    invalidate_screens(session, sheet_topic(sheet_id), but=me.chat)
+    invalidate_screens(session, make_sheet_topic(sheet_id), but=me.chat)
 
 
 def _add_file(
@@ -109,7 +109,7 @@ def _add_file(
     row = SheetFile(
         sheet_id=open_sheet.sheet.id,
         sha256=sha256,
-        name=shown_name(name),
+        name=clean_file_name(name),
         by_proxy=by_proxy,
         by=me.person_id,
         at=now,

@@ -11,7 +11,7 @@ from typing import Any
 
 from sqlmodel import Session, col, func, select
 
-from models.criteria.rules.points import Totals, late_points
+from models.criteria.rules.points import Totals, compute_late_points
 from models.criteria.tables import CriteriaSet, SetState
 from models.people.access import Actor
 from models.people.outbox import (
@@ -37,9 +37,9 @@ from models.scoring.actions.sheets.superseding import (
     retire_entry,
 )
 from models.scoring.queries.last_sheet import find_last_submission
-from models.scoring.queries.progress_board import period_sheets
+from models.scoring.queries.progress_board import load_period_sheets
 from models.scoring.queries.score_table.compared_points import map_compared_points
-from models.scoring.queries.sheet_deadlines import sheet_due
+from models.scoring.queries.sheet_deadlines import get_sheet_deadline
 from models.scoring.queries.sheets.evidence import Piece, list_evidence_pieces
 from models.scoring.queries.sheets.sheet import has_lateness_deduction
 from models.scoring.refusals import (
@@ -52,8 +52,8 @@ from models.scoring.refusals import (
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Entry, Period, Sheet, SheetState, Submission
 from models.shared import audit_verbs
-from models.shared.dates import local_date
-from models.shared.topic_names import sheet_topic
+from models.shared.dates import get_local_date
+from models.shared.topic_names import make_sheet_topic
 
 # -- comparing all units ---------------------------------------------------------------------------
 
@@ -64,12 +64,12 @@ def compute_leaders(session: Session, period: Period, now: datetime) -> None:
     Runs when self-scoring closes, and whenever the submitted sheets change afterwards. Logs the
     points that change; the same answers give the same points.
     """
-    sheets = period_sheets(session, period)
+    sheets = load_period_sheets(session, period)
     computed = map_compared_points(sheets)
     for sheet in sheets.handed_in:
         _log_computed_points(session, period, sheet, computed[sheet.unit_id], now)
         sheet.computed = computed[sheet.unit_id]
-        final = sheets.totals(sheet).final - sheets.fine(sheet)
+        final = sheets.compute_totals(sheet).final - sheets.compute_fine(sheet)
         sheet.points = max(final, Decimal(0))
 
 
@@ -106,7 +106,7 @@ def submit_sheet(session: Session, me: Actor, sheet_id: int, now: datetime) -> s
     """
     # Exclusive lock: comparing all units must not see a sheet that is half submitted.
     access.hold_period(session, sheet_id, alone=True)
-    open_sheet = access.own_sheet(session, me, sheet_id, local_date(now), lock=True)
+    open_sheet = access.load_own_sheet(session, me, sheet_id, get_local_date(now), lock=True)
     sheet = open_sheet.sheet
     period = open_sheet.period
     submitted_before = _find_current_submission(session, sheet)
@@ -141,7 +141,9 @@ def submit_sheet(session: Session, me: Actor, sheet_id: int, now: datetime) -> s
     colleagues = _list_colleagues(session, me, open_sheet, now)
     enqueue_letters(session, now, "receipt", receipt, colleagues, sheet=sheet_id, receipt=receipt)
     announce_last_sheet(session, me, period, now)
-    invalidate_screens(session, sheet_topic(sheet_id), *list_period_topics(period), but=me.chat)
+    invalidate_screens(
+        session, make_sheet_topic(sheet_id), *list_period_topics(period), but=me.chat
+    )
     recheck_reminders(session, period.cluster_id, now)
     return receipt
 
@@ -186,7 +188,7 @@ def keep_submission(desk: LockedSheet, totals: Totals, entries: Entries, days: i
     period = desk.period
     count_earlier = select(func.count(col(Submission.id))).where(Submission.sheet_id == sheet.id)
     number = desk.session.exec(count_earlier).one() + 1
-    penalty = late_points(days, period.late_per_day, period.late_cap)
+    penalty = compute_late_points(days, period.late_per_day, period.late_cap)
     final = totals.final
     if not has_lateness_deduction(desk.loaded):
         final = max(final - penalty, Decimal(0))
@@ -262,7 +264,7 @@ def withdraw_sheet(session: Session, me: Actor, sheet_id: int, now: datetime) ->
     SheetNotHandedIn, EnteredByProxy, WrongStage, TooLateToWithdraw.
     """
     access.hold_period(session, sheet_id)
-    open_sheet = access.own_sheet(session, me, sheet_id, local_date(now), lock=True)
+    open_sheet = access.load_own_sheet(session, me, sheet_id, get_local_date(now), lock=True)
     sheet = open_sheet.sheet
     period = open_sheet.period
     submission = _find_current_submission(session, sheet)
@@ -273,7 +275,7 @@ def withdraw_sheet(session: Session, me: Actor, sheet_id: int, now: datetime) ->
         raise EnteredByProxy
     if period.stage is not Stage.SCORING:
         raise WrongStage(period.stage)
-    due = sheet_due(sheet, period)
+    due = get_sheet_deadline(sheet, period)
     if now > due:
         raise TooLateToWithdraw(due)
 
@@ -285,7 +287,9 @@ def withdraw_sheet(session: Session, me: Actor, sheet_id: int, now: datetime) ->
 
     colleagues = _list_colleagues(session, me, open_sheet, now)
     enqueue_letters(session, now, "withdrawn", receipt, colleagues, sheet=sheet_id, receipt=receipt)
-    invalidate_screens(session, sheet_topic(sheet_id), *list_period_topics(period), but=me.chat)
+    invalidate_screens(
+        session, make_sheet_topic(sheet_id), *list_period_topics(period), but=me.chat
+    )
     recheck_reminders(session, period.cluster_id, now)
 
 

@@ -67,7 +67,9 @@ def retire_entry(
         *session.exec(select(Appraisal).where(Appraisal.sheet_id == sheet.id)),
         *session.exec(select(Agreed).where(Agreed.sheet_id == sheet.id)),
     ]
-    outdated = [judgement for judgement in judged if _differs(before, following, judgement.code)]
+    outdated = [
+        judgement for judgement in judged if _differs_in_item(before, following, judgement.code)
+    ]
     for judgement in outdated:
         session.delete(judgement)
     _drop_exchanges(session, sheet.id, codes)
@@ -111,7 +113,7 @@ def note_overwritten_changes(
             )
 
 
-def _differs(before: Entries, after: Entries, code: str) -> bool:
+def _differs_in_item(before: Entries, after: Entries, code: str) -> bool:
     old, new = before.get(code, {}), after.get(code, {})
     return any(old.get(key) != new.get(key) for key in ("answer", "points"))
 

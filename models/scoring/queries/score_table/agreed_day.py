@@ -6,7 +6,7 @@ from sqlalchemy import func
 from sqlmodel import Session, col
 
 from models.scoring.tables import Period, TableVersion
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.tables import select_columns
 
 
@@ -16,4 +16,4 @@ def find_table_day(session: Session, period: Period, today: date) -> date:
         col(TableVersion.period_id) == period.id
     )
     agreed_at = session.scalar(query) if period.stage.is_fixed else None
-    return local_date(agreed_at) if agreed_at else today
+    return get_local_date(agreed_at) if agreed_at else today

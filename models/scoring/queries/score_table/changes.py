@@ -8,13 +8,13 @@ from decimal import Decimal
 from sqlmodel import Session, col, select
 
 from models.criteria.rules.kinds.rule import Compared
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.people.tables import Person
-from models.scoring.queries.progress_board import table_for
+from models.scoring.queries.progress_board import load_period_criteria
 from models.scoring.queries.score_table.scores import ScoreTable, TableRow
 from models.scoring.tables import Exchange, ExchangeKind, Period, ScoreChange, Sheet
 from models.shared.points import ZERO
-from models.shared.tables import same_fields, select_columns
+from models.shared.tables import copy_fields, select_columns
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,12 +77,14 @@ def list_changes(session: Session, period_id: int, today: date) -> tuple[ListedC
     ).all()
     if not rows:
         return ()
-    names = unit_names(session, [unit for _, *units, _ in rows for unit in units if unit], today)
-    table = table_for(session, session.get_one(Period, period_id)).table
+    names = map_unit_names(
+        session, [unit for _, *units, _ in rows for unit in units if unit], today
+    )
+    table = load_period_criteria(session, session.get_one(Period, period_id)).table
     items = table.by_code
     return tuple(
         ListedChange(
-            **same_fields(ListedChange, change),
+            **copy_fields(ListedChange, change),
             label=table.get_label(change.code),
             version=change.version,
             unit_name=names[unit_id][0],

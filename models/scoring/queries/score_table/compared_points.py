@@ -19,8 +19,8 @@ def map_compared_points(sheets: PeriodSheets) -> dict[int, dict[str, str]]:
 
 def _compare_units(sheets: PeriodSheets, item: Item, rule: Compared) -> dict[int, Decimal]:
     answers = {
-        sheet.unit_id: sheets.answers_of(sheet)[item.code]
+        sheet.unit_id: sheets.get_answers(sheet)[item.code]
         for sheet in sheets.handed_in
-        if item.code in sheets.answers_of(sheet) and item.code not in sheets.unproven_of(sheet)
+        if item.code in sheets.get_answers(sheet) and item.code not in sheets.get_unproven(sheet)
     }
     return dict(rule.compare(item, answers, sheets.map_targets(item.code)))

@@ -9,7 +9,7 @@ from models.people.queries.unit_changes import load_memberships
 from models.people.queries.year_kind import load_year_kind
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import NOT_EXCUSED, Period, PeriodCode, Sheet, SheetState
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 
 IS_UNFIXED = col(Period.stage).in_((Stage.SCORING, Stage.APPRAISAL, Stage.REVIEW))
 
@@ -22,9 +22,9 @@ def map_departures(
     A unit that left after the period was over is among them only if it is `unranked`. A year's
     honours are decided after its table is locked, at the latest in the next year's first quarter.
     """
-    _, over_on = load_year_kind(session, period.cluster_id).closing_season(period.year)
+    _, over_on = load_year_kind(session, period.cluster_id).get_closing_season(period.year)
     if period.code is not PeriodCode.YEAR_END and period.stage.is_fixed and period.locked_at:
-        over_on = local_date(period.locked_at)
+        over_on = get_local_date(period.locked_at)
     return {
         unit_id: member.to_on + timedelta(days=1)
         for unit_id, member in load_memberships(session, period.cluster_id).items()
@@ -36,7 +36,7 @@ def list_ranking_stages(
     session: Session, cluster_id: int, unit_ids: Collection[int], day: date, today: date
 ) -> set[Stage]:
     """Return the stages of the recent periods that rank these units if they leave on `day`."""
-    last_year = load_year_kind(session, cluster_id).year_of(today) - 1
+    last_year = load_year_kind(session, cluster_id).get_year(today) - 1
     query = (
         select(Period.stage)
         .join(Sheet, col(Sheet.period_id) == Period.id)

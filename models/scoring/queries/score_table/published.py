@@ -93,7 +93,7 @@ def list_open_standings(session: Session, period: Period) -> Sequence[Standing]:
 
 def _list_places(session: Session, period: Period, today: date) -> tuple[PublishedPlace, ...]:
     scores, _, ranking = compute_unfiltered_score_table(session, period)
-    names = unit_names(session, [standing.unit_id for standing in ranking.standings], today)
+    names = map_unit_names(session, [standing.unit_id for standing in ranking.standings], today)
     has_ranks = is_ranked(scores.declared.loaded.table, period)
     places = [
         PublishedPlace(

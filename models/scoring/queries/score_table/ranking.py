@@ -13,7 +13,7 @@ from sqlmodel import Session, col
 
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import CriteriaTable
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.people.tables import Cluster, Person
 from models.scoring.queries.period import is_of_periods, parse_agreed_table, period_state
 from models.scoring.queries.progress_board import find_item_label
@@ -31,10 +31,10 @@ from models.scoring.queries.score_table.scores import (
 from models.scoring.rules.final_points import (
     UnitScores,
     aggregate_scores,
+    apply_median_polish,
     can_polish,
-    layer_total,
-    median_polish,
-    methods_disagree,
+    compute_layer_total,
+    do_methods_disagree,
 )
 from models.scoring.rules.ranking import Ranking, Standing, rank_cluster
 from models.scoring.tables import (
@@ -48,9 +48,9 @@ from models.scoring.tables import (
     TableVersion,
 )
 from models.scoring.visibility import Reader
-from models.shared.dates import local_date
-from models.shared.points import half_up
-from models.shared.tables import same_fields, select_columns
+from models.shared.dates import get_local_date
+from models.shared.points import round_half_up
+from models.shared.tables import copy_fields, select_columns
 
 Changed = Mapping[tuple[int, str], Decimal]
 """Hypothetical agreed points for a preview: (sheet id, item code) -> points."""
@@ -58,7 +58,7 @@ NOTHING_CHANGED: Changed = {}
 PEERS_COUNT = frozenset({"mean_cross", "weighted"})
 
 
-def score_table(
+def load_score_table(
     session: Session,
     period: Period,
     reader: Reader,
@@ -77,16 +77,19 @@ def score_table(
         sheet.id: frozenset(layer for layer in Layer if reader.sees(sheet, layer))
         for sheet in scores.declared.sheets
     }
-    units = [_unit(scores, sheet, seen[sheet.id], changed) for sheet in scores.declared.sheets]
+    units = [
+        _build_unit_scores(scores, sheet, seen[sheet.id], changed)
+        for sheet in scores.declared.sheets
+    ]
     table = scores.declared.loaded.table
     with_honours = _suggests_honours(session, period)
     ranking = rank_cluster(table, units, with_honours=with_honours)
-    whole = all(_needed(table, scores) <= layers for layers in seen.values())
-    names = unit_names(session, [unit.unit_id for unit in units], today)
+    whole = all(_list_needed_layers(table, scores) <= layers for layers in seen.values())
+    names = map_unit_names(session, [unit.unit_id for unit in units], today)
     sheets = {sheet.unit_id: sheet for sheet in scores.declared.sheets}
     by_unit = {unit.unit_id: unit for unit in units}
     rows = tuple(
-        _row(
+        _build_row(
             scores,
             table,
             sheets[standing.unit_id],
@@ -101,7 +104,8 @@ def score_table(
     departures = map_departures(session, period, [row.unit_id for row in rows if row.unranked])
     rows = tuple(
         replace(row, left_on=left_on)
-        if (left_on := departures.get(row.unit_id)) and (row.unranked or left_on <= local_date(now))
+        if (left_on := departures.get(row.unit_id))
+        and (row.unranked or left_on <= get_local_date(now))
         else row
         for row in rows
     )
@@ -110,11 +114,11 @@ def score_table(
         rows = tuple(replace(row, honour="", decided_by="") for row in rows)
     cluster = session.get_one(Cluster, period.cluster_id)
     made = ScoreTable(
-        period=period_state(period, cluster.name, now),
+        period=build_period_state(period, cluster.name, now),
         stage=period.stage,
         table=table,
         rows=rows,
-        layers=_shown(seen, scores),
+        layers=_list_shown_layers(seen, scores),
         version=period.version,
         ranked=whole and ranks,
         sensitive=whole and with_honours and _is_sensitive(table, scores, units, ranking),
@@ -122,7 +126,7 @@ def score_table(
         asked_of_peers=scores.asked,
         keeps_self_scores=period.keeps_self_scores,
     )
-    return made if whole else _without_places(made, scores, seen)
+    return made if whole else _remove_places(made, scores, seen)
 
 
 def compute_unfiltered_score_table(
@@ -131,7 +135,10 @@ def compute_unfiltered_score_table(
     """Compute all scores and the ranking with no layer hidden. Show it only once published."""
     scores = gather_scores(session, period, results)
     every = frozenset(Layer)
-    units = [_unit(scores, sheet, every, NOTHING_CHANGED) for sheet in scores.declared.sheets]
+    units = [
+        _build_unit_scores(scores, sheet, every, NOTHING_CHANGED)
+        for sheet in scores.declared.sheets
+    ]
     with_honours = _suggests_honours(session, period)
     ranking = rank_cluster(scores.declared.loaded.table, units, with_honours=with_honours)
     return scores, units, ranking
@@ -151,7 +158,7 @@ def _suggests_honours(session: Session, period: Period) -> bool:
     return bool(content.get("undecided")) or any(unit.get("honour") for unit in content["units"])
 
 
-def _needed(table: CriteriaTable, scores: PeriodScores) -> frozenset[Layer]:
+def _list_needed_layers(table: CriteriaTable, scores: PeriodScores) -> frozenset[Layer]:
     """Return the layers that ranks depend on. A reader who cannot see them all gets no ranks."""
     peers = {Layer.CROSS} if scores.asked and table.final_score.method in PEERS_COUNT else set()
     return frozenset({Layer.SELF, Layer.STANDING} | peers)
@@ -171,7 +178,9 @@ def _has_agreed(scores: PeriodScores) -> bool:
     return changed or scores.declared.period.stage.is_fixed
 
 
-def _shown(seen: Mapping[int, frozenset[Layer]], scores: PeriodScores) -> tuple[Layer, ...]:
+def _list_shown_layers(
+    seen: Mapping[int, frozenset[Layer]], scores: PeriodScores
+) -> tuple[Layer, ...]:
     """Return the layers in use that the reader may see for at least one unit."""
     everything = frozenset[Layer]().union(*seen.values())
     hidden = set() if _has_agreed(scores) else {Layer.AGREED}
@@ -180,7 +189,7 @@ def _shown(seen: Mapping[int, frozenset[Layer]], scores: PeriodScores) -> tuple[
     return tuple(layer for layer in Layer if layer in everything and layer not in hidden)
 
 
-def _unit(
+def _build_unit_scores(
     scores: PeriodScores, sheet: Sheet, seen: frozenset[Layer], changed: Changed
 ) -> UnitScores:
     declared = scores.declared
@@ -194,18 +203,18 @@ def _unit(
     }
     if imagined:
         layers[Layer.AGREED] = {**layers.get(Layer.AGREED, {}), **imagined}
-    table = declared.loaded_for(sheet).table
+    table = declared.get_criteria(sheet).table
     # Only the cross-scores received count, so that silent peers leave nobody without a total.
     asked = scores.asked.intersection(own.get(Layer.CROSS, ()), table.codes)
     return UnitScores(
         sheet.unit_id,
         layers,
         not_assigned=scores.not_assigned.get(sheet_id, frozenset()),
-        late_points=declared.fine(sheet),
+        late_points=declared.compute_fine(sheet),
         grounds=scores.grounds.get(sheet.unit_id, ()),
         submitted=sheet.state == SheetState.SUBMITTED,
         asked_of_peers=asked,
-        blank_parts=declared.blank_parts(sheet),
+        blank_parts=declared.list_blank_parts(sheet),
         collapsed=None if table is declared.loaded.table else table,
         unranked=sheet.unranked,
         uncounted=scores.uncounted.get(sheet_id, frozenset()),
@@ -213,7 +222,7 @@ def _unit(
     )
 
 
-def _row(
+def _build_row(
     scores: PeriodScores,
     table: CriteriaTable,
     sheet: Sheet,
@@ -225,7 +234,10 @@ def _row(
 ) -> TableRow:
     was_cross_scored = is_cross_closed and bool(scores.asked)
     entry = scores.declared.entries.get(sheet.id)
-    totals = {layer: _layer_total(unit.collapsed or table, unit, layer) for layer in unit.layers}
+    totals = {
+        layer: _compute_total_of_layer(unit.collapsed or table, unit, layer)
+        for layer in unit.layers
+    }
     kept = {layer: total for layer, total in totals.items() if total is not None}
     if _has_agreed(scores) and Layer.AGREED in unit.layers and standing.final is not None:
         kept[Layer.AGREED] = standing.sums.final
@@ -257,19 +269,19 @@ def _row(
     )
 
 
-def _layer_total(table: CriteriaTable, unit: UnitScores, layer: Layer) -> Decimal | None:
+def _compute_total_of_layer(table: CriteriaTable, unit: UnitScores, layer: Layer) -> Decimal | None:
     """Return a layer's total on the table's scale.
 
     Peers are asked for some items only: their total is the unit's own, with their points in place
     of the declared ones, so that the two can be compared.
     """
     if layer is not Layer.CROSS:
-        return layer_total(table, unit, layer)
+        return compute_layer_total(table, unit, layer)
     declared = unit.layers.get(Layer.SELF)
-    if declared is None or layer_total(table, unit, layer) is None:
+    if declared is None or compute_layer_total(table, unit, layer) is None:
         return None
     together = {Layer.SELF: {**declared, **unit.layers[layer]}}
-    return layer_total(table, replace(unit, layers=together), Layer.SELF)
+    return compute_layer_total(table, replace(unit, layers=together), Layer.SELF)
 
 
 class _RowItems(Mapping[str, TableItem]):
@@ -325,25 +337,25 @@ class _RowItems(Mapping[str, TableItem]):
 
 def _find_gap(scores: PeriodScores, sheet: Sheet, code: str) -> PeriodGap | None:
     """Say why a submitted sheet of a derived period has no result for one of its parts."""
-    answer = scores.declared.answers_of(sheet).get(code)
+    answer = scores.declared.get_answers(sheet).get(code)
     if answer is None:
         return PeriodGap.NOT_SUBMITTED
     return PeriodGap.NOT_COUNTED if answer.not_assigned else None
 
 
-def _without_places(
+def _remove_places(
     made: ScoreTable, scores: PeriodScores, seen: Mapping[int, frozenset[Layer]]
 ) -> ScoreTable:
     """Remove ranks, proposals and the order by points, and finals that rest on hidden layers."""
-    needed = _needed(made.table, scores)
+    needed = _list_needed_layers(made.table, scores)
     order = {sheet.id: place for place, sheet in enumerate(scores.declared.sheets)}
     rows = sorted(made.rows, key=lambda row: order[row.sheet_id])
     return replace(
-        made, rows=tuple(_unplaced(row, whole=needed <= seen[row.sheet_id]) for row in rows)
+        made, rows=tuple(_remove_place(row, whole=needed <= seen[row.sheet_id]) for row in rows)
     )
 
 
-def _unplaced(row: TableRow, *, whole: bool) -> TableRow:
+def _remove_place(row: TableRow, *, whole: bool) -> TableRow:
     bare = replace(row, rank=None, tied=False, honour="", decided_by="")
     if whole:
         return bare
@@ -360,27 +372,27 @@ def _is_sensitive(
     if not scores.asked or table.final_score.method not in PEERS_COUNT:
         return False
     sheets = {sheet.unit_id: sheet.id for sheet in scores.declared.sheets}
-    ways = {"median": _medians(scores)}
-    polished = _polished(scores)
+    ways = {"median": _compute_medians(scores)}
+    polished = _polish_scores(scores)
     if polished is not None:
         ways["polish"] = polished
-    winners = {"published": _winners(ranking)}
+    winners = {"published": _list_winners(ranking)}
     for name, cross in ways.items():
         other = [
             replace(unit, layers={**unit.layers, Layer.CROSS: cross.get(sheets[unit.unit_id], {})})
             for unit in units
         ]
-        winners[name] = _winners(rank_cluster(table, other))
-    return methods_disagree(winners)
+        winners[name] = _list_winners(rank_cluster(table, other))
+    return do_methods_disagree(winners)
 
 
-def _winners(ranking: Ranking) -> frozenset[tuple[int, str]]:
+def _list_winners(ranking: Ranking) -> frozenset[tuple[int, str]]:
     return frozenset(
         (standing.unit_id, standing.honour) for standing in ranking.standings if standing.honour
     )
 
 
-def _medians(scores: PeriodScores) -> dict[int, Points]:
+def _compute_medians(scores: PeriodScores) -> dict[int, Points]:
     return {
         sheet_id: {
             code: aggregate_scores(list(given.values()), "median", None).points
@@ -390,7 +402,7 @@ def _medians(scores: PeriodScores) -> dict[int, Points]:
     }
 
 
-def _polished(scores: PeriodScores) -> dict[int, Points] | None:
+def _polish_scores(scores: PeriodScores) -> dict[int, Points] | None:
     """Median-polish the peers' scores item by item; return None if there are too few raters."""
     points_by_sheet: dict[int, Points] = {sheet_id: {} for sheet_id in scores.peers}
     for code in sorted(scores.asked):
@@ -402,8 +414,8 @@ def _polished(scores: PeriodScores) -> dict[int, Points] | None:
         if not can_polish(cells):
             return None
         most = Fraction(scores.declared.loaded.items[code].highest)
-        for sheet_id, value in median_polish(cells).items():
-            points_by_sheet[sheet_id][code] = half_up(min(max(value, Fraction(0)), most))
+        for sheet_id, value in apply_median_polish(cells).items():
+            points_by_sheet[sheet_id][code] = round_half_up(min(max(value, Fraction(0)), most))
     return points_by_sheet
 
 
@@ -413,7 +425,7 @@ def _polished(scores: PeriodScores) -> dict[int, Points] | None:
 def serialize_score_table(session: Session, period: Period, now: datetime) -> dict[str, Any]:
     """Return the whole score table as plain values for storing, with points as strings."""
     scores, units, ranking = compute_unfiltered_score_table(session, period)
-    names = unit_names(session, [unit.unit_id for unit in units], local_date(now))
+    names = map_unit_names(session, [unit.unit_id for unit in units], get_local_date(now))
     by_unit = {unit.unit_id: unit for unit in units}
     entered = {
         sheet.unit_id: {
@@ -510,7 +522,7 @@ _OBJECTION = (
 )
 
 
-def objections_in(session: Session, period_id: int, today: date) -> tuple[Objection, ...]:
+def load_objections(session: Session, period_id: int, today: date) -> tuple[Objection, ...]:
     """Return a period's objections, unanswered ones first and otherwise oldest first."""
     objections = _load_objections(session, col(Exchange.period_id) == period_id, today)
     return tuple(sorted(objections, key=lambda objection: not objection.waits))
@@ -524,10 +536,10 @@ def find_objection(session: Session, exchange_id: int, today: date) -> Objection
 def _load_objections(session: Session, which: ColumnElement[bool], today: date) -> list[Objection]:
     rows = session.execute(_OBJECTION.where(which).order_by(col(Exchange.id))).all()
     units = {unit_id for row, owner_id, *_ in rows for unit_id in (owner_id, row.unit_id)}
-    names = unit_names(session, sorted(units), today) if rows else {}
+    names = map_unit_names(session, sorted(units), today) if rows else {}
     return [
         Objection(
-            **same_fields(Objection, row),
+            **copy_fields(Objection, row),
             exchange_id=row.id,
             label=find_item_label(session, row.period_id, row.code),
             by_unit_id=row.unit_id,
@@ -542,7 +554,7 @@ def _load_objections(session: Session, which: ColumnElement[bool], today: date) 
     ]
 
 
-def waiting_objections(session: Session, sheet_id: int, code: str) -> int:
+def count_waiting_objections(session: Session, sheet_id: int, code: str) -> int:
     """Count the unanswered objections to an item of a sheet."""
     query = select_columns(Exchange.id).where(
         col(Exchange.sheet_id) == sheet_id,

@@ -8,7 +8,14 @@ from decimal import Decimal
 from sqlalchemy import and_, or_
 from sqlmodel import Session, col, select
 
-from models.people.access import Actor, Right, list_own_unit_ids, load_actor, may, unit_for
+from models.people.access import (
+    Actor,
+    Right,
+    find_own_unit,
+    holds_right,
+    list_own_unit_ids,
+    load_actor,
+)
 from models.people.queries.consent import (
     awaits_seconding,
     find_approvers,
@@ -18,9 +25,9 @@ from models.people.queries.consent import (
 )
 from models.people.queries.members import (
     MemberUnit,
-    joined_people,
+    list_joined_people,
+    list_member_units,
     list_representatives,
-    member_units,
 )
 from models.people.refusals import NotForYou
 from models.people.rules.consent import ConsentKind, ConsentState, SeatChange
@@ -33,7 +40,7 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Reopening, Sheet, TableVersion
 from models.shared import audit_verbs
 from models.shared.audit import Audit
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 
 _REQUESTED = select(Reopening.id).where(
     Reopening.period_id == Period.id,
@@ -56,7 +63,7 @@ def list_periods_in_correction(
     return session.exec(query.where(col(Period.year).in_(years), IS_IN_CORRECTION)).all()
 
 
-def waiting_reopening(session: Session, period_id: int) -> Reopening | None:
+def find_waiting_reopening(session: Session, period_id: int) -> Reopening | None:
     """Return the request that awaits a second office's confirmation, if any."""
     return session.exec(
         select(Reopening).where(
@@ -76,7 +83,7 @@ def list_confirming_units(
     gaining: Collection[int],
 ) -> list[MemberUnit]:
     """List the second offices of a new request; `unit_id` is the unit whose points it changes."""
-    own = list_own_unit_ids(asker.for_period(period.id), period.cluster_id)
+    own = list_own_unit_ids(asker.add_period_seats(period.id), period.cluster_id)
     return list_second_offices(
         session, period.cluster_id, own, today, is_about_own_points=unit_id in own, gaining=gaining
     )
@@ -94,7 +101,7 @@ def list_joined_confirmers(
     return [
         unit.short_name
         for unit in list_confirming_units(session, period, asker, unit_id, today, gaining)
-        if joined_people(session, period.cluster_id, today, unit_id=unit.unit_id)
+        if list_joined_people(session, period.cluster_id, today, unit_id=unit.unit_id)
     ]
 
 
@@ -107,7 +114,7 @@ def needs_two_confirmations(
     gaining: Collection[int],
 ) -> bool:
     """Say whether another unit would have to confirm a new request after its second office."""
-    own = list_own_unit_ids(asker.for_period(period.id), period.cluster_id)
+    own = list_own_unit_ids(asker.add_period_seats(period.id), period.cluster_id)
     candidates = load_candidates(
         session, period.cluster_id, own, today, without_secretary=unit_id in own
     )
@@ -121,13 +128,15 @@ def list_awaited_confirmers(
     approvers = find_approvers(session, find_consent_request(session, period, request), today)
     people = list_representatives(session, period.cluster_id, today)
     unit_ids = {person.unit_id for person in people if person.person_id in approvers}
-    members = member_units(session, period.cluster_id, today)
+    members = list_member_units(session, period.cluster_id, today)
     return [unit.short_name for unit in members if unit.unit_id in unit_ids]
 
 
 def may_correct_alone(session: Session, me: Actor, cluster_id: int, year: int) -> bool:
     """Say whether the actor is a head with nobody to ask: no other unit has ever joined."""
-    return may(me, cluster_id, Right.RUN, year) and not needs_second_office(session, me, cluster_id)
+    return holds_right(me, cluster_id, Right.RUN, year) and not needs_second_office(
+        session, me, cluster_id
+    )
 
 
 def may_confirm(
@@ -166,7 +175,7 @@ def find_consent_request(session: Session, period: Period, request: Reopening) -
     for consent in session.exec(query).all():
         if consent.details["reopening"] == request.id:
             return consent
-    asker = load_actor(session, request.by, local_date(request.at))
+    asker = load_actor(session, request.by, get_local_date(request.at))
     change = describe_request(session, asker, period, request)
     return ConsentRequest.from_change(change, request.at)
 
@@ -186,7 +195,7 @@ def describe_request(
         "points_of": unit_id,
         "gaining": sorted(gaining),
     }
-    own = [unit_for(asker, period.cluster_id) or 0]
+    own = [find_own_unit(asker, period.cluster_id) or 0]
     return SeatChange(ConsentKind.CORRECTION, period.cluster_id, request.by, own, details=details)
 
 
@@ -196,7 +205,7 @@ def require_say_in_request(session: Session, me: Actor, period: Period, today: d
         seat.list_offices(period.year) for seat in me.seats if seat.cluster_id == period.cluster_id
     ):
         return
-    request = waiting_reopening(session, period.id)
+    request = find_waiting_reopening(session, period.id)
     if request is None or not may_confirm(session, me, period, request, today):
         raise NotForYou
 
@@ -206,7 +215,7 @@ def list_corrections(session: Session, period_id: int) -> tuple[TableCorrection,
     query = select(Reopening).filter_by(period_id=period_id).order_by(col(Reopening.id))
     return tuple(
         TableCorrection(
-            day=local_date(row.confirmed_at),
+            day=get_local_date(row.confirmed_at),
             reason=row.why,
             sheet_id=row.sheet_id,
             code=row.code,

@@ -15,15 +15,15 @@ from typing import Any
 from sqlalchemy import Text, bindparam, cast
 from sqlmodel import Session, col
 
-from models.criteria.rules.answers import Answer, from_text
+from models.criteria.rules.answers import Answer, parse_stored_answer
 from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.points import HeldBack
 from models.criteria.rules.settings import FinalScore, Layer
 from models.criteria.rules.table import CriteriaTable
 from models.scoring.queries.period import PeriodState, load_agreed_units
-from models.scoring.queries.progress_board import PeriodSheets, period_sheets
-from models.scoring.rules.cross_assignment import asked_of_peers
-from models.scoring.rules.final_points import cross_score
+from models.scoring.queries.progress_board import PeriodSheets, load_period_sheets
+from models.scoring.rules.cross_assignment import list_peer_items
+from models.scoring.rules.final_points import aggregate_cross_score
 from models.scoring.rules.proxy import Proxy
 from models.scoring.rules.stages import Stage, TableApproval
 from models.scoring.tables import (
@@ -76,9 +76,9 @@ class PeriodScores:
     uncounted: Mapping[int, frozenset[str]]
     """Sheet id -> the appraised items that its locked table was agreed without."""
 
-    def left_out(self, sheet: Sheet) -> frozenset[str]:
+    def list_left_out(self, sheet: Sheet) -> frozenset[str]:
         """Return the items that do not count: unassigned, or in a blank optional part."""
-        blank = self.declared.blank_parts(sheet)
+        blank = self.declared.list_blank_parts(sheet)
         parts = (part.codes for part in self.declared.loaded.table.sections if part.code in blank)
         return self.not_assigned.get(sheet.id, frozenset()).union(*parts)
 
@@ -88,14 +88,14 @@ def gather_scores(session: Session, period: Period, results: Results | None = No
 
     `results` are tried in place of the appraised ones, as if their units had been told them.
     """
-    declared = period_sheets(session, period)
+    declared = load_period_sheets(session, period)
     recognised = load_period_appraisals(session, period)
     for (sheet_id, code), result in (results or {}).items():
         recognised.setdefault(sheet_id, {})[code] = result
-    peers = _peers(session, period)
-    agreed = _agreed(session, period)
-    totals = {sheet.id: declared.totals(sheet) for sheet in declared.handed_in}
-    standing = _standing(declared, recognised, results or {})
+    peers = _load_peer_scores(session, period)
+    agreed = _load_agreed_points(session, period)
+    totals = {sheet.id: declared.compute_totals(sheet) for sheet in declared.handed_in}
+    standing = _load_appraised_points(declared, recognised, results or {})
     layers: dict[int, dict[Layer, Points]] = {}
     for sheet_id, total in totals.items():
         own = {
@@ -105,13 +105,13 @@ def gather_scores(session: Session, period: Period, results: Results | None = No
         }
         layers[sheet_id] = {
             Layer.SELF: own,
-            Layer.CROSS: _cross(declared, peers.get(sheet_id, {})),
+            Layer.CROSS: _aggregate_peer_scores(declared, peers.get(sheet_id, {})),
             Layer.STANDING: standing.get(sheet_id, {}),
             Layer.AGREED: {code: row.points for code, row in agreed.get(sheet_id, {}).items()},
         }
     layer_reasons = _map_layer_reasons(recognised, agreed)
     asked = (
-        asked_of_peers(declared.loaded.table) if _has_cross_tasks(session, period) else frozenset()
+        list_peer_items(declared.loaded.table) if _has_cross_tasks(session, period) else frozenset()
     )
     return PeriodScores(
         declared=declared,
@@ -123,7 +123,7 @@ def gather_scores(session: Session, period: Period, results: Results | None = No
             for sheet_id, total in totals.items()
         },
         reasons=_pick_last_reasons([*recognised, *agreed], layer_reasons),
-        grounds=_grounds(session, period),
+        grounds=_load_grounds(session, period),
         peers=peers,
         asked=asked,
         layer_reasons=layer_reasons,
@@ -174,10 +174,10 @@ def load_period_appraisals(session: Session, period: Period) -> dict[int, dict[s
 @lru_cache(maxsize=5000)
 def _read_appraisal(points: Decimal | None, answer: str | None, reason: str) -> Recognised:
     """Convert a stored appraisal. Cached, since most of a period's are alike."""
-    return Recognised(points, from_text(answer) if answer is not None else None, reason)
+    return Recognised(points, parse_stored_answer(answer) if answer is not None else None, reason)
 
 
-def _standing(
+def _load_appraised_points(
     declared: PeriodSheets, recognised: Mapping[int, Mapping[str, Recognised]], tried: Results
 ) -> dict[int, Points]:
     """Return appraised points by sheet, comparing units by their appraised results where needed."""
@@ -188,13 +188,13 @@ def _standing(
     for code, item in declared.loaded.items.items():
         if not isinstance(item.rule, Compared):
             continue
-        results = _results(declared, recognised, code, tried)
+        results = _map_results(declared, recognised, code, tried)
         compared = item.rule.compare(item, results, declared.map_targets(code))
         for sheet in declared.handed_in:
             sheet_id = sheet.id
             row = recognised.get(sheet_id, {}).get(code)
             if row is not None:
-                leads = _counts(declared, sheet, code, row)
+                leads = _is_counted(declared, sheet, code, row)
                 stated = results.get(sheet.unit_id, Answer()).points or ZERO
                 points_by_sheet[sheet_id][code] = (
                     compared.get(sheet.unit_id, stated) if leads else ZERO
@@ -202,7 +202,7 @@ def _standing(
     return points_by_sheet
 
 
-def _results(
+def _map_results(
     declared: PeriodSheets,
     recognised: Mapping[int, Mapping[str, Recognised]],
     code: str,
@@ -214,18 +214,18 @@ def _results(
         # Not before its unit is told: the change in others' points would reveal it to the head.
         told = sheet.appraised_at is not None or declared.period.stage.is_open
         row = recognised.get(sheet.id, {}).get(code) if told else tried.get((sheet.id, code))
-        given = row.answer if row and row.answer else declared.answers_of(sheet).get(code)
-        if given is not None and _counts(declared, sheet, code, row):
+        given = row.answer if row and row.answer else declared.get_answers(sheet).get(code)
+        if given is not None and _is_counted(declared, sheet, code, row):
             results[sheet.unit_id] = given
     return results
 
 
-def _counts(declared: PeriodSheets, sheet: Sheet, code: str, row: Recognised | None) -> bool:
+def _is_counted(declared: PeriodSheets, sheet: Sheet, code: str, row: Recognised | None) -> bool:
     """Return whether a result counts: it has its evidence, or was appraised with a reason."""
-    return code not in declared.unproven_of(sheet) or bool(row and row.reason)
+    return code not in declared.get_unproven(sheet) or bool(row and row.reason)
 
 
-def _peers(session: Session, period: Period) -> dict[int, dict[str, dict[int, Decimal]]]:
+def _load_peer_scores(session: Session, period: Period) -> dict[int, dict[str, dict[int, Decimal]]]:
     """Load the submitted cross-scores by sheet, item and rater, ignoring a unit's own sheet."""
     points_by_sheet: dict[int, dict[str, dict[int, Decimal]]] = {}
     query = (
@@ -246,9 +246,13 @@ def _peers(session: Session, period: Period) -> dict[int, dict[str, dict[int, De
     return points_by_sheet
 
 
-def _cross(declared: PeriodSheets, given: Mapping[str, Mapping[int, Decimal]]) -> Points:
+def _aggregate_peer_scores(
+    declared: PeriodSheets, given: Mapping[str, Mapping[int, Decimal]]
+) -> Points:
     rule = declared.loaded.table.final_score
-    scored = {code: cross_score(list(points.values()), rule) for code, points in given.items()}
+    scored = {
+        code: aggregate_cross_score(list(points.values()), rule) for code, points in given.items()
+    }
     return {code: score.points for code, score in scored.items() if score is not None}
 
 
@@ -256,13 +260,13 @@ def list_cross_scored(
     session: Session, period: Period, sheet_id: int, rule: FinalScore
 ) -> frozenset[str]:
     """List the items of a sheet that have received enough cross-scores to count."""
-    given = _peers(session, period).get(sheet_id, {})
+    given = _load_peer_scores(session, period).get(sheet_id, {})
     return frozenset(
-        code for code, points in given.items() if cross_score([*points.values()], rule)
+        code for code, points in given.items() if aggregate_cross_score([*points.values()], rule)
     )
 
 
-def _agreed(session: Session, period: Period) -> dict[int, dict[str, Agreed]]:
+def _load_agreed_points(session: Session, period: Period) -> dict[int, dict[str, Agreed]]:
     rows_by_sheet: dict[int, dict[str, Agreed]] = {}
     query = (
         select_columns(Agreed)
@@ -299,7 +303,7 @@ def _pick_last_reasons(
     return reasons
 
 
-def _grounds(session: Session, period: Period) -> dict[int, tuple[str, ...]]:
+def _load_grounds(session: Session, period: Period) -> dict[int, tuple[str, ...]]:
     query = select_columns(Ineligible.unit_id, Ineligible.ground).where(
         col(Ineligible.period_id) == period.id, col(Ineligible.lifted_at).is_(None)
     )
@@ -453,7 +457,7 @@ class ScoreTable:
     keeps_self_scores: bool
     """See `Period.keeps_self_scores`."""
 
-    def table_for(self, row: TableRow) -> CriteriaTable:
+    def get_table(self, row: TableRow) -> CriteriaTable:
         """Return the criteria table that a row's items belong to."""
         return row.collapsed or self.table
 

@@ -6,7 +6,7 @@ from sqlmodel import Session, select
 
 from models.people.tables import Charge
 from models.scoring.queries.period import find_period
-from models.scoring.queries.progress_board import table_for
+from models.scoring.queries.progress_board import load_period_criteria
 from models.scoring.queries.time_limits import Timer, list_limits
 from models.scoring.rules.final_points import requires_appraisal
 from models.scoring.tables import Appraisal, CrossRound, Period, PeriodCode, Sheet
@@ -18,7 +18,7 @@ def can_skip_appraisal(session: Session, period: Period, now: datetime) -> bool:
         return False
     if session.get(CrossRound, period.id) or list_limits(session, period, Timer.SHEETS, now):
         return False
-    if requires_appraisal(table_for(session, period).table.final_score):
+    if requires_appraisal(load_period_criteria(session, period).table.final_score):
         return False
     bodies = select(Charge).filter_by(cluster_id=period.cluster_id, year=period.year)
     appraisals = select(Appraisal).join(Sheet).where(Sheet.period_id == period.id)

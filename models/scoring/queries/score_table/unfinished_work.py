@@ -2,7 +2,7 @@
 
 from sqlmodel import Session, col, select
 
-from models.scoring.queries.progress_board import sheets_in, table_for
+from models.scoring.queries.progress_board import list_sheets, load_period_criteria
 from models.scoring.queries.sent_appraisals import IS_UNSENT
 from models.scoring.rules.final_points import requires_appraisal
 from models.scoring.tables import (
@@ -31,9 +31,9 @@ def list_unsent_appraisals(session: Session, period_id: int) -> list[Sheet]:
 
 def list_required_appraisals(session: Session, period: Period) -> list[Sheet]:
     """List the sheets that will count, but have no total until they are appraised."""
-    if not requires_appraisal(table_for(session, period).table.final_score):
+    if not requires_appraisal(load_period_criteria(session, period).table.final_score):
         return []
-    counting = (sheet for sheet in sheets_in(session, period) if sheet.state != SheetState.DRAFT)
+    counting = (sheet for sheet in list_sheets(session, period) if sheet.state != SheetState.DRAFT)
     return [sheet for sheet in counting if sheet.appraised_at is None]
 
 

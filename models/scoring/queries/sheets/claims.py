@@ -12,7 +12,7 @@ from decimal import Decimal
 
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.items import compute_item_points
-from models.scoring.queries.sheets.sheet import ItemState, SheetView, compute_automatic_values
+from models.scoring.queries.sheets.sheet import ItemState, SheetDetails, compute_automatic_values
 from models.scoring.rules.full_marks import compute_checksum, propose_full_marks
 
 
@@ -27,13 +27,13 @@ class Claim:
     """Changes with the claim, and whenever anybody changes the item."""
 
 
-def list_claims(view: SheetView, states: Iterable[ItemState]) -> list[Claim]:
+def list_claims(view: SheetDetails, states: Iterable[ItemState]) -> list[Claim]:
     """Return the claims for those of these items that can be confirmed together."""
     claims = (find_claim(view, state) for state in states)
     return [claim for claim in claims if claim]
 
 
-def find_claim(view: SheetView, state: ItemState) -> Claim | None:
+def find_claim(view: SheetDetails, state: ItemState) -> Claim | None:
     """Return an item's claim; None if it has an answer, or has to be asked by itself."""
     code = state.item.code
     status = view.status
@@ -50,7 +50,7 @@ def find_claim(view: SheetView, state: ItemState) -> Claim | None:
     return Claim(code, answer, points, stamp)
 
 
-def _propose_answer(view: SheetView, state: ItemState) -> Answer | None:
+def _propose_answer(view: SheetDetails, state: ItemState) -> Answer | None:
     item = state.item
     if state.not_assigned:
         return Answer(not_assigned=True) if item.na_allowed else None

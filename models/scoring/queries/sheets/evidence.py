@@ -9,10 +9,10 @@ from typing import Any
 from sqlalchemy import Row, Select, bindparam, func, or_
 from sqlmodel import Session, col
 
-from models.criteria.queries import Loaded, get_cached_table
+from models.criteria.queries import LoadedCriteria, get_cached_table
 from models.criteria.rules.table import CriteriaTable
 from models.people.access import Actor
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.people.tables import Person
 from models.scoring.access import OpenSheet
 from models.scoring.rules.evidence import PIECES_AT_MOST
@@ -107,7 +107,7 @@ def count_evidence(session: Session, sheet_id: int) -> dict[str, EvidenceCounts]
 
 
 def find_items_lacking_evidence(
-    loaded: Loaded, proofs: Mapping[str, EvidenceCounts]
+    loaded: LoadedCriteria, proofs: Mapping[str, EvidenceCounts]
 ) -> frozenset[str]:
     """Return the items that require evidence and have none that was submitted with the sheet."""
     return frozenset(
@@ -115,7 +115,7 @@ def find_items_lacking_evidence(
     )
 
 
-def proven_in_period(session: Session, period_id: int) -> dict[int, frozenset[str]]:
+def map_proven_items(session: Session, period_id: int) -> dict[int, frozenset[str]]:
     """Map each sheet id of a period to the items that have evidence submitted with the sheet."""
     query = (
         select_columns(Evidence.sheet_id, Evidence.code)
@@ -164,7 +164,7 @@ def list_evidence_pieces(
 ) -> tuple[Piece, ...]:
     """Return the evidence of an item, or of the whole sheet, oldest first."""
     query = _PIECES.where(col(Evidence.sheet_id) == sheet_id)
-    return _read(session, query if code is None else query.where(col(Evidence.code) == code))
+    return _read_pieces(session, query if code is None else query.where(col(Evidence.code) == code))
 
 
 JUST_SENT = timedelta(minutes=10)
@@ -214,10 +214,10 @@ def find_recent_albums(
 
 def find_evidence_piece(session: Session, evidence_id: int) -> Piece | None:
     """Return one piece of evidence, or None if it is unknown or removed."""
-    return next(iter(_read(session, _PIECES.where(col(Evidence.id) == evidence_id))), None)
+    return next(iter(_read_pieces(session, _PIECES.where(col(Evidence.id) == evidence_id))), None)
 
 
-def _read(session: Session, query: Select[Any]) -> tuple[Piece, ...]:
+def _read_pieces(session: Session, query: Select[Any]) -> tuple[Piece, ...]:
     return tuple(Piece(*row) for row in session.execute(query).all())
 
 
@@ -253,7 +253,7 @@ _USED_BY_OTHERS = _USED.add_columns(Sheet, Period).where(
 )
 
 
-def _where(open_sheet: OpenSheet) -> dict[str, Any]:
+def _build_parameters(open_sheet: OpenSheet) -> dict[str, Any]:
     return {
         "cluster_id": open_sheet.period.cluster_id,
         "year": open_sheet.period.year,
@@ -261,7 +261,7 @@ def _where(open_sheet: OpenSheet) -> dict[str, Any]:
     }
 
 
-def _use(
+def _build_use(
     here: Row[Any], there: Row[Any], table: CriteriaTable, *, same_period: bool, unit: str = ""
 ) -> Use:
     period = None if same_period else there.period
@@ -282,51 +282,53 @@ def find_reused_evidence(session: Session, open_sheet: OpenSheet) -> dict[int, t
     The same item in another period of the year is not a second use. Source: the law's principle
     *không khen thưởng nhiều lần cho một thành tích* (one achievement is rewarded once).
     """
-    rows = fetch_prepared(session, _USED_BY_UNIT, **_where(open_sheet))
+    rows = fetch_prepared(session, _USED_BY_UNIT, **_build_parameters(open_sheet))
     table = get_cached_table(
         session, open_sheet.period.criteria_set_id, open_sheet.content_hash
     ).table
     uses: dict[int, tuple[Use, ...]] = {}
-    for here, there in _pairs([row for row in rows if row.sheet_id == open_sheet.sheet.id], rows):
+    for here, there in _pair_rows(
+        [row for row in rows if row.sheet_id == open_sheet.sheet.id], rows
+    ):
         if here.code != there.code:
-            use = _use(here, there, table, same_period=there.sheet_id == here.sheet_id)
+            use = _build_use(here, there, table, same_period=there.sheet_id == here.sheet_id)
             uses[here.id] = (*uses.get(here.id, ()), use)
     return uses
 
 
-def cross_duplicates(
+def find_cross_duplicates(
     session: Session, me: Actor, open_sheet: OpenSheet, today: date
 ) -> dict[int, tuple[Use, ...]]:
     """Find the sheet's evidence that other units also use, as far as the actor may see both.
 
     A unit is not told of others before the table is open, whatever office it holds.
     """
-    rows = fetch_prepared(session, _USED_BY_UNIT, **_where(open_sheet))
+    rows = fetch_prepared(session, _USED_BY_UNIT, **_build_parameters(open_sheet))
     mine = [row for row in rows if row.sheet_id == open_sheet.sheet.id]
     if not mine or _is_for_others(build_reader(session, me, open_sheet.period, today), open_sheet):
         return {}
     others = session.execute(
         _USED_BY_OTHERS,
         {
-            **_where(open_sheet),
+            **_build_parameters(open_sheet),
             "files": [row.sha256 for row in mine if row.sha256],
             "decisions": [row.doc_key for row in mine if row.doc_key],
         },
     ).all()
-    seen = _seen(session, me, others, today)
-    names = unit_names(session, [row.Sheet.unit_id for row in seen], today)
+    seen = _keep_visible_rows(session, me, others, today)
+    names = map_unit_names(session, [row.Sheet.unit_id for row in seen], today)
     table = get_cached_table(
         session, open_sheet.period.criteria_set_id, open_sheet.content_hash
     ).table
     uses: dict[int, tuple[Use, ...]] = {}
-    for here, there in _pairs(mine, seen):
+    for here, there in _pair_rows(mine, seen):
         same = there.Period.id == open_sheet.period.id
-        use = _use(here, there, table, same_period=same, unit=names[there.Sheet.unit_id][1])
+        use = _build_use(here, there, table, same_period=same, unit=names[there.Sheet.unit_id][1])
         uses[here.id] = (*uses.get(here.id, ()), use)
     return uses
 
 
-def _pairs(
+def _pair_rows(
     here: Sequence[Row[Any]], there: Sequence[Row[Any]]
 ) -> Iterator[tuple[Row[Any], Row[Any]]]:
     """Pair each row of `here` with each other row of `there` that has its file or decision."""
@@ -344,7 +346,9 @@ def _pairs(
         yield from ((row, same[key]) for key in sorted(same))
 
 
-def _seen(session: Session, me: Actor, rows: Sequence[Row[Any]], today: date) -> list[Row[Any]]:
+def _keep_visible_rows(
+    session: Session, me: Actor, rows: Sequence[Row[Any]], today: date
+) -> list[Row[Any]]:
     """Keep the rows from sheets whose evidence the actor may see."""
     periods = {row.Period.id: row.Period for row in rows}
     readers = {
@@ -355,6 +359,6 @@ def _seen(session: Session, me: Actor, rows: Sequence[Row[Any]], today: date) ->
 
 def _is_for_others(reader: Reader, open_sheet: OpenSheet) -> bool:
     """Return whether other units' use of this sheet's evidence is hidden from the reader."""
-    own = Relation.OWN in reader.relations(open_sheet.sheet)
+    own = Relation.OWN in reader.list_relations(open_sheet.sheet)
     hidden = own and not open_sheet.period.stage.is_open
     return hidden or not reader.sees_evidence(open_sheet.sheet)

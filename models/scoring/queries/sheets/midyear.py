@@ -7,8 +7,8 @@ from decimal import Decimal
 from sqlalchemy import bindparam
 from sqlmodel import Session, col
 
-from models.criteria.queries import Loaded, get_cached_table
-from models.criteria.rules.answers import Answer, from_json
+from models.criteria.queries import LoadedCriteria, get_cached_table
+from models.criteria.rules.answers import Answer, deserialize_answer
 from models.criteria.rules.items import check_answer, is_complete
 from models.criteria.rules.table import Item
 from models.criteria.tables import CriteriaSet
@@ -39,7 +39,9 @@ _ENTRIES = (
 )
 
 
-def load_midyear(session: Session, opened: OpenSheet, loaded: Loaded) -> Mapping[str, MidyearEntry]:
+def load_midyear(
+    session: Session, opened: OpenSheet, loaded: LoadedCriteria
+) -> Mapping[str, MidyearEntry]:
     """Return the mid-year entries that still fit their items, by code; read once in a turn."""
     if opened.midyear_id is None:
         return {}
@@ -50,7 +52,7 @@ def load_midyear(session: Session, opened: OpenSheet, loaded: Loaded) -> Mapping
 
 
 def _read_entries(
-    session: Session, sheet_id: int, loaded: Loaded, targets: Mapping[str, Decimal | None]
+    session: Session, sheet_id: int, loaded: LoadedCriteria, targets: Mapping[str, Decimal | None]
 ) -> dict[str, MidyearEntry]:
     pieces = list_evidence_pieces(session, sheet_id)
     entries = {}
@@ -59,7 +61,7 @@ def _read_entries(
         item = loaded.items.get(row.code)
         if row.answer is None or old is None or item is None or not _asks_the_same(old, item):
             continue
-        if _is_valid(item, answer := from_json(row.answer), targets.get(row.code)):
+        if _is_valid(item, answer := deserialize_answer(row.answer), targets.get(row.code)):
             own = tuple(piece for piece in pieces if piece.code == row.code)
             entries[row.code] = MidyearEntry(answer, row.note, own)
     return entries

@@ -9,16 +9,20 @@ from sqlmodel import Session
 
 from models.criteria.rules.answers import Answer
 from models.people.access import Actor
-from models.scoring.access import own_sheet
+from models.scoring.access import load_own_sheet
 from models.scoring.queries.sheets.evidence import find_items_lacking_evidence
-from models.scoring.queries.sheets.sheet import SheetView, add_up_answers, load_sheet_rows
+from models.scoring.queries.sheets.sheet import SheetDetails, add_up_answers, load_sheet_rows
 
 
 def preview_points(
-    session: Session, me: Actor, view: SheetView, changes: Mapping[str, Answer | None], today: date
+    session: Session,
+    me: Actor,
+    view: SheetDetails,
+    changes: Mapping[str, Answer | None],
+    today: date,
 ) -> Decimal:
     """Return the total that the sheet would show with these answers; None removes one."""
-    opened = own_sheet(session, me, view.status.sheet_id, today)
+    opened = load_own_sheet(session, me, view.status.sheet_id, today)
     rows = load_sheet_rows(session, view.status.sheet_id)
     answers = {**rows.answers, **changes}
     totals = add_up_answers(

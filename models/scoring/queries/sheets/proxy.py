@@ -5,13 +5,13 @@ from dataclasses import replace
 
 from sqlmodel import Session, col, select
 
-from models.criteria.queries import Loaded
+from models.criteria.queries import LoadedCriteria
 from models.scoring.rules.proxy import ProxyEntry
 from models.scoring.rules.totals_only import collapse_parts
 from models.scoring.tables import SheetFile
 
 
-def adapt_table(loaded: Loaded, codes: Collection[str]) -> Loaded:
+def adapt_table(loaded: LoadedCriteria, codes: Collection[str]) -> LoadedCriteria:
     """Return the criteria table that scores a proxy entry with answers under these codes.
 
     No item requires evidence in it: an absent unit cannot upload any, so the appraiser checks

@@ -10,23 +10,23 @@ from typing import Any, Self
 from sqlalchemy import Row, Text, bindparam, cast, func
 from sqlmodel import Session, col
 
-from models.criteria.queries import Loaded, get_cached_table, restrict_to_items
-from models.criteria.rules.answers import Answer, from_json, from_text
+from models.criteria.queries import LoadedCriteria, get_cached_table, restrict_to_items
+from models.criteria.rules.answers import Answer, deserialize_answer, parse_stored_answer
 from models.criteria.rules.items import is_complete
 from models.criteria.rules.kinds.rule import Working
-from models.criteria.rules.points import Totals, find_lateness_rule, late_points, sum_sheet
+from models.criteria.rules.points import Totals, compute_late_points, find_lateness_rule, sum_sheet
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Item
-from models.people.access import Actor, Right, may
+from models.people.access import Actor, Right, holds_right
 from models.people.tables import Person
-from models.scoring.access import OpenSheet, own_sheet
-from models.scoring.queries.period import PeriodState, period_state
+from models.scoring.access import OpenSheet, load_own_sheet
+from models.scoring.queries.period import PeriodState, build_period_state
 from models.scoring.queries.sheet_deadlines import (
-    days_late,
+    count_days_late,
     find_missed_deadline,
     get_lateness_start,
+    get_sheet_deadline,
     is_sheet_closed,
-    sheet_due,
 )
 from models.scoring.queries.sheets.evidence import (
     NO_PROOF,
@@ -44,7 +44,7 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import CrossTask, Entry, Period, Sheet, SheetState, Submission
 from models.shared import audit_verbs
 from models.shared.audit import Audit
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.points import ZERO
 from models.shared.tables import fetch_prepared, select_columns
 
@@ -163,11 +163,11 @@ class SheetStatus:
 
 
 @dataclass(frozen=True, slots=True)
-class SheetView:
+class SheetDetails:
     """A sheet with its items, totals and receipt."""
 
     status: SheetStatus
-    loaded: Loaded
+    loaded: LoadedCriteria
     items: Mapping[str, ItemState]
     totals: Totals
     receipt: Receipt | None
@@ -230,7 +230,7 @@ class SheetView:
         """Return whether the unit can describe or remove this evidence now."""
         return self.status.editable or (piece.later and self.takes_evidence(piece.code))
 
-    def in_part(self, part: str) -> tuple[ItemState, ...]:
+    def list_in_part(self, part: str) -> tuple[ItemState, ...]:
         """Return the items of a top-level part, in order."""
         return tuple(item for item in self.items.values() if item.part == part)
 
@@ -238,11 +238,11 @@ class SheetView:
         """Return the items that count and have no complete answer."""
         return tuple(self.items[code] for code in self.totals.missing)
 
-    def unproven(self) -> tuple[ItemState, ...]:
+    def list_unproven(self) -> tuple[ItemState, ...]:
         """Return the items that would earn points if they had evidence."""
         return tuple(item for item in self.items.values() if item.unproven)
 
-    def unnamed(self) -> tuple[ItemState, ...]:
+    def list_unnamed(self) -> tuple[ItemState, ...]:
         """Return the items that need a decision and have evidence, but none with a number."""
         return tuple(
             state
@@ -264,18 +264,18 @@ class SheetView:
         return self.items[next_code] if next_code else None
 
 
-def sheet_status(open_sheet: OpenSheet, now: datetime) -> SheetStatus:
+def load_sheet_status(open_sheet: OpenSheet, now: datetime) -> SheetStatus:
     """Return a sheet's status, without its items."""
     sheet = open_sheet.sheet
     period = open_sheet.period
-    due = sheet_due(sheet, period)
+    due = get_sheet_deadline(sheet, period)
     handed_in = sheet.state == SheetState.SUBMITTED
-    days = sheet.late_days if handed_in else days_late(sheet, period, now)
+    days = sheet.late_days if handed_in else count_days_late(sheet, period, now)
     proxy = open_sheet.entry.proxy if open_sheet.entry else None
     in_time = period.stage is Stage.SCORING and now <= due
     return SheetStatus(
         sheet_id=sheet.id,
-        period=period_state(period, open_sheet.cluster_name, now),
+        period=build_period_state(period, open_sheet.cluster_name, now),
         unit_id=sheet.unit_id,
         unit_name=open_sheet.unit_name,
         state=sheet.state,
@@ -285,7 +285,7 @@ def sheet_status(open_sheet: OpenSheet, now: datetime) -> SheetStatus:
         points=sheet.points,
         returned_why=sheet.returned_why,
         late_days=days,
-        late_points=late_points(days, period.late_per_day, period.late_cap),
+        late_points=compute_late_points(days, period.late_per_day, period.late_cap),
         editable=not handed_in and not is_sheet_closed(sheet, period, now),
         withdrawable=handed_in and in_time and proxy is None,
         told=sheet.appraised_at is not None,
@@ -314,24 +314,24 @@ def load_sheet_rows(session: Session, sheet_id: int) -> SheetRows:
     return SheetRows(entries, answers, count_evidence(session, sheet_id))
 
 
-def my_sheet(
+def load_own_sheet_details(
     session: Session, me: Actor, sheet_id: int, now: datetime, rows: SheetRows | None = None
-) -> SheetView:
-    """Load a sheet for a representative of its unit. Raises what `own_sheet` raises."""
-    open_sheet = own_sheet(session, me, sheet_id, local_date(now))
-    view = sheet_view(session, open_sheet, now, me.person_id, rows=rows)
-    is_head = may(me, open_sheet.period.cluster_id, Right.RUN, open_sheet.period.year)
+) -> SheetDetails:
+    """Load a sheet for a representative of its unit. Raises what `load_own_sheet` raises."""
+    open_sheet = load_own_sheet(session, me, sheet_id, get_local_date(now))
+    view = load_sheet_details(session, open_sheet, now, me.person_id, rows=rows)
+    is_head = holds_right(me, open_sheet.period.cluster_id, Right.RUN, open_sheet.period.year)
     return replace(view, is_heads_own=is_head, prefers_items=me.item_by_item)
 
 
-def sheet_view(
+def load_sheet_details(
     session: Session,
     open_sheet: OpenSheet,
     now: datetime,
     viewer: int | None = None,
     part: frozenset[str] | None = None,
     rows: SheetRows | None = None,
-) -> SheetView:
+) -> SheetDetails:
     """Load a sheet with its items; `viewer` is the id of the person to offer an undo to.
 
     A sheet entered on a unit's behalf shows that proxy entry; only a `viewer`, who represents the
@@ -340,15 +340,15 @@ def sheet_view(
     """
     sheet = open_sheet.sheet
     period = open_sheet.period
-    receipt = _receipt(session, sheet)
-    status = sheet_status(open_sheet, now)
+    receipt = _find_receipt(session, sheet)
+    status = load_sheet_status(open_sheet, now)
     files = (
         len(select_handed_in(list_files(session, status.sheet_id), open_sheet.entry))
         if receipt
         else 0
     )
     if open_sheet.entry and not (viewer and open_sheet.is_being_replaced):
-        view = _view_entry(session, open_sheet, open_sheet.entry, status, part)
+        view = _build_entry_details(session, open_sheet, open_sheet.entry, status, part)
         return replace(view, receipt=receipt, files=files) if part is None else view
     loaded = load_sheet_table(session, open_sheet, draft=True)
     if part is not None:
@@ -367,7 +367,7 @@ def sheet_view(
         find_items_lacking_evidence(loaded, proofs),
     )
     items = {
-        code: _item(
+        code: _build_item(
             loaded,
             code,
             entries.get(code),
@@ -383,24 +383,24 @@ def sheet_view(
             # The system counts some penalties itself, whatever the unit says.
             items[code] = replace(items[code], declared_none=not totals.workings[code].points)
     if part is not None:
-        status = replace(_with_totals(status, totals), late_points=ZERO)
-        return SheetView(status, loaded, items, totals, receipt=None)
+        status = replace(_add_totals(status, totals), late_points=ZERO)
+        return SheetDetails(status, loaded, items, totals, receipt=None)
     if open_sheet.entry:
         draft = replace(status, state=SheetState.DRAFT, editable=True, replaces=status.proxy)
-        status = replace(_with_totals(draft, totals), proxy=None)
+        status = replace(_add_totals(draft, totals), proxy=None)
         receipt = None
-    view = SheetView(status, loaded, items, totals, receipt, files=files)
+    view = SheetDetails(status, loaded, items, totals, receipt, files=files)
     return _add_editing_aids(session, view, open_sheet, viewer, now) if status.editable else view
 
 
 def _add_editing_aids(
-    session: Session, view: SheetView, open_sheet: OpenSheet, viewer: int | None, now: datetime
-) -> SheetView:
+    session: Session, view: SheetDetails, open_sheet: OpenSheet, viewer: int | None, now: datetime
+) -> SheetDetails:
     """Add what only somebody who fills in the sheet needs."""
     dated = () if open_sheet.entry else view.loaded.table.dated
     return replace(
         view,
-        undo=_undo(session, view.status.sheet_id, viewer, view.items, now) if viewer else None,
+        undo=_find_undo(session, view.status.sheet_id, viewer, view.items, now) if viewer else None,
         allows_parts=not open_sheet.item_by_item,
         extras_declared=open_sheet.sheet.extras_declared,
         postponed=frozenset(open_sheet.sheet.postponed or ()),
@@ -413,13 +413,15 @@ def _add_editing_aids(
     )
 
 
-def _with_totals(status: SheetStatus, totals: Totals) -> SheetStatus:
+def _add_totals(status: SheetStatus, totals: Totals) -> SheetStatus:
     return replace(
         status, points=totals.final, answered=totals.answered, countable=totals.countable
     )
 
 
-def load_sheet_table(session: Session, open_sheet: OpenSheet, *, draft: bool = False) -> Loaded:
+def load_sheet_table(
+    session: Session, open_sheet: OpenSheet, *, draft: bool = False
+) -> LoadedCriteria:
     """Return the table that the sheet is scored by, or the one for the unit's own `draft`."""
     loaded = get_cached_table(session, open_sheet.period.criteria_set_id, open_sheet.content_hash)
     return (
@@ -429,18 +431,18 @@ def load_sheet_table(session: Session, open_sheet: OpenSheet, *, draft: bool = F
 
 def preview_entry(
     session: Session, open_sheet: OpenSheet, entry: ProxyEntry, now: datetime
-) -> SheetView:
+) -> SheetDetails:
     """Build a sheet's view with an unsaved proxy entry. Receipt on the due day is not late."""
-    status = sheet_status(open_sheet, now)
+    status = load_sheet_status(open_sheet, now)
     period = open_sheet.period
-    due_on = local_date(get_lateness_start(open_sheet.sheet, period))
+    due_on = get_local_date(get_lateness_start(open_sheet.sheet, period))
     days = max((entry.proxy.received_on - due_on).days, 0)
-    fine = late_points(days, period.late_per_day, period.late_cap)
+    fine = compute_late_points(days, period.late_per_day, period.late_cap)
     status = replace(status, late_days=days, late_points=fine, proxy=entry.proxy)
-    return _view_entry(session, open_sheet, entry, status, None, saved=False)
+    return _build_entry_details(session, open_sheet, entry, status, None, saved=False)
 
 
-def _view_entry(
+def _build_entry_details(
     session: Session,
     open_sheet: OpenSheet,
     entry: ProxyEntry,
@@ -448,7 +450,7 @@ def _view_entry(
     part: frozenset[str] | None,
     *,
     saved: bool = True,
-) -> SheetView:
+) -> SheetDetails:
     full = load_sheet_table(session, open_sheet, draft=True)
     loaded = adapt_table(full, entry.answers)
     totals_only = loaded.table is not full.table
@@ -462,7 +464,7 @@ def _view_entry(
         loaded, entry.answers, open_sheet.targets, status.late_days, open_sheet.period, computed
     )
     if part is not None:
-        status = replace(_with_totals(status, totals), late_points=ZERO)
+        status = replace(_add_totals(status, totals), late_points=ZERO)
     later = Counter(
         piece.code for piece in list_evidence_pieces(session, status.sheet_id) if piece.later
     )
@@ -470,9 +472,9 @@ def _view_entry(
     for code in loaded.items:
         answer = entry.answers.get(code)
         proof = EvidenceCounts(later[code], 0, 0)
-        state = _item(loaded, code, None, answer, open_sheet.targets, totals, proof)
+        state = _build_item(loaded, code, None, answer, open_sheet.targets, totals, proof)
         items[code] = replace(state, note=entry.notes.get(code, ""), by=entry.proxy.by)
-    return SheetView(status, loaded, items, totals, None, totals_only=totals_only)
+    return SheetDetails(status, loaded, items, totals, None, totals_only=totals_only)
 
 
 ANSWER = cast(col(Entry.answer), Text).label("answer")
@@ -481,7 +483,7 @@ ANSWER = cast(col(Entry.answer), Text).label("answer")
 
 def parse_stored_answers(answers: Iterable[tuple[str, str | None]]) -> dict[str, Answer]:
     """Parse (item code, JSON text) pairs into answers by code, skipping unanswered items."""
-    read = ((code, from_text(answer)) for code, answer in answers if answer is not None)
+    read = ((code, parse_stored_answer(answer)) for code, answer in answers if answer is not None)
     return {code: answer for code, answer in read if answer is not None}
 
 
@@ -493,8 +495,8 @@ _ENTRIES = (
 )
 
 
-def _item(
-    loaded: Loaded,
+def _build_item(
+    loaded: LoadedCriteria,
     code: str,
     entry: Row[Any] | None,
     answer: Answer | None,
@@ -530,13 +532,13 @@ def compute_automatic_values(days: int) -> dict[str, int]:
     return {"submission_log": days}
 
 
-def explain_item_points(view: SheetView, code: str) -> Working | None:
+def explain_item_points(view: SheetDetails, code: str) -> Working | None:
     """Return the calculation of an item's points, or None without a complete answer."""
     return view.totals.workings[code] if view.items[code].complete else None
 
 
 def add_up_answers(
-    loaded: Loaded,
+    loaded: LoadedCriteria,
     answers: Mapping[str, Answer],
     targets: Mapping[str, Decimal | None],
     days: int,
@@ -560,12 +562,12 @@ def add_up_answers(
     )
 
 
-def has_lateness_deduction(loaded: Loaded) -> bool:
+def has_lateness_deduction(loaded: LoadedCriteria) -> bool:
     """Return whether the criteria table itself deducts for lateness, in place of the period."""
     return find_lateness_rule(loaded.table) is not None
 
 
-def _receipt(session: Session, sheet: Sheet) -> Receipt | None:
+def _find_receipt(session: Session, sheet: Sheet) -> Receipt | None:
     if sheet.state != SheetState.SUBMITTED:
         return None
     row = session.execute(
@@ -608,7 +610,7 @@ def find_last_answer(
     return rows[0] if rows else None
 
 
-def _undo(
+def _find_undo(
     session: Session, sheet_id: int, viewer: int, items: Mapping[str, ItemState], now: datetime
 ) -> Undo | None:
     row = find_last_answer(session, sheet_id, viewer, now)
@@ -682,7 +684,7 @@ def list_item_history(
     Peers' scores reveal who gave them, so they are included only with `raters`, and only once
     submitted.
     """
-    things = [f"sheet:{sheet_id}", *(_crossed(session, sheet_id) if raters else ())]
+    things = [f"sheet:{sheet_id}", *(_list_submitted_tasks(session, sheet_id) if raters else ())]
     verbs = [verb for verb, layer in LAYER_OF.items() if layer in layers]
     # Before the criteria table was swapped, the code meant another item.
     swapped = select_columns(func.max(Audit.id)).where(
@@ -700,10 +702,10 @@ def list_item_history(
         .order_by(col(Audit.id).desc())
         .limit(CHANGES_SHOWN)
     ).all()
-    return tuple(_change(row) for row in rows)
+    return tuple(_build_change(row) for row in rows)
 
 
-def _crossed(session: Session, sheet_id: int) -> list[str]:
+def _list_submitted_tasks(session: Session, sheet_id: int) -> list[str]:
     """List the audit log's names for the submitted cross-scoring tasks of a sheet."""
     query = select_columns(CrossTask.id).where(
         col(CrossTask.sheet_id) == sheet_id, col(CrossTask.submitted_at).is_not(None)
@@ -711,14 +713,14 @@ def _crossed(session: Session, sheet_id: int) -> list[str]:
     return [f"cross:{task_id}" for task_id in session.scalars(query).all()]
 
 
-def _change(row: Row[Any]) -> ItemChange:
-    old, new = _facts(row.old), _facts(row.new)
+def _build_change(row: Row[Any]) -> ItemChange:
+    old, new = _read_facts(row.old), _read_facts(row.new)
     return ItemChange(
         at=row.at,
         by=row.name or "",
         verb=row.verb,
-        old=from_json(old["answer"]) if old.get("answer") is not None else None,
-        new=from_json(new["answer"]) if new.get("answer") is not None else None,
+        old=deserialize_answer(old["answer"]) if old.get("answer") is not None else None,
+        new=deserialize_answer(new["answer"]) if new.get("answer") is not None else None,
         new_note=new.get("note", ""),
         why=row.why,
         layer=LAYER_OF[row.verb],
@@ -729,7 +731,7 @@ def _change(row: Row[Any]) -> ItemChange:
     )
 
 
-def _facts(value: Any) -> dict[str, Any]:
+def _read_facts(value: Any) -> dict[str, Any]:
     """Return an audit row's old or new value as a dict; a bare value means points."""
     if isinstance(value, dict):
         return value

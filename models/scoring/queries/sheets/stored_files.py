@@ -11,7 +11,7 @@ from models.scoring.queries.cross_scores import find_own_cross_task
 from models.scoring.queries.sheets.proxy import select_handed_in
 from models.scoring.tables import Evidence, EvidenceKind, Period, Sheet, SheetFile
 from models.scoring.visibility import build_reader
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import Refusal
 
 
@@ -41,22 +41,22 @@ def may_see_file(session: Session, me: Actor, sha256: str, now: datetime) -> boo
 
 
 def _may_see_evidence(session: Session, me: Actor, piece: Evidence, now: datetime) -> bool:
-    today = local_date(now)
+    today = get_local_date(now)
     open_sheet = access.load_sheet_for_evidence(session, me, piece.sheet_id, today)
     if access.is_own_sheet(me, open_sheet):
         return True
     if open_sheet.entry and not piece.later:  # it belongs to the unit's draft, not to the entry
         return False
-    if build_reader(session, me, open_sheet.period, today).only_rates(open_sheet.sheet):
+    if build_reader(session, me, open_sheet.period, today).is_only_rater(open_sheet.sheet):
         task = find_own_cross_task(session, me, piece.sheet_id, now, today)
         return task is not None and piece.code in task.items
-    part = access.part_of_sheet(session, me, open_sheet, today)
+    part = access.find_permitted_items(session, me, open_sheet, today)
     return part is None or piece.code in part
 
 
 def _may_see_sheet_file(session: Session, me: Actor, file: SheetFile, now: datetime) -> bool:
-    today = local_date(now)
-    open_sheet = access.readable_sheet(session, me, file.sheet_id, today)
+    today = get_local_date(now)
+    open_sheet = access.load_readable_sheet(session, me, file.sheet_id, today)
     if access.is_own_sheet(me, open_sheet):
         return True
     reader = build_reader(session, me, open_sheet.period, today)

@@ -20,8 +20,8 @@ from models.meetings.tables import Meeting, is_after_last_day
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.outbox import enqueue_letters
-from models.people.queries.members import joined_people, office_people
-from models.shared.dates import local_date
+from models.people.queries.members import list_joined_people, list_office_people
+from models.shared.dates import get_local_date
 from models.shared.refusals import UnknownButton
 from models.voting.tables import HandCheck, Motion, MotionState, ReviewSession
 
@@ -34,16 +34,18 @@ def take_chair(session: Session, me: Actor, meeting_id: int, now: datetime) -> N
     nothing. Refuses: NotForYou, ChairNotVacant, NotInvited, and what `lock_ongoing_meeting` does.
     """
     meeting = lock_ongoing_meeting(session, me, meeting_id, Right.TAKE_CHAIR)
-    unit_id = access.require(me, meeting.cluster_id, Right.TAKE_CHAIR).unit_id or 0
+    unit_id = access.require_right(me, meeting.cluster_id, Right.TAKE_CHAIR).unit_id or 0
     if meeting.acting_unit_id == unit_id:
         return
     if not is_chair_vacant(meeting, now):
         raise ChairNotVacant
 
-    today = local_date(now)
-    heads = {*office_people(session, meeting.cluster_id, today, year=meeting.year)} - {me.person_id}
+    today = get_local_date(now)
+    heads = {*list_office_people(session, meeting.cluster_id, today, year=meeting.year)} - {
+        me.person_id
+    }
     meeting.acting_unit_id = unit_id
-    meeting.acting_until = local_date(compute_roll_call_end(meeting.starts_at, meeting.ends_at))
+    meeting.acting_until = get_local_date(compute_roll_call_end(meeting.starts_at, meeting.ends_at))
     log_meeting_change(session, me, meeting, CHAIR_TAKEN, now, unit_id=unit_id)
     key = f"{meeting_id}:{meeting.time_version}"
     enqueue_letters(session, now, "chair-taken", key, heads, meeting=meeting_id)
@@ -75,7 +77,9 @@ def take_chair_back(session: Session, me: Actor, meeting_id: int, now: datetime)
     _note_arrival(session, me, meeting, now)
     _take_over_counts(session, me, meeting_id)
 
-    deputies = joined_people(session, meeting.cluster_id, local_date(now), unit_id=deputy_id)
+    deputies = list_joined_people(
+        session, meeting.cluster_id, get_local_date(now), unit_id=deputy_id
+    )
     readers = {*deputies} - {me.person_id}
     key = f"{meeting_id}:{meeting.time_version}"
     enqueue_letters(session, now, "chair-taken-back", key, readers, meeting=meeting_id)
@@ -84,7 +88,7 @@ def take_chair_back(session: Session, me: Actor, meeting_id: int, now: datetime)
 
 def _note_arrival(session: Session, me: Actor, meeting: Meeting, now: datetime) -> None:
     """Put the head on the attendance list, beside whoever has come for her unit."""
-    unit_id = access.require(me, meeting.cluster_id, Right.MANAGE, meeting.year).unit_id or 0
+    unit_id = access.require_right(me, meeting.cluster_id, Right.MANAGE, meeting.year).unit_id or 0
     earlier = sum(stay.unit_id == unit_id for stay in list_stays(session, meeting.id))
     stay = mark_unit_present(session, me, meeting.id, unit_id, earlier, now)
     if not is_among_guests(me.name, stay.name):

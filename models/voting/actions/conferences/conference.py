@@ -9,14 +9,14 @@ from models.elections.actions.election import record_elected_term
 from models.elections.queries.election import OFFICE_OF, find_elected_unit, list_conflicting_terms
 from models.elections.queries.succession import find_revocable_naming
 from models.elections.refusals import TermDays, WinnerLeft
-from models.elections.rules.terms_of_office import usual_term
+from models.elections.rules.terms_of_office import compute_usual_term
 from models.meetings.actions.meeting import invalidate_meeting_screens, log_meeting_change
 from models.meetings.actions.rollcall import end_meeting, find_check_in_window, lock_ongoing_meeting
-from models.people.access import Actor, Right, get_chaired_year, may, require
+from models.people.access import Actor, Right, get_chaired_year, holds_right, require_right
 from models.people.queries.year_kind import load_year_kind
 from models.people.tables import Office
 from models.scoring.rules.stages import Stage, TableApproval
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import UnknownButton
 from models.voting.actions.agenda import Wording, build_motion_row, lock_agenda
 from models.voting.actions.conferences.signer import name_usual_chair
@@ -149,9 +149,9 @@ def record_won_terms(
     Who: the head. A term that is recorded stays. One that the usual days do not fit is left for the
     head to record with other days. Refuses: NotForYou, NotYourCluster, ResultProvisional.
     """
-    require(me.as_chair(), cluster_id, Right.RUN, get_chaired_year(me, cluster_id))
-    days = usual_term(year, local_date(now), load_year_kind(session, cluster_id))
-    naming = find_revocable_naming(session, cluster_id, year, local_date(now))
+    require_right(me.grant_chair_rights(), cluster_id, Right.RUN, get_chaired_year(me, cluster_id))
+    days = compute_usual_term(year, get_local_date(now), load_year_kind(session, cluster_id))
+    naming = find_revocable_naming(session, cluster_id, year, get_local_date(now))
     # Naming the head has renewed the deputy's term only until somebody is elected.
     renewed = [term for term in naming.terms if term.office is Office.DEPUTY] if naming else []
     for kind, motion in map_won_elections(session, cluster_id, year).items():
@@ -180,6 +180,8 @@ def close_meeting(session: Session, me: Actor, conference: Conference, now: date
         motion.kind in OFFICE_OF and motion.closed_at for motion in conference.motions
     )
     cluster_id = conference.meeting.cluster_id
-    may_record = may(me.as_chair(), cluster_id, Right.RUN, get_chaired_year(me, cluster_id))
+    may_record = holds_right(
+        me.grant_chair_rights(), cluster_id, Right.RUN, get_chaired_year(me, cluster_id)
+    )
     if may_record and (has_election or conference.find_step(StepKind.ELECTION)):
         record_terms(session, me, conference, now)

@@ -7,13 +7,13 @@ from sqlalchemy import delete, update
 from sqlmodel import Session, col, select
 
 from models.meetings.actions.meeting import log_meeting_change
-from models.meetings.queries.meeting import meeting_for
+from models.meetings.queries.meeting import load_meeting
 from models.meetings.refusals import MeetingCancelled
 from models.meetings.tables import HallCode
 from models.people.access import Actor, Right
 from models.people.actions.signing_in.invitation_codes import CODE_LETTERS, hash_code
 from models.people.outbox import invalidate_screens
-from models.shared.topic_names import cluster_topic, hall_topic
+from models.shared.topic_names import make_cluster_topic, make_hall_topic
 
 CODE_HOURS = 24
 """How long a code is valid; the hall is often set up on the evening before."""
@@ -26,7 +26,7 @@ def make_code(session: Session, me: Actor, meeting_id: int, now: datetime, rng: 
 
     Who: the head or the secretary. Refuses: NotForYou, NotYourCluster, MeetingCancelled.
     """
-    meeting = meeting_for(session, me, meeting_id, Right.PREPARE, lock=True)
+    meeting = load_meeting(session, me, meeting_id, Right.PREPARE, lock=True)
     if meeting.cancelled_at is not None:
         raise MeetingCancelled
     code = "-".join("".join(rng.choices(CODE_LETTERS, k=_GROUP_LENGTH)) for _ in range(_GROUPS))
@@ -41,11 +41,11 @@ def revoke_codes(session: Session, me: Actor, meeting_id: int, now: datetime) ->
 
     Who: the head or the secretary. Refuses: NotForYou, NotYourCluster.
     """
-    meeting = meeting_for(session, me, meeting_id, Right.PREPARE, lock=True)
+    meeting = load_meeting(session, me, meeting_id, Right.PREPARE, lock=True)
     revoked = delete(HallCode).where(col(HallCode.meeting_id) == meeting_id)
     if session.connection().execute(revoked).rowcount:
         log_meeting_change(session, me, meeting, "hall-codes-revoked", now)
-        invalidate_screens(session, cluster_topic(meeting.cluster_id), but=me.chat)
+        invalidate_screens(session, make_cluster_topic(meeting.cluster_id), but=me.chat)
 
 
 def show_in_hall(session: Session, me: Actor, meeting_id: int, sheet_id: int, number: int) -> None:
@@ -55,7 +55,7 @@ def show_in_hall(session: Session, me: Actor, meeting_id: int, sheet_id: int, nu
     """
     shown = select(HallCode.sheet_id, HallCode.item_number).filter_by(meeting_id=meeting_id)
     if any(tuple(row) != (sheet_id, number) for row in session.exec(shown).all()):
-        meeting_for(session, me, meeting_id, Right.RUN)
+        load_meeting(session, me, meeting_id, Right.RUN)
         codes = update(HallCode).filter_by(meeting_id=meeting_id)
         session.execute(codes.values(sheet_id=sheet_id, item_number=number))
-        invalidate_screens(session, hall_topic(meeting_id))
+        invalidate_screens(session, make_hall_topic(meeting_id))

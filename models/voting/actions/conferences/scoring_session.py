@@ -8,7 +8,7 @@ from models.people.access import Actor
 from models.scoring import access
 from models.scoring.actions.score_table.correcting import draft_request
 from models.scoring.actions.score_table.review import object_to
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.actions.conferences.conference import draft_votes
 from models.voting.actions.corrections.revoting import tighten_draft
 from models.voting.actions.review_votes import ensure_review_session
@@ -22,7 +22,7 @@ from models.voting.queries.motion import list_session_motions
 from models.voting.queries.opening import load_voting_rules
 from models.voting.queries.score_table_votes import find_open_vote_on_scores
 from models.voting.refusals import AlreadyBeingVoted, NoScoringSession
-from models.voting.rules.motion import MotionKind, VotingForm, usual_terms
+from models.voting.rules.motion import MotionKind, VotingForm, build_usual_terms
 from models.voting.rules.score_motion import CHANGE, ScoreMotion
 from models.voting.rules.usual_motions import MotionDraft
 from models.voting.tables import Motion, MotionState
@@ -35,7 +35,7 @@ def propose_change(
 
     Who, when and refusals: as `object_to`.
     """
-    period = access.any_sheet(session, me, sheet_id, local_date(now)).period
+    period = access.load_any_sheet(session, me, sheet_id, get_local_date(now)).period
     is_present = is_in_scoring_session(session, me, period, now)
     object_to(session, me, sheet_id, code, why, now, typed, is_in_session=is_present)
 
@@ -55,7 +55,7 @@ def draft_score_motion(
     Without a meeting it needs a `session_title`. Refuses: NoScoringSession, AlreadyBeingVoted, and
     what `draft_request` refuses.
     """
-    period = access.any_sheet(session, me, change.sheet_id, local_date(now)).period
+    period = access.load_any_sheet(session, me, change.sheet_id, get_local_date(now)).period
     review = load_period_review(session, period, now)
     if not (period.stage.is_open and (review.meeting or session_title)):
         raise NoScoringSession
@@ -76,7 +76,7 @@ def draft_score_motion(
             return motion
 
     ballot = load_voting_rules(session, period.cluster_id, period.year)
-    terms = usual_terms(MotionKind.QUICK, ballot)
+    terms = build_usual_terms(MotionKind.QUICK, ballot)
     draft = MotionDraft(MotionKind.QUICK, VotingForm.OPEN, terms, subject=subject)
     if review.meeting:
         draft = fit_to_hall(draft, load_conference(session, review.meeting, now))

@@ -15,8 +15,8 @@ from models.people.access import Actor, Right
 from models.people.queries.members import list_representatives
 from models.people.refusals import NotForYou
 from models.people.tables import Role
-from models.shared.dates import local_date
-from models.shared.text import one_line
+from models.shared.dates import get_local_date
+from models.shared.text import clean_line
 from models.voting.queries.signers import find_signing_unit, find_usual_chair
 
 
@@ -34,10 +34,10 @@ def name_signer(
     if unit_id is None:
         raise NotForYou
 
-    name = one_line(name, NAME_LIMIT)
-    signer = one_line(f"{name}, {title}" if title else name, NAME_LIMIT)
+    name = clean_line(name, NAME_LIMIT)
+    signer = clean_line(f"{name}, {title}" if title else name, NAME_LIMIT)
     signer = signer.replace(";", ",")  # the attendance list would read two people
-    people = list_representatives(session, meeting.cluster_id, local_date(meeting.starts_at))
+    people = list_representatives(session, meeting.cluster_id, get_local_date(meeting.starts_at))
     for person in people:
         is_leader = person.unit_id == unit_id and person.role == Role.LEADER
         if is_leader and is_among_guests(person.name, signer) and title in ("", person.title):

@@ -5,11 +5,11 @@ from datetime import datetime
 
 from sqlmodel import Session
 
-from models.people.access import Actor, Right, require
+from models.people.access import Actor, Right, require_right
 from models.people.actions.audit_log import log_action
 from models.people.outbox import invalidate_screens
 from models.people.tables import Cluster
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 from models.voting.actions.agenda import lock_agenda
 from models.voting.actions.motion import change_motion, lock_editable_draft
 from models.voting.queries.opening import load_voting_rules
@@ -31,14 +31,14 @@ def remember_manner(
 
     Who: the head. The same manner again changes nothing. Refuses: NotForYou, NotYourCluster.
     """
-    require(me.as_chair(), cluster_id, Right.RUN, year)
+    require_right(me.grant_chair_rights(), cluster_id, Right.RUN, year)
     cluster = session.get_one(Cluster, cluster_id)
     if cluster.voting_manner == manner:
         return
     cluster.voting_manner = manner.value
     thing = f"cluster:{cluster_id}"
     log_action(session, me, cluster_id, thing, "manner-chosen", now, new=manner.value)
-    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
+    invalidate_screens(session, make_cluster_topic(cluster_id), but=me.chat)
 
 
 def apply_manner(

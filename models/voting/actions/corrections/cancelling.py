@@ -11,7 +11,7 @@ from datetime import datetime
 from sqlmodel import Session
 
 from models.honours.actions.honours import LIVE, withdraw_proposal
-from models.honours.queries.honours import proposal_for
+from models.honours.queries.honours import load_proposal
 from models.people.access import (
     Actor,
     Right,
@@ -19,14 +19,14 @@ from models.people.access import (
 from models.people.queries.consent import find_seconding_unit
 from models.people.rules.consent import ConsentKind
 from models.people.tables import ConsentRequest
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import WhyNeeded
-from models.shared.text import checked_reason
+from models.shared.text import require_reason
 from models.voting.actions.corrections.correction_notes import note_correction
 from models.voting.actions.corrections.decision_guard import require_second_office
 from models.voting.actions.open_votes import WHY_AT_MOST, void_vote
 from models.voting.queries.corrections import is_outcome_foreseeable
-from models.voting.queries.motion import motion_for
+from models.voting.queries.motion import load_motion
 from models.voting.rules.corrections import CorrectionKind, VoteCorrection
 from models.voting.tables import RESTORED, MotionState
 
@@ -44,8 +44,8 @@ def cancel_votes(
     Who: the head; with a second office once an outcome can be foreseen. Does: as `void_vote`.
     Refuses: NotForYou, NotYourCluster, ReasonNeeded, TextTooLong, ConsentNeeded.
     """
-    reason = checked_reason(" ".join(why.split()), WHY_AT_MOST)
-    motions = [motion_for(session, me, key, Right.RUN, lock=True) for key in sorted(motion_ids)]
+    reason = require_reason(" ".join(why.split()), WHY_AT_MOST)
+    motions = [load_motion(session, me, key, Right.RUN, lock=True) for key in sorted(motion_ids)]
     running = [motion for motion in motions if motion.state is MotionState.OPEN]
     if consent is None and any(is_outcome_foreseeable(session, motion) for motion in running):
         details = {"motions": [motion.id for motion in running], "why": reason}
@@ -73,9 +73,9 @@ def withdraw_honour(
     Who: the head of its year; with a second office if a vote has made it. Does: as
     `withdraw_proposal`. Refuses: ConsentNeeded, and what `withdraw_proposal` refuses.
     """
-    proposal = proposal_for(session, me, proposal_id, Right.RUN, lock=True)
+    proposal = load_proposal(session, me, proposal_id, Right.RUN, lock=True)
     if consent is None and proposal.motion_id and proposal.state in LIVE:
-        details = {"proposal": proposal_id, "why": checked_reason(why, missing=WhyNeeded)}
+        details = {"proposal": proposal_id, "why": require_reason(why, missing=WhyNeeded)}
         require_second_office(session, me, proposal.cluster_id, ConsentKind.WITHDRAW, details)
     correction = _add_consent(session, VoteCorrection(CorrectionKind.WITHDRAWN, now), consent, now)
     withdraw_proposal(session, me, proposal_id, why, now, correction)
@@ -86,5 +86,5 @@ def _add_consent(
 ) -> VoteCorrection:
     if consent is None:
         return correction
-    unit_id = find_seconding_unit(session, consent, local_date(now))
+    unit_id = find_seconding_unit(session, consent, get_local_date(now))
     return replace(correction, confirmed_by=unit_id, by_operator=consent.decided_by is None)

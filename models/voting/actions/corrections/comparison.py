@@ -10,7 +10,7 @@ from models.people.access import Actor
 from models.people.actions.consent import drop_overtaken_requests
 from models.people.queries.consent import needs_second_office
 from models.scoring.access import forget_sheets
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.savepoint import open_savepoint
 from models.voting.queries.decided_facts import (
     DecidedFacts,
@@ -45,12 +45,14 @@ def keep_decisions(
     ever joined has nobody to ask, and passes. Work that passes ends the requests which it has
     overtaken. Refuses: DecisionDiffers, and what `work` refuses.
     """
-    before = _read(session, me, cluster_ids, now)
+    before = _read_facts(session, me, cluster_ids, now)
     for _ in range(_ATTEMPTS):
         with open_savepoint(session) as savepoint:
             result = work()
-            after = _read(session, me, cluster_ids, now) if savepoint.has_written() else before
-            refusal = _compare(session, me, before, after, now)
+            after = (
+                _read_facts(session, me, cluster_ids, now) if savepoint.has_written() else before
+            )
+            refusal = _compare_facts(session, me, before, after, now)
             if have_same_effect(refusal.differences, confirmed):
                 for old, new in zip(before, after, strict=True):
                     drop_overtaken_requests(
@@ -60,13 +62,13 @@ def keep_decisions(
             savepoint.undo()
         # On PostgreSQL the difference may be somebody else's, committed between the two readings.
         earlier = before
-        before = _read(session, me, cluster_ids, now)
+        before = _read_facts(session, me, cluster_ids, now)
         if earlier == before:
             break
     raise refusal
 
 
-def _read(
+def _read_facts(
     session: Session, me: Actor | None, cluster_ids: Collection[int], now: datetime
 ) -> list[DecidedFacts]:
     forget_sheets(session)
@@ -75,7 +77,7 @@ def _read(
     return facts
 
 
-def _compare(
+def _compare_facts(
     session: Session,
     me: Actor | None,
     before: Sequence[DecidedFacts],
@@ -84,7 +86,7 @@ def _compare(
 ) -> DecisionDiffers:
     """Return the differences of the first cluster that has any, or an empty list of them."""
     for old, new in zip(before, after, strict=True):
-        differences = list_differences(session, me, old, new, local_date(now))
+        differences = list_differences(session, me, old, new, get_local_date(now))
         if differences and (me is None or needs_second_office(session, me, old.cluster_id)):
             return DecisionDiffers(old.cluster_id, differences)
     return DecisionDiffers(0, [])

@@ -9,7 +9,7 @@ from models.people.actions.audit_log import log_action
 from models.people.outbox import invalidate_screens
 from models.people.queries.members import map_unit_codes
 from models.record.actions import append_entry
-from models.shared.topic_names import ballot_topic, cluster_topic
+from models.shared.topic_names import make_ballot_topic, make_cluster_topic
 from models.voting.rules.corrections import CorrectionKind, VoteCorrection
 from models.voting.tables import Motion, ReviewSession, get_ballot_id
 
@@ -39,4 +39,4 @@ def note_correction(
     if correction.kind is not CorrectionKind.CANCELLED or is_confirmed:
         append_entry(session, cluster_id, year, "vote-corrected", facts, now, me)
     log_action(session, me, cluster_id, f"motion:{motion.id}", "vote-corrected", now, new=facts)
-    invalidate_screens(session, ballot_topic(motion.id), cluster_topic(cluster_id))
+    invalidate_screens(session, make_ballot_topic(motion.id), make_cluster_topic(cluster_id))

@@ -12,20 +12,20 @@ from sqlmodel import Session, select
 
 from models.criteria.queries import (
     find_current,
+    find_newest_version,
     find_previous_adopted_table,
-    newest_version,
 )
 from models.people.access import (
     Actor,
 )
 from models.people.actions.consent import call_for_second_office, drop_overtaken_requests
 from models.people.queries.consent import find_seconding_unit, needs_second_office
-from models.people.queries.members import member_units
+from models.people.queries.members import list_member_units
 from models.people.rules.consent import WAITS_FOR, ConsentKind, ConsentState
 from models.people.tables import Cluster, ConsentRequest
 from models.shared.audit import write_audit_entry
 from models.shared.audit_verbs import SECONDED
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.queries.corrections import is_award_decided
 from models.voting.queries.decisions import (
     find_unnamed_vote,
@@ -46,7 +46,7 @@ from models.voting.refusals import (
     RevoteWeaker,
     ScoreMotionOutdated,
 )
-from models.voting.rules.motion import MotionKind, read_terms, usual_terms
+from models.voting.rules.motion import MotionKind, build_usual_terms, read_terms
 from models.voting.rules.score_motion import CHANGE
 from models.voting.rules.strictness import is_weaker
 from models.voting.tables import Motion, MotionState, ReviewSession
@@ -68,7 +68,7 @@ def guard_decisions(
     for draft in guarded:
         if quotes_old_points(session, draft):
             raise ScoreMotionOutdated
-        if is_weaker_vote(session, draft, entitled, local_date(now)):
+        if is_weaker_vote(session, draft, entitled, get_local_date(now)):
             raise RevoteWeaker
         name_replaced_vote(session, draft, entitled, now)
         if draft.kind is MotionKind.SCORE_TABLE:  # the units answer in place of a second office
@@ -80,10 +80,10 @@ def name_replaced_vote(session: Session, motion: Motion, entitled: int, now: dat
 
     Who: the opening; the count, for a vote that was open before an upgrade.
     """
-    earlier = find_unnamed_vote(session, motion, local_date(now))
+    earlier = find_unnamed_vote(session, motion, get_local_date(now))
     if earlier is None or is_award_decided(session, earlier):
         return
-    if not is_weaker_vote(session, motion, entitled, local_date(now)):
+    if not is_weaker_vote(session, motion, entitled, get_local_date(now)):
         locale = session.get_one(Cluster, motion.cluster_id).locale
         motion.replaces_id = earlier.id
         motion.replaces_why = _DEFAULT_REASONS[locale]
@@ -122,14 +122,16 @@ def guard_voting_rule(
     consents: dict[int, ConsentRequest] = {}
     if not drafts:
         return consents
-    rule = usual_terms(
+    rule = build_usual_terms(
         MotionKind.DOCUMENT, load_voting_rules(session, agenda.cluster_id, agenda.year)
     )
-    entitled = len(member_units(session, agenda.cluster_id, local_date(now)))
+    entitled = len(list_member_units(session, agenda.cluster_id, get_local_date(now)))
     for draft in drafts:
         # Giving the reason also makes a draft as strict as the first vote.
-        is_lax = not draft.replaces_id and is_weaker_vote(session, draft, entitled, local_date(now))
-        if find_unnamed_vote(session, draft, local_date(now)) or (
+        is_lax = not draft.replaces_id and is_weaker_vote(
+            session, draft, entitled, get_local_date(now)
+        )
+        if find_unnamed_vote(session, draft, get_local_date(now)) or (
             is_lax and CHANGE not in draft.subject
         ):
             raise AlreadyDecided(draft.id)
@@ -153,7 +155,7 @@ def _guard_proposed_rule(
 ) -> None:
     """Demand a second office before a vote on criteria that would lower the voting rule."""
     key = session, agenda.cluster_id, year
-    proposed = newest_version(*key)
+    proposed = find_newest_version(*key)
     current = find_current(*key) or find_previous_adopted_table(*key)
     if proposed is None or current is None:
         return
@@ -194,7 +196,7 @@ def log_second_office(session: Session, consent: ConsentRequest, thing: str, now
         SECONDED,
         thing,
         person_id=consent.decided_by,
-        unit_id=find_seconding_unit(session, consent, local_date(now)) or None,
+        unit_id=find_seconding_unit(session, consent, get_local_date(now)) or None,
         cluster_id=consent.cluster_id,
         new={"request": consent.id, "kind": consent.kind.value},
     )

@@ -7,7 +7,7 @@ from sqlalchemy import delete
 from sqlmodel import Session, col
 
 from models.honours.actions.honours import drop_proposals
-from models.people.access import Actor, Right, list_own_unit_ids, may
+from models.people.access import Actor, Right, holds_right, list_own_unit_ids
 from models.people.outbox import silence_letters
 from models.people.queries.members import map_unit_codes
 from models.voting.actions.corrections.voted_scores import (
@@ -45,7 +45,7 @@ def may_deny(me: Actor, hand_list: HandList) -> bool:
         return False
     if hand_list.acting_unit_id is not None:
         return hand_list.acting_unit_id not in own
-    return not may(me, hand_list.cluster_id, Right.RUN, hand_list.year)
+    return not holds_right(me, hand_list.cluster_id, Right.RUN, hand_list.year)
 
 
 def annul_denied_vote(
@@ -78,12 +78,12 @@ def _annul_with_dependents(
     for dependent in sorted(dependents, key=lambda dependent: dependent.id):
         session.refresh(dependent, with_for_update=True)
     lock_voted_sheet(session, motion, now)
-    _annul(session, me, motion, DENIED + map_unit_codes(session, [unit_id])[unit_id], now)
+    _annul_motion(session, me, motion, DENIED + map_unit_codes(session, [unit_id])[unit_id], now)
     for dependent in dependents:
         if dependent.state is MotionState.OPEN:
             declare_void(session, dependent, DEPENDED + get_ballot_id(motion), now, me)
         elif dependent.state is MotionState.CLOSED:
-            _annul(session, me, dependent, DEPENDED + get_ballot_id(motion), now)
+            _annul_motion(session, me, dependent, DEPENDED + get_ballot_id(motion), now)
     undo_score_motion(session, me, motion, now)
     add_dispute(session, me, motion.id, unit_id, hand_list.list_hash, now)
     _drop_further_rounds(session, [motion, *dependents])
@@ -104,7 +104,7 @@ def add_dispute(
     return dispute
 
 
-def _annul(session: Session, me: Actor, motion: Motion, why: str, now: datetime) -> None:
+def _annul_motion(session: Session, me: Actor, motion: Motion, why: str, now: datetime) -> None:
     for table in (HandCheck, HandDispute):
         session.execute(delete(table).where(col(table.motion_id) == motion.id))
     motion.result = {}

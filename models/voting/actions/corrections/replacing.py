@@ -11,17 +11,17 @@ from models.elections.actions.handover import drop_handover
 from models.elections.queries.election import OFFICE_OF, find_term_of_vote, list_conflicting_terms
 from models.elections.queries.handover import find_handover
 from models.elections.refusals import TermDays, WinnerLeft
-from models.elections.rules.terms_of_office import usual_term
+from models.elections.rules.terms_of_office import compute_usual_term
 from models.honours.actions.honours import LIVE, end_replaced_proposal, renew_proposal
 from models.honours.queries.honour_list import is_about_honour
 from models.honours.queries.honours import list_proposals, read_votes
 from models.honours.rules.honour_plan import INSTEAD_OF
-from models.people.access import Actor, Right, get_chaired_year, load_actor, may
+from models.people.access import Actor, Right, get_chaired_year, holds_right, load_actor
 from models.people.outbox import enqueue_letters
 from models.people.queries.members import list_reachable_people
 from models.people.queries.year_kind import load_year_kind
 from models.people.tables import Office, OfficeTerm
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.actions.corrections.correction_notes import note_correction
 from models.voting.actions.vote_messages import outdate_witness_requests
 from models.voting.queries.corrections import (
@@ -49,7 +49,7 @@ def replace_earlier_vote(session: Session, motion: Motion, now: datetime, me: Ac
     `record_vote`. A replacement that does not pass leaves the earlier vote standing.
     """
     earlier = find_vote_to_replace(session, motion)
-    if earlier is None or not _overrules(session, motion, earlier):
+    if earlier is None or not _overrules_vote(session, motion, earlier):
         return
     correction = VoteCorrection(
         CorrectionKind.REPLACED,
@@ -91,7 +91,7 @@ def _get_honour(motion: Motion) -> str:
     return str(motion.subject.get("honour", ""))
 
 
-def _overrules(session: Session, motion: Motion, earlier: Motion) -> bool:
+def _overrules_vote(session: Session, motion: Motion, earlier: Motion) -> bool:
     """Tell whether a vote has chosen somebody, or has answered the very same question."""
     if motion.kind in OFFICE_OF:
         is_on_winner_alone = list_unit_ids_on_ballot(motion) == set(list_winners(earlier))
@@ -120,7 +120,7 @@ def _is_about_same_table(session: Session, motion: Motion, earlier: Motion) -> b
 
 def _replace_term(session: Session, earlier: Motion, motion: Motion, now: datetime) -> None:
     """Tell the unit that was elected before, and give its recorded term to the new winner."""
-    today = local_date(now)
+    today = get_local_date(now)
     cluster_id = motion.cluster_id
     losers = frozenset(list_winners(earlier)).difference(list_winners(motion))
     people = list_reachable_people(session, cluster_id, losers, today) if losers else []
@@ -131,7 +131,7 @@ def _replace_term(session: Session, earlier: Motion, motion: Motion, now: dateti
     year = find_year(session, earlier)
     chair = load_actor(session, motion.made_by, today)
     has_begun = term.from_on <= today
-    earliest, _ = usual_term(year, today, load_year_kind(session, cluster_id))
+    earliest, _ = compute_usual_term(year, today, load_year_kind(session, cluster_id))
     days = (earliest if has_begun else term.from_on, term.to_on)
     if not has_begun:  # a running term ends on the day before the new one
         for row in session.exec(select(OfficeTerm).filter_by(motion_id=earlier.id)).all():
@@ -140,7 +140,9 @@ def _replace_term(session: Session, earlier: Motion, motion: Motion, now: dateti
         handover = find_handover(session, cluster_id, year)
         if not (has_begun and handover and handover.incoming_at):
             drop_handover(session, chair, cluster_id, year)
-    may_record = may(chair.as_chair(), cluster_id, Right.RUN, get_chaired_year(chair, cluster_id))
+    may_record = holds_right(
+        chair.grant_chair_rights(), cluster_id, Right.RUN, get_chaired_year(chair, cluster_id)
+    )
     for winner in list_winners(motion) if may_record else ():
         rivals = list_conflicting_terms(session, cluster_id, term.office, winner, days)
         if all(rival.from_on < days[0] for rival in rivals):

@@ -7,9 +7,9 @@ from sqlmodel import Session
 
 from models.meetings.tables import Meeting
 from models.people.access import Actor, Right
-from models.people.queries.members import member_units
-from models.shared.dates import local_date
-from models.shared.text import checked_reason
+from models.people.queries.members import list_member_units
+from models.shared.dates import get_local_date
+from models.shared.text import require_reason
 from models.voting.actions import agenda
 from models.voting.actions.motion import (
     delete_motion,
@@ -27,7 +27,7 @@ from models.voting.queries.corrections import (
 )
 from models.voting.queries.decisions import list_challenged_votes
 from models.voting.queries.further_round import load_declared_terms
-from models.voting.queries.motion import find_last_agenda_position, motion_for
+from models.voting.queries.motion import find_last_agenda_position, load_motion
 from models.voting.refusals import NotRepeatable, StillOpen
 from models.voting.rules.motion import Absent, Option, VotingForm
 from models.voting.rules.motion_edits import TITLE_LIMIT, MotionPart, edit_content
@@ -66,8 +66,8 @@ def draft_revote(
     session called `session_title`. Refuses: NotForYou, NotYourCluster, ReasonNeeded, TextTooLong,
     NotRepeatable, and StillOpen while a new vote runs.
     """
-    earlier = motion_for(session, me, motion_id, Right.RUN, lock=True)
-    reason = checked_reason(" ".join(why.split()), WHY_AT_MOST)
+    earlier = load_motion(session, me, motion_id, Right.RUN, lock=True)
+    reason = require_reason(" ".join(why.split()), WHY_AT_MOST)
     if not can_vote_again(session, earlier):
         raise NotRepeatable
     attempts = list_revotes(session, earlier)
@@ -91,9 +91,9 @@ def draft_revote(
         made_by=me.person_id,
         title=question.title[:TITLE_LIMIT],
         subject=question.subject,
-        options=[option.stored() for option in question.options],
+        options=[option.serialize() for option in question.options],
         form=form,
-        terms=terms.stored(),
+        terms=terms.serialize(),
         round=1,
         replaces_id=earlier.id,
         replaces_why=reason,
@@ -111,10 +111,10 @@ def declare_revote(session: Session, me: Actor, motion_id: int, why: str, now: d
     Who: the head. Refuses: NotForYou, NotYourCluster, SessionDropped, NotADraft, ReasonNeeded,
     TextTooLong, NotRepeatable.
     """
-    motion_for(session, me, motion_id, Right.RUN)
+    load_motion(session, me, motion_id, Right.RUN)
     draft = lock_editable_draft(session, me, motion_id)
-    reason = checked_reason(" ".join(why.split()), WHY_AT_MOST)
-    challenged = list_challenged_votes(session, draft, local_date(now))
+    reason = require_reason(" ".join(why.split()), WHY_AT_MOST)
+    challenged = list_challenged_votes(session, draft, get_local_date(now))
     is_awarded = any(is_award_decided(session, earlier) for earlier in challenged)
     if not challenged or is_awarded or CHANGE in draft.subject:
         raise NotRepeatable
@@ -127,9 +127,9 @@ def declare_revote(session: Session, me: Actor, motion_id: int, why: str, now: d
 
 def tighten_draft(session: Session, draft: Motion, now: datetime) -> None:
     """Raise a draft to the quorum, majority and secrecy of each vote that it could overturn."""
-    entitled = len(member_units(session, draft.cluster_id, local_date(now)))
+    entitled = len(list_member_units(session, draft.cluster_id, get_local_date(now)))
     content = read_motion_content(draft)
-    for earlier in list_challenged_votes(session, draft, local_date(now)):
+    for earlier in list_challenged_votes(session, draft, get_local_date(now)):
         terms = tighten_terms(content.terms, load_declared_terms(session, earlier), entitled)
         content = replace(content, terms=terms)
         if content.form is VotingForm.OPEN and earlier.form is not VotingForm.OPEN:
@@ -137,7 +137,7 @@ def tighten_draft(session: Session, draft: Motion, now: datetime) -> None:
             if terms.absent is Absent.WRITTEN:  # a written opinion is not secret
                 content = edit_content(content, MotionPart.ABSENT, Absent.NONE)
     draft.form = content.form
-    draft.terms = content.terms.stored()
+    draft.terms = content.terms.serialize()
 
 
 def _ensure_remote_session(

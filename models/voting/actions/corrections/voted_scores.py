@@ -13,11 +13,11 @@ from models.scoring.access import OpenSheet
 from models.scoring.actions.score_table import review
 from models.scoring.actions.score_table.correcting import make_approved_change, undo_change
 from models.scoring.actions.stage_changes import drop_request
-from models.scoring.queries.score_table.reopening import waiting_reopening
+from models.scoring.queries.score_table.reopening import find_waiting_reopening
 from models.scoring.refusals import UnknownItem
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Exchange, ExchangeKind, Reopening, ScoreChange, Sheet
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.refusals import Refusal
 from models.shared.savepoint import open_savepoint
 from models.voting.rules.score_motion import CHANGE, ScoreMotion, read_score_motion
@@ -32,7 +32,7 @@ def lock_voted_sheet(session: Session, motion: Motion, now: datetime) -> OpenShe
     """
     if change := read_score_motion(motion.subject):
         with suppress(Refusal):
-            return access.lock_sheet_for_vote(session, change.sheet_id, local_date(now))
+            return access.lock_sheet_for_vote(session, change.sheet_id, get_local_date(now))
     return None
 
 
@@ -72,9 +72,9 @@ def apply_score_motion(session: Session, motion: Motion, now: datetime) -> None:
     if proposed is None or opened is None or not opened.period.stage.is_open:
         return
     release_voted_item(session, motion)
-    chair = load_actor(session, motion.made_by, local_date(now))
+    chair = load_actor(session, motion.made_by, get_local_date(now))
     change = _make_empty_change(session, motion, proposed, now)
-    waiting = waiting_reopening(session, opened.period.id)
+    waiting = find_waiting_reopening(session, opened.period.id)
     if waiting and (waiting.sheet_id, waiting.code) == (proposed.sheet_id, proposed.code):
         drop_request(session, None, opened.period, waiting, now)  # the units have answered instead
     objection = session.get(Exchange, proposed.exchange_id) if proposed.exchange_id else None

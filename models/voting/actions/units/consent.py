@@ -15,7 +15,7 @@ from models.people.rules.consent import ANSWER_DAYS, ConsentKind
 from models.people.rules.unit_change import UnitRequest
 from models.people.tables import ConsentRequest, Mandate
 from models.scoring.actions.stage_changes import confirm_reopening
-from models.shared.dates import end_of_working_day, local_date
+from models.shared.dates import end_of_working_day, get_local_date
 from models.voting.actions.agenda import appoint_proxy
 from models.voting.actions.corrections.cancelling import cancel_votes, withdraw_honour
 from models.voting.actions.corrections.named_requests import make_named_change
@@ -48,7 +48,7 @@ def grant_request(
 
 
 def _carry_out(session: Session, me: Actor | None, request: ConsentRequest, now: datetime) -> None:
-    today = local_date(now)
+    today = get_local_date(now)
     details = request.details
     mandate_id = request.mandate_id or 0
     asker = access.load_actor(session, request.asked_by, today)

@@ -7,7 +7,7 @@ from itertools import product
 from sqlalchemy import func
 from sqlmodel import Session, col, select
 
-from models.meetings.queries.meeting import invited_ids
+from models.meetings.queries.meeting import list_invited_ids
 from models.meetings.tables import Invitee, Meeting
 from models.people import access
 from models.people.access import Actor, Right
@@ -18,7 +18,7 @@ from models.people.actions.seat_notices import Cause, announce_start
 from models.people.actions.units import revert_edits, write_change
 from models.people.outbox import enqueue_daytime_letters, invalidate_screens, recheck_reminders
 from models.people.queries.consent import list_past_holders
-from models.people.queries.members import list_other_people, map_unit_codes, member_units
+from models.people.queries.members import list_member_units, list_other_people, map_unit_codes
 from models.people.queries.unit_changes import list_changes, list_terms
 from models.people.refusals import ChangeBuiltOn
 from models.people.rules.consent import ConsentKind, SeatChange
@@ -30,8 +30,8 @@ from models.record.tables import RecordEntry
 from models.scoring.actions.membership import align_sheets
 from models.scoring.actions.score_table.departures import set_unranked
 from models.shared import audit_verbs
-from models.shared.dates import local_date
-from models.shared.topic_names import cluster_topic, group_topic
+from models.shared.dates import get_local_date
+from models.shared.topic_names import make_cluster_topic, make_group_topic
 from models.voting.queries.units.membership import check_change, is_built_on
 from models.year.queries.working_years import find_working_year
 
@@ -54,7 +54,7 @@ def change_units(
     NotYourCluster, DayOutOfRange, UnitHasLeft, UnitNameTaken, UnitIsShared, HeadCannotLeave,
     ConsentNeeded.
     """
-    access.require(me, cluster_id, Right.RUN)
+    access.require_right(me, cluster_id, Right.RUN)
     latest = lock_unit_changes(session, cluster_id)
     if latest and latest.request == request.to_json():
         return latest
@@ -72,10 +72,10 @@ def change_units(
         )
         require_consent(session, seats, now, consent)
     last_seat = session.exec(select(func.max(Mandate.id))).one() or 0
-    told = list_other_people(session, me, cluster_id, local_date(now))
+    told = list_other_people(session, me, cluster_id, get_local_date(now))
     meetings = _list_general_meetings(session, cluster_id, now)
     passed_terms = _list_passing_head_terms(session, cluster_id, request)
-    unit_id, edits = write_change(session, me, cluster_id, request, local_date(now))
+    unit_id, edits = write_change(session, me, cluster_id, request, get_local_date(now))
     gained = select(Mandate).where(
         Mandate.person_id == me.person_id, Mandate.unit_id == unit_id, col(Mandate.id) > last_seat
     )
@@ -83,7 +83,7 @@ def change_units(
         log_seat_change(session, me.person_id, mandate, audit_verbs.SEAT_MOVED, now)
         announce_start(session, mandate, Cause(now, me.person_id, consent))
     if request.founds_unit:
-        _invite(session, meetings, [unit_id])
+        _invite_to_meetings(session, meetings, [unit_id])
     if request.unranked:
         set_unranked(session, me, cluster_id, request.leaving, now, unranked=True)
     change = UnitChange(
@@ -96,7 +96,7 @@ def change_units(
     )
     session.add(change)
     session.flush()  # the letters need its id
-    _announce(session, me, change, told, now)
+    _announce_change(session, me, change, told, now)
     for first, last in passed_terms:
         days = {"from": first.isoformat(), "to": last.isoformat(), "ballot": ""}
         record_name_change(session, me, cluster_id, unit_id, "elected", _AS_HEAD | days, now)
@@ -110,11 +110,11 @@ def undo_change(session: Session, me: Actor, change_id: int, now: datetime) -> U
     has not acted. Does: restores memberships, names, offices, seats and sheets; logs it and tells
     everybody. A second time changes nothing. Refuses: NotForYou, NotYourCluster, ChangeBuiltOn.
     """
-    change = access.row_for(session, me, UnitChange, change_id, Right.RUN, lock=True)
+    change = access.load_row(session, me, UnitChange, change_id, Right.RUN, lock=True)
     if change.undone_at is not None:
         return change
     cluster_id = change.cluster_id
-    today = local_date(now)
+    today = get_local_date(now)
     if lock_unit_changes(session, cluster_id) is not change or is_built_on(session, change):
         raise ChangeBuiltOn
     request = UnitRequest.from_json(change.request)
@@ -126,11 +126,13 @@ def undo_change(session: Session, me: Actor, change_id: int, now: datetime) -> U
     told = list_other_people(session, me, cluster_id, today)
     meetings = _list_general_meetings(session, cluster_id, now)
     revert_edits(session, cluster_id, [change.unit_id, *request.unit_ids], change.edits, today)
-    _invite(session, meetings, request.leaving)
+    _invite_to_meetings(session, meetings, request.leaving)
     if request.unranked:
         set_unranked(session, me, cluster_id, request.leaving, now, unranked=False)
     change.undone_at = now
-    _announce(session, me, change, [*told, *list_other_people(session, me, cluster_id, today)], now)
+    _announce_change(
+        session, me, change, [*told, *list_other_people(session, me, cluster_id, today)], now
+    )
     if _list_passing_head_terms(session, cluster_id, request):
         record_name_change(session, me, cluster_id, change.unit_id, "term-withdrawn", _AS_HEAD, now)
     return change
@@ -158,8 +160,8 @@ def lock_unit_changes(session: Session, cluster_id: int) -> UnitChange | None:
 
 def _list_general_meetings(session: Session, cluster_id: int, now: datetime) -> list[int]:
     """List the meetings of today or later to which every present member is invited."""
-    today = local_date(now)
-    members = {unit.unit_id for unit in member_units(session, cluster_id, today)}
+    today = get_local_date(now)
+    members = {unit.unit_id for unit in list_member_units(session, cluster_id, today)}
     query = select(Meeting).where(
         Meeting.cluster_id == cluster_id,
         col(Meeting.closed_at).is_(None),
@@ -168,11 +170,12 @@ def _list_general_meetings(session: Session, cluster_id: int, now: datetime) -> 
     return [
         meeting.id
         for meeting in session.exec(query).all()
-        if local_date(meeting.starts_at) >= today and members <= {*invited_ids(session, meeting)}
+        if get_local_date(meeting.starts_at) >= today
+        and members <= {*list_invited_ids(session, meeting)}
     ]
 
 
-def _invite(session: Session, meetings: Sequence[int], units: Sequence[int]) -> None:
+def _invite_to_meetings(session: Session, meetings: Sequence[int], units: Sequence[int]) -> None:
     """Put units on the lists of meetings: one that is not invited cannot attend, nor vote there."""
     for meeting_id, unit_id in product(meetings, units):
         if session.get(Invitee, (meeting_id, unit_id)) is None:
@@ -189,12 +192,12 @@ def record_name_change(
     now: datetime,
 ) -> RecordEntry:
     """Write a unit's new name or office into the record. The caller has checked the right."""
-    year = find_working_year(session, cluster_id, local_date(now))
+    year = find_working_year(session, cluster_id, get_local_date(now))
     facts = {"unit": map_unit_codes(session, [unit_id])[unit_id], **names}
     return append_entry(session, cluster_id, year, kind, facts, now, me)
 
 
-def _announce(
+def _announce_change(
     session: Session, me: Actor, change: UnitChange, people: Sequence[int], now: datetime
 ) -> None:
     cluster_id = change.cluster_id
@@ -222,5 +225,7 @@ def _announce(
         old, new = (request.name, change.names[0]) if undone else (change.names[0], request.name)
         facts = {"old": {"name": old}, "new": {"name": new}, "from": request.day.isoformat()}
         record_name_change(session, me, cluster_id, change.unit_id, "unit-renamed", facts, now)
-    invalidate_screens(session, cluster_topic(cluster_id), group_topic(cluster_id), but=me.chat)
+    invalidate_screens(
+        session, make_cluster_topic(cluster_id), make_group_topic(cluster_id), but=me.chat
+    )
     recheck_reminders(session, cluster_id, now)

@@ -22,9 +22,9 @@ from models.people.rules.consent import ConsentKind, SeatChange
 from models.people.tables import Cluster, ConsentRequest, Mandate, OfficeTerm
 from models.record.actions import append_entry
 from models.record.tables import RecordEntry
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Card
-from models.shared.topic_names import cluster_topic
+from models.shared.topic_names import make_cluster_topic
 from models.voting.actions.units.membership import lock_unit_changes
 from models.voting.queries.units.trial_reset import load_trial
 from models.voting.refusals import TrialIsVoting
@@ -65,10 +65,10 @@ def restart_cluster(
     present offices, criteria, dates and settings; notes it in both records and tells everybody.
     Refuses: NotForYou, NotYourCluster, NoLongerATrial, TrialIsVoting, ConsentNeeded.
     """
-    access.require(me, cluster_id, Right.RUN)
+    access.require_right(me, cluster_id, Right.RUN)
     lock_unit_changes(session, cluster_id)
     trial = session.get_one(Cluster, cluster_id, with_for_update=True, populate_existing=True)
-    today = local_date(now)
+    today = get_local_date(now)
     me = replace(access.load_actor(session, me.person_id, today), chat=me.chat)  # seats may be gone
     work = load_trial(session, me, cluster_id, now)
     if work.open_session_id:
@@ -89,7 +89,7 @@ def restart_cluster(
     _pass_set_up(session, cluster_id, successor.id, request_id)
     _copy_terms(session, cluster_id, successor.id, today)
     _copy_criteria(session, cluster_id, successor.id)
-    _archive(session, trial, successor.id, now)
+    _archive_trial(session, trial, successor.id, now)
     head = access.load_actor(session, me.person_id, today)
     append_entry(
         session, successor.id, year, RESTARTED, facts | {"head": last_entry.hash}, now, head
@@ -107,7 +107,7 @@ def restart_cluster(
         by=me.person_id,
         request=request_id,
     )
-    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
+    invalidate_screens(session, make_cluster_topic(cluster_id), but=me.chat)
     recheck_reminders(session, cluster_id, now)
     recheck_reminders(session, successor.id, now)
     return successor.id
@@ -180,13 +180,13 @@ def _copy_criteria(session: Session, trial_id: int, successor_id: int) -> None:
         session.add(CriteriaSet(**kept, cluster_id=successor_id, state=state))
 
 
-def _archive(session: Session, trial: Cluster, successor_id: int, now: datetime) -> None:
+def _archive_trial(session: Session, trial: Cluster, successor_id: int, now: datetime) -> None:
     """Close the trial under a name of its own, and have its screens redrawn wherever they stand."""
-    suffix = f" ({'dùng thử' if trial.locale == 'vi' else 'trial'} {local_date(now):%d/%m/%Y})"
+    suffix = f" ({'dùng thử' if trial.locale == 'vi' else 'trial'} {get_local_date(now):%d/%m/%Y})"
     trial.name = trial.name[: _NAME_LIMIT - len(suffix)] + suffix
     trial.archived_at = now
     trial.group_chat_id = None
     people = select(Mandate.person_id).where(Mandate.cluster_id == successor_id)
     cards = update(Card).where(col(Card.person_id).in_(people))
-    session.execute(cards.values(topic=cluster_topic(trial.id)))
+    session.execute(cards.values(topic=make_cluster_topic(trial.id)))
     session.flush()  # seats are read by plain statements

@@ -14,11 +14,11 @@ from models.people.queries.unit_changes import list_changes
 from models.people.queries.unit_spelling import RESPELLED, Respelling, check_respelling
 from models.people.rules.unit_spelling import replace_name
 from models.people.tables import NAME_AT_MOST, Mandate, Membership, Person, UnitName
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.text import fold_text, is_placeholder_name
 from models.shared.topic_names import (
-    cluster_topic,
-    group_topic,
+    make_cluster_topic,
+    make_group_topic,
 )
 from models.voting.actions.units.membership import lock_unit_changes, record_name_change
 from models.voting.queries.motion import list_unit_ids_on_ballot
@@ -37,9 +37,9 @@ def respell_unit(
     record and tells everybody. Manifests, earlier entries and stored papers stay as they are. The
     same name again changes nothing. Refuses: NotForYou, NotYourCluster, UnitIsShared, NotASpelling.
     """
-    access.require(me, cluster_id, Right.RESPELL)
+    access.require_right(me, cluster_id, Right.RESPELL)
     lock_unit_changes(session, cluster_id)
-    today = local_date(now)
+    today = get_local_date(now)
     respelling = check_respelling(session, me, cluster_id, unit_id, typed, today)
     wrong_names = _rewrite_names(session, respelling, today)
     if not wrong_names:
@@ -47,7 +47,7 @@ def respell_unit(
     _rewrite_motions(session, cluster_id, respelling, wrong_names)
     _rewrite_changes(session, cluster_id, respelling, wrong_names)
     _rewrite_placeholders(session, respelling)
-    _announce(session, me, cluster_id, respelling, wrong_names[0], now)
+    _announce_spelling(session, me, cluster_id, respelling, wrong_names[0], now)
 
 
 def _rewrite_names(session: Session, respelling: Respelling, today: date) -> list[str]:
@@ -116,7 +116,7 @@ def _rewrite_placeholders(session: Session, respelling: Respelling) -> None:
             person.name = name[:NAME_AT_MOST]
 
 
-def _announce(
+def _announce_spelling(
     session: Session,
     me: Actor,
     cluster_id: int,
@@ -125,7 +125,7 @@ def _announce(
     now: datetime,
 ) -> None:
     unit_id = respelling.unit_id
-    today = local_date(now)
+    today = get_local_date(now)
     old = {"name": wrong_name, "short_name": respelling.old_short_name}
     new = {"name": respelling.name, "short_name": respelling.short_name}
     names = {"old": old, "new": new}
@@ -137,4 +137,6 @@ def _announce(
     enqueue_daytime_letters(
         session, now, "unit-respelled", key, people, cluster=cluster_id, **names
     )
-    invalidate_screens(session, cluster_topic(cluster_id), group_topic(cluster_id), but=me.chat)
+    invalidate_screens(
+        session, make_cluster_topic(cluster_id), make_group_topic(cluster_id), but=me.chat
+    )

@@ -5,9 +5,9 @@ from datetime import datetime
 from sqlmodel import Session, col, select
 
 from models.people.outbox import enqueue_letters, recheck_reminders
-from models.people.queries.members import office_people
+from models.people.queries.members import list_office_people
 from models.record.actions import append_entry
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.actions.open_votes import invalidate_motion_screens
 from models.voting.actions.show_of_hands import leave_time_to_replace
 from models.voting.actions.witnessing import withdraw_request
@@ -40,7 +40,7 @@ def admit_late_voter(session: Session, cluster_id: int, person_id: int, now: dat
             if unit.person_id == person_id and _put_on_roll(session, motion, unit):
                 facts = {"ballot": get_ballot_id(motion), "unit": unit.code}
                 append_entry(session, cluster_id, sitting.year, "voter-admitted", facts, now)
-                _announce(session, motion, unit, now)
+                _announce_admission(session, motion, unit, now)
                 # A notice that began without this voter must not run out against them.
                 withdraw_request(session, motion.id)
                 if session.get(OpenVote, (motion.id, unit.unit_id)):
@@ -64,10 +64,12 @@ def _put_on_roll(session: Session, motion: Motion, unit: VotingUnit) -> bool:
     return True
 
 
-def _announce(session: Session, motion: Motion, unit: VotingUnit, now: datetime) -> None:
+def _announce_admission(session: Session, motion: Motion, unit: VotingUnit, now: datetime) -> None:
     """Write to the voters and the head, once for all motions that were opened together."""
     voters = {elector.person_id for elector in list_roll(session, motion.id) if elector.person_id}
-    readers = sorted(voters.union(office_people(session, motion.cluster_id, local_date(now))))
+    readers = sorted(
+        voters.union(list_office_people(session, motion.cluster_id, get_local_date(now)))
+    )
     key = f"{motion.session_id}:{motion.opening}:{unit.unit_id}"
     enqueue_letters(
         session,

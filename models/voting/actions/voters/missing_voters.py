@@ -9,10 +9,10 @@ from sqlmodel import Session
 from models.people.access import Actor, Right
 from models.people.actions.bulk_invitations import InvitedPerson
 from models.people.actions.mandates import add_speaker, create_invitation
-from models.people.queries.members import Speaker, list_representatives, member_units
+from models.people.queries.members import Speaker, list_member_units, list_representatives
 from models.people.rules.invitation_expiry import VALID_FOR
 from models.people.tables import Cluster, Role
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.actions.agenda import lock_agenda
 from models.voting.actions.conferences.voting_method import remember_manner
 from models.voting.actions.motion import change_motion
@@ -66,13 +66,15 @@ def invite_missing_voters(
     NotYourCluster, SessionDropped.
     """
     agenda = lock_agenda(session, me, session_id, Right.INVITE)
-    today = local_date(now)
+    today = get_local_date(now)
     cluster_id = agenda.cluster_id
     roll = list_electorate(session, agenda, now)
     missing = {
         elector.unit_id for elector in roll if elector.must_join and unit_id in (0, elector.unit_id)
     }
-    units = [unit for unit in member_units(session, cluster_id, today) if unit.unit_id in missing]
+    units = [
+        unit for unit in list_member_units(session, cluster_id, today) if unit.unit_id in missing
+    ]
 
     def find_leaders() -> dict[int | None, Speaker]:
         people = reversed(list_representatives(session, cluster_id, today))

@@ -8,11 +8,11 @@ from sqlmodel import Session, col, select
 
 from models.meetings.actions import invitation_reply
 from models.meetings.actions.meeting import log_meeting_change
-from models.meetings.queries.meeting import find_unit_person, lock_editable_meeting, meeting_for
+from models.meetings.queries.meeting import find_unit_person, load_meeting, lock_editable_meeting
 from models.meetings.refusals import DelegateNeeded
 from models.meetings.rules import clean_substitute_name
 from models.meetings.tables import Invitee, Meeting, Reply
-from models.people.access import Actor, Right, require
+from models.people.access import Actor, Right, require_right
 from models.people.actions.consent import withdraw_requests
 from models.people.actions.mandates import close_mandate, create_invitation, create_seat
 from models.people.actions.person_names import rename_person
@@ -21,8 +21,8 @@ from models.people.outbox import enqueue_letters, invalidate_screens
 from models.people.queries.members import find_namesake, list_representatives
 from models.people.refusals import NotForYou
 from models.people.tables import Cluster, Mandate, Role
-from models.shared.dates import local_date
-from models.shared.topic_names import cluster_topic
+from models.shared.dates import get_local_date
+from models.shared.topic_names import make_cluster_topic
 from models.voting.actions.agenda import is_second_vote, is_unit_leader
 from models.voting.queries.conferences.substitute_seats import SEAT_MADE, find_delegate_seat
 from models.voting.queries.conferences.substitutes import find_renamable_delegate
@@ -71,12 +71,12 @@ def correct_delegate_name(
         raise NotForYou
     name = clean_substitute_name(typed)
     seat = find_renamable_delegate(session, meeting, unit_id, row.delegate, now)
-    people = list_representatives(session, meeting.cluster_id, local_date(now), unit_id=unit_id)
+    people = list_representatives(session, meeting.cluster_id, get_local_date(now), unit_id=unit_id)
     if seat is None or find_namesake((person for person in people if person != seat), name):
         return False
     rename_person(session, me, seat.person_id, name, now)
     row.delegate = name
-    invalidate_screens(session, cluster_topic(meeting.cluster_id), but=me.chat)
+    invalidate_screens(session, make_cluster_topic(meeting.cluster_id), but=me.chat)
     return True
 
 
@@ -116,7 +116,7 @@ def keep_or_give_vote(
             unit=unit_id,
             name=row.delegate,
         )
-    invalidate_screens(session, cluster_topic(meeting.cluster_id), but=me.chat)
+    invalidate_screens(session, make_cluster_topic(meeting.cluster_id), but=me.chat)
 
 
 def invite_delegate(
@@ -129,13 +129,13 @@ def invite_delegate(
     answer gave. The code needs consent as `list_guarded_units` says. Refuses: DelegateNeeded, and
     as `invited.lock_invitation` (the leader) or `lock_editable_meeting` (anybody else).
     """
-    meeting = meeting_for(session, me, meeting_id)
+    meeting = load_meeting(session, me, meeting_id)
     cluster_id = meeting.cluster_id
-    today = local_date(now)
+    today = get_local_date(now)
     if is_unit_leader(me, cluster_id, unit_id):
         meeting, _ = invitation_reply.lock_invitation(session, me, meeting_id, unit_id, now)
     else:
-        require(me, cluster_id, Right.INVITE, meeting.year)
+        require_right(me, cluster_id, Right.INVITE, meeting.year)
         meeting = lock_editable_meeting(session, me, meeting_id, now)
     row = session.get(Invitee, (meeting_id, unit_id), with_for_update=True, populate_existing=True)
     if row is None or row.reply is not Reply.SUBSTITUTE:
@@ -160,7 +160,7 @@ def invite_delegate(
         )
         log_meeting_change(session, me, meeting, SEAT_MADE, now, unit_id=unit_id, new=mandate_id)
         _assign_vote(session, me, meeting, row, now)
-        invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
+        invalidate_screens(session, make_cluster_topic(cluster_id), but=me.chat)
     return mandate_id, create_invitation(session, None, mandate_id, now, rng, made_by=me.person_id)
 
 
@@ -169,7 +169,7 @@ def _end_dropped_seat(
 ) -> None:
     """End the seat that was made for an earlier answer, with its codes and waiting requests."""
     cluster_id = meeting.cluster_id
-    today = local_date(now)
+    today = get_local_date(now)
     seat = find_delegate_seat(session, meeting, row.unit_id, today)
     if seat is None or find_namesake([seat], row.delegate):
         return
@@ -180,7 +180,7 @@ def _end_dropped_seat(
     withdraw_requests(session, mandate, now)
     close_mandate(session, mandate, cause, today)
     announce_end(session, mandate, cause)
-    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
+    invalidate_screens(session, make_cluster_topic(cluster_id), but=me.chat)
 
 
 def _assign_vote(
@@ -188,7 +188,7 @@ def _assign_vote(
 ) -> None:
     proxy = _choose_proxy(session, me, meeting, row, now)
     cluster_id = meeting.cluster_id
-    today = local_date(now)
+    today = get_local_date(now)
     if proxy == row.proxy_id:
         return
     log_meeting_change(
@@ -204,7 +204,7 @@ def _assign_vote(
     how = "proxy" if proxy else "proxy-ended"
     cause = Cause(now, me.person_id, None)
     record_voter(session, cluster_id, row.unit_id, how, today, cause)
-    invalidate_screens(session, cluster_topic(cluster_id), but=me.chat)
+    invalidate_screens(session, make_cluster_topic(cluster_id), but=me.chat)
     if proxy and not is_unit_leader(me, cluster_id, row.unit_id):
         people = list_representatives(session, cluster_id, today, unit_id=row.unit_id)
         leaders = [
@@ -232,7 +232,7 @@ def _choose_proxy(
         return None
     cluster_id = meeting.cluster_id
     unit_id = row.unit_id
-    person_id = find_unit_person(session, meeting, unit_id, row.delegate, local_date(now))
+    person_id = find_unit_person(session, meeting, unit_id, row.delegate, get_local_date(now))
     if person_id is None or person_id == find_voting_leader(session, cluster_id, unit_id, now):
         return None
     return None if is_second_vote(session, me, cluster_id, unit_id, person_id, now) else person_id

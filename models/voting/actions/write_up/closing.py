@@ -5,14 +5,14 @@ from datetime import datetime
 
 from sqlmodel import Session
 
-from models.meetings.queries.meeting import meeting_for
+from models.meetings.queries.meeting import load_meeting
 from models.meetings.tables import Meeting, is_written_up
-from models.people.access import Actor, Right, load_actor, may
+from models.people.access import Actor, Right, holds_right, load_actor
 from models.people.outbox import (
     silence_letters,
 )
-from models.scoring.queries.score_table.reopening import waiting_reopening
-from models.shared.dates import local_date
+from models.scoring.queries.score_table.reopening import find_waiting_reopening
+from models.shared.dates import get_local_date
 from models.voting.actions.conferences.conference import close_meeting
 from models.voting.actions.counting import close_early
 from models.voting.actions.tellers import put_count
@@ -47,7 +47,7 @@ def confirm_write_up(
     meeting if nothing else waits. Refuses: NotYourCluster; HandsChanged unless `stamp` names what
     she can confirm now.
     """
-    meeting = meeting_for(session, me, meeting_id, lock=True)
+    meeting = load_meeting(session, me, meeting_id, lock=True)
     confirmation = load_confirmation(session, me, meeting, now)
     if not (is_written_up(meeting) and confirmation.is_due and confirmation.stamp == stamp):
         raise HandsChanged
@@ -80,8 +80,8 @@ def _continue_for_head(session: Session, meeting: Meeting, now: datetime) -> Non
     entry = find_last_entry(session, meeting.id)
     if entry is None or entry.person_id is None:
         return
-    head = load_actor(session, entry.person_id, local_date(now))
-    if not may(head, meeting.cluster_id, Right.RUN, meeting.year):
+    head = load_actor(session, entry.person_id, get_local_date(now))
+    if not holds_right(head, meeting.cluster_id, Right.RUN, meeting.year):
         return
 
     with silence_letters(session):
@@ -102,7 +102,7 @@ def count_agreed_slips(session: Session, me: Actor, meeting: Meeting, now: datet
 def holds_up_matters(session: Session, conference: Conference) -> bool:
     """Say whether an open vote, or a change that awaits a second office, keeps matters waiting."""
     period = conference.period
-    is_changing = period is not None and waiting_reopening(session, period.id) is not None
+    is_changing = period is not None and find_waiting_reopening(session, period.id) is not None
     return is_changing or find_awaited_vote(session, conference) is not None
 
 

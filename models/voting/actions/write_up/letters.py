@@ -14,7 +14,7 @@ from models.people.outbox import (
 )
 from models.people.queries.members import list_other_people, list_reachable_people
 from models.record.queries import find_chain_head
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.queries.conferences.conference import (
     Conference,
     find_won_elections,
@@ -28,7 +28,7 @@ from models.voting.queries.write_up import (
 def notify_units(session: Session, me: Actor, meeting: Meeting, now: datetime) -> None:
     """Queue the one message in which everybody else reads what was entered."""
     params = _make_params(session, meeting)
-    people = list_other_people(session, me, meeting.cluster_id, local_date(now))
+    people = list_other_people(session, me, meeting.cluster_id, get_local_date(now))
     key = f"{meeting.id}:{params['seq']}"
     enqueue_daytime_letters(session, now, "written-up", key, people, **params)
 
@@ -50,7 +50,7 @@ def announce_closing(session: Session, me: Actor, conference: Conference, now: d
         if motion in conference.motions and find_term_of_vote(session, motion.id):
             units = frozenset({find_elected_unit(motion)})
             people = list_reachable_people(
-                session, meeting.cluster_id, units, local_date(now), me.person_id
+                session, meeting.cluster_id, units, get_local_date(now), me.person_id
             )
             enqueue_daytime_letters(
                 session, now, "elected", str(motion.id), people, motion=motion.id

@@ -34,7 +34,7 @@ class Recorder:
 
 
 @contextmanager
-def rehearse(session: Session) -> Iterator[None]:
+def rehearse_changes(session: Session) -> Iterator[None]:
     """Undo whatever the block writes, so that a screen can show what a draft would do."""
     try:
         with open_savepoint(session) as savepoint:

@@ -26,7 +26,7 @@ from models.scoring.actions.score_table.review import record_agreed_points
 from models.scoring.actions.stage_changes import close_and_open_table
 from models.scoring.refusals import ChangeNeedsApproval, OwnUnit
 from models.scoring.tables import Period
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import end_of_day, get_local_date
 from models.shared.refusals import UnknownButton
 from models.voting.actions.agenda import ensure_session
 from models.voting.actions.conferences.conference import (
@@ -138,7 +138,7 @@ def present_table(recorder: Recorder, period: Period, draft: WriteUp) -> list[Po
     """
     session = recorder.session
     now = recorder.now
-    close_and_open_table(session, recorder.me, period.id, end_of_day(local_date(now)), now)
+    close_and_open_table(session, recorder.me, period.id, end_of_day(get_local_date(now)), now)
     forget_sheets(session)
     if period.stage.is_fixed:
         return list(draft.changes)

@@ -6,10 +6,10 @@ from typing import TypeVar
 
 from models.meetings.tables import Meeting
 from models.people.actions.audit_log import log_action
-from models.people.queries.members import member_units
+from models.people.queries.members import list_member_units
 from models.people.rules.consent import ANSWER_DAYS
 from models.shared.audit_verbs import SLIPS_ENTERED
-from models.shared.dates import end_of_working_day, local_date
+from models.shared.dates import end_of_working_day, get_local_date
 from models.voting.actions.conferences.voting_method import apply_manner
 from models.voting.actions.opening import open_motions
 from models.voting.actions.show_of_hands import enter_hand, enter_hands_in_all
@@ -72,7 +72,10 @@ def _open_votes(
     now = recorder.now
     # A vote's roll holds today's members.
     then, today = (
-        {unit.unit_id for unit in member_units(session, meeting.cluster_id, local_date(moment))}
+        {
+            unit.unit_id
+            for unit in list_member_units(session, meeting.cluster_id, get_local_date(moment))
+        }
         for moment in (meeting.starts_at, now)
     )
     if then != today:

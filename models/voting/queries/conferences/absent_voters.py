@@ -9,9 +9,9 @@ from sqlmodel import Session, col, select
 from models.meetings.rules import is_among_guests
 from models.meetings.tables import Invitee, Meeting, Presence
 from models.people.access import Actor
-from models.people.queries.members import list_representatives, unit_names
+from models.people.queries.members import list_representatives, map_unit_names
 from models.people.tables import Mandate, Role
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,7 +49,7 @@ def list_absent_voters(
     new_seats = select(Mandate.id).where(
         Mandate.cluster_id == meeting.cluster_id,
         Mandate.role == Role.SUBSTITUTE,
-        Mandate.from_on >= local_date(meeting.starts_at),
+        Mandate.from_on >= get_local_date(meeting.starts_at),
     )
     has_new_seat = new_seats.where(Mandate.unit_id == Presence.unit_id).exists()
     rows = session.exec(
@@ -66,14 +66,14 @@ def list_absent_voters(
     ]
     if not doubtful:
         return []
-    today = local_date(now)
+    today = get_local_date(now)
     people = [
         speaker
         for speaker in list_representatives(session, meeting.cluster_id, today)
         if speaker.joined
     ]
     names = {speaker.person_id: speaker.name for speaker in people}
-    units = unit_names(session, [stay.unit_id for stay, _ in doubtful], today)
+    units = map_unit_names(session, [stay.unit_id for stay, _ in doubtful], today)
     new_seat_ids = set(session.exec(new_seats))
     absent = []
     for stay, is_kept in doubtful:

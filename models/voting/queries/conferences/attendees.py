@@ -9,7 +9,7 @@ from models.meetings.rules import is_among_guests
 from models.meetings.tables import Invitee, Reply
 from models.people.queries.members import Speaker, list_representatives
 from models.people.tables import Role
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.queries.results import Result
 from models.voting.tables import Elector, HandCheck, OpenVote, PaperCount, Turnout
 
@@ -18,7 +18,7 @@ def find_attendees(
     session: Session, roll: Roll, motion_ids: Sequence[int]
 ) -> dict[int, tuple[Speaker, ...]]:
     """Map each unit to who took part, else who accepted, else its proxy; else to nobody."""
-    people = list_representatives(session, roll.cluster_id, local_date(roll.starts_at))
+    people = list_representatives(session, roll.cluster_id, get_local_date(roll.starts_at))
     active = _list_active(session, roll, motion_ids)
     replies = select(Invitee.unit_id, Invitee.replied_by).where(
         Invitee.meeting_id == roll.meeting_id, Invitee.reply == Reply.COMES
@@ -43,7 +43,7 @@ def find_units_with_stand_in(
     session: Session, roll: Roll, motion_ids: Sequence[int]
 ) -> frozenset[int]:
     """Find the units for which a substitute or a proxy is on the roll call, and no leader."""
-    people = list_representatives(session, roll.cluster_id, local_date(roll.starts_at))
+    people = list_representatives(session, roll.cluster_id, get_local_date(roll.starts_at))
     electors = select(Elector.unit_id, Elector.person_id)
     voters = set(session.exec(electors.where(col(Elector.motion_id).in_(motion_ids))))
     led = set()

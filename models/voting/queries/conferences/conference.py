@@ -19,7 +19,7 @@ from models.meetings.tables import Meeting, MeetingKind
 from models.people.tables import Cluster, Office, OfficeTerm
 from models.pledges.queries.agreement import (
     AgreementState,
-    agreement_state,
+    build_agreement_state,
     find_current_agreement_id,
 )
 from models.pledges.tables import Agreement
@@ -181,7 +181,7 @@ def load_conference(
     session: Session, meeting: Meeting, now: datetime, *, has_page: bool = True
 ) -> Conference:
     """Read a meeting's steps and how far each has come."""
-    today = local_date(now)
+    today = get_local_date(now)
     year = meeting.year + (meeting.kind is MeetingKind.YEAR_END)
     agreement_id = find_current_agreement_id(session, meeting.cluster_id, year)
     agreement = session.get(Agreement, agreement_id) if agreement_id else None
@@ -192,7 +192,7 @@ def load_conference(
         units=list_roll_units(session, meeting, today),
         period=find_reviewed_period(session, meeting),
         agreement_year=year,
-        agreement=agreement_state(session, agreement, today) if agreement else None,
+        agreement=build_agreement_state(session, agreement, today) if agreement else None,
         ballot=load_voting_rules(session, meeting.cluster_id, meeting.year),
         with_voters=frozenset(voters),
         voters=voters,
@@ -247,7 +247,7 @@ def list_due_elections(session: Session, today: date) -> list[int]:
     due = {
         motion_id: (cluster_id, year)
         for cluster_id, year, motion_id, closed_at, year_kind in session.execute(query)
-        if closed_at and is_term_due(year, local_date(closed_at), today, year_kind)
+        if closed_at and is_term_due(year, get_local_date(closed_at), today, year_kind)
     }
     return [
         motion.id

@@ -38,11 +38,11 @@ from models.voting.rules.motion import (
     OwnUnitRule,
     TieStep,
     VotingForm,
+    build_usual_terms,
     choose_method,
     get_default_voting_form,
     read_options,
     read_terms,
-    usual_terms,
 )
 from models.voting.rules.tally import read_count
 from models.voting.rules.usual_motions import MotionDraft, draft_criteria_motion
@@ -224,11 +224,11 @@ def _continue_votes(step: Step, at_once: int | None = None) -> NextVotes | None:
         if motion.state is MotionState.CLOSED and read_count(motion.result).further == TieStep.LOT:
             return NextVotes(lot=motion)
     if step.undecided:
-        return NextVotes(again=_take(step.undecided, at_once))
-    return NextVotes(drafts=_take(step.drafts, at_once)) if step.drafts else None
+        return NextVotes(again=_take_first_motions(step.undecided, at_once))
+    return NextVotes(drafts=_take_first_motions(step.drafts, at_once)) if step.drafts else None
 
 
-def _take(motions: list[Motion], at_once: int | None) -> tuple[Motion, ...]:
+def _take_first_motions(motions: list[Motion], at_once: int | None) -> tuple[Motion, ...]:
     """Return the first motions; only those of one session can be opened together."""
     return tuple(
         motion for motion in motions[:at_once] if motion.session_id == motions[0].session_id
@@ -295,7 +295,7 @@ def _plan_election(
     if begun := _continue_votes(step, at_once=1):
         return replace(begun, elected=elected)
     form = get_default_voting_form(kind, ballot)
-    terms = usual_terms(kind, ballot, source)
+    terms = build_usual_terms(kind, ballot, source)
     draft = MotionDraft(kind, form, terms, subject={"year": review.year + 1})
     return NextVotes(new=(_keep_rules(draft, step),), elected=elected)
 

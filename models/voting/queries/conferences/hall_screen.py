@@ -8,7 +8,7 @@ from models.meetings.tables import HallCode, Meeting
 from models.people.actions.signing_in.invitation_codes import hash_code
 from models.scoring.queries.score_table.ranking import NOTHING_CHANGED, Changed
 from models.scoring.queries.score_table.scores import ScoreTable
-from models.shared.topic_names import cluster_topic, group_topic, hall_topic
+from models.shared.topic_names import make_cluster_topic, make_group_topic, make_hall_topic
 from models.voting.queries.conferences.conference import Conference
 from models.voting.queries.motion import list_units_in_room
 from models.voting.queries.open_votes import (
@@ -45,9 +45,9 @@ def find_expiry(session: Session, meeting_id: int, now: datetime) -> datetime | 
 def list_topics(meeting: Meeting) -> set[str]:
     """Return the topics whose changes concern a hall screen."""
     return {
-        cluster_topic(meeting.cluster_id),
-        group_topic(meeting.cluster_id),
-        hall_topic(meeting.id),
+        make_cluster_topic(meeting.cluster_id),
+        make_group_topic(meeting.cluster_id),
+        make_hall_topic(meeting.id),
     }
 
 

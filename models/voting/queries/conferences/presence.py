@@ -9,7 +9,7 @@ from models.meetings.rules import is_among_guests
 from models.meetings.tables import Invitee, Meeting, Presence, is_after_last_day
 from models.people.queries.members import list_review_speakers
 from models.people.tables import Person
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.queries.motion import map_meeting_voters
 from models.voting.tables import ReviewSession
 
@@ -29,7 +29,7 @@ def find_people_in_room(session: Session, meeting: Meeting, now: datetime) -> se
     unnamed = {voter for unit_id, voter in voters.items() if names.get(unit_id) == ""}
     return unnamed | {
         person.person_id
-        for person in list_review_speakers(session, meeting.cluster_id, local_date(now))
+        for person in list_review_speakers(session, meeting.cluster_id, get_local_date(now))
         if person.unit_id in names and is_among_guests(person.name, names[person.unit_id])
     }
 

@@ -15,10 +15,10 @@ from models.elections.queries.succession import (
 from models.honours.queries.honours import list_proposals
 from models.meetings.queries.rollcall import list_reopenings
 from models.meetings.tables import Meeting, find_day_outside_meeting
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.people.tables import Office
 from models.scoring.tables import TableVersion
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.queries.conferences.conference import (
     Conference,
     find_won_elections,
@@ -111,7 +111,7 @@ def _list_named(
     if head is None or not conference.find_step(StepKind.ELECTION):
         return ()
     terms = [term for term in (head, find_named_deputy(session, *key)) if term]
-    names = unit_names(session, [term.unit_id for term in terms], local_date(until))
+    names = map_unit_names(session, [term.unit_id for term in terms], get_local_date(until))
     return tuple((term.office, names[term.unit_id][0]) for term in terms)
 
 

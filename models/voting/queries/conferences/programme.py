@@ -15,11 +15,11 @@ from models.dossier.rules.paper_details import REPORT_TEXTS
 from models.meetings.tables import REVIEWED, Meeting, MeetingKind
 from models.scoring.queries.period import find_period
 from models.scoring.tables import Period
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import end_of_day, get_local_date
 from models.voting.queries.motion import find_repetition
 from models.voting.rules.conference import SPOKEN_STEPS, StepKind, classify_motion, order_steps
 from models.voting.tables import Motion, MotionState, ReviewSession
-from models.year.queries.half_years import Half
+from models.year.queries.half_years import HalfYear
 
 _SCORED = {StepKind.TABLE, StepKind.HONOURS}
 """Steps that need a period that was scored here, and is not settled by its self-scores."""
@@ -38,9 +38,9 @@ def find_reviewed_period(session: Session, meeting: Meeting) -> Period | None:
     return find_period(session, meeting.cluster_id, meeting.year, code) if code else None
 
 
-def find_review(meeting: Meeting) -> Half:
+def find_review(meeting: Meeting) -> HalfYear:
     """Return the review that a mid-year, preparatory or year-end meeting belongs to."""
-    return Half(meeting.cluster_id, meeting.year, REVIEWED[meeting.kind])
+    return HalfYear(meeting.cluster_id, meeting.year, REVIEWED[meeting.kind])
 
 
 def find_preparatory_meeting(session: Session, meeting: Meeting) -> Meeting | None:
@@ -76,7 +76,7 @@ def find_report_cutoff(session: Session, meeting_id: int) -> datetime | None:
     """Return the end of a meeting's day, if the cluster's report was presented there."""
     meeting = session.get_one(Meeting, meeting_id)
     is_presented = StepKind.REPORT in meeting.held_steps
-    return end_of_day(local_date(meeting.starts_at)) if is_presented else None
+    return end_of_day(get_local_date(meeting.starts_at)) if is_presented else None
 
 
 def list_motions(session: Session, **of_sessions: int | None) -> Sequence[Motion]:

@@ -10,7 +10,7 @@ from models.people.access import Actor, list_own_unit_ids
 from models.scoring.queries.score_table.changes import ListedChange, list_changes
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.conferences.conference import load_conference
 from models.voting.queries.conferences.programme import find_reviewed_period
@@ -34,7 +34,7 @@ def find_scoring_meeting(session: Session, period: Period, now: datetime) -> Mee
 
 def is_in_scoring_session(session: Session, me: Actor, period: Period, now: datetime) -> bool:
     """Tell whether the actor's unit is agreeing these scores now: at a meeting, or by a vote."""
-    own = list_own_unit_ids(me.for_period(period.id), period.cluster_id)
+    own = list_own_unit_ids(me.add_period_seats(period.id), period.cluster_id)
     if period.stage is not Stage.REVIEW or not own:
         return False
 
@@ -48,7 +48,7 @@ def is_in_scoring_session(session: Session, me: Actor, period: Period, now: date
 
 def may_object(session: Session, me: Actor, period: Period, now: datetime) -> bool:
     """Tell whether the actor's unit can object now: in time, or in the session."""
-    own = list_own_unit_ids(me.for_period(period.id), period.cluster_id)
+    own = list_own_unit_ids(me.add_period_seats(period.id), period.cluster_id)
     if period.stage is not Stage.REVIEW or not own:
         return False
     is_in_time = period.review_due_at is None or now <= period.review_due_at
@@ -88,7 +88,7 @@ def list_meeting_changes(session: Session, meeting: Meeting) -> tuple[ListedChan
         spans.append((entered[0], entered[-1]))
     changes = (
         change
-        for change in list_changes(session, period.id, local_date(since))
+        for change in list_changes(session, period.id, get_local_date(since))
         if any(start <= change.at <= end for start, end in spans)
     )
     return drop_slips(session, meeting.cluster_id, changes)

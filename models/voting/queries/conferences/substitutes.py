@@ -11,8 +11,8 @@ from models.people.queries.consent import list_waiting
 from models.people.queries.members import Speaker, find_namesake, list_representatives
 from models.people.queries.seats import name_person
 from models.people.tables import Role
-from models.shared.dates import local_date
-from models.voting.queries.agenda import session_of_meeting
+from models.shared.dates import get_local_date
+from models.voting.queries.agenda import find_meeting_session
 from models.voting.queries.conferences.substitute_seats import find_delegate_seat
 from models.voting.queries.motion import find_proxies
 
@@ -23,11 +23,11 @@ def add_proxy(
     """Add who votes for a unit that sends a substitute, and whether the substitute must join."""
     if invitee.reply is not Reply.SUBSTITUTE:
         return invitee
-    review = session_of_meeting(session, meeting.id)
+    review = find_meeting_session(session, meeting.id)
     proxies = find_proxies(session, review, now) if review else {}
     proxy_id = proxies.get(invitee.unit_id, invitee.proxy_id)
     people = list_representatives(
-        session, meeting.cluster_id, local_date(now), unit_id=invitee.unit_id
+        session, meeting.cluster_id, get_local_date(now), unit_id=invitee.unit_id
     )
     delegate = find_namesake(people, invitee.delegate)
     is_known = bool(delegate and (delegate.joined or delegate.role == Role.LEADER))
@@ -47,7 +47,7 @@ def find_renamable_delegate(
     session: Session, meeting: Meeting, unit_id: int, name: str, now: datetime
 ) -> Speaker | None:
     """Find the seat that was made for a unit's substitute, if nobody holds or has claimed it."""
-    seat = find_delegate_seat(session, meeting, unit_id, local_date(now))
+    seat = find_delegate_seat(session, meeting, unit_id, get_local_date(now))
     if seat is None or seat.joined or _is_claimed(session, meeting, seat, now):
         return None
     return find_namesake([seat], name)

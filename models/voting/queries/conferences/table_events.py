@@ -7,13 +7,13 @@ from sqlmodel import Session, col, select
 
 from models.criteria.rules.settings import Ground
 from models.meetings.tables import Meeting
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.people.tables import Person
-from models.scoring.queries.progress_board import table_for
+from models.scoring.queries.progress_board import load_period_criteria
 from models.scoring.tables import Period, Sheet
 from models.shared import audit_verbs as verbs
 from models.shared.audit import Audit
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.voting.queries.conferences.programme import find_reviewed_period
 from models.voting.queries.conferences.scoring_session import compute_meeting_end
 
@@ -55,8 +55,12 @@ def list_table_events(session: Session, meeting: Meeting) -> tuple[TableEvent, .
     ]
     if not entries:
         return ()
-    names = unit_names(session, [entry.unit_id or 0 for entry in entries], local_date(since))
-    grounds = {ground.code: ground for ground in table_for(session, period).table.ineligibility}
+    names = map_unit_names(
+        session, [entry.unit_id or 0 for entry in entries], get_local_date(since)
+    )
+    grounds = {
+        ground.code: ground for ground in load_period_criteria(session, period).table.ineligibility
+    }
     return tuple(
         TableEvent(
             verb=entry.verb,

@@ -9,7 +9,7 @@ from models.meetings.tables import Meeting
 from models.people.access import Actor
 from models.shared.tables import CLUSTERS, fetch_prepared, select_columns
 from models.shared.topic_names import read_topic_id
-from models.voting.queries.ballot import session_ballots, votes_to_cast
+from models.voting.queries.ballot import list_votes_to_cast, load_session_ballots
 from models.voting.tables import ReviewSession
 
 _RUNNING = (
@@ -25,14 +25,14 @@ _RUNNING = (
 )
 
 
-def opening_topic(cluster_id: int) -> str:
+def make_opening_topic(cluster_id: int) -> str:
     """Return the topic that changes whenever a meeting's vote opens or needs a witness."""
     return f"opened:{cluster_id}"
 
 
 def is_opening_topic(topic: str) -> bool:
-    """Tell whether this is the `opening_topic` of some cluster."""
-    return read_topic_id(topic, opening_topic) is not None
+    """Tell whether this is the `make_opening_topic` of some cluster."""
+    return read_topic_id(topic, make_opening_topic) is not None
 
 
 def list_followed_sessions(session: Session, cluster_ids: list[int], now: datetime) -> list[int]:
@@ -43,7 +43,7 @@ def list_followed_sessions(session: Session, cluster_ids: list[int], now: dateti
 def find_vote_to_follow(session: Session, me: Actor, now: datetime) -> int | None:
     """Return the newest motion of a running meeting on which the actor has yet to vote."""
     for session_id in list_followed_sessions(session, [x.cluster_id for x in me.seats], now):
-        _, states = session_ballots(session, me, session_id, now)
-        if owed := [state for state, line in votes_to_cast(states, now) if not line.voted]:
+        _, states = load_session_ballots(session, me, session_id, now)
+        if owed := [state for state, line in list_votes_to_cast(states, now) if not line.voted]:
             return max(owed, key=lambda state: state.opening).motion_id
     return None

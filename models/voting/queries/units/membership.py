@@ -11,7 +11,7 @@ from sqlmodel import Session, col, select
 from models.meetings.tables import Invitee, Meeting, Presence
 from models.people import access
 from models.people.access import Actor, Right
-from models.people.queries.members import list_representatives, unit_names
+from models.people.queries.members import list_representatives, map_unit_names
 from models.people.queries.unit_changes import (
     list_changes,
     list_other_clusters,
@@ -36,7 +36,7 @@ from models.scoring.queries.score_table.departures import (
 )
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Sheet, SheetState
-from models.shared.dates import end_of_day, local_date
+from models.shared.dates import end_of_day, get_local_date
 from models.shared.refusals import UnknownButton
 from models.shared.text import fold_text
 from models.voting.refusals import UnitIsVoting
@@ -76,15 +76,15 @@ def check_change(
     session: Session, me: Actor, cluster_id: int, request: UnitRequest, now: datetime
 ) -> MembershipEffects:
     """Refuse a request that cannot be carried out; otherwise say what it would do."""
-    access.require(me, cluster_id, Right.RUN)
-    today = local_date(now)
+    access.require_right(me, cluster_id, Right.RUN)
+    today = get_local_date(now)
     day = request.day
     earliest = find_earliest_day(session, cluster_id, request, today)
     if not earliest <= day <= today + _FARTHEST:
         raise DayOutOfRange(earliest, today + _FARTHEST)
     members = load_memberships(session, cluster_id)
     staying = [unit for unit, row in members.items() if (row.to_on or date.max) >= day]
-    names = unit_names(session, list(members), day)
+    names = map_unit_names(session, list(members), day)
     for unit_id in request.unit_ids:
         if unit_id not in staying:
             raise UnitHasLeft(names[unit_id][0])
@@ -96,7 +96,9 @@ def check_change(
             raise UnitNameTaken(name)
     if request.kind is ChangeKind.RENAME:
         elsewhere = list_other_clusters(session, cluster_id, request.unit_id, day)
-        if not all(access.may(me, other_cluster_id, Right.RUN) for other_cluster_id in elsewhere):
+        if not all(
+            access.holds_right(me, other_cluster_id, Right.RUN) for other_cluster_id in elsewhere
+        ):
             raise UnitIsShared
     leaving = request.leaving
     terms = list_terms(session, cluster_id, day)
@@ -128,7 +130,7 @@ def find_earliest_day(session: Session, cluster_id: int, request: UnitRequest, t
     if len({*request.unit_ids}) < len(request.unit_ids):
         raise UnknownButton
     year_kind = load_year_kind(session, cluster_id)
-    last_year_began = year_kind.first_day(year_kind.year_of(today) - 1)
+    last_year_began = year_kind.get_first_day(year_kind.get_year(today) - 1)
     days = [last_year_began, *(members[unit_id].from_on for unit_id in request.unit_ids)]
     days += [members[unit_id].from_on + _DAY for unit_id in request.leaving]
     days += [day + _DAY for day in _list_active_days(session, cluster_id, request.leaving, today)]
@@ -152,7 +154,7 @@ def _list_active_days(
         .where(Motion.cluster_id == cluster_id, col(Elector.unit_id).in_(units))
     )
     days = [
-        local_date(closed) if closed else max(today, local_date(closes))
+        get_local_date(closed) if closed else max(today, get_local_date(closes))
         for closed, closes in votes
         if closes
     ]
@@ -173,7 +175,7 @@ def _list_active_days(
             over | came.exists(),
         )
     )
-    return [*days, *map(local_date, meetings)]
+    return [*days, *map(get_local_date, meetings)]
 
 
 def is_built_on(session: Session, change: UnitChange) -> bool:
@@ -210,11 +212,11 @@ def find_leaver(
     """Find a unit that a change ends between two moments; return its name and its last day."""
     for change in list_changes(session, cluster_id):
         request = UnitRequest.from_json(change.request)
-        if request.leaving and local_date(now) < request.day <= local_date(until):
+        if request.leaving and get_local_date(now) < request.day <= get_local_date(until):
             return change.names[0], request.day - _DAY
     for unit_id, member in load_memberships(session, cluster_id).items():  # as a roster ends them
-        if member.to_on and local_date(now) <= member.to_on < local_date(until):
-            return unit_names(session, [unit_id], member.to_on)[unit_id][0], member.to_on
+        if member.to_on and get_local_date(now) <= member.to_on < get_local_date(until):
+            return map_unit_names(session, [unit_id], member.to_on)[unit_id][0], member.to_on
     return None
 
 
@@ -230,7 +232,7 @@ def _list_ended_electors(
     )
     rows = session.exec(query).all()
     members = load_memberships(session, rows[0][0]) if rows else {}
-    needed = {(unit, local_date(max(closes_at or now, now))) for _, unit, closes_at in rows}
+    needed = {(unit, get_local_date(max(closes_at or now, now))) for _, unit, closes_at in rows}
     return {(unit, day) for unit, day in needed if (members[unit].to_on or day) < day}
 
 
@@ -241,4 +243,4 @@ def keep_open_rolls(session: Session, cluster_code: str, now: datetime) -> Itera
     yield
     if ended := _list_ended_electors(session, cluster_code, now) - before:
         unit_id, day = max(ended)
-        raise UnitIsVoting(unit_names(session, [unit_id], local_date(now))[unit_id][0], day)
+        raise UnitIsVoting(map_unit_names(session, [unit_id], get_local_date(now))[unit_id][0], day)

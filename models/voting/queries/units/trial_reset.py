@@ -12,11 +12,11 @@ from models.meetings.tables import Meeting
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.queries.consent import list_past_holders
-from models.people.queries.members import member_units
+from models.people.queries.members import list_member_units
 from models.pledges.tables import Agreement, AgreementWord
 from models.record.tables import RecordEntry
 from models.scoring.tables import Entry, Period, Sheet, SheetState
-from models.shared.dates import local_date
+from models.shared.dates import get_local_date
 from models.shared.issued_papers import PaperEdition
 from models.voting.refusals import NoLongerATrial
 from models.voting.tables import Motion, MotionState
@@ -44,7 +44,7 @@ class Trial:
 
 def load_trial(session: Session, me: Actor, cluster_id: int, now: datetime) -> Trial:
     """Count the cluster's work so far. Raises NotForYou, NotYourCluster, NoLongerATrial."""
-    access.require(me, cluster_id, Right.RUN)
+    access.require_right(me, cluster_id, Right.RUN)
     _require_recent(session, cluster_id, now)
     has_answer = select(Entry.sheet_id).where(Entry.sheet_id == Sheet.id).exists()
     begun = session.exec(
@@ -62,8 +62,10 @@ def load_trial(session: Session, me: Actor, cluster_id: int, now: datetime) -> T
     ).all()
     # An edition stays when the head takes back that the dossier was sent.
     is_dossier_sent = bool(
-        _count(session, Dossier, Dossier.cluster_id == cluster_id)
-        or _count(session, PaperEdition, col(PaperEdition.subject).like(f"dossier:{cluster_id}:%"))
+        _count_rows(session, Dossier, Dossier.cluster_id == cluster_id)
+        or _count_rows(
+            session, PaperEdition, col(PaperEdition.subject).like(f"dossier:{cluster_id}:%")
+        )
     )
     joined = _list_other_joined_units(session, me, cluster_id, now)
     others_worked = bool(votes or {*begun, *signed} - access.list_own_unit_ids(me, cluster_id))
@@ -71,20 +73,20 @@ def load_trial(session: Session, me: Actor, cluster_id: int, now: datetime) -> T
     return Trial(
         sheets=len(begun),
         votes=len(votes),
-        meetings=_count(session, Meeting, Meeting.cluster_id == cluster_id),
+        meetings=_count_rows(session, Meeting, Meeting.cluster_id == cluster_id),
         is_dossier_sent=is_dossier_sent,
         open_session_id=next((x.session_id for x in votes if x.state is MotionState.OPEN), None),
         consenting_units=(joined or (NO_UNIT,)) if needs_consent else (),
     )
 
 
-def _count(session: Session, table: type, condition: Any) -> int:
+def _count_rows(session: Session, table: type, condition: Any) -> int:
     return session.exec(select(func.count()).select_from(table).where(condition)).one()
 
 
 def _require_recent(session: Session, cluster_id: int, now: datetime) -> None:
     is_old = col(RecordEntry.at) < now - LONGEST_TRIAL
-    if _count(session, RecordEntry, (col(RecordEntry.cluster_id) == cluster_id) & is_old):
+    if _count_rows(session, RecordEntry, (col(RecordEntry.cluster_id) == cluster_id) & is_old):
         raise NoLongerATrial
 
 
@@ -93,6 +95,6 @@ def _list_other_joined_units(
 ) -> tuple[int, ...]:
     """List the members, apart from the head's unit, for which anybody has ever joined."""
     held = {unit_id for unit_id, _, _ in list_past_holders(session, cluster_id)}
-    held -= {access.require(me, cluster_id, Right.RUN).unit_id}
-    members = member_units(session, cluster_id, local_date(now))
+    held -= {access.require_right(me, cluster_id, Right.RUN).unit_id}
+    members = list_member_units(session, cluster_id, get_local_date(now))
     return tuple(member.unit_id for member in members if member.unit_id in held)

@@ -80,7 +80,7 @@ class Owner:
 def score(owner, words, answer):
     """What an answer to the item with these words adds to a sheet that is otherwise perfect."""
     table = read_table(owner.data)
-    best = {item.code: item.rule.best(item, None) for item in table.items}
+    best = {item.code: item.rule.make_best_answer(item, None) for item in table.items}
     item = next(item for item in table.items if words in item.name_vi)
     return sum_sheet(table, best | {item.code: parse_answer(item, answer)}).final - 100
 

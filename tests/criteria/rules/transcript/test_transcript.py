@@ -8,7 +8,7 @@ import pytest
 from models.criteria.rules.transcript.document import build_document
 from models.criteria.rules.transcript.draft import DoubtAnswer, Open, Say, build_draft
 from models.criteria.rules.transcript.structure.tables import FileRow, find_criteria_tables
-from models.criteria.rules.transcript.wording import cell_points
+from models.criteria.rules.transcript.wording import parse_cell_points
 from models.criteria.rules.validation import check_table
 from tests.tiers import list_seeds
 
@@ -300,7 +300,7 @@ def test_a_missing_number_is_asked_with_what_is_left_offered_first():
     ],
 )
 def test_points_are_read_as_cells_have_them(cell, points):
-    amount = cell_points(cell)
+    amount = parse_cell_points(cell)
 
     assert (amount and amount.points) == points
 

@@ -11,9 +11,9 @@ from models.criteria.rules.import_report import list_stated_sums
 from models.criteria.rules.transcript.draft import Open, Say
 from models.criteria.rules.transcript.structure.tables import (
     FileRow,
-    as_data,
+    deserialize_transcript,
     find_criteria_tables,
-    from_data,
+    serialize_transcript,
 )
 from tests.criteria.rules.own_rows import (
     HEADINGS,
@@ -189,7 +189,7 @@ def test_a_transcript_stored_by_the_released_version_opens():
     rows += [(0, "II", "Điểm thưởng", "5"), (1, "1", "Sáng kiến", "5")]
     lines = [dict(zip(("level", "number", "name", "points"), row, strict=True)) for row in rows]
     stored = {"title": "", "year": None, "total": "60", "lines": lines}
-    data, doubts = write_document(from_data(stored))
+    data, doubts = write_document(deserialize_transcript(stored))
 
     assert (shape(data), data["bonus"]["max"], doubts) == ([[40, 20]], 5, ())
 
@@ -289,7 +289,10 @@ def test_every_word_and_number_is_in_the_document_or_its_report(seed):
             break
     assert tables
     for table in tables:
-        assert from_data(json.loads(json.dumps(as_data(table), default=str))) == table
+        assert (
+            deserialize_transcript(json.loads(json.dumps(serialize_transcript(table), default=str)))
+            == table
+        )
         answers = []
         while True:
             data, doubts = write_document(table, answers)

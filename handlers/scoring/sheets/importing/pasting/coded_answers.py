@@ -15,16 +15,16 @@ from handlers.scoring.sheets.sheet import show_sheet
 from handlers.scoring.sheets.typed_lines import ERRORS_SHOWN
 from handlers.screen import Screen, join_lines, to_plain_text
 from handlers.turn import Turn
-from models.criteria.rules.answers import with_target
+from models.criteria.rules.answers import append_target
 from models.criteria.rules.items import parse_answer
 from models.criteria.rules.partial_answers import is_answer, read_lone_amount, write_amount
 from models.criteria.rules.readings import list_readings
-from models.scoring.queries.sheets.sheet import ItemState, SheetView
+from models.scoring.queries.sheets.sheet import ItemState, SheetDetails
 from models.scoring.rules.filled_table import FilledTable
 from models.shared.refusals import Refusal
 
 
-def propose_coded_answers(turn: Turn, sheet: SheetView, rows: CodedRows) -> Screen:
+def propose_coded_answers(turn: Turn, sheet: SheetDetails, rows: CodedRows) -> Screen:
     """List the answers with their points, below the rows that give none. Raises NotOwnColumn."""
     check_own_heading(rows, sheet.loaded.table)
     t = turn.t
@@ -59,12 +59,14 @@ def _describe_left_out(rows: FilledTable, t: Translator) -> Markup:
     return join_lines(*lines, more > 0 and t("… and %(more)s more", more=more))
 
 
-def _list_readings(turn: Turn, sheet: SheetView, state: ItemState, value: str) -> list[str]:
+def _list_readings(turn: Turn, sheet: SheetDetails, state: ItemState, value: str) -> list[str]:
     """List what a value may mean. A result keeps the target that the unit has stated."""
     result, *points = list_readings(state.item, value, state.target)
     if read_lone_amount(state.item, result, state.target):
         known = state.answer is None and find_known_target_of(turn, sheet, state)
         result = (
-            f"{result}/{write_amount(known.value)}" if known else with_target(state.answer, result)
+            f"{result}/{write_amount(known.value)}"
+            if known
+            else append_target(state.answer, result)
         )
     return [result, *points]

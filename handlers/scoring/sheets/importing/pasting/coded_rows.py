@@ -8,7 +8,7 @@ from typing import NamedTuple
 from handlers.documents.readers.pasted import split_copied_cells
 from handlers.scoring.sheets.importing.pasting.rows import FIGURE, names_total
 from models.criteria.rules.items import read_points
-from models.criteria.rules.numbering import as_code
+from models.criteria.rules.numbering import convert_to_code
 from models.criteria.rules.partial_answers import is_answer
 from models.criteria.rules.table import CriteriaTable, walk_tree
 from models.criteria.rules.transcript.structure.columns import get_cell
@@ -81,7 +81,7 @@ def split_coded_rows(text: str, table: CriteriaTable) -> CodedRows | None:
 
 
 def _fold_code(cell: str) -> str:
-    return as_code(cell).casefold()
+    return convert_to_code(cell).casefold()
 
 
 def _index_codes(table: CriteriaTable) -> dict[str, str]:

@@ -10,7 +10,7 @@ from handlers.i18n import Translator
 from handlers.scoring.sheets.importing.pasting.kept_paste import KeptPaste
 from handlers.screen import to_plain_text
 from models.criteria.rules.table import CriteriaTable
-from models.scoring.queries.sheets.sheet import SheetView
+from models.scoring.queries.sheets.sheet import SheetDetails
 from models.scoring.refusals import ColumnNeeded
 
 _LIST_SHOWN = 300
@@ -25,14 +25,14 @@ def count_read_items(table: CriteriaTable, unread: Collection[str], t: Translato
 
 
 def name_open_items(
-    view: SheetView, unread: Collection[str], paste: KeptPaste, t: Translator
+    view: SheetDetails, unread: Collection[str], paste: KeptPaste, t: Translator
 ) -> Markup:
     """Name the items that have points neither in the paste nor in the sheet; nothing if none.
 
     The advice depends on the cause: pasting the same table again brings no row that was lost.
     """
     if paste.is_doubtful:
-        return ColumnNeeded().said(t)
+        return ColumnNeeded().describe(t)
     missing = set(unread).intersection(view.totals.missing)
     lost = missing.difference(paste.rest_codes, paste.blank_codes)
     is_only_top = paste.rest_until and view.loaded.table.standard_codes <= {*paste.rest_codes}
@@ -60,7 +60,7 @@ def name_open_items(
     )
 
 
-def name_staying_answers(view: SheetView, unread: Collection[str], t: Translator) -> Markup:
+def name_staying_answers(view: SheetDetails, unread: Collection[str], t: Translator) -> Markup:
     """Name the saved answers that stay, because the paste has nothing in their place."""
     staying = {
         code: state.points for code, state in view.items.items() if code in unread and state.answer
@@ -76,7 +76,7 @@ def name_staying_answers(view: SheetView, unread: Collection[str], t: Translator
     return t("Not in the paste, so the saved points stay: %(items)s.", items=named)
 
 
-def name_open_extras(view: SheetView, unread: Collection[str], t: Translator) -> Markup:
+def name_open_extras(view: SheetDetails, unread: Collection[str], t: Translator) -> Markup:
     """Name the bonuses and deductions that have no points; nothing if all have some."""
     extras = set(unread).difference(view.loaded.table.standard_codes)
     blank = {code for code in extras if not view.items[code].answer}
@@ -85,7 +85,7 @@ def name_open_extras(view: SheetView, unread: Collection[str], t: Translator) ->
     return t("No bonus or deduction was read for %(codes)s.", codes=_name_items(view, blank, t))
 
 
-def _name_items(view: SheetView, codes: Collection[str], t: Translator) -> str:
+def _name_items(view: SheetDetails, codes: Collection[str], t: Translator) -> str:
     runs = groupby(view.items, lambda code: code in codes)
     names = (
         _name_run([view.items[code].item.label for code in run], t)
@@ -101,7 +101,7 @@ def _name_run(codes: Sequence[str], t: Translator) -> str:
     return t("items %(first)s to %(last)s", first=codes[0], last=codes[-1])
 
 
-def explain_pasting_as_text(view: SheetView, t: Translator, *, by_zalo: bool) -> Markup:
+def explain_pasting_as_text(view: SheetDetails, t: Translator, *, by_zalo: bool) -> Markup:
     """Say on an empty sheet what to do if Excel's cells came as a picture; nothing on any other."""
     if view.status.answered or not view.status.editable:
         return Markup()
@@ -110,7 +110,7 @@ def explain_pasting_as_text(view: SheetView, t: Translator, *, by_zalo: bool) ->
     return t("If it is your table from Excel, paste it again and press Esc to send it as text.")
 
 
-def offer_pasting(view: SheetView, t: Translator, *, takes_files: bool) -> Markup:
+def offer_pasting(view: SheetDetails, t: Translator, *, takes_files: bool) -> Markup:
     """Say on an empty sheet that its table can be pasted; nothing on any other."""
     if view.status.answered or not view.status.editable:
         return Markup()

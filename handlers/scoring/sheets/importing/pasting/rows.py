@@ -18,7 +18,7 @@ from handlers.documents.readers.limits import MOST_COLUMNS
 from handlers.documents.readers.pasted import split_decoded
 from models.criteria.rules.transcript.structure.columns import get_cell
 from models.criteria.rules.transcript.vocabulary import FILLED_TOTAL
-from models.criteria.rules.transcript.wording import cell_points
+from models.criteria.rules.transcript.wording import parse_cell_points
 from models.scoring.rules.column_headings import mentions_self_scores
 from models.scoring.rules.criterion_names import CriterionNames, split_words
 from models.shared.spaced_cells import SPACED_TAB, has_spaced_cells
@@ -69,7 +69,7 @@ class PastedRow:
 
 def read_amount(cell: str) -> Decimal | None:
     """Return the points in a cell without their sign; None if it holds anything else."""
-    amount = cell_points(cell)
+    amount = parse_cell_points(cell)
     return abs(amount.points) if amount else None
 
 

@@ -10,7 +10,7 @@ from models.criteria.rules.transcript.structure.cells import has_words
 from models.criteria.rules.transcript.structure.row_numbers import split_leading_number
 from models.criteria.rules.transcript.structure.short_forms import expand_short_forms
 from models.criteria.rules.transcript.structure.tables import tidy_cell
-from models.criteria.rules.transcript.wording import drop_closing_points, own_points
+from models.criteria.rules.transcript.wording import drop_closing_points, split_own_points
 
 _RETYPED_NUMBER = re.compile(
     r"^\W*(?:(?:[0-9]+(?:\.[0-9]+)*|[ivx]+|[^\W\d_])[.)/]|[0-9]+(?:\.[0-9]+)+)\s+", re.IGNORECASE
@@ -33,5 +33,5 @@ def _drop_number(name: str) -> str:
 
 
 def _drop_points(name: str) -> str:
-    bare = drop_closing_points(*own_points(name))
+    bare = drop_closing_points(*split_own_points(name))
     return bare if has_words(bare) else name

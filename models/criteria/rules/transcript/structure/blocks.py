@@ -21,15 +21,19 @@ from models.criteria.rules.transcript.structure.columns import (
     guess_columns,
     read_headings,
 )
-from models.criteria.rules.transcript.structure.row_numbers import RowNumber, are_linked, number_in
+from models.criteria.rules.transcript.structure.row_numbers import (
+    RowNumber,
+    are_linked,
+    parse_row_number,
+)
 from models.criteria.rules.transcript.structure.totals import is_plain_total, is_remark, read_total
 from models.criteria.rules.transcript.structure.weights import convert_weights
 from models.criteria.rules.transcript.wording import (
-    cell_points,
+    find_total_limit,
     is_bonus_or_deduction,
     is_each,
     list_point_mentions,
-    most_in,
+    parse_cell_points,
 )
 
 FIRST = ("I", "A", "1")
@@ -67,7 +71,7 @@ def find_blocks(rows: Sequence[FileRow]) -> list[Block]:
     """Return the tables with points, each with the paragraphs that head or complete its parts."""
     blocks: list[Block] = []
     for block in _read_grids(rows):
-        if not blocks or not _join(blocks[-1], block, rows):
+        if not blocks or not _join_grid(blocks[-1], block, rows):
             blocks.append(block)
     for at, block in enumerate(blocks):
         _take_following(block, rows, blocks[at + 1].start if at + 1 < len(blocks) else len(rows))
@@ -100,7 +104,7 @@ def _read_grids(rows: Sequence[FileRow]) -> Iterator[Block]:
         cells = [row.cells for row in grid if not row.hidden]
         columns = complete_columns(named, cells) if named else guess_columns(cells)
         headed = bool(named and {named.points, named.plus, named.minus, named.weight} != {None})
-        if not named and last and _fits(last, grid):
+        if not named and last and _fits_previous_grid(last, grid):
             columns = last
         if columns is None or columns.lists_names:
             continue
@@ -114,7 +118,7 @@ def _read_grids(rows: Sequence[FileRow]) -> Iterator[Block]:
             unused += _report_columns(columns, rows[first:end])
             total = max(filter(None, map(read_total, entries)), default=None)
             grids = [TableRun(start if named else top, top, end, columns)]
-            beside = _name_beside(columns)
+            beside = _make_side_heading(columns)
             yield Block(
                 start=grids[0].start,
                 end=end,
@@ -158,7 +162,7 @@ def change_columns(block: Block, rows: Sequence[FileRow], grid: TableRun) -> Blo
     )
 
 
-def _name_beside(columns: Columns) -> str:
+def _make_side_heading(columns: Columns) -> str:
     """Return a heading for a grid that has columns for bonus or deduction but none for points."""
     names = (("điểm thưởng", columns.plus), ("điểm trừ", columns.minus))
     named = [name for name, place in names if place is not None and columns.points is None]
@@ -190,10 +194,10 @@ def _split_grids(rows: Sequence[FileRow]) -> Iterator[tuple[int, int, int, Colum
         yield start, first, at, columns
 
 
-def _fits(columns: Columns, rows: Sequence[FileRow]) -> bool:
+def _fits_previous_grid(columns: Columns, rows: Sequence[FileRow]) -> bool:
     """Tell whether rows without headings have their points where the previous grid has."""
     return max(len(row.cells) for row in rows) <= len(columns.labels) and any(
-        cell_points(get_cell(row.cells, at))
+        parse_cell_points(get_cell(row.cells, at))
         for row in rows
         for at in (columns.points, columns.plus, columns.minus)
     )
@@ -214,7 +218,7 @@ def _report_columns(columns: Columns, rows: Sequence[FileRow]) -> list[Unused]:
     used = columns.used | {
         at
         for at in range(min(columns.texts, default=0))
-        if not any(number_in(get_cell(row.cells, at)).style for row in rows)
+        if not any(parse_row_number(get_cell(row.cells, at)).style for row in rows)
     }
     if not any(is_outside_body(get_cell(row.cells, columns.scorer)) for row in rows):
         used -= {columns.scorer}
@@ -232,7 +236,7 @@ def _report_columns(columns: Columns, rows: Sequence[FileRow]) -> list[Unused]:
 
 def _find_price(cells: Sequence[str]) -> Decimal | None:
     """Return the first points that an unread column names in a rule; they withhold the tick."""
-    rules = (cell for cell in cells if not cell_points(cell))
+    rules = (cell for cell in cells if not parse_cell_points(cell))
     return next((points for rule in rules for points in list_point_mentions(rule) if points), None)
 
 
@@ -248,7 +252,7 @@ def _heads_part(entry: UnplacedLine | None) -> bool:
     return entry is not None and bool(entry.line.number or is_bonus_or_deduction(entry.line.name))
 
 
-def _join(block: Block, following: Block, rows: Sequence[FileRow]) -> bool:
+def _join_grid(block: Block, following: Block, rows: Sequence[FileRow]) -> bool:
     """Append a grid to a table if it is its next page or its next part."""
     between = rows[block.end : following.start]
     if rows[block.start].sheet != rows[following.start].sheet or len(between) > 2 * _HEADING_ROWS:
@@ -291,7 +295,11 @@ def _join(block: Block, following: Block, rows: Sequence[FileRow]) -> bool:
 def _add_heading(grid: Block, last: UnplacedLine, between: Sequence[FileRow]) -> None:
     """Head a grid of bonuses or deductions, with the cap that the paragraph above it names."""
     if not is_bonus_or_deduction(last.line.name):
-        cap = most_in(between[-1].text) if between and not is_each(between[-1].text) else None
+        cap = (
+            find_total_limit(between[-1].text)
+            if between and not is_each(between[-1].text)
+            else None
+        )
         row = FileRow((), at=grid.start - 1)
         grid.entries.insert(0, UnplacedLine(Line(0, "", grid.beside, cap), RowNumber(), row, -1))
 

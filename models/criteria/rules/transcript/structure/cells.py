@@ -14,25 +14,25 @@ from models.criteria.rules.transcript.structure.row_numbers import (
     NUMBERED,
     RowNumber,
     are_linked,
-    number_in,
+    parse_row_number,
     split_leading_number,
 )
 from models.criteria.rules.transcript.wording import (
     CellAmount,
-    cell_points,
     clean_text,
     drop_closing_points,
     find_closing_points,
+    find_total_limit,
     is_bonus_or_deduction,
     is_up_to,
     list_point_mentions,
-    most_in,
-    own_points,
+    parse_cell_points,
+    parse_deduction,
     parse_level,
+    parse_unsigned_price,
     spell_rate,
+    split_own_points,
     states_rate,
-    taken_off,
-    unsigned_each,
 )
 from models.shared.text import fold_text
 
@@ -84,8 +84,8 @@ def _share_merged_rules(rows: Sequence[FileRow], columns: Columns) -> Iterator[F
     """Give a rule in a merged cell to each row beside it that is an item like the first."""
 
     def find_rank(row: FileRow) -> tuple[object, ...]:
-        number = number_in(get_cell(row.cells, columns.number))
-        has_points = cell_points(get_cell(row.cells, columns.points)) is not None
+        number = parse_row_number(get_cell(row.cells, columns.number))
+        has_points = parse_cell_points(get_cell(row.cells, columns.points)) is not None
         return has_points, number.style, number.written.count("."), number.written.isdigit()
 
     tops: dict[int, FileRow] = {}
@@ -94,7 +94,9 @@ def _share_merged_rules(rows: Sequence[FileRow], columns: Columns) -> Iterator[F
         for at in (*columns.how, *columns.spare, *filter(None, (columns.plus, columns.minus))):
             top = tops[at] = tops.get(at, row) if at in row.merged else row
             rule = get_cell(top.cells, at)
-            is_rule = list_point_mentions(rule) and (states_rate(rule) or not cell_points(rule))
+            is_rule = list_point_mentions(rule) and (
+                states_rate(rule) or not parse_cell_points(rule)
+            )
             if top is not row and is_rule and find_rank(top) == find_rank(row):
                 cells += [""] * (at + 1 - len(cells))
                 cells[at] = rule
@@ -161,7 +163,7 @@ def _mark_signed_bonuses(entries: Sequence[UnplacedLine]) -> None:
 def report_row(row: FileRow, columns: Columns = PROSE) -> Unused:
     """Describe a row that is left out."""
     kind = UnusedKind.HIDDEN_ROW if row.hidden else UnusedKind.PARAGRAPH
-    points = cell_points(get_cell(row.cells, columns.points))
+    points = parse_cell_points(get_cell(row.cells, columns.points))
     if row.is_unread_page:
         return Unused(UnusedKind.PAGE, row.text)
     if points is None:
@@ -195,7 +197,7 @@ def _read_words(cells: Cells, columns: Columns, row: FileRow) -> list[UnplacedLi
     left += [columns.number] if columns.number and columns.number not in left else []
     priced = (columns.points, columns.plus, columns.minus, *columns.spare)
     before = [cells[at] for at in left if get_cell(cells, at) and at not in priced]
-    numbers = [number_in(cell) for cell in before]
+    numbers = [parse_row_number(cell) for cell in before]
     number = max(numbers, key=lambda x: (bool(x.style), x.written.isalpha()), default=RowNumber())
     # Words in the column of numbers belong to a cell that is merged across it.
     merged = [cell for cell, number in zip(before, numbers, strict=True) if not number.style]
@@ -224,7 +226,7 @@ def _read_words(cells: Cells, columns: Columns, row: FileRow) -> list[UnplacedLi
             entries.append(UnplacedLine(line, own, row, column, bold=row.bold and not entries))
             number = RowNumber()
     if how:
-        _explain(entries[-1], how)
+        _append_explanation(entries[-1], how)
     return entries
 
 
@@ -233,15 +235,15 @@ def _split_name(text: str) -> tuple[str, str]:
     rows = list(filter(has_words, text.splitlines()))
     name = rows[:1]
     for row in rows[1:]:
-        if (_BULLETED.match(row) or list_point_mentions(row) or parse_level(row)) and own_points(
-            row
-        )[0]:
+        if (
+            _BULLETED.match(row) or list_point_mentions(row) or parse_level(row)
+        ) and split_own_points(row)[0]:
             break
         name.append(row)
     return " ".join(name), "\n".join(rows[len(name) :])
 
 
-def _explain(entry: UnplacedLine, text: str) -> None:
+def _append_explanation(entry: UnplacedLine, text: str) -> None:
     entry.line = replace(entry.line, more=f"{entry.line.more}\n{text}".strip())
 
 
@@ -252,14 +254,14 @@ def _read_points(entries: Sequence[UnplacedLine], cells: Cells, columns: Columns
     read = [
         (at, reading)
         for at in filled
-        if (reading := cell_points(_BLANK.sub("", get_cell(cells, at))))
+        if (reading := parse_cell_points(_BLANK.sub("", get_cell(cells, at))))
     ]
     # A rate beside a maximum is the rule, whichever column comes first.
     maxima = [(at, amount) for at, amount in read if not amount.each]
     read = maxima if maxima and len(read) > len(entries) else read
     for at in filled:
         if at not in dict(read):
-            _explain(last, get_cell(cells, at))
+            _append_explanation(last, get_cell(cells, at))
     used = sorted(read[: len(entries)], key=lambda pair: abs(pair[1].points))
     for entry, (at, reading) in zip(reversed(entries), used, strict=False):
         entry.weighted = at == columns.weight
@@ -271,17 +273,19 @@ def _read_points(entries: Sequence[UnplacedLine], cells: Cells, columns: Columns
             written=clean_text(get_cell(cells, at)),
         )
         if reading.each and _has_terms(rate := spell_rate(get_cell(cells, at))):
-            _explain(entry, f"trừ {rate}" if reading.points < 0 else rate)
+            _append_explanation(entry, f"trừ {rate}" if reading.points < 0 else rate)
     for at, reading in read[len(entries) :]:
         if reading.points != last.line.points:
             label = get_cell(columns.labels, at) or last.line.name
             last.unused.append(Unused(UnusedKind.NUMBER, label, points=reading.points))
     for entry in entries:
-        is_priced = any(cell_points(get_cell(cells, at)) for at in (columns.plus, columns.minus))
+        is_priced = any(
+            parse_cell_points(get_cell(cells, at)) for at in (columns.plus, columns.minus)
+        )
         # A row without a name continues the rules of the item above it.
         is_priced |= columns.points is not None and entry.column >= len(columns.texts) > 0
         if entry.line.points is None and not is_priced:
-            name, points = own_points(entry.line.name)
+            name, points = split_own_points(entry.line.name)
             if points is None and entry.number.style and columns.points is None:
                 points = find_closing_points(name)
             name = drop_closing_points(name, points) if has_words(name) else entry.line.name
@@ -308,14 +312,14 @@ def _read_price_cell(
     entry: UnplacedLine, cell: str, *, is_minus: bool
 ) -> tuple[str, CellAmount | None]:
     """Return a cell's words and its amount. A rate that is an item's rule stays a sentence."""
-    reading = cell_points(cell)
+    reading = parse_cell_points(cell)
     if rate := spell_rate(cell) if reading or "\n" not in cell else "":
         is_loss = is_minus or cell.lower().startswith(("-", "−", "–", "trừ"))
         rate = f"{'trừ' if is_loss else 'cộng'} {rate}"
         if reading is None or entry.line.is_scored:
             return rate, None
         if _has_terms(rate):
-            _explain(entry, rate)
+            _append_explanation(entry, rate)
     return cell, reading
 
 
@@ -323,9 +327,9 @@ def _list_price_columns(entry: UnplacedLine, cells: Cells, columns: Columns) -> 
     """List the columns with prices. “Toàn mục cộng không quá 6 điểm” joins the entry's words."""
     cell = get_cell(cells, columns.plus)
     is_wide = entry.line.is_scored and re.search(r"\b(?:toàn|cả|tổng)\b", cell, re.IGNORECASE)
-    if not (is_wide and most_in(cell)) or len(list_point_mentions(cell)) > 1:
+    if not (is_wide and find_total_limit(cell)) or len(list_point_mentions(cell)) > 1:
         return [columns.plus, columns.minus]
-    _explain(entry, cell if "cộng" in cell.lower() else f"Điểm cộng {cell}")
+    _append_explanation(entry, cell if "cộng" in cell.lower() else f"Điểm cộng {cell}")
     return [columns.minus]
 
 
@@ -342,7 +346,7 @@ def _read_prices(entry: UnplacedLine, cells: Cells, columns: Columns) -> list[Un
             reading is None
             and at == columns.plus
             and list_point_mentions(cell)
-            and not taken_off(cell)
+            and not parse_deduction(cell)
         ):
             for rule in filter(has_words, split_rules(cell)):
                 line = Line(
@@ -352,14 +356,16 @@ def _read_prices(entry: UnplacedLine, cells: Cells, columns: Columns) -> list[Un
         elif reading is None or entry.line.minus:
             if has_words(cell):
                 # The column's heading speaks only of the prices in it.
-                has_others = any(map(unsigned_each, split_rules(entry.line.text)))
+                has_others = any(map(parse_unsigned_price, split_rules(entry.line.text)))
                 direction = "" if has_others or at == columns.plus else Direction.MINUS
-                _explain(entry, cell)
+                _append_explanation(entry, cell)
                 minus = entry.line.minus or Decimal(0)
                 entry.line = replace(entry.line, minus=minus, direction=direction)
         elif reading.points:
             if _LIMITS_OCCASION.search(fold_text(label)) and not reading.each:
-                _explain(entry, f"tối đa {abs(reading.points):f} điểm/lần".replace(".", ","))
+                _append_explanation(
+                    entry, f"tối đa {abs(reading.points):f} điểm/lần".replace(".", ",")
+                )
             line = replace(entry.line, times=Times.EACH) if states_rate(label) else entry.line
             if line.points is None:
                 is_cap = "toi da" in fold_text(label) and not reading.each
@@ -384,7 +390,7 @@ def _read_sources(entries: Sequence[UnplacedLine], cells: Cells, columns: Column
 def is_outside_body(name: str) -> bool:
     """Tell whether a cell names a scorer from outside the cluster; a score does not."""
     fits = len("so") < len(name) <= NAMED_AT_MOST and any(map(str.isalpha, name))
-    return fits and not _OURS.match(fold_text(name)) and not cell_points(name)
+    return fits and not _OURS.match(fold_text(name)) and not parse_cell_points(name)
 
 
 def split_stacked_row(cells: Cells, columns: Columns) -> Iterator[Cells]:
@@ -392,7 +398,7 @@ def split_stacked_row(cells: Cells, columns: Columns) -> Iterator[Cells]:
     values = get_cell(cells, columns.points).splitlines()
     text = max((at for at in columns.texts if get_cell(cells, at)), default=None)
     names = get_cell(cells, text).splitlines()
-    stacked = len(values) > 1 and all(map(cell_points, values))
+    stacked = len(values) > 1 and all(map(parse_cell_points, values))
     if not stacked or len(names) - len(values) not in (0, 1):
         yield cells
         return

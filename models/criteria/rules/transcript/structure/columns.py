@@ -9,12 +9,12 @@ from operator import mul
 
 from models.criteria.rules.transcript import vocabulary
 from models.criteria.rules.transcript.english_rules import find_english_rule
-from models.criteria.rules.transcript.structure.row_numbers import number_in
+from models.criteria.rules.transcript.structure.row_numbers import parse_row_number
 from models.criteria.rules.transcript.wording import (
-    cell_points,
     is_degree,
     list_point_mentions,
-    own_points,
+    parse_cell_points,
+    split_own_points,
 )
 from models.shared.text import fold_text
 
@@ -80,7 +80,7 @@ class Columns:
     def lists_names(self) -> bool:
         """Whether the rows are units or people, as in a table of results."""
         first = min(self.texts, default=len(self.labels))
-        purposes = list(map(_purpose, self.labels[: first + 1]))
+        purposes = list(map(_classify_heading, self.labels[: first + 1]))
         is_ranked = any(vocabulary.RANK_COLUMN.fullmatch(fold_text(label)) for label in self.labels)
         return NAMES in purposes or (is_ranked and TEXT not in purposes)
 
@@ -90,7 +90,7 @@ def get_cell(cells: Cells, place: int | None) -> str:
     return cells[place] if place is not None and place < len(cells) else ""
 
 
-def _purpose(label: str) -> str:
+def _classify_heading(label: str) -> str:
     words = label.partition("(")[0] or label
     if not words or len(words) > _LONGEST or words.lower() == "mức":  # not “mục”
         return ""
@@ -119,7 +119,7 @@ def _purpose(label: str) -> str:
 def _list_purposes(labels: Cells) -> list[str]:
     """Return each heading's purpose. Beside “Yes”, “No” is an answer and numbers no rows."""
     return [
-        "" if before.lower() == "yes" and label.lower() == "no" else _purpose(label)
+        "" if before.lower() == "yes" and label.lower() == "no" else _classify_heading(label)
         for before, label in pairwise(("", *labels))
     ]
 
@@ -127,7 +127,7 @@ def _list_purposes(labels: Cells) -> list[str]:
 def states_criteria(heading: str) -> bool:
     """Tell whether a column holds the criteria's numbers, names or standard points."""
     is_scale = bool(vocabulary.SCALE_COLUMN.search(fold_text(heading)))
-    return is_scale or _purpose(heading) in (NUMBER, TEXT, POINTS, WEIGHT)
+    return is_scale or _classify_heading(heading) in (NUMBER, TEXT, POINTS, WEIGHT)
 
 
 def read_headings(
@@ -139,16 +139,18 @@ def read_headings(
         return None
     taken = 1
     while at + taken < len(rows) and _goes_on(labels, rows[at + taken]):
-        labels = _joined(labels, rows[at + taken])
+        labels = _join_headings(labels, rows[at + taken])
         taken += 1
     if at + taken < len(rows) and _counts_columns(rows[at + taken]):
         taken += 1
-    return _columns(_list_purposes(labels), labels), taken
+    return _build_columns(_list_purposes(labels), labels), taken
 
 
 def _is_heading(labels: Cells) -> bool:
     first = next(filter(None, labels))
-    if any(map(cell_points, labels)) or (number_in(first).style and _purpose(first) != NUMBER):
+    if any(map(parse_cell_points, labels)) or (
+        parse_row_number(first).style and _classify_heading(first) != NUMBER
+    ):
         return False
     if re.match(vocabulary.GRADES.en, fold_text(first)):
         return False
@@ -170,14 +172,16 @@ def _goes_on(above: Cells, row: Cells) -> bool:
     """Tell whether a row subdivides the headings above: “Điểm” into “chuẩn” and “tự chấm”."""
     filled = [at for at, cell in enumerate(row) if cell]
     if not filled or any(
-        cell_points(row[at].split("\n")[0]) or list_point_mentions(row[at]) for at in filled
+        parse_cell_points(row[at].split("\n")[0]) or list_point_mentions(row[at]) for at in filled
     ):
         return False
-    first = next((at for at, cell in enumerate(above) if cell and _purpose(cell) != NUMBER), 0)
+    first = next(
+        (at for at, cell in enumerate(above) if cell and _classify_heading(cell) != NUMBER), 0
+    )
     return filled[0] > first
 
 
-def _joined(above: Cells, below: Cells) -> list[str]:
+def _join_headings(above: Cells, below: Cells) -> list[str]:
     """Join two rows of headings; a merged cell's text is in the first column that it spans."""
     made = []
     over = ""
@@ -185,7 +189,7 @@ def _joined(above: Cells, below: Cells) -> list[str]:
         top = above[at] if at < len(above) else ""
         under = below[at] if at < len(below) else ""
         over = top or over
-        is_direction = _DIRECTION.fullmatch(under) and _purpose(over) != OTHER
+        is_direction = _DIRECTION.fullmatch(under) and _classify_heading(over) != OTHER
         upper = over if under else top
         made.append(under if is_direction else f"{upper} {under}".strip())
     return made
@@ -200,7 +204,7 @@ def _counts_columns(row: Cells) -> bool:
     return bool(numbers) and numbers == [str(at) for at in range(1, len(numbers) + 1)]
 
 
-def _columns(purposes: list[str], labels: Cells) -> Columns:
+def _build_columns(purposes: list[str], labels: Cells) -> Columns:
     def places(purpose: str) -> list[int]:
         return [at for at, column_purpose in enumerate(purposes) if column_purpose == purpose]
 
@@ -251,7 +255,7 @@ def complete_columns(named: Columns, rows: Sequence[Cells]) -> Columns:
     for at in range(min(columns.texts, default=0) + 1, max(map(len, rows), default=0)):
         cells = [cell for row in rows if (cell := get_cell(row, at))]
         priced = sum(map(_states_rule, cells))
-        is_open = at not in columns.used and _purpose(get_cell(named.labels, at)) != OTHER
+        is_open = at not in columns.used and _classify_heading(get_cell(named.labels, at)) != OTHER
         rules += [at] if is_open and 3 * priced > len(cells) else []
     return replace(columns, how=tuple(sorted((*columns.how, *rules))))
 
@@ -260,17 +264,19 @@ def _complete_names_and_points(named: Columns, rows: Sequence[Cells]) -> Columns
     held: dict[int, list[str]] = {}
     for row in rows:
         filled = [(at, cell) for at, cell in enumerate(row) if cell]
-        has_number = any(cell_points(cell.split("\n")[0]) for _, cell in filled)
+        has_number = any(parse_cell_points(cell.split("\n")[0]) for _, cell in filled)
         for at, cell in filled if has_number and len(filled) > 1 else ():
             held.setdefault(at, []).append(cell)
     places = sorted(held)
-    numbers = [at for at in places if _mostly(number_in(cell).style for cell in held[at])]
+    numbers = [
+        at for at in places if _is_mostly_true(parse_row_number(cell).style for cell in held[at])
+    ]
     amounts = [at for at in places if _holds_amounts(held[at], is_headed=at == named.points)]
     words = [at for at in places if at not in numbers and at not in amounts]
     words = words or [at for at in places if at not in amounts][-1:]
     remarks = _find_remarks(words, held)
     words = [at for at in words if at not in remarks or at in named.texts]
-    unknown = (at for at in amounts if not _purpose(get_cell(named.labels, at)))
+    unknown = (at for at in amounts if not _classify_heading(get_cell(named.labels, at)))
     if named.points in words and any(unknown):  # “Điều kiện chấm điểm” heads no points
         named = replace(named, points=None)
     # Words behind the points explain those before them.
@@ -323,17 +329,17 @@ def _holds_amounts(cells: Sequence[str], *, is_headed: bool) -> bool:
 
     Below a heading of points the first two suffice, since other matter may follow the table.
     """
-    amounts = [cell_points(cell.partition("\n")[0]) for cell in cells]
-    return _mostly(amounts) or (is_headed and all(amounts[:2]))
+    amounts = [parse_cell_points(cell.partition("\n")[0]) for cell in cells]
+    return _is_mostly_true(amounts) or (is_headed and all(amounts[:2]))
 
 
 def _states_rule(cell: str) -> bool:
     """Tell whether a cell names a rate, or points other than alone or behind a name."""
-    if amount := cell_points(cell):
+    if amount := parse_cell_points(cell):
         return amount.each
     if find_english_rule(cell):
         return True
-    return bool(list_point_mentions(cell)) and own_points(cell)[0] == cell
+    return bool(list_point_mentions(cell)) and split_own_points(cell)[0] == cell
 
 
 def _find_remarks(words: Sequence[int], held: Mapping[int, Sequence[str]]) -> list[int]:
@@ -352,19 +358,21 @@ def _holds_groups(named: Columns, place: int) -> bool:
     """Tell whether a column of words, left of the criteria, names their groups."""
     label = get_cell(named.labels, place)
     return (
-        bool(label) and _purpose(label) in ("", HOW, NUMBER) and not fold_text(label).endswith("tt")
+        bool(label)
+        and _classify_heading(label) in ("", HOW, NUMBER)
+        and not fold_text(label).endswith("tt")
     )
 
 
 def _holds_scores(rows: Sequence[Cells], words: int, points: int | None) -> bool:
     """Tell whether a column holds scores, often below the maxima that the words state."""
     pairs = [
-        (reading.points, own_points(get_cell(row, words))[1])
+        (reading.points, split_own_points(get_cell(row, words))[1])
         for row in rows
-        if (reading := cell_points(get_cell(row, points)))
+        if (reading := parse_cell_points(get_cell(row, points)))
     ]
     falls_short = sum(0 < score < (most or 0) for score, most in pairs)
-    return falls_short > 1 and _mostly(most for _, most in pairs)
+    return falls_short > 1 and _is_mostly_true(most for _, most in pairs)
 
 
 def _find_true_maximum(
@@ -373,11 +381,11 @@ def _find_true_maximum(
     """Prefer the best of several columns of levels, or the product of points and a coefficient."""
 
     def read(place: int) -> list[Decimal]:
-        cells = (cell_points(get_cell(row, place)) for row in rows)
+        cells = (parse_cell_points(get_cell(row, place)) for row in rows)
         return [cell.points if cell else Decimal(0) for cell in cells]
 
     levels = [at for at in amounts if is_degree(get_cell(named.labels, at))]
-    if points and not _purpose(get_cell(named.labels, points[0])):
+    if points and not _classify_heading(get_cell(named.labels, points[0])):
         rivals = (at for at in amounts if at > points[0] and not get_cell(named.labels, at))
         points = [next((at for at in rivals if are_scores(read(points[0]), read(at))), points[0])]
     if len(levels) > 1 and set(points[:1]) <= set(levels):
@@ -403,12 +411,12 @@ def are_scores(values: Sequence[Decimal], maxima: Sequence[Decimal]) -> bool:
 
 def holds_self_scores(label: str) -> bool:
     """Tell whether a heading announces points that somebody fills in later."""
-    return _purpose(label) == OTHER
+    return _classify_heading(label) == OTHER
 
 
 def may_hold_scores(label: str) -> bool:
     """Tell whether a heading leaves open that a unit's points stand below it."""
-    return _purpose(label) in ("", POINTS, OTHER, NAMES)
+    return _classify_heading(label) in ("", POINTS, OTHER, NAMES)
 
 
 def _choose_points(named: Columns, amounts: Sequence[int]) -> list[int]:
@@ -416,15 +424,15 @@ def _choose_points(named: Columns, amounts: Sequence[int]) -> list[int]:
     if named.weight is not None and named.weight in amounts and named.points not in amounts:
         return [named.weight]
     if named.points is None:
-        unknown = [at for at in amounts if not _purpose(get_cell(named.labels, at))]
+        unknown = [at for at in amounts if not _classify_heading(get_cell(named.labels, at))]
         explained = [at for at in amounts if at in named.how and not (named.plus or named.minus)]
         return (unknown or explained)[:1]
     # Merged cells shift a value into a neighbouring column that has no heading of its own.
     shifted = [at for at in (named.points + 1, named.points - 1) if not get_cell(named.labels, at)]
-    details = [at for at in named.how if _purpose(get_cell(named.labels, at)) == HOW]
+    details = [at for at in named.how if _classify_heading(get_cell(named.labels, at)) == HOW]
     details = [at for at in details if fold_text(named.labels[at]).startswith("diem ")]
     return [named.points, *(at for at in (*named.spare, *shifted, *details) if at in amounts)]
 
 
-def _mostly(results: Iterable[object]) -> bool:
+def _is_mostly_true(results: Iterable[object]) -> bool:
     return sum(1 if outcome else -1 for outcome in results) > 0

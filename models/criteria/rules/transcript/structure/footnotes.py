@@ -5,7 +5,11 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from models.criteria.rules.transcript.model import FileRow
-from models.criteria.rules.transcript.wording import list_point_mentions, most_in, split_clauses
+from models.criteria.rules.transcript.wording import (
+    find_total_limit,
+    list_point_mentions,
+    split_clauses,
+)
 
 _FOOTNOTE = re.compile(r"(\((?:\*{1,3}|[1-9])\)):? ?(?=[^\W\d])(.*)", re.DOTALL)
 _ON_SCORING = re.compile(r"\b(?:trừ|cộng|tối đa|không quá)\b", re.IGNORECASE)
@@ -43,5 +47,5 @@ def attach_footnotes(rows: Sequence[FileRow]) -> list[FileRow]:
 
 
 def _is_shared(sentence: str, marked: Sequence[object]) -> bool:
-    is_limit = most_in(sentence) and len(list_point_mentions(sentence)) <= 1
+    is_limit = find_total_limit(sentence) and len(list_point_mentions(sentence)) <= 1
     return bool(is_limit and (len(marked) > 1 or " và " in sentence))

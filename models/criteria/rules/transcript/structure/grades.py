@@ -7,7 +7,10 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from models.criteria.rules.transcript.model import FileRow, Grade
-from models.criteria.rules.transcript.structure.row_numbers import number_in, split_leading_number
+from models.criteria.rules.transcript.structure.row_numbers import (
+    parse_row_number,
+    split_leading_number,
+)
 from models.criteria.rules.transcript.wording import clean_text, parse_amount
 from models.shared.points import HUNDREDTH
 
@@ -58,7 +61,7 @@ def find_grades(rows: Sequence[FileRow], total: Decimal) -> tuple[tuple[Grade, .
             band = _read_band(text, at, total)
             if not band or not band.is_all:
                 partly.add(at)
-            if band and runs and _continues(runs[-1], band):
+            if band and runs and _continues_run(runs[-1], band):
                 runs[-1].append(band)
             elif band:
                 runs.append([band])
@@ -79,7 +82,7 @@ def find_grades(rows: Sequence[FileRow], total: Decimal) -> tuple[tuple[Grade, .
     return (), set()
 
 
-def _continues(run: Sequence[_Band], band: _Band) -> bool:
+def _continues_run(run: Sequence[_Band], band: _Band) -> bool:
     steps = [b.grade.least - a.grade.least for a, b in pairwise([*run[-2:], band])]
     is_near = band.row - run[-1].row <= _GAP and band.grade.name != run[-1].grade.name
     return is_near and (min(steps) > 0 or max(steps) < 0)
@@ -88,7 +91,7 @@ def _continues(run: Sequence[_Band], band: _Band) -> bool:
 def _split_row(row: FileRow) -> Iterator[str]:
     """Cut a row at cells, lines and punctuation until each piece holds one range at most."""
     cells = [_WRAPPED.sub(" ", cell) for cell in row.cells if cell]
-    numbered = len(cells) >= _MIN_NUMBERED_CELLS and number_in(cells[0]).style
+    numbered = len(cells) >= _MIN_NUMBERED_CELLS and parse_row_number(cells[0]).style
     pieces = [" | ".join(cells[1:] if numbered else cells)]
     for mark in (" | ", "\n", ";", ". ", ", "):
         pieces = [

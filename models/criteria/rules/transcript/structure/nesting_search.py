@@ -15,7 +15,7 @@ from heapq import nsmallest
 from typing import NamedTuple
 
 from models.criteria.rules.transcript.model import ASIDE, Line
-from models.criteria.rules.transcript.scoring import are_ordered, sound_like_levels
+from models.criteria.rules.transcript.scoring import are_ordered, sounds_like_levels
 from models.criteria.rules.transcript.structure.cells import UnplacedLine
 from models.criteria.rules.transcript.structure.row_numbers import are_linked, find_parents
 from models.criteria.rules.transcript.wording import (
@@ -177,7 +177,7 @@ class _Search:
         self.degrees = {at for at in self.parents if is_degree(self.lines[at].name)}
         inside = {at: [self.lines[n] for n in children] for at, children in self.children.items()}
         self.ordered = {at for at, lines in inside.items() if are_ordered(lines)}
-        self.graded = {at for at in self.ordered if sound_like_levels(inside[at])}
+        self.graded = {at for at in self.ordered if sounds_like_levels(inside[at])}
         self.standard = set(filter(self._is_standard, self.beside))
 
     def _is_standard(self, at: int) -> bool:

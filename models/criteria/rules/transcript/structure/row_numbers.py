@@ -64,7 +64,7 @@ class RowNumber:
         return self.behind, self.written[-1:].isdigit()
 
 
-def number_in(cell: str) -> RowNumber:
+def parse_row_number(cell: str) -> RowNumber:
     """Parse a cell that holds only a number or bullet; an empty `RowNumber` for anything else."""
     text = cell.strip()
     if text and text in "-–—+•*·○▪":
@@ -74,7 +74,7 @@ def number_in(cell: str) -> RowNumber:
     match = _ALONE.fullmatch(_AFTER_DOT.sub("", text).replace(",", "."))
     if match is None or len(match[1]) > _LONGEST:
         return RowNumber()
-    if match[1].isalpha() and len(match[1]) > len("aa") and not _roman(match[1]):
+    if match[1].isalpha() and len(match[1]) > len("aa") and not _parse_roman(match[1]):
         return RowNumber()
     head = match.string[: match.start(1)].rstrip("(").lower()  # tells “Phần 2” from the item “2”
     return RowNumber(match[1], NUMBERED, head or match[2].strip())
@@ -110,12 +110,12 @@ class Levels:
         `beside` says that it heads bonuses or deductions, and so begins no list inside a part.
         """
         if number.style == NUMBERED:
-            above = self._above(number)
+            above = self._count_above(number)
             if above is None:  # a list of its own, inside the innermost number
                 above = (
                     0
                     if (beside and number.written.isupper()) or _is_part(number)
-                    else self._numbered()
+                    else self._count_numbered()
                 )
             del self.open[above:]
             self.last[number.kind] = number
@@ -129,7 +129,7 @@ class Levels:
         self.open.append(number)
         return len(self.open) - 1
 
-    def _numbered(self) -> int:
+    def _count_numbered(self) -> int:
         """Count the open levels up to the innermost number, since bullets hold no numbers.
 
         Before a table's first number all open levels count: its heading has no number itself.
@@ -141,11 +141,11 @@ class Levels:
         ]
         return known[-1] + 1 if known else 0
 
-    def _above(self, number: RowNumber) -> int | None:
+    def _count_above(self, number: RowNumber) -> int | None:
         """Count the open numbers that stand above a new one; None if it begins a list."""
         known = [at for at, number in enumerate(self.open) if number.style == NUMBERED]
         for at in reversed(known):  # I.1 is inside I, and 6a in 6
-            if _holds(self.open[at].written, number.written):
+            if _extends_number(self.open[at].written, number.written):
                 return at + 1
         restarts = number.written in ("1", "a") and self.open and self.open[-1].style == BOLD
         same = [at for at in known if self.open[at].kind == number.kind]
@@ -173,28 +173,28 @@ class Levels:
 
 
 def _begins_next(before: str, written: str) -> bool:
-    old, new = _split(before), _split(written)
-    return (len(old) > 1 or len(new) > 1) and 0 < _arabic(old[0]) == _arabic(new[0]) - 1
+    old, new = _split_steps(before), _split_steps(written)
+    return (len(old) > 1 or len(new) > 1) and 0 < _parse_arabic(old[0]) == _parse_arabic(new[0]) - 1
 
 
 def _are_codes(one: str, other: str) -> bool:
-    first, second = _split(one), _split(other)
+    first, second = _split_steps(one), _split_steps(other)
     return len(first) == len(second) > 1 and first[0] == second[0] and first[0].isalpha()
 
 
 def _is_part(number: RowNumber) -> bool:
     """Tell whether a number is II, III …, which begins a part even if I is missing."""
-    return number.written.isupper() and _roman(number.written) > 1
+    return number.written.isupper() and _parse_roman(number.written) > 1
 
 
-def _holds(outer: str, inner: str) -> bool:
+def _extends_number(outer: str, inner: str) -> bool:
     """Tell whether `inner` extends `outer`, as 2.1 extends 2."""
-    group = _split(outer.casefold())
-    own = _split(inner.casefold())
+    group = _split_steps(outer.casefold())
+    own = _split_steps(inner.casefold())
     return len(own) > len(group) and own[: len(group)] == group
 
 
-def _split(written: str) -> list[str]:
+def _split_steps(written: str) -> list[str]:
     """Split a number into its steps, so that “a7.1” and “a.7.1” are the same."""
     return _TOKEN.findall(written) or [written]
 
@@ -203,7 +203,7 @@ def are_linked(before: RowNumber, number: RowNumber) -> bool:
     """Tell whether a number follows another in one list (2, 3) or extends it (2, 2.1)."""
     if before.style != NUMBERED or number.style != NUMBERED or before == number:
         return False
-    return _holds(before.written, number.written) or _is_next(before, number, NEAR)
+    return _extends_number(before.written, number.written) or _is_next(before, number, NEAR)
 
 
 def find_parents(levels: Sequence[int]) -> list[int]:
@@ -220,31 +220,31 @@ def find_parents(levels: Sequence[int]) -> list[int]:
 
 def _is_next(before: RowNumber, number: RowNumber, most: int) -> bool:
     """Tell whether a number continues a list; its punctuation tells “1.” from “1”."""
-    *group, last = _split(before.written)
-    *own, new = _split(number.written)
+    *group, last = _split_steps(before.written)
+    *own, new = _split_steps(number.written)
     if [part.casefold() for part in group] != [part.casefold() for part in own]:
         return False
-    for value in (_arabic, _letter, _roman):
+    for value in (_parse_arabic, _parse_letter, _parse_roman):
         old = value(last)
         fresh = value(new)
         if old and fresh and last.isupper() == new.isupper():
             step = fresh - old
-            if step == 1 or (value is _letter and 0 < step <= NEAR):
+            if step == 1 or (value is _parse_letter and 0 < step <= NEAR):
                 return True
             if most > 1 and before.behind == number.behind and 0 <= step <= most:
                 return True
     return False
 
 
-def _arabic(text: str) -> int:
+def _parse_arabic(text: str) -> int:
     return int(text) if text.isdecimal() and len(text) <= _LONGEST else 0
 
 
-def _letter(text: str) -> int:
+def _parse_letter(text: str) -> int:
     return _LETTERS.find(text.lower()) + 1 if len(text) == 1 and text.isalpha() else 0
 
 
-def _roman(text: str) -> int:
+def _parse_roman(text: str) -> int:
     if not _ROMAN.fullmatch(text):
         return 0
     values = [_ROMAN_VALUES.get(letter, 0) for letter in text.upper()]

@@ -5,7 +5,7 @@ Only the words that belong to an amount change: “max 5đ”, “bớt 1 điể
 
 import re
 
-from models.criteria.rules.transcript.wording import is_each, most_in
+from models.criteria.rules.transcript.wording import find_total_limit, is_each
 
 NUMBER = r"[0-9]{1,4}(?:[.,][0-9]{1,2})?(?![0-9]|[.,][0-9])"
 _POINTS = r"(?:điểm|đ)(?!\w| nóng| đen)"
@@ -63,5 +63,5 @@ def _separate_prices(sentence: str) -> str:
         return sentence
     comma = first.end() + between.index(", ")
     left, right = sentence[:comma], sentence[comma + len(", ") :]
-    are_apart = not others or (is_each(left) and is_each(right) and not most_in(sentence))
+    are_apart = not others or (is_each(left) and is_each(right) and not find_total_limit(sentence))
     return f"{left}; {right}" if are_apart else sentence

@@ -14,20 +14,20 @@ from models.criteria.rules.transcript.structure.columns import Columns, get_cell
 from models.criteria.rules.transcript.structure.row_numbers import (
     NUMBERED,
     Levels,
-    number_in,
+    parse_row_number,
     split_leading_number,
 )
 from models.criteria.rules.transcript.structure.short_forms import NUMBER, expand_short_forms
 from models.criteria.rules.transcript.vocabulary import is_english
 from models.criteria.rules.transcript.wording import (
-    cell_points,
+    find_total_limit,
     is_bonus_or_deduction,
     is_each,
     list_point_mentions,
-    most_in,
     parse_amount,
+    parse_cell_points,
+    parse_deduction,
     remove_limit,
-    taken_off,
 )
 from models.shared.text import fold_text
 
@@ -103,7 +103,7 @@ def _mark_blocks(rows: Sequence[FileRow], columns: Columns) -> Iterator[bool]:
     block = None
     for row in rows:
         own, name = split_leading_number(get_cell(row.cells, columns.texts[-1]))
-        number = number_in(get_cell(row.cells, columns.number))
+        number = parse_row_number(get_cell(row.cells, columns.number))
         number = number if number.style else own
         is_heading = is_bonus_or_deduction(name)
         depth = levels.place(number, beside=is_heading)
@@ -143,10 +143,10 @@ class _RowJoiner:
         for at in (at for at in (*columns.how, *priced) if self.get(at)):
             self._spell_rule(at)
         for at in priced or sorted(at for at in self.scales if self.get(at))[:1]:
-            if (amount := cell_points(self.get(at))) and amount.points and not amount.up_to:
+            if (amount := parse_cell_points(self.get(at))) and amount.points and not amount.up_to:
                 self._join_price(at, abs(amount.points), is_alone=len(priced) <= 1)
         for at in columns.limits:
-            if (limit := cell_points(self.get(at))) and limit.points and not limit.each:
+            if (limit := parse_cell_points(self.get(at))) and limit.points and not limit.each:
                 verb = self._find_verb(at)
                 self.cells[at] = f"{verb} tối đa {_write_points(limit.points)}".strip()
         self._price_counted_limit()
@@ -159,7 +159,7 @@ class _RowJoiner:
         if condition is not None and not verb and re.match(r"[-−–+]?[0-9]", cell):
             cell = f"{self.cells[condition]}: {cell}"
             self.cells[condition] = ""
-        if verb and (cell_points(cell) or re.match(rf"[-−–+]?{NUMBER} ?/", cell)):
+        if verb and (parse_cell_points(cell) or re.match(rf"[-−–+]?{NUMBER} ?/", cell)):
             return
         cell = expand_short_forms(_BARE_RATE.sub(r"\1 điểm", cell))
 
@@ -168,8 +168,8 @@ class _RowJoiner:
             if verb and (shared := _SHARED_LIMIT.fullmatch(words.strip())):
                 return f"Tổng điểm {verb} không quá {shared[1]} điểm"
             words = _BARE_GAIN.sub(r"\1 điểm", words)
-            words = words if taken_off(words) else _SIGNED.sub(r" trừ \1 điểm", words)
-            is_plain = verb and not (_VERB.search(words) or most_in(words))
+            words = words if parse_deduction(words) else _SIGNED.sub(r" trừ \1 điểm", words)
+            is_plain = verb and not (_VERB.search(words) or find_total_limit(words))
             return _BARE_AMOUNT.sub(rf"{verb} \g<amount> điểm", words) if is_plain else words
 
         self.cells[at] = re.sub(r"[^;\n]+", add_verb, cell)
@@ -203,12 +203,14 @@ class _RowJoiner:
             unit = unit or (single[1] if single else "")
             is_counted = bool(_COUNTED.search(words)) and not list_point_mentions(words)
             unit = unit or ("lần" if is_each(words) and (limit or is_counted) else "")
-            most = most_in(f"tối đa {limit}") or Decimal(0)
+            most = find_total_limit(f"tối đa {limit}") or Decimal(0)
             if not (unit or "/" in cell) or not self._is_price(at, is_below_limit=price < most):
                 return
             cell += "" if "/" in cell else f"/{unit.lower()}"
-            self.cells[at] = f"{cell} (tối đa {limit})" if limit and not most_in(cell) else cell
-            if most_in(cell):
+            self.cells[at] = (
+                f"{cell} (tối đa {limit})" if limit and not find_total_limit(cell) else cell
+            )
+            if find_total_limit(cell):
                 return
         if side is not None:
             self.cells[side] = ""
@@ -229,7 +231,7 @@ class _RowJoiner:
         shared = [at for at in columns.how if at not in columns.limits] if is_alone else []
         own = following if len(columns.limits) > 1 else [*columns.limits] * is_alone
         for at in (at for at in (*own, *others, *shared) if self.get(at)):
-            limit = cell_points(self.cells[at])
+            limit = parse_cell_points(self.cells[at])
             if at not in shared and limit and limit.points and not limit.each:
                 return at, _REMARK.fullmatch(f"tối đa {_write_points(limit.points)}")
             lead = "tối đa " if at in own and self.cells[at][0].isdigit() else ""
@@ -241,7 +243,7 @@ class _RowJoiner:
         """Tell whether a cell is a price; “10 | mỗi quý” may be an item that is done quarterly."""
         if at in self.verbs or self.cells[at].startswith(_SIGNS) or "/" in self.cells[at]:
             return True
-        number = number_in(self.get(self.columns.number))
+        number = parse_row_number(self.get(self.columns.number))
         is_bullet = bool(number.style) and number.style != NUMBERED
         return self.is_in_block or is_below_limit or (is_bullet and not self._find_unit())
 

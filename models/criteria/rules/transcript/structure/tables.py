@@ -14,8 +14,8 @@ from models.criteria.rules.transcript.model import (
     FileRow,
     Line,
     Transcript,
-    as_data,
-    from_data,
+    deserialize_transcript,
+    serialize_transcript,
 )
 from models.criteria.rules.transcript.structure.blocks import (
     FIRST,
@@ -40,11 +40,11 @@ from models.criteria.rules.transcript.structure.starting_points import add_start
 from models.criteria.rules.transcript.structure.totals import TableBody, read_body
 from models.criteria.rules.transcript.wording import (
     MOST_POINTS,
-    cell_points,
     clean_text,
     is_each,
     list_point_mentions,
-    own_points,
+    parse_cell_points,
+    split_own_points,
 )
 from models.shared.points import ZERO
 from models.shared.text import fold_text
@@ -57,9 +57,9 @@ __all__ = [
     "FileRow",
     "Line",
     "Transcript",
-    "as_data",
+    "deserialize_transcript",
     "find_criteria_tables",
-    "from_data",
+    "serialize_transcript",
 ]
 
 TITLE_AT_MOST = 300
@@ -163,12 +163,12 @@ def choose_columns(block: Block, rows: Sequence[FileRow]) -> tuple[Block, TableB
             if set(other.texts) & {at for at in columns.how if at > (columns.points or 0)}:
                 is_proven = body.reading.confirmed > best[1].reading.confirmed
                 is_proven &= body.reading.failed < best[1].reading.failed or not body.reading.failed
-            if is_proven and _rate(varied, body, rows) > _rate(*best, rows):
+            if is_proven and _rate_block(varied, body, rows) > _rate_block(*best, rows):
                 best = varied, body
     return best
 
 
-def _rate(block: Block, body: TableBody, rows: Sequence[FileRow]) -> tuple[int, int]:
+def _rate_block(block: Block, body: TableBody, rows: Sequence[FileRow]) -> tuple[int, int]:
     lost = sum(x.kind is UnusedKind.ROW for entry in block.entries for x in entry.unused)
     return body.reading.confirmed - body.reading.failed - lost, -_count_nameless(block, rows)
 
@@ -192,7 +192,7 @@ def _read_name(row: FileRow, columns: Columns) -> str:
 
 
 def _read_cell(row: FileRow, column: int | None) -> Decimal:
-    reading = cell_points(get_cell(row.cells, column))
+    reading = parse_cell_points(get_cell(row.cells, column))
     return reading.points if reading else ZERO
 
 
@@ -201,7 +201,9 @@ def _vary_groups(columns: Columns, inside: Sequence[FileRow]) -> Iterator[Column
     first = min(columns.texts, default=0) + 1
     for at in range(first, max((len(row.cells) for row in inside), default=0)):
         cells = [cell for row in inside if (cell := get_cell(row.cells, at))]
-        are_groups = all(own_points(cell)[1] and not cell_points(cell) for cell in cells)
+        are_groups = all(
+            split_own_points(cell)[1] and not parse_cell_points(cell) for cell in cells
+        )
         if (
             len(cells) > 1
             and are_groups

@@ -10,7 +10,7 @@ from itertools import pairwise
 from models.criteria.rules.import_report import Unused, UnusedKind
 from models.criteria.rules.transcript import vocabulary
 from models.criteria.rules.transcript.model import RowKind
-from models.criteria.rules.transcript.scoring import find_points, sound_like_levels
+from models.criteria.rules.transcript.scoring import find_points, sounds_like_levels
 from models.criteria.rules.transcript.structure.cells import UnplacedLine
 from models.criteria.rules.transcript.structure.nesting_search import (
     ROOT,
@@ -30,15 +30,15 @@ from models.criteria.rules.transcript.structure.row_numbers import (
 from models.criteria.rules.transcript.structure.weights import share_points_by_weight
 from models.criteria.rules.transcript.wording import (
     find_reference,
+    find_total_limit,
     is_bonus,
     is_bonus_or_deduction,
     limits_losses,
     list_point_mentions,
-    most_in,
+    parse_deduction,
     parse_level,
-    price_each,
+    parse_price_each,
     states_gain,
-    taken_off,
 )
 from models.shared.text import fold_text
 
@@ -104,7 +104,7 @@ def is_plain_total(entry: UnplacedLine) -> bool:
 def is_remark(entry: UnplacedLine) -> bool:
     """Tell whether a row only says where bonuses or deductions count, and so heads none."""
     line = entry.line
-    is_priced = price_each(line.text) or taken_off(line.text)
+    is_priced = parse_price_each(line.text) or parse_deduction(line.text)
     is_bare = not (line.written or line.name.endswith(":") or is_priced)
     return is_bare and _REMARK.search(line.name.partition("(")[0]) is not None
 
@@ -115,7 +115,7 @@ def read_body(entries: Sequence[UnplacedLine]) -> TableBody:
     block = ""
     for at, line in enumerate(entry.line for entry in entries):
         block = line.name if is_bonus_or_deduction(line.name) else block
-        if block and not is_bonus(block) and states_gain(line.name) and most_in(line.name):
+        if block and not is_bonus(block) and states_gain(line.name) and find_total_limit(line.name):
             called[at] = None  # a limit of bonuses is no sum of the deductions above it
     closing = _find_closing_rows(entries, called)
     for at in _find_running_totals(entries, called, closing):
@@ -316,7 +316,7 @@ def _estimate_sums(
     below = [ZERO] * (len(items) + 1)
     for at in reversed(range(len(items))):
         line = items[at].line
-        if sound_like_levels([entry.line for entry in inside[at]]):
+        if sounds_like_levels([entry.line for entry in inside[at]]):
             added[at] = max(entry.line.points or ZERO for entry in inside[at])
         if line.is_scored:
             inside[parents[at]].append(items[at])
@@ -360,12 +360,14 @@ def _split_tail(
     heading: UnplacedLine | None = None
     for at, entry in enumerate(items[end:closing], end):
         is_bare = at in after_sums and not (entry.number.style or entry.line.written)
-        is_note = (is_bare or _NOTE.match(entry.line.name)) and not most_in(entry.line.text)
+        is_note = (is_bare or _NOTE.match(entry.line.name)) and not find_total_limit(
+            entry.line.text
+        )
         if heading is None or is_note or entry.line.level <= heading.line.level:
             is_named = is_bonus_or_deduction(entry.line.name) and not is_remark(entry)
             heading = entry if entry.line.marked or is_named else None
         (body if heading or entry.line.marked else tail).append(entry)
-        if heading is entry and entry.line.marked and taken_off(entry.line.name):
+        if heading is entry and entry.line.marked and parse_deduction(entry.line.name):
             heading = None  # a footnote that is a deduction heads none of the notes after it
     return body, [*tail, *items[closing:]]
 

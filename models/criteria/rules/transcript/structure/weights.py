@@ -9,7 +9,7 @@ from models.criteria.rules.transcript.model import FileRow
 from models.criteria.rules.transcript.structure.cells import UnplacedLine
 from models.criteria.rules.transcript.structure.columns import Columns, get_cell
 from models.criteria.rules.transcript.structure.row_numbers import find_parents
-from models.criteria.rules.transcript.wording import cell_points
+from models.criteria.rules.transcript.wording import parse_cell_points
 from models.shared.points import HUNDREDTH, ZERO
 
 _WHOLE = 100
@@ -19,7 +19,7 @@ def convert_weights(rows: Sequence[FileRow], columns: Columns) -> list[FileRow]:
     """Write the weights of a grid as points: 25% is 25, and so is 0,25 among fractions of one."""
     place = columns.points if columns.weight is None else columns.weight
     cells = [get_cell(row.cells, place) for row in rows]
-    read = [cell_points(cell.removesuffix("%")) for cell in cells]
+    read = [parse_cell_points(cell.removesuffix("%")) for cell in cells]
     values = [reading.points for reading in read if reading]
     has_weights = place == columns.weight or 2 * sum("%" in cell for cell in cells) > len(values)
     if place is None or not values or not has_weights:
