@@ -20,13 +20,13 @@ from pydantic import (
 )
 from pydantic_settings import BaseSettings, SettingsConfigDict
 
-from bot.installation_folder import (
+from bot.settings.installation_folder import (
     decode_env_file,
     find_installation_folder,
     has_system_language,
     read_language_setting,
 )
-from bot.stored_settings import GROUPS, SERVER_ONLY, read_groups
+from bot.settings.stored_settings import GROUPS, SERVER_ONLY, read_groups
 from handlers.documents.text_files import UTF_8
 from models.shared.dates import enter_days, read_days
 

@@ -17,12 +17,12 @@ from sqlalchemy.exc import TimeoutError as PoolTimeout
 from sqlalchemy.pool import QueuePool
 from sqlmodel import Session, create_engine
 
-from bot.database_session import WorkSession
-from bot.group_commit import GroupCommitter, SavepointConnection
-from bot.postgresql_checks import is_any_running, require_right_to_create, require_utf8
-from bot.refusals import BusyDatabase, NewerDatabase, OlderVersionRunning, OldSqlite
-from bot.sqlite_dialect import SQLITE_DRIVER
-from bot.topic_relay import Relay
+from bot.storage.database_session import WorkSession
+from bot.storage.group_commit import GroupCommitter, SavepointConnection
+from bot.storage.postgresql_checks import is_any_running, require_right_to_create, require_utf8
+from bot.storage.sqlite_dialect import SQLITE_DRIVER
+from bot.storage.topic_relay import Relay
+from bot.system.refusals import BusyDatabase, NewerDatabase, OlderVersionRunning, OldSqlite
 from models.shared.topic_versions import get_changed
 
 if TYPE_CHECKING:

@@ -22,7 +22,7 @@ from bot.files.import_export import (
     read_cluster,
     read_criteria,
 )
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.people.actions.features import set_features
 from models.people.rules.features import Feature
 from models.people.tables import Cluster, Person

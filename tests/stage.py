@@ -11,17 +11,17 @@ from sqlalchemy import delete
 from sqlmodel import col, select
 from telegram import Bot
 
-from bot.app import App
-from bot.ballot_key_store import KeyStore
-from bot.clock import MovableClock
 from bot.database import Database
 from bot.files.store import Store
+from bot.key_places.ballot_key_store import KeyStore
 from bot.page.channel import PageChannel
 from bot.page.site import Site
 from bot.playground.telegram.state import DEFAULT_TOKEN, World
 from bot.sending.outbox_sender import RateLimiter
 from bot.telegram.channel import Telegram
 from bot.telegram.payloads import get_raw_update
+from bot.timing.clock import MovableClock
+from bot.wiring.app import App
 from bot.zalo.channel import ZaloChats
 from bot.zalo.quota import Quota
 from models.people import access

@@ -15,9 +15,9 @@ from sqlalchemy import DateTime, Float, Numeric
 
 from bot.config import Config
 from bot.page.worksheets.grid_transactions import GRIDS
-from handlers.i18n import LOCALES, translator
-from handlers.route import LIMIT, decode_moment, encode_moment, pack, unpack
 from handlers.routing_tables import on
+from handlers.toolkit.i18n import LOCALES, translator
+from handlers.toolkit.route import LIMIT, decode_moment, encode_moment, pack, unpack
 from models.people.outbox import GROUP_NEWS
 from models.people.rules.consent import ConsentKind, SeatChange
 from models.record.queries import MEETING_CHECKPOINT

@@ -6,9 +6,9 @@ from io import BytesIO
 
 import pytest
 
-from handlers.i18n import Translator, compile_catalogue
-from handlers.notice_tone import find_tones, read_tone
-from handlers.screen import Button
+from handlers.toolkit.i18n import Translator, compile_catalogue
+from handlers.toolkit.notice_tone import find_tones, read_tone
+from handlers.toolkit.screen import Button
 from tests import words
 
 TAGS = "b|i|u|s|code|pre|blockquote|tg-spoiler|a"

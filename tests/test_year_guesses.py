@@ -13,14 +13,14 @@ MAY_READ_DATES = {
     # They read or write dates as people do.
     "handlers/documents/list_workbook/layout.py",
     "handlers/documents/readers/excel.py",
-    "handlers/i18n.py",
-    "handlers/grammar/dates_and_times.py",
+    "handlers/toolkit/i18n.py",
+    "handlers/toolkit/grammar/dates_and_times.py",
     "handlers/reminders/overview_view.py:_Wording",
     "models/scoring/actions/sheets/proxy.py:preview_sheet",
     "models/scoring/rules/evidence.py",
     "models/shared/dates.py",
     # They count the calendar's own months and quarters.
-    "handlers/grammar/rhythms.py",
+    "handlers/toolkit/grammar/rhythms.py",
     "handlers/movements/movement_form.py",
     "handlers/reminders/timing_view.py",
     "models/movements/rules.py",

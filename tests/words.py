@@ -21,7 +21,7 @@ from babel.messages.catalog import Catalog, Message
 from babel.messages.pofile import read_po, write_po
 from jinja2 import Environment, nodes
 
-from handlers.i18n import LOCALES, SOURCE_LOCALE
+from handlers.toolkit.i18n import LOCALES, SOURCE_LOCALE
 
 TRANSLATED = [locale for locale in LOCALES if locale != SOURCE_LOCALE]
 ROOT = Path(__file__).parent.parent

@@ -14,7 +14,6 @@ from starlette.responses import RedirectResponse, Response
 from starlette.routing import Route
 
 from bot.admin.links import ROOT, SIGN_IN
-from bot.clock import Clock
 from bot.config import Config
 from bot.database import Database
 from bot.files.store import Store
@@ -22,8 +21,9 @@ from bot.page.forms import make_drawn_mark, read_form
 from bot.page.signing_in.language_choice import remember_language
 from bot.page.signing_in.visitor_cookies import Visits, respond_with_html
 from bot.page.templating import render_template
+from bot.timing.clock import Clock
 from bot.turns.lost_requests import LostTimes
-from handlers.i18n import Translator
+from handlers.toolkit.i18n import Translator
 from models.admin.actions.sign_in import find_role
 from models.admin.refusals import AdministratorsOnly
 from models.admin.tables import AdminRole

@@ -6,16 +6,16 @@ from datetime import datetime
 from functools import partial
 
 from bot.admin.admin_request import Services
-from bot.channel import Notification
 from bot.config import Config
-from bot.notifiers import create_notifiers
+from bot.sending.channel import Notification
+from bot.wiring.notifiers import create_notifiers
 from handlers.home.silent_channel_view import (
     describe_failures,
     describe_silence,
     describe_unheard_channel,
 )
 from handlers.home.zalo_view import TRIAL_WORDS
-from handlers.i18n import N_, Translator
+from handlers.toolkit.i18n import N_, Translator
 from models.people.actions.signing_in.invitation_codes import hash_code
 from models.people.tables import AddressKind
 from models.shared.channel_status import Receiving, TrafficProof, confirm_trial, record_trial

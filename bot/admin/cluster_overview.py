@@ -11,13 +11,13 @@ from bot.admin.admin_request import Visit, redirect_to, respond_with_file
 from bot.backups.nightly import find_newest_backup
 from bot.zalo.quota import Quota, count_sent
 from handlers.documents.file_names import build_file_name
-from handlers.formatting import office_name, period_name
 from handlers.home.silent_channel_view import (
     describe_limit,
     describe_silence,
     describe_unheard_channel,
     describe_usage,
 )
+from handlers.toolkit.formatting import office_name, period_name
 from handlers.voting.papers.all_clusters_workbook import build_results_workbook
 from models.admin.actions.sign_in import list_keys
 from models.admin.queries.cluster_overview import list_years, load_desk

@@ -9,17 +9,17 @@ from markupsafe import Markup
 
 from bot.admin.admin_request import Services
 from bot.admin.channel_status import send_trial_mail
-from bot.channel import (
+from bot.config import Config, find_proxy_host, is_loopback_url
+from bot.sending.channel import (
     CertificateUntrusted,
     ChannelError,
     ChatUnreachable,
     NotConfigured,
     convert_network_error,
 )
-from bot.config import Config, find_proxy_host, is_loopback_url
-from bot.notifiers import create_notifiers
 from bot.telegram.interface import TokenUnknownError
-from handlers.i18n import Translator
+from bot.wiring.notifiers import create_notifiers
+from handlers.toolkit.i18n import Translator
 from models.people.tables import AddressKind
 
 
@@ -93,7 +93,7 @@ def find_zalo_url(channel: str) -> str:
 
 def advise_on_connection(url: str, t: Translator) -> Markup:
     """Say what to check if a service cannot be reached: its proxy, or whether it needs one."""
-    from bot.outbound_proxy import find_proxy
+    from bot.network.outbound_proxy import find_proxy
 
     if proxy := find_proxy(url):
         return t(

@@ -15,7 +15,7 @@ from bot.admin.settings import TITLES
 from bot.config import Config
 from bot.zalo.service import explain_polling
 from handlers.home.zalo_view import TRIAL_WORDS
-from handlers.i18n import N_, Translator
+from handlers.toolkit.i18n import N_, Translator
 from models.shared.channel_status import Receiving, TrafficProof, list_errors, load_proof
 from models.shared.connection_trial import (
     OVERLAP,

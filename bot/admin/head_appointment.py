@@ -5,7 +5,7 @@ from starlette.responses import Response
 
 from bot.admin.admin_request import Visit, redirect_to
 from bot.admin.clusters import find_cluster
-from handlers.formatting import office_name
+from handlers.toolkit.formatting import office_name
 from models.admin.actions.clusters import lock_administration
 from models.admin.refusals import HeadNotChosen
 from models.elections.actions.succession import appoint_head

@@ -17,8 +17,8 @@ from bot.admin.connection_checks import SettingsTrial, try_group, try_mail_deliv
 from bot.config import Config
 from bot.files.store import write_durably
 from bot.page.templating import draw_qr_code
-from bot.stored_settings import GROUPS, locate_group
-from handlers.i18n import N_
+from bot.settings.stored_settings import GROUPS, locate_group
+from handlers.toolkit.i18n import N_
 from models.people.rules.email_addresses import read_address
 from models.shared.channel_status import forget_proof, load_proof
 from models.shared.text import has_hidden

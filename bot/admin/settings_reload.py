@@ -7,12 +7,12 @@ from contextlib import contextmanager
 from functools import partial
 
 from bot.config import Config
-from bot.logs import LOG
-from bot.stored_settings import read_groups
-from bot.supervisor import supervise
+from bot.network.web_server import bind_socket
+from bot.settings.stored_settings import read_groups
+from bot.system.logs import LOG
 from bot.system.signals import sleep_unless_stopped
+from bot.system.supervisor import supervise
 from bot.telegram.interface import TokenUnknownError
-from bot.web_server import bind_socket
 
 POLL_SECONDS = 2.0
 Bind = Callable[[str], socket.socket]

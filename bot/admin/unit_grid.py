@@ -5,7 +5,7 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from handlers.file_grid import (
+from handlers.toolkit.file_grid import (
     GLIMPSE,
     FileCell,
     FileGrid,
@@ -19,8 +19,8 @@ from handlers.file_grid import (
     offer_choice,
     shorten_cell,
 )
-from handlers.i18n import Translator
-from handlers.layout import Status
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Status
 from models.admin.rules.unit_list import (
     NAME,
     OFFICE,

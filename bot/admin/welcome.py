@@ -7,10 +7,10 @@ from datetime import datetime
 from functools import partial
 from typing import NamedTuple
 
-from bot.app import App
 from bot.config import Config
 from bot.database import Database
-from bot.supervisor import supervise
+from bot.system.supervisor import supervise
+from bot.wiring.app import App
 from models.people.queries.members import has_any_cluster
 from models.people.queries.zalo_consent import ZALO_KINDS
 

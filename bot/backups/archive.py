@@ -28,7 +28,7 @@ from bot.backups.database_copy import Told
 from bot.config import SQLITE
 from bot.database import Database
 from bot.files.store import Store
-from bot.refusals import DamagedBackup, NotABackup
+from bot.system.refusals import DamagedBackup, NotABackup
 from models.schema import list_required_files
 
 MANIFEST = "manifest.json"

@@ -14,9 +14,9 @@ from bot.backups.snapshot import (
 from bot.backups.temp_folders import make_scratch, remove_leftovers
 from bot.config import Config
 from bot.database import Database
-from bot.disk_space import FULL_BELOW, measure_folder, measure_free
 from bot.files.store import Store, sync_folder
-from bot.refusals import BackupExists, NoRoomForBackup
+from bot.storage.disk_space import FULL_BELOW, measure_folder, measure_free
+from bot.system.refusals import BackupExists, NoRoomForBackup
 from models.schema import list_known_files
 from models.shared.refusals import FileLost
 

@@ -22,7 +22,7 @@ from sqlalchemy.exc import OperationalError
 from sqlalchemy.schema import AddConstraint, DropConstraint
 
 from bot.database import Database
-from bot.refusals import DatabaseInUse, DatabaseUnreachable
+from bot.system.refusals import DatabaseInUse, DatabaseUnreachable
 from models.schema import METADATA
 
 AT_ONCE = 500

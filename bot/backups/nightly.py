@@ -13,9 +13,9 @@ from pathlib import Path
 from bot.backups.ownership import MARK_LENGTH, Owner
 from bot.config import Config
 from bot.database import Database
-from bot.disk_space import measure_free
-from bot.installation_folder import is_in_installation
-from bot.logs import LOG
+from bot.settings.installation_folder import is_in_installation
+from bot.storage.disk_space import measure_free
+from bot.system.logs import LOG
 from models.shared.dates import ZONE, convert_to_local
 
 _START = "nightly-%Y-%m-%d-%H%M%S"

@@ -22,8 +22,8 @@ from sqlmodel import Session, col, select
 from bot.backups.archive import DATABASE, extract_database, is_damage
 from bot.backups.temp_folders import make_scratch
 from bot.config import Config
-from bot.installation_folder import is_in_installation
-from bot.refusals import NotABackup
+from bot.settings.installation_folder import is_in_installation
+from bot.system.refusals import NotABackup
 from bot.system.tool_folders import path_exists
 from models.shared.audit import Audit, write_audit_entry
 

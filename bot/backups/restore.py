@@ -14,7 +14,7 @@ from bot.backups.temp_folders import make_scratch
 from bot.backups.zalo_codes import drop_expired_codes
 from bot.config import Config
 from bot.files.store import Store, sync_folder
-from bot.refusals import DatabaseInUse, IncompleteBackup
+from bot.system.refusals import DatabaseInUse, IncompleteBackup
 from models.reminders.actions.absence import announce_restore, record_restore
 from models.voting.actions.restored_votes import stop_restored_votes
 

@@ -14,13 +14,13 @@ from bot.backups.database_copy import Told, is_empty
 from bot.backups.nightly import delete_surplus_backups, find_newest_backup, make_room, name_backup
 from bot.backups.ownership import claim_mark
 from bot.backups.sign_outs import SignOutWatch
-from bot.clock import Clock
 from bot.config import Config
 from bot.database import TRANSIENT, Database
-from bot.disk_space import LOW_BELOW
-from bot.logs import LOG, log_error
-from bot.refusals import NoRoomForBackup
-from bot.scheduler import Scheduler, repeat_every
+from bot.storage.disk_space import LOW_BELOW
+from bot.system.logs import LOG, log_error
+from bot.system.refusals import NoRoomForBackup
+from bot.timing.clock import Clock
+from bot.timing.scheduler import Scheduler, repeat_every
 from models.shared.dates import convert_to_local
 
 NIGHT_HOUR = 2

@@ -22,7 +22,7 @@ from bot.backups.ownership import claim_mark, find_mark, list_cluster_signs, loa
 from bot.config import Config
 from bot.database import Database
 from bot.files.store import write_durably
-from bot.logs import log_error
+from bot.system.logs import log_error
 from bot.system.tool_folders import path_exists
 from models.admin.actions.restored_logins import end_logins, list_logins
 from models.people.queries.standing_logins import Login

@@ -14,7 +14,7 @@ from bot.backups.archive import DATABASE, is_damage, open_sqlite
 from bot.backups.database_copy import Told, copy_rows
 from bot.backups.temp_folders import make_scratch
 from bot.database import NEWEST, Database, alembic_config
-from bot.refusals import BusyDatabase, DamagedDatabase, NewerDatabase
+from bot.system.refusals import BusyDatabase, DamagedDatabase, NewerDatabase
 
 
 def copy_database(database: Database, path: Path, told: Told) -> None:

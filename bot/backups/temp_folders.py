@@ -12,7 +12,7 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 
-from bot.clock import system_clock
+from bot.timing.clock import system_clock
 
 _PREFIX = ".thidua-"
 _LOCK = "lock"

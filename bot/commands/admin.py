@@ -64,7 +64,7 @@ def print_start_code(
     config: "Config", database: "Database", now: datetime, chat: str, to: Console = out
 ) -> bool:
     """Print a code that starts the first cluster in a chat; say whether there is none yet."""
-    from bot.bot_name import read_bot_name
+    from bot.telegram.bot_name import read_bot_name
     from handlers.people.invitation_view import list_invitation_links
     from models.people.actions.signing_in.start_codes import make_start_code
 

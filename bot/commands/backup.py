@@ -19,7 +19,7 @@ from bot.commands.terminal import (
     require_installation_folder,
     show_progress,
 )
-from bot.installation_folder import find_installation_folder
+from bot.settings.installation_folder import find_installation_folder
 
 backups = typer.Typer()
 
@@ -45,7 +45,7 @@ def backup(
 
 def _write(path: Path | None) -> None:
     from bot.backups.create import back_up
-    from bot.refusals import NoDatabaseYet
+    from bot.system.refusals import NoDatabaseYet
     from models.shared.dates import convert_to_local
 
     config = load_config_or_exit(storage_only=True)
@@ -72,7 +72,7 @@ def _locate_newest_backup() -> Path:
     from sqlalchemy.exc import SQLAlchemyError
 
     from bot.backups.nightly import find_newest_backup, find_only_owners_newest
-    from bot.refusals import DamagedDatabase, NoDatabaseYet, NoNightlyBackup
+    from bot.system.refusals import DamagedDatabase, NoDatabaseYet, NoNightlyBackup
 
     config = load_config_or_exit(storage_only=True)
     try:
@@ -87,7 +87,7 @@ def _locate_newest_backup() -> Path:
 
 def _verify(path: Path | None) -> None:
     from bot.backups.create import verify_backup
-    from bot.refusals import IncompleteBackup
+    from bot.system.refusals import IncompleteBackup
 
     t = get_translator()
     if path is None:

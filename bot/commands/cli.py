@@ -32,7 +32,7 @@ from bot.commands.terminal import (
     print_line,
     require_installation_folder,
 )
-from bot.installation_folder import HOME, choose_empty_folder
+from bot.settings.installation_folder import HOME, choose_empty_folder
 from bot.system.garbage_collector import pause_collector
 
 app = typer.Typer(
@@ -120,8 +120,8 @@ def demo(
 ) -> None:
     """Take a tour of the real bot: a reminder, a score sheet and a vote. It needs no token."""
     from bot.commands.startup_checks import require_free_port
-    from bot.logs import set_up
     from bot.system.event_loop import run_server
+    from bot.system.logs import set_up
 
     if text and keep:
         raise typer.BadParameter(get_translator()("--text keeps nothing."), param_hint="--keep")
@@ -165,7 +165,7 @@ def run_bot(
             require_free_port,
             require_usable_webhook_url,
         )
-        from bot.refusals import PortTaken
+        from bot.system.refusals import PortTaken
 
         t = get_translator()
         if not (config.telegram_token or config.web_listen):
@@ -196,7 +196,7 @@ def run_bot(
                     prepare_keys(config, database, adopt=adopt_folders)
                 from bot.admin.welcome import Welcome
                 from bot.commands.multi_process_checks import join_installation
-                from bot.serve import serve_until_stopped
+                from bot.serving.serve import serve_until_stopped
                 from bot.telegram.interface import TokenUnknownError
             welcome = Welcome(partial(print_first_link, config), partial(print_start_code, config))
             try:
@@ -273,8 +273,8 @@ def files_sweep(
 ) -> None:
     """Delete uploaded files that nothing uses."""
     with exit_on_error(), open_migrated_database(config := load_config_or_exit()) as database:
-        from bot.clock import system_clock
         from bot.files.store import Store
+        from bot.timing.clock import system_clock
         from models.schema import list_known_files
 
         known = database.do(list_known_files)

@@ -29,8 +29,8 @@ from bot.files.import_export import (
     read_cluster,
 )
 from bot.files.roster_year import find_beginning, fit_defaults
-from bot.refusals import FaultyFileError
-from handlers.i18n import Translator
+from bot.system.refusals import FaultyFileError
+from handlers.toolkit.i18n import Translator
 from models.admin.rules.roster_defaults import RosterDefaults
 from models.people.actions.roster_people import preview_people_changes
 from models.people.actions.roster_units import KnownUnit, list_units_left_out, refuse_outdated

@@ -7,8 +7,8 @@ from typing import Any
 
 from sqlmodel import Session, col, select
 
-from handlers.i18n import Translator
 from handlers.people.units_view import list_newcomer_notes
+from handlers.toolkit.i18n import Translator
 from models.people.actions.roster_units import KnownUnit
 from models.people.rules.roster import PersonEntry, Roster
 from models.people.rules.roster_people import DAY, PeopleChanges, StoredMandate

@@ -8,8 +8,8 @@ from sqlmodel import Session, col, select
 from bot.config import Config
 from bot.database import Database
 from bot.files.store import Store
-from bot.installation_folder import find_installation_folder
-from handlers.i18n import Translator
+from bot.settings.installation_folder import find_installation_folder
+from handlers.toolkit.i18n import Translator
 from models.people.tables import Cluster
 from models.schema import list_known_files
 from models.scoring.tables import Evidence, Period, Sheet

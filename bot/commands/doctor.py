@@ -16,13 +16,6 @@ from bot.admin.connection_checks import advise_on_connection, find_zalo_url
 from bot.backups.database_copy import is_empty
 from bot.backups.nightly import find_newest_backup
 from bot.backups.schedule import OVERDUE_AFTER
-from bot.channel import (
-    CertificateUntrusted,
-    ChannelError,
-    NotConfigured,
-    Notifier,
-    convert_network_error,
-)
 from bot.commands.key_checks import list_key_faults
 from bot.commands.multi_process_checks import check_folders, check_pooling
 from bot.commands.startup_checks import require_free_port
@@ -35,23 +28,34 @@ from bot.commands.terminal import (
 )
 from bot.config import Config, ConfigError, find_proxy_host, is_loopback_url, load_config
 from bot.database import NEWEST, Database
-from bot.disk_space import LOW_BELOW, measure_database_and_disk
-from bot.installation_folder import find_installation_folder, is_relocating, list_endangered_folders
 from bot.key_places.choice import judge_state_folder, needs_place, read_choice
+from bot.network.outbound_proxy import is_socks, load_proxy_settings
 from bot.notifications.channel_traffic import UPDATE, CallLog
-from bot.notifiers import create_notifiers
-from bot.outbound_proxy import is_socks, load_proxy_settings
 from bot.page.public_address import describe_untrusted_certificate, find_proxy_fault
-from bot.refusals import NewerDatabase, PortTaken, RelocationUnfinished
-from bot.service_clock import ServiceClock
+from bot.sending.channel import (
+    CertificateUntrusted,
+    ChannelError,
+    NotConfigured,
+    Notifier,
+    convert_network_error,
+)
+from bot.settings.installation_folder import (
+    find_installation_folder,
+    is_relocating,
+    list_endangered_folders,
+)
+from bot.storage.disk_space import LOW_BELOW, measure_database_and_disk
+from bot.system.refusals import NewerDatabase, PortTaken, RelocationUnfinished
 from bot.telegram.channel import make_bot, translate_errors
 from bot.telegram.interface import TokenUnknownError, WebhookState
 from bot.telegram.service import fetch_webhook_state, initialise_bot
+from bot.timing.service_clock import ServiceClock
+from bot.wiring.notifiers import create_notifiers
 from bot.zalo.quota import Quota, count_sent
 from bot.zalo.service import map_zalo_clients
 from bot.zalo.zalo_bot import WEBHOOK_OK, ZaloBot
 from handlers.home.silent_channel_view import describe_usage
-from handlers.i18n import N_
+from handlers.toolkit.i18n import N_
 from models.people.tables import AddressKind
 from models.shared.channel_status import list_errors, load_proof
 from models.shared.refusals import Refusal

@@ -25,9 +25,9 @@ from bot.commands.startup_checks import SERVED_SUFFIX, lock_sqlite_file
 from bot.config import STORAGE, Config, read_config
 from bot.database import Database
 from bot.files.store import sync_folder, write_durably
-from bot.installation_folder import DATABASE, RELOCATION_JOURNAL, is_lived_in
-from bot.postgresql_checks import is_any_running
-from bot.refusals import (
+from bot.settings.installation_folder import DATABASE, RELOCATION_JOURNAL, is_lived_in
+from bot.storage.postgresql_checks import is_any_running
+from bot.system.refusals import (
     AlreadyServed,
     FolderOccupied,
     SettingStaysBehind,

@@ -7,10 +7,10 @@ import typer
 from typer.core import TyperGroup
 
 from bot.commands.help_sections import SECTIONS
-from bot.installation_folder import read_language_setting
+from bot.settings.installation_folder import read_language_setting
 
 if TYPE_CHECKING:
-    from handlers.i18n import Translator
+    from handlers.toolkit.i18n import Translator
 
 HELP_OPTIONS = ["--help", "-h"]
 
@@ -25,7 +25,7 @@ class Commands(TyperGroup):
             if getattr(part, "is_flag", False):
                 part.metavar = ""  # Typer would show `<bool>`, as if the flag took a value
         if read_language_setting().lower().startswith("vi"):
-            from handlers.i18n import translator
+            from handlers.toolkit.i18n import translator
 
             t = translator("vi")
             _name_the_parts(t)

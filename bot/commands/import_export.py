@@ -114,7 +114,7 @@ def cluster_import(
             make_roster_defaults,
             read_cluster,
         )
-        from handlers.i18n import translator
+        from handlers.toolkit.i18n import translator
 
         files = expand_document_paths(paths)
         t = terminal.get_translator()
@@ -175,7 +175,7 @@ def criteria_check(path: Document, year: FileYear = None) -> None:
     with exit_on_error():
         from bot.files.criteria_conversion import report_import
         from bot.files.import_export import read_criteria
-        from handlers.i18n import translator
+        from handlers.toolkit.i18n import translator
         from models.criteria.rules.editing.settings import move_to_year
 
         t = translator(config.language)
@@ -212,7 +212,7 @@ def criteria_import(
             load_latest_criteria,
             read_criteria,
         )
-        from handlers.i18n import translator
+        from handlers.toolkit.i18n import translator
         from models.criteria.rules.editing.settings import move_to_year
 
         t = translator(config.language)

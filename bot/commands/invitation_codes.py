@@ -8,11 +8,11 @@ from random import SystemRandom
 
 from sqlmodel import Session, select
 
-from bot.bot_name import read_bot_name
 from bot.commands.terminal import get_translator, print_line, print_warning, read_time
 from bot.config import Config
 from bot.database import Database
 from bot.files.import_export import cluster_by_code
+from bot.telegram.bot_name import read_bot_name
 from handlers.people.invitation_view import list_invitation_links
 from models.people.actions.bulk_invitations import InvitedPerson, Whom, invite_people
 from models.people.tables import Cluster

@@ -10,13 +10,13 @@ from pathlib import Path
 
 import typer
 
-from bot.bot_name import read_bot_name
-from bot.channel import ChannelError
 from bot.commands.terminal import err, get_translator, print_line, read_time
 from bot.config import Config
 from bot.database import Database
-from bot.notifiers import create_notifiers
+from bot.sending.channel import ChannelError
+from bot.telegram.bot_name import read_bot_name
 from bot.telegram.interface import TokenUnknownError
+from bot.wiring.notifiers import create_notifiers
 from handlers.people.invitation_files import (
     WaysIn,
     build_invitations_text,

@@ -15,7 +15,7 @@ from bot.key_places.moving import (
     list_outside_files,
     move_keys_out,
 )
-from bot.refusals import KeyMissing, KeyOfOriginal, KeyOfOtherUser
+from bot.system.refusals import KeyMissing, KeyOfOriginal, KeyOfOtherUser
 from bot.system.tool_folders import path_exists
 from models.shared.refusals import Refusal
 from models.voting.rules.motion import VotingForm

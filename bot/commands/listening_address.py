@@ -10,7 +10,7 @@ from pathlib import Path
 
 from bot.commands.startup_checks import require_free_port
 from bot.config import Config
-from bot.refusals import PortTaken
+from bot.system.refusals import PortTaken
 
 
 @contextmanager

@@ -19,8 +19,8 @@ from bot.database import Database
 from bot.files.store import Store, write_durably
 from bot.jobs.dead_processes import ProcessLiveness
 from bot.key_places.moving import move_keys_in
-from bot.postgresql_checks import is_any_running
-from bot.refusals import FolderIncomplete, FolderNotShared, PooledByTransaction
+from bot.storage.postgresql_checks import is_any_running
+from bot.system.refusals import FolderIncomplete, FolderNotShared, PooledByTransaction
 from models.schema import list_required_files
 from models.shared.messaging_tables import SharedFolder
 

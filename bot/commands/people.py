@@ -58,7 +58,7 @@ def status() -> None:
     with exit_on_error(), open_migrated_database(config, read_only=True) as database:
         from bot.backups.nightly import find_newest_backup
         from bot.commands.status import describe_backup, status_lines
-        from bot.disk_space import measure_database_and_disk, measure_folder
+        from bot.storage.disk_space import measure_database_and_disk, measure_folder
         from models.installation_status import load_overview
 
         state = database.do(lambda session: load_overview(session, now))

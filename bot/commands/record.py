@@ -13,7 +13,7 @@ from bot.commands.terminal import (
     print_line,
     read_time,
 )
-from bot.installation_folder import read_language_setting
+from bot.settings.installation_folder import read_language_setting
 
 _VERDICTS = {
     0: "The record is valid. In the Vietnamese report, lines that begin with CHÚ Ý are warnings.",

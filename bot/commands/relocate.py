@@ -12,7 +12,7 @@ from bot.commands.terminal import (
     show_progress,
     warn_of_endangered_data,
 )
-from bot.installation_folder import (
+from bot.settings.installation_folder import (
     choose_safe_home,
     find_default_installation_folder,
     find_installation_folder,
@@ -40,7 +40,7 @@ def relocate(
         target = choose_safe_home().resolve() if is_tool_folder(source) else source
     with exit_on_error():
         from bot.commands import folder_move
-        from bot.refusals import NothingToRelocate
+        from bot.system.refusals import NothingToRelocate
 
         if is_relocating(target) or (source != target and is_lived_in(source)):
             with show_progress(t("Copying")) as progress:

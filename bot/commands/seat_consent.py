@@ -4,9 +4,9 @@ from sqlmodel import Session
 
 from bot.commands.terminal import read_time
 from handlers import routing_tables  # noqa: F401 - a confirmed request runs its handler again
-from handlers.i18n import Translator
 from handlers.people.consent_summary import describe_change
 from handlers.people.second_office import give_consent
+from handlers.toolkit.i18n import Translator
 from models.people.queries.consent import list_waiting
 from models.people.tables import Cluster, ConsentRequest
 

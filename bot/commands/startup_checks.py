@@ -10,8 +10,8 @@ from urllib.parse import urlsplit
 from filelock import FileLock, Timeout
 
 from bot.config import TELEGRAM
-from bot.refusals import AlreadyServed, OlderVersionRunning, PortTaken, WebhookUnusable
-from bot.web_server import bind_socket
+from bot.network.web_server import bind_socket
+from bot.system.refusals import AlreadyServed, OlderVersionRunning, PortTaken, WebhookUnusable
 
 if TYPE_CHECKING:
     from bot.database import Database

@@ -5,8 +5,8 @@ from datetime import datetime
 
 from bot.backups.nightly import NightlyBackup
 from bot.config import Config
-from bot.disk_space import Room
-from handlers.i18n import Translator
+from bot.storage.disk_space import Room
+from handlers.toolkit.i18n import Translator
 from models.installation_status import Overview
 
 

@@ -15,7 +15,7 @@ import typer
 from rich.console import Console
 from rich.markup import escape
 
-from bot.installation_folder import (
+from bot.settings.installation_folder import (
     find_installation_folder,
     find_overlooked_database,
     is_chosen,
@@ -27,8 +27,8 @@ from bot.installation_folder import (
 if TYPE_CHECKING:
     from bot.config import Config
     from bot.database import Database
-    from bot.refusals import FaultyFileError
-    from handlers.i18n import Translator
+    from bot.system.refusals import FaultyFileError
+    from handlers.toolkit.i18n import Translator
 
 out = Console()
 err = Console(stderr=True)
@@ -51,7 +51,7 @@ def spell_program() -> str:
 
 def get_translator() -> "Translator":
     """Return the translator for the language of the command line."""
-    from handlers.i18n import translator as of
+    from handlers.toolkit.i18n import translator as of
 
     return of(choose_language()).keep_dates_numeric()
 
@@ -63,8 +63,8 @@ def load_config_or_exit(*, storage_only: bool = False, uses_proxy: bool = False)
     a malformed proxy address, unless the command `uses_proxy`.
     """
     from bot.config import STORAGE, Config, ConfigError, load_config
-    from bot.logs import set_up
-    from bot.refusals import RelocationUnfinished
+    from bot.system.logs import set_up
+    from bot.system.refusals import RelocationUnfinished
 
     home = find_installation_folder()
     if is_relocating(home):
@@ -97,7 +97,7 @@ def load_config_or_exit(*, storage_only: bool = False, uses_proxy: bool = False)
 def read_time() -> datetime:
     """Return the time as the bot has last corrected it. Call it once the settings have loaded."""
     from bot.config import STORAGE, load_config
-    from bot.service_clock import ServiceClock
+    from bot.timing.service_clock import ServiceClock
 
     return ServiceClock(load_config(STORAGE).keys_dir)()
 
@@ -129,7 +129,7 @@ def describe_public_path() -> str:
 
 def require_installation_folder() -> None:
     """Raise NoHome if nothing marks the home folder as the installation's."""
-    from bot.refusals import NoHome
+    from bot.system.refusals import NoHome
 
     if not is_chosen():
         raise NoHome(find_installation_folder())
@@ -173,7 +173,7 @@ def open_database_for_reading() -> "AbstractContextManager[Database]":
 def open_database(config: "Config", *, begin: bool = False) -> "Iterator[Database]":
     """Open the database with whatever schema it has. Only `begin` makes a new file."""
     from bot.database import Database
-    from bot.refusals import NoDatabaseYet
+    from bot.system.refusals import NoDatabaseYet
 
     path = config.sqlite_path
     if path is not None and not path.exists():
@@ -194,7 +194,7 @@ def read_revision(database: "Database") -> str:
     """Return the schema's revision, empty if there is none. Raises BusyDatabase."""
     from sqlalchemy.exc import OperationalError
 
-    from bot.refusals import BusyDatabase
+    from bot.system.refusals import BusyDatabase
 
     try:
         return database.revision()
@@ -205,7 +205,7 @@ def read_revision(database: "Database") -> str:
 
 
 def _refuse_second_database() -> None:
-    from bot.refusals import DatabaseElsewhere
+    from bot.system.refusals import DatabaseElsewhere
 
     if database_path := find_overlooked_database():
         raise DatabaseElsewhere(database_path, find_installation_folder())
@@ -251,7 +251,7 @@ def _said(error: Exception) -> tuple[list[str], str]:
     from sqlalchemy.exc import SQLAlchemyError
 
     from bot.config import ConfigError
-    from bot.refusals import FaultyFileError
+    from bot.system.refusals import FaultyFileError
     from models.criteria.refusals import NoCriteria
     from models.shared.refusals import Refusal
 
@@ -285,7 +285,7 @@ def _describe_error(error: Exception, t: "Translator") -> str:
 
 
 def _outcome(error: "FaultyFileError", t: "Translator") -> str:
-    from bot.refusals import UnsettledError
+    from bot.system.refusals import UnsettledError
 
     if isinstance(error, UnsettledError):
         words = t(

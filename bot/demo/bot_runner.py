@@ -7,17 +7,17 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any
 
-from bot.app import App
-from bot.ballot_key_store import KeyStore
-from bot.channel import Notifier
-from bot.clock import Clock
 from bot.database import Database
 from bot.files.store import Store
+from bot.key_places.ballot_key_store import KeyStore
 from bot.page.channel import PageChannel
 from bot.playground.telegram.state import DEFAULT_TOKEN
-from bot.serve import make_callbacks
+from bot.sending.channel import Notifier
+from bot.serving.serve import make_callbacks
 from bot.telegram.channel import Telegram, make_bot
 from bot.telegram.service import initialise_bot, poll_updates, set_commands
+from bot.timing.clock import Clock
+from bot.wiring.app import App
 from bot.zalo.channel import ZaloChats
 from models.people.tables import AddressKind
 

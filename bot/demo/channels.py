@@ -11,19 +11,19 @@ from typing import TYPE_CHECKING
 import httpx
 from sqlmodel import Session
 
-from bot.ballot_key_store import KeyStore
-from bot.clock import Clock
 from bot.database import Database
 from bot.demo.bot_runner import DemoChannels
 from bot.demo.pages import Accept, Pages, sign_in_with_address
 from bot.demo.personas import AT_CONFERENCE, BY_PAGE, Cast, Persona, load_persona_actor
 from bot.files.store import Store
+from bot.key_places.ballot_key_store import KeyStore
 from bot.notifications.mail import Mail, MailServer
 from bot.playground import mail_server
 from bot.playground.page_api.other_channels import Window
 from bot.playground.telegram.state import World
 from bot.playground.zalo.bot_platform import BOT_NAME, BotPlatform
 from bot.playground.zalo.official_account import AccountPlatform
+from bot.timing.clock import Clock
 from bot.zalo.access_tokens import OaApp
 from bot.zalo.channel import ZaloChats
 from bot.zalo.incoming import Doorway
@@ -31,7 +31,7 @@ from bot.zalo.official_account import OfficialAccount
 from bot.zalo.quota import Quota
 from bot.zalo.service import receive_zalo_messages
 from bot.zalo.zalo_bot import ZaloBot
-from handlers.route import pack, url_of
+from handlers.toolkit.route import pack, url_of
 from handlers.voting.conference.hall_codes import PATH as HALL_PATH
 from models.people import access
 from models.people.actions.channels.zalo_group import link_group, make_link_code
@@ -42,7 +42,7 @@ from models.voting.actions.conferences.hall_codes import make_code
 from models.voting.queries.agenda import find_running_meeting
 
 if TYPE_CHECKING:
-    from bot.channel import Notifier
+    from bot.sending.channel import Notifier
 
 TOKEN = "1783:demo"  # noqa: S105 - opens only the imitation
 SENDER = "Thi đua <thidua@tinh.example>"

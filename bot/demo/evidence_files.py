@@ -6,7 +6,7 @@ from PIL import Image, ImageDraw
 
 from bot.files.inspection import inspect_upload
 from bot.files.store import Store
-from handlers.turn import Upload
+from handlers.toolkit.turn import Upload
 
 _SIDES = (420, 594)
 _INK = (70, 74, 84)

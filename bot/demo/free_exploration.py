@@ -15,9 +15,6 @@ from rich.console import Console
 from sqlalchemy import update
 from sqlmodel import Session, col, select
 
-from bot.app import App
-from bot.ballot_key_store import KeyStore
-from bot.clock import MovableClock
 from bot.database import Database
 from bot.demo.bloc import play_month
 from bot.demo.bot_runner import BEGINS, DemoBot
@@ -42,10 +39,13 @@ from bot.files.import_export import (
     read_criteria,
 )
 from bot.files.store import Store
+from bot.key_places.ballot_key_store import KeyStore
 from bot.playground.telegram.state import World
 from bot.system.signals import run_unless_stopped
+from bot.timing.clock import MovableClock
 from bot.turns.dispatch import MIN_READING_TIME
-from handlers.i18n import translator
+from bot.wiring.app import App
+from handlers.toolkit.i18n import translator
 from models.people.actions.features import set_features
 from models.people.rules.features import Feature
 from models.people.tables import Cluster

@@ -10,17 +10,17 @@ from typing import Any
 from sqlmodel import Session
 from starlette.types import ASGIApp
 
-from bot.ballot_key_store import KeyStore
-from bot.clock import Clock
 from bot.database import Database
 from bot.demo.personas import Persona
 from bot.files.store import Store
+from bot.key_places.ballot_key_store import KeyStore
 from bot.page.channel import PageChannel
 from bot.page.service import serve_page
 from bot.page.signing_in.visitor_cookies import name_plain_http_cookie
 from bot.page.site import Site
 from bot.playground.page_api.other_channels import Window
 from bot.playground.telegram.state import World
+from bot.timing.clock import Clock
 from models.people import access
 from models.people.actions.channels.zalo_consent import allow_chat
 from models.people.actions.signing_in import devices

@@ -7,12 +7,12 @@ from types import ModuleType
 
 from rich.console import Console
 
-from bot.clock import MovableClock
 from bot.demo.tour.start_page import Entrance, OpenTour
 from bot.playground.server import serve
 from bot.playground.telegram.state import World
 from bot.system.garbage_collector import pause_collector
 from bot.system.signals import listen_for_stop, run_unless_stopped, sleep_unless_stopped
+from bot.timing.clock import MovableClock
 
 FIRST_LOOK_SECONDS = 1.5
 """A waiting browser loads the tour before the other clusters take their share of the processor."""

@@ -8,13 +8,13 @@ from typing import Any, NamedTuple
 from markupsafe import Markup
 
 from bot.files.worker_pool import Workers
-from bot.refusals import UnsettledError
+from bot.system.refusals import UnsettledError
 from handlers.criteria.import_report_view import LISTED, describe_entry, describe_sums
 from handlers.criteria.proposals_view import describe_proposal
 from handlers.criteria.table_file_reader import read_file
 from handlers.criteria.table_rules_view import describe_rules
 from handlers.criteria.transcript_view import format_question, label_answer
-from handlers.i18n import Translator
+from handlers.toolkit.i18n import Translator
 from models.criteria.queries import Editable, OpenTranscript, apply_transcript_answers
 from models.criteria.rules.editing.lines import read_lines
 from models.criteria.rules.table import read_table

@@ -17,7 +17,7 @@ from bot.files.inspection import TEXT_SUFFIXES, inspect_upload
 from bot.files.roster_year import apply_beginning, find_present_year
 from bot.files.worker_pool import Workers
 from bot.files.yaml_file import load_yaml
-from bot.refusals import FaultyFileError
+from bot.system.refusals import FaultyFileError
 from handlers.criteria.criteria_workbook import read_criteria_workbook
 from handlers.criteria.faults_view import describe_cell_fault, describe_fault
 from handlers.criteria.table_file_reader import is_in_senders_layout
@@ -25,9 +25,9 @@ from handlers.documents.list_workbook.grids import MOST_BYTES
 from handlers.documents.list_workbook.reading import WorkbookDocument
 from handlers.documents.text_files import decode_text
 from handlers.documents.unsupported_formats import is_legacy_office_file, refuse_other_kinds
-from handlers.i18n import Translator, translator
 from handlers.people.representatives_view import make_placeholder_name
 from handlers.people.roster_workbook import read_roster_workbook
+from handlers.toolkit.i18n import Translator, translator
 from models.admin.queries.clusters import find_year
 from models.admin.rules.roster_defaults import RosterDefaults, complete_roster
 from models.criteria.actions import add_version, adopt_version

@@ -9,7 +9,7 @@ from pathlib import PurePosixPath
 from handlers.documents.text_files import UTF_16, decode_text
 from handlers.documents.unsupported_formats import check_legacy_office_file, refuse_other_kinds
 from handlers.documents.zip_checks import ALL_PARTS, ZIP_ERRORS, ZipFault, find_zip_fault
-from handlers.upload import Upload, UploadKind
+from handlers.toolkit.upload import Upload, UploadKind
 from models.shared.refusals import (
     FileDamaged,
     FileEmpty,

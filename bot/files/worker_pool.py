@@ -18,7 +18,7 @@ from contextlib import suppress
 from typing import IO, Any, TypeVar, TypeVarTuple, cast
 
 from bot.files.worker_process import IDLE_SECONDS, Crashed, Job, Raised
-from bot.logs import LOG
+from bot.system.logs import LOG
 from models.shared.refusals import ReadingStopped, ReadingTooSlow
 
 TIME_LIMIT = 60

@@ -17,7 +17,7 @@ from dataclasses import dataclass
 from queue import Empty, SimpleQueue
 from typing import Any, BinaryIO, NoReturn
 
-from bot.logs import describe_frames
+from bot.system.logs import describe_frames
 from bot.system.os_limits import forbid_core_dumps
 
 MEMORY_LIMIT = 2**30

@@ -3,9 +3,9 @@
 from datetime import date, timedelta
 from functools import partial
 
-from bot.clock import Clock
 from bot.database import TRANSIENT, Database
-from bot.logs import log_error
+from bot.system.logs import log_error
+from bot.timing.clock import Clock
 from models.autopilot.actions.daily_run import run_calendar
 from models.autopilot.queries.clusters import map_first_joinings
 from models.autopilot.rules import is_active_time

@@ -10,10 +10,10 @@ from functools import partial
 from sqlalchemy import update
 from sqlmodel import Session, col, select
 
-from bot.clock import Clock
 from bot.database import Database
 from bot.notifications.queue import LONGEST_PAUSE
 from bot.sending.cards import SKEW
+from bot.timing.clock import Clock
 from models.people.outbox import recheck_reminders
 from models.people.tables import NotificationAddress, PushSubscription
 from models.shared.messaging_tables import IS_WAITING, Alarm, Card, Letter, PendingNotification

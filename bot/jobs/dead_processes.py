@@ -18,8 +18,8 @@ from sqlalchemy import (
 from sqlmodel import Session, col
 from sqlmodel.sql.sqltypes import UTCDateTime
 
-from bot.postgresql_checks import LIVENESS_LOCK
 from bot.sending import outbox
+from bot.storage.postgresql_checks import LIVENESS_LOCK
 from models.people.tables import NotificationAddress, PushSubscription
 from models.reminders.rules.plan import AT_LEAST
 from models.shared.issued_papers import PaperFile

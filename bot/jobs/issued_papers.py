@@ -8,15 +8,15 @@ from random import SystemRandom
 
 from sqlmodel import Session
 
-from bot.clock import Clock
 from bot.database import Database
 from bot.files.store import Store
-from bot.logs import log_error
 from bot.sending.paper_rendering import store_paper
+from bot.system.logs import log_error
+from bot.timing.clock import Clock
 from handlers.dossier.dossier_files import store_missing_sent_edition
-from handlers.i18n import choose_translator
 from handlers.pledges.agreement_files import store_signed_agreement_edition
-from handlers.turn import Turn
+from handlers.toolkit.i18n import choose_translator
+from handlers.toolkit.turn import Turn
 from handlers.voting.papers.count_files import issue_count_minutes
 from models.people.access import load_person_as_actor
 from models.shared.dates import get_local_date

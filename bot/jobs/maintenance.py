@@ -10,11 +10,9 @@ from sqlalchemy import or_
 from sqlmodel import Session, col, select
 from sqlmodel.sql.expression import SelectOfScalar
 
-from bot.clock import Clock
 from bot.database import TRANSIENT, Database
 from bot.jobs.dead_processes import ProcessLiveness
 from bot.jobs.presence import Presence
-from bot.logs import log_error
 from bot.sending import cards, outbox
 from bot.sending.card_sender import CardSender
 from bot.sending.cards import CardDelivery
@@ -22,6 +20,8 @@ from bot.sending.group_letters import requeue_vote_cards
 from bot.sending.outbox import REDRAWING, take_lease
 from bot.sending.redrawing import is_reply
 from bot.sending.retired_letters import recheck_calls, recheck_cluster_calls
+from bot.system.logs import log_error
+from bot.timing.clock import Clock
 from bot.turns import browser_replies, inbox
 from bot.turns.dispatch import Dispatcher
 from bot.turns.inbox import Lanes

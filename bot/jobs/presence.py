@@ -14,9 +14,9 @@ from typing import TYPE_CHECKING
 from sqlalchemy.exc import SQLAlchemyError
 from sqlmodel import Session
 
-from bot.clock import Clock
 from bot.database import TRANSIENT, Database
-from bot.logs import LOG, log_error
+from bot.system.logs import LOG, log_error
+from bot.timing.clock import Clock
 from models.people.tables import AddressKind
 from models.reminders.actions.absence import make_up_for_crash, make_up_for_gap
 from models.shared.channel_status import Receiving, load_proof

@@ -5,11 +5,11 @@ from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from dataclasses import dataclass
 
-from bot.channel import ChannelError
-from bot.clock import Clock, system_clock
 from bot.database import TRANSIENT, Database
+from bot.sending.channel import ChannelError
 from bot.sending.outbox import LEASE, take_lease
 from bot.system.signals import sleep_unless_stopped
+from bot.timing.clock import Clock, system_clock
 
 RENEW_SECONDS = LEASE.total_seconds() / 3
 Step = Callable[[], Awaitable[object]]

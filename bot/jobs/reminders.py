@@ -11,7 +11,8 @@ from random import Random
 
 from sqlmodel import Session
 
-from bot.channel import (
+from bot.database import TRANSIENT, Database
+from bot.sending.channel import (
     Channel,
     ChannelError,
     ChatUnreachable,
@@ -19,10 +20,9 @@ from bot.channel import (
     MessageRejected,
     RateLimited,
 )
-from bot.clock import Clock
-from bot.database import TRANSIENT, Database
-from bot.logs import log_error
 from bot.sending.outbox import OutgoingLetter, claim_outdated_letters, record_letter_edits
+from bot.system.logs import log_error
+from bot.timing.clock import Clock
 from models.people.tables import identify_channel
 from models.reminders.actions.due_reminders import (
     list_due_clusters,

@@ -7,11 +7,11 @@ from functools import partial
 
 from sqlmodel import Session
 
-from bot.channel import ChannelError, Notification, Notifier
-from bot.clock import Clock
 from bot.database import Database
-from bot.logs import LOG, log_error
+from bot.sending.channel import ChannelError, Notification, Notifier
 from bot.sending.outbox import take_lease
+from bot.system.logs import LOG, log_error
+from bot.timing.clock import Clock
 from handlers.home.silent_channel_view import (
     describe_failures,
     describe_limit,
@@ -19,7 +19,7 @@ from handlers.home.silent_channel_view import (
     describe_unheard_channel,
     write_operator_mail,
 )
-from handlers.i18n import Translator
+from handlers.toolkit.i18n import Translator
 from models.people.actions.channels.zalo_plan import list_reported_limits
 from models.shared.channel_status import (
     TrafficProof,

@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
 
-from bot.service_clock import ServiceClock
+from bot.timing.service_clock import ServiceClock
 
 WAIT_SECONDS = 4.0
 

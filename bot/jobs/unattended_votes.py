@@ -5,9 +5,9 @@ from functools import partial
 
 from sqlmodel import Session
 
-from bot.clock import Clock
 from bot.database import TRANSIENT, Database
-from bot.logs import log_error
+from bot.system.logs import log_error
+from bot.timing.clock import Clock
 from models.elections.actions.election import record_due_term
 from models.shared.dates import get_local_date
 from models.shared.refusals import Refusal

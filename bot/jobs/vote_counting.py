@@ -5,11 +5,11 @@ from functools import partial
 
 from sqlmodel import Session, col, select
 
-from bot.ballot_key_store import KeyStore
-from bot.clock import Clock
 from bot.database import TRANSIENT, Database
 from bot.jobs.presence import Presence
-from bot.logs import log_error
+from bot.key_places.ballot_key_store import KeyStore
+from bot.system.logs import log_error
+from bot.timing.clock import Clock
 from models.voting.actions.counting import close_due
 from models.voting.actions.interruptions import DEAD_AFTER, Deadline, settle_deadline
 from models.voting.actions.open_votes import LONGEST, announce_full_turnout

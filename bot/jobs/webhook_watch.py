@@ -6,11 +6,11 @@ from datetime import timedelta
 from functools import partial
 from typing import Protocol
 
-from bot.clock import Clock
 from bot.database import TRANSIENT, Database
-from bot.logs import LOG, log_error
-from bot.supervisor import supervise
+from bot.system.logs import LOG, log_error
 from bot.system.signals import sleep_unless_stopped
+from bot.system.supervisor import supervise
+from bot.timing.clock import Clock
 from models.shared.channel_status import Receiving, record_receiving
 
 FAILURES = 2

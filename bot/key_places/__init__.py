@@ -1,1 +1,1 @@
-"""Where the keys of secret votes lie, so that a copy of the installation's folder holds none."""
+"""The keys of secret votes: their store, and places that a copy of the installation leaves out."""

@@ -11,8 +11,8 @@ from pydantic import BaseModel, ValidationError
 
 from bot.config import Config
 from bot.files.store import write_durably
-from bot.installation_folder import is_in_installation
 from bot.key_places.key_files import PRIVATE, make_place
+from bot.settings.installation_folder import is_in_installation
 from bot.system.state_folder import lasts_as_long, locate_state_folder
 from bot.system.tool_folders import path_exists
 

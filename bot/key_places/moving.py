@@ -19,7 +19,7 @@ from bot.key_places.key_files import (
     shred_duplicate,
     write_note,
 )
-from bot.logs import log_error
+from bot.system.logs import log_error
 from bot.system.tool_folders import path_exists
 
 _SEAL_PATTERN = "[0-9a-f]" * 32

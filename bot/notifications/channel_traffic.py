@@ -8,11 +8,11 @@ from functools import partial
 
 from sqlmodel import Session
 
-from bot.channel import Notifier
-from bot.clock import Clock
 from bot.database import Database
-from bot.logs import LOG
-from bot.service_clock import ServiceClock
+from bot.sending.channel import Notifier
+from bot.system.logs import LOG
+from bot.timing.clock import Clock
+from bot.timing.service_clock import ServiceClock
 from models.people.tables import AddressKind
 from models.shared.channel_status import (
     CallError,

@@ -17,7 +17,8 @@ from email.mime.text import MIMEText
 from email.utils import format_datetime, formataddr
 from typing import Literal, TypeVar
 
-from bot.channel import (
+from bot.config import split_sender
+from bot.sending.channel import (
     ChannelError,
     ChatUnreachable,
     LoginRefused,
@@ -26,9 +27,8 @@ from bot.channel import (
     RateLimited,
     convert_network_error,
 )
-from bot.clock import Clock, system_clock
-from bot.config import split_sender
-from bot.logs import LOG
+from bot.system.logs import LOG
+from bot.timing.clock import Clock, system_clock
 
 T = TypeVar("T")
 TIMEOUT = 15.0
@@ -186,7 +186,7 @@ class Mail:
             raise failure from None
 
     def _connected(self) -> smtplib.SMTP:
-        from bot.outbound_proxy import make_ssl_context
+        from bot.network.outbound_proxy import make_ssl_context
 
         wire = self._open_connection()
         try:
@@ -202,7 +202,7 @@ class Mail:
         return wire
 
     def _open_connection(self) -> smtplib.SMTP:
-        from bot.outbound_proxy import make_ssl_context
+        from bot.network.outbound_proxy import make_ssl_context
 
         server = self._server
         # Without a dotted name smtplib greets as [127.0.0.1], at which Google's relay hangs up.

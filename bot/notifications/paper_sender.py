@@ -6,7 +6,10 @@ from random import SystemRandom
 
 from sqlmodel import Session
 
-from bot.channel import (
+from bot.database import Database
+from bot.files.store import Store
+from bot.notifications.queue import GIVE_UP_AFTER, make_reader_turn
+from bot.sending.channel import (
     ChannelError,
     ChatUnreachable,
     LoginRefused,
@@ -14,17 +17,14 @@ from bot.channel import (
     Notification,
     Notifier,
 )
-from bot.clock import Clock
-from bot.database import Database
-from bot.files.store import Store
-from bot.logs import LOG, log_error
-from bot.notifications.queue import GIVE_UP_AFTER, make_reader_turn
 from bot.sending.paper_rendering import load_content
+from bot.system.logs import LOG, log_error
+from bot.timing.clock import Clock
 from handlers.home.papers.mailing import load_paper
 from handlers.home.papers.mailing_view import write_mail
-from handlers.i18n import choose_translator
-from handlers.screen import File
-from handlers.turn import Turn
+from handlers.toolkit.i18n import choose_translator
+from handlers.toolkit.screen import File
+from handlers.toolkit.turn import Turn
 from models.people.actions.channels.paper_mails import (
     MOST_ATTEMPTS,
     claim_paper_mail,

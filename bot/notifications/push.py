@@ -12,7 +12,7 @@ from http import HTTPStatus
 from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
-from bot.channel import (
+from bot.sending.channel import (
     ChatUnreachable,
     GatewayAnswered,
     NotConfigured,
@@ -21,7 +21,7 @@ from bot.channel import (
     VapidKey,
     convert_network_error,
 )
-from bot.clock import system_clock
+from bot.timing.clock import system_clock
 from models.people.rules.push_endpoints import is_known_endpoint
 
 if TYPE_CHECKING:
@@ -68,7 +68,7 @@ class WebPusher:
 
     @cached_property
     def _client(self) -> "httpx.AsyncClient":
-        from bot.outbound_proxy import make_client
+        from bot.network.outbound_proxy import make_client
 
         return make_client(TIMEOUT, self._transport)
 
@@ -83,7 +83,7 @@ class WebPusher:
         """Hand a message to its push service. May raise ChannelError."""
         import httpx
 
-        from bot.outbound_proxy import is_web_page
+        from bot.network.outbound_proxy import is_web_page
 
         if not is_known_endpoint(message.endpoint):
             raise ChatUnreachable

@@ -7,7 +7,6 @@ from datetime import datetime, timedelta
 from sqlalchemy import update
 from sqlmodel import Session, col, select
 
-from bot.channel import PushMessage, VapidKey
 from bot.notifications.queue import (
     FIRST_PAUSE,
     FURTHEST,
@@ -18,11 +17,12 @@ from bot.notifications.queue import (
     make_reader_turn,
     render_alert,
 )
+from bot.sending.channel import PushMessage, VapidKey
 from bot.sending.outbox import waits_for_daytime
 from handlers.home.account import notifications_view
 from handlers.reminders.notification_text import MAX_ALERT_LENGTH, Alert
-from handlers.screen import to_plain_text
-from handlers.turn import Turn
+from handlers.toolkit.screen import to_plain_text
+from handlers.toolkit.turn import Turn
 from models.people.actions.channels.notification_addresses import (
     FAULT_LENGTH,
     invalidate_address_screens,

@@ -7,7 +7,10 @@ from random import Random
 
 from sqlmodel import Session
 
-from bot.channel import (
+from bot.database import Database
+from bot.notifications import push_queue
+from bot.notifications.sender import ASKED_TO_WAIT, LONGEST_WAIT, NO_ANSWER
+from bot.sending.channel import (
     ChannelUnavailable,
     ChatUnreachable,
     NotConfigured,
@@ -15,13 +18,10 @@ from bot.channel import (
     RateLimited,
     VapidKey,
 )
-from bot.clock import Clock
-from bot.database import Database
-from bot.logs import LOG, log_error
-from bot.notifications import push_queue
-from bot.notifications.sender import ASKED_TO_WAIT, LONGEST_WAIT, NO_ANSWER
-from handlers.i18n import choose_translator
-from handlers.turn import Turn
+from bot.system.logs import LOG, log_error
+from bot.timing.clock import Clock
+from handlers.toolkit.i18n import choose_translator
+from handlers.toolkit.turn import Turn
 from models.shared.channel_status import record_send_error
 
 

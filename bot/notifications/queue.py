@@ -13,16 +13,16 @@ from random import Random
 from sqlalchemy import ColumnElement
 from sqlmodel import Session, col, select
 
-from bot.channel import Notification
 from bot.database import TRANSIENT
-from bot.logs import log_error
+from bot.sending.channel import Notification
 from bot.sending.outbox import waits_for_daytime
+from bot.system.logs import log_error
 from handlers.home.account import logins_view, notifications_view
-from handlers.i18n import choose_translator
 from handlers.meetings.invitation_reply import make_public_calendar_file
 from handlers.reminders import notification_text
 from handlers.routing_tables import on
-from handlers.turn import Turn
+from handlers.toolkit.i18n import choose_translator
+from handlers.toolkit.turn import Turn
 from models.people import access
 from models.people.actions.channels.notification_addresses import (
     MAIL_CODE_LASTS,

@@ -9,20 +9,7 @@ from random import Random
 
 from sqlmodel import Session
 
-from bot.channel import (
-    ChannelUnavailable,
-    ChatUnreachable,
-    ConversationClosed,
-    NotConfigured,
-    NothingToSend,
-    Notifier,
-    QuotaExhausted,
-    RateLimited,
-    WordingNotifier,
-)
-from bot.clock import Clock
 from bot.database import TRANSIENT, Database
-from bot.logs import LOG, log_error
 from bot.notifications.queue import (
     NotificationQueue,
     OutgoingNotification,
@@ -34,7 +21,20 @@ from bot.notifications.queue import (
     record_unreachable,
     reschedule_notification,
 )
+from bot.sending.channel import (
+    ChannelUnavailable,
+    ChatUnreachable,
+    ConversationClosed,
+    NotConfigured,
+    NothingToSend,
+    Notifier,
+    QuotaExhausted,
+    RateLimited,
+    WordingNotifier,
+)
 from bot.sending.outbox import take_lease
+from bot.system.logs import LOG, log_error
+from bot.timing.clock import Clock
 from models.people.actions.channels.notification_addresses import refresh_address_suspensions
 from models.people.tables import AddressKind, AddressProblem
 from models.reminders.actions.notifications import mark_not_notified

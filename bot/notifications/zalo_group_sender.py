@@ -10,7 +10,8 @@ from typing import NamedTuple
 from sqlalchemy import update
 from sqlmodel import Session, col, select
 
-from bot.channel import (
+from bot.database import TRANSIENT, Database
+from bot.sending.channel import (
     ChannelUnavailable,
     NotConfigured,
     Notification,
@@ -18,13 +19,12 @@ from bot.channel import (
     QuotaExhausted,
     RateLimited,
 )
-from bot.clock import Clock
-from bot.database import TRANSIENT, Database
-from bot.logs import log_error
 from bot.sending.styled_text import drop_middle_lines, measure_markup, split_bold
+from bot.system.logs import log_error
+from bot.timing.clock import Clock
 from handlers.home.groups.posts import Params, is_post_wanted, merge_posts, write_post
-from handlers.i18n import load_cluster_translator
-from handlers.turn import Turn
+from handlers.toolkit.i18n import load_cluster_translator
+from handlers.toolkit.turn import Turn
 from models.people.actions.channels.zalo_group import record_posting
 from models.people.rules.zalo_posts import (
     MEETING_CHECKED_EVERY,

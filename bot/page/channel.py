@@ -13,14 +13,14 @@ from weakref import WeakValueDictionary
 from markupsafe import Markup
 from sqlmodel import Session, col, select
 
-from bot.channel import MessageNotFound, MessageRejected, TextOnlyChannel
-from bot.clock import Clock
 from bot.database import Database
 from bot.files.store import write_durably
 from bot.page.long_polling import Changes
 from bot.page.polling_tickets import Tickets
 from bot.sending.cards import CARD
+from bot.sending.channel import MessageNotFound, MessageRejected, TextOnlyChannel
 from bot.sending.page_letters import find_page_letter_id, store_page_letter
+from bot.timing.clock import Clock
 from bot.turns.dispatch import Dispatcher
 from models.shared.messaging_tables import PageLetter
 from models.shared.stored_screen import StoredScreen

@@ -23,16 +23,16 @@ from markupsafe import Markup
 from sqlalchemy import Row, bindparam, false, func, or_
 from sqlmodel import Session, col
 
-from bot.browser_key import BrowserKey
+from bot.network.browser_key import BrowserKey
 from bot.page.channel import FILE_LASTS
 from bot.page.forms import get_form_id
 from bot.page.rendering.tab_view import Bubble, Download, LetterView, View
 from bot.page.vote_echoes import find_echoes
 from bot.turns.browser_replies import RECENT
-from handlers import formatting
-from handlers.route import is_ballot_route
 from handlers.routing_tables import on
-from handlers.turn import Turn
+from handlers.toolkit import formatting
+from handlers.toolkit.route import is_ballot_route
+from handlers.toolkit.turn import Turn
 from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Letter as QueuedLetter
 from models.shared.messaging_tables import PageLetter

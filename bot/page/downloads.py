@@ -8,10 +8,10 @@ from urllib.parse import quote
 from starlette.requests import Request
 from starlette.responses import Response
 
-from bot.clock import Clock
 from bot.page.channel import Shelf
 from bot.page.errors import ExpiredFileError
 from bot.page.signing_in.visitor_cookies import Visits
+from bot.timing.clock import Clock
 
 WITHOUT_COOKIE = timedelta(hours=1)
 """How long the key alone is enough: a phone's downloader often lacks the browser's cookie."""

@@ -13,9 +13,8 @@ from sqlmodel import Session
 from starlette.requests import Request
 from starlette.responses import PlainTextResponse, RedirectResponse, Response
 
-from bot.browser_key import BrowserKey
-from bot.clock import Clock
 from bot.database import Database
+from bot.network.browser_key import BrowserKey
 from bot.page.channel import PageChannel
 from bot.page.chat_history import LETTERS_SHOWN, Replies
 from bot.page.errors import FRAGMENT, OUTCOME, SignedOutError, SlowTurnError
@@ -30,10 +29,11 @@ from bot.page.signing_in.sign_in import Door
 from bot.page.signing_in.visitor_cookies import Visits, respond_with_html
 from bot.page.vote_auto_open import TabFollower
 from bot.sending.page_letters import mark_letters_seen
+from bot.timing.clock import Clock
 from bot.turns.browser_replies import find_reply, is_complete, is_served, list_replies
-from handlers.route import is_ballot_route, url_of
 from handlers.routing_tables import on
-from handlers.turn import Turn
+from handlers.toolkit.route import is_ballot_route, url_of
+from handlers.toolkit.turn import Turn
 from handlers.voting.casting.ballot_routes import is_ballot_paper
 from models.shared.dates import get_local_date
 from models.voting.queries.conferences.vote_auto_open import is_opening_topic

@@ -6,11 +6,11 @@ from starlette.requests import ClientDisconnect, Request
 from starlette.responses import PlainTextResponse, Response
 
 from bot.database import TRANSIENT
-from bot.logs import log_error, new_reference
 from bot.page.rendering import chat_html
 from bot.page.signing_in.language_choice import read_chosen_language
 from bot.page.signing_in.visitor_cookies import respond_with_html
-from handlers.i18n import Translator, choose_translator
+from bot.system.logs import log_error, new_reference
+from handlers.toolkit.i18n import Translator, choose_translator
 from models.shared.refusals import FileTooLarge, Refusal, UnknownButton
 
 FRAGMENT = "X-Fragment"

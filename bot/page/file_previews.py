@@ -14,7 +14,7 @@ from bot.files.previews import count_pages, render_page_preview
 from bot.files.store import Store
 from bot.files.worker_pool import WorkerError, Workers
 from bot.page.read_only_requests import PageReader
-from handlers.layout import Attachment
+from handlers.toolkit.layout import Attachment
 from models.scoring.queries.sheets.stored_files import may_see_file
 from models.shared.refusals import Refusal
 

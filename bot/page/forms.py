@@ -15,9 +15,9 @@ from starlette.exceptions import HTTPException
 from starlette.requests import Request
 from starlette.types import Message
 
-from bot.channel import LARGEST_FILE
 from bot.sending.cards import CARD
-from handlers.route import LIMIT
+from bot.sending.channel import LARGEST_FILE
+from handlers.toolkit.route import LIMIT
 from models.shared.refusals import FileTooLarge, Refusal, TextTooLong
 
 MAX_TEXT = 200_000

@@ -15,7 +15,7 @@ from starlette.responses import FileResponse, Response
 from bot.page.signing_in.visitor_cookies import respond_with_html
 from bot.page.templating import render_template
 from handlers.home.guide_passages import MANUAL
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 
 if TYPE_CHECKING:
     from markdown_it.token import Token

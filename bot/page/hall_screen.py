@@ -10,7 +10,6 @@ from starlette.requests import Request
 from starlette.responses import RedirectResponse, Response
 from starlette.routing import Route
 
-from bot.clock import Clock
 from bot.database import Database
 from bot.page.forms import open_form
 from bot.page.long_polling import Changes
@@ -19,7 +18,8 @@ from bot.page.signing_in.rate_limit import WrongTries
 from bot.page.signing_in.sign_in_view import render_missing_cookie_page
 from bot.page.signing_in.visitor_cookies import Visits, get_client_address, respond_with_html
 from bot.page.templating import render_template
-from handlers.i18n import load_cluster_translator
+from bot.timing.clock import Clock
+from handlers.toolkit.i18n import load_cluster_translator
 from handlers.voting.conference.hall_codes import PATH
 from handlers.voting.conference.hall_slides import list_agenda, render_hall_slide
 from models.shared.topic_versions import count_changes

@@ -15,10 +15,10 @@ from itertools import islice
 from sqlmodel import Session
 from starlette.requests import Request
 
-from bot.clock import Clock
 from bot.database import Database
 from bot.page.errors import SignedOutError
-from bot.supervisor import supervise
+from bot.system.supervisor import supervise
+from bot.timing.clock import Clock
 from models.people.actions.signing_in.devices import select_signed_in
 from models.shared.topic_versions import count_by_topic
 

@@ -19,8 +19,8 @@ from typing import NamedTuple
 from nacl.exceptions import CryptoError
 from nacl.secret import Aead
 
-from bot.clock import Clock
-from bot.logs import log_error
+from bot.system.logs import log_error
+from bot.timing.clock import Clock
 
 _NUMBERS = Struct(">Qdd")
 """Of fixed width, so that a ballot's page keeps its length from one choice to the next."""

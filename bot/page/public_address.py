@@ -6,10 +6,10 @@ from http import HTTPStatus
 import httpx
 from markupsafe import Markup
 
-from bot.channel import LARGEST_FILE, CertificateUntrusted, convert_network_error
-from bot.outbound_proxy import make_ssl_context
+from bot.network.outbound_proxy import make_ssl_context
 from bot.page.security_headers import SEEN_SCHEME
-from handlers.i18n import Translator
+from bot.sending.channel import LARGEST_FILE, CertificateUntrusted, convert_network_error
+from handlers.toolkit.i18n import Translator
 
 TIMEOUT_SECONDS = 10
 

@@ -10,7 +10,7 @@ from starlette.routing import Route
 
 from bot.page.forms import open_form
 from bot.page.read_only_requests import PageReader
-from handlers.turn import Turn
+from handlers.toolkit.turn import Turn
 from models.people.actions.channels import push
 from models.people.queries.push import PUSH, find_application_server_key
 from models.people.refusals import UnknownPushService

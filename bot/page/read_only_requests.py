@@ -9,14 +9,14 @@ from sqlalchemy import text
 from sqlmodel import Session
 from starlette.requests import Request
 
-from bot.clock import Clock
 from bot.database import Database
 from bot.page.channel import PageChannel
 from bot.page.errors import SignedOutError
 from bot.page.signing_in.language_choice import read_chosen_language
 from bot.page.signing_in.visitor_cookies import Visits
+from bot.timing.clock import Clock
 from bot.turns.events import Event
-from handlers.turn import Turn
+from handlers.toolkit.turn import Turn
 from models.people.actions.signing_in import devices
 from models.shared.tables import is_sharing_reads, share_reads
 

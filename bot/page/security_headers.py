@@ -6,9 +6,9 @@ from starlette.exceptions import HTTPException
 from starlette.requests import Request
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-from bot.logs import LOG
 from bot.page.errors import answer_error
 from bot.page.signing_in.visitor_cookies import PLAIN_HTTP
+from bot.system.logs import LOG
 
 SEEN_SCHEME = "X-Seen-Scheme"
 """A header of `/live` by which `thidua doctor` checks that the proxy is trusted."""

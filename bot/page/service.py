@@ -6,8 +6,8 @@ from collections.abc import AsyncIterator, Callable
 
 from starlette.types import ASGIApp
 
+from bot.network.web_server import bind_socket, serve_on_socket
 from bot.page.channel import PageChannel
-from bot.web_server import bind_socket, serve_on_socket
 
 
 @contextlib.asynccontextmanager

@@ -13,7 +13,6 @@ from starlette.responses import PlainTextResponse, RedirectResponse, Response
 from starlette.routing import Route
 from starlette.types import ASGIApp
 
-from bot.clock import Clock
 from bot.database import Database
 from bot.files.store import Store
 from bot.page.assets import serve_asset
@@ -30,7 +29,8 @@ from bot.page.security_headers import SEEN_SCHEME, Guarded
 from bot.page.signing_in.sign_in import Door
 from bot.page.signing_in.visitor_cookies import Visits
 from bot.page.worksheets.grid import Grids
-from handlers.route import GUIDES_PATH
+from bot.timing.clock import Clock
+from handlers.toolkit.route import GUIDES_PATH
 from models.voting.ballot_sealing import Keys
 
 GZIP_LEVEL = 4

@@ -11,7 +11,7 @@ from markupsafe import Markup
 
 from bot.page.assets import asset_url
 from handlers.home.main_menu import SECTIONS
-from handlers.i18n import Translator
+from handlers.toolkit.i18n import Translator
 
 TEMPLATES = Path(__file__).with_name("templates")
 

@@ -17,16 +17,16 @@ from urllib.parse import unquote
 from sqlmodel import Session
 from starlette.requests import Request
 
-from bot.browser_key import BrowserKey
-from bot.clock import Clock
 from bot.database import TRANSIENT, Database
-from bot.logs import log_error
+from bot.network.browser_key import BrowserKey
 from bot.page.channel import PageChannel
 from bot.page.errors import FRAGMENT
 from bot.page.read_only_requests import PageReader, reading_snapshot
 from bot.page.screens import Screens, TabDelivery, TabVersion
 from bot.page.signing_in.sign_in import must_enter_pin
 from bot.page.signing_in.visitor_cookies import Visits
+from bot.system.logs import log_error
+from bot.timing.clock import Clock
 from models.people.actions.signing_in import devices
 from models.shared.refusals import Refusal
 from models.voting.actions.opening_letters import drop_opening_letter

@@ -7,7 +7,7 @@ from sqlalchemy import Row
 from sqlmodel import Session, select
 
 from bot.sending.screen_json import restore_buttons
-from handlers.route import get_route_name, unpack
+from handlers.toolkit.route import get_route_name, unpack
 from models.shared.stored_screen import StoredScreen
 from models.voting.queries.motion import list_opened_together
 from models.voting.tables import Motion, ReviewSession

@@ -21,6 +21,7 @@ from starlette.staticfiles import StaticFiles
 from starlette.types import ASGIApp, Receive, Scope, Send
 from uvicorn.protocols.http.h11_impl import H11Protocol
 
+from bot.network.web_server import EmbeddedServer, bind_socket
 from bot.playground.bot_api.endpoints import BotSide, FileSide
 from bot.playground.bot_api.params import Json
 from bot.playground.errors import PlaygroundError
@@ -29,7 +30,6 @@ from bot.playground.page_api.json_responses import json_reply
 from bot.playground.page_api.other_channels import set_sign_in_cookies
 from bot.playground.page_api.user_endpoints import PeopleSide
 from bot.playground.telegram.state import World
-from bot.web_server import EmbeddedServer, bind_socket
 
 PAGE = Path(__file__).with_name("page")
 LOCAL = {"127.0.0.1", "localhost"}

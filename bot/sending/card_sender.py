@@ -6,7 +6,8 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import timedelta
 
-from bot.channel import (
+from bot.sending.cards import HOLD, CardDelivery, CardResult
+from bot.sending.channel import (
     Channel,
     ChannelError,
     ChannelUnavailable,
@@ -17,10 +18,9 @@ from bot.channel import (
     PermissionDenied,
     RateLimited,
 )
-from bot.clock import Clock
-from bot.logs import log_error
-from bot.sending.cards import HOLD, CardDelivery, CardResult
 from bot.sending.write_batch import BatchWriter
+from bot.system.logs import log_error
+from bot.timing.clock import Clock
 from models.people.queries.delivery_settings import Bar
 from models.people.tables import identify_channel
 from models.shared.stored_screen import is_encrypted

@@ -5,7 +5,7 @@ from typing import Literal
 
 from markupsafe import Markup
 
-from bot.channel import Channel, ChannelUnavailable, Photo
+from bot.sending.channel import Channel, ChannelUnavailable, Photo
 from bot.sending.screen_json import decrypt_screen
 from models.people.tables import identify_channel
 from models.shared.stored_screen import StoredScreen

@@ -10,14 +10,21 @@ from weakref import WeakValueDictionary
 
 from markupsafe import Markup
 
-from bot.channel import LARGEST_SENT, Channel, ChannelError, ChatMoved, ChatUnreachable, RateLimited
 from bot.files.store import Store
-from bot.logs import log_error, new_reference
+from bot.sending.channel import (
+    LARGEST_SENT,
+    Channel,
+    ChannelError,
+    ChatMoved,
+    ChatUnreachable,
+    RateLimited,
+)
 from bot.sending.paper_rendering import load_content
-from handlers import formatting
+from bot.system.logs import log_error, new_reference
 from handlers.documents.archives import pack_zip
-from handlers.i18n import Translator
-from handlers.screen import File
+from handlers.toolkit import formatting
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import File
 from models.shared.refusals import Refusal
 
 Notice = Callable[[Translator], Markup]
@@ -75,7 +82,7 @@ class FileSender:
                 for batch in _group_into_albums(files):
                     await self._send_batch(chat_id, batch, keep)
         except Refusal as refusal:
-            return refusal.said
+            return refusal.describe
         except ChatUnreachable:
             await self._on_gone(chat_id)
         except ChatMoved as error:

@@ -11,7 +11,6 @@ from sqlmodel import Session, col, select
 from sqlmodel.sql.expression import SelectOfScalar
 
 from bot.database import TRANSIENT
-from bot.logs import log_error
 from bot.sending.cards import SKEW, mark_cards_buried
 from bot.sending.group_letters import hold_back_news, replace_pointer
 from bot.sending.letter_locks import lock_letters
@@ -25,12 +24,13 @@ from bot.sending.letter_threads import (
 from bot.sending.page_letters import find_page_letter_id, store_page_letter
 from bot.sending.retired_letters import is_watched, render_retired_call, stop_watching, watch_call
 from bot.sending.screen_json import serialize_screen
-from handlers.i18n import choose_translator, load_cluster_translator
+from bot.system.logs import log_error
 from handlers.intents.letter_replies import list_reply_routes
 from handlers.reminders.letters import write_letter
 from handlers.routing_tables import on
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit.i18n import choose_translator, load_cluster_translator
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.people import access
 from models.people.outbox import GROUP_NEWS, invalidate_screens
 from models.people.rules.quiet_hours import skip_quiet_hours

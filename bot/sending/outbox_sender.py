@@ -11,7 +11,8 @@ from random import Random
 
 from sqlmodel import Session
 
-from bot.channel import (
+from bot.database import Database
+from bot.sending.channel import (
     Channel,
     ChannelError,
     ChannelUnavailable,
@@ -22,11 +23,10 @@ from bot.channel import (
     PermissionDenied,
     RateLimited,
 )
-from bot.clock import Clock
-from bot.database import Database
-from bot.logs import log_error
 from bot.sending.outbox import SENDING, LetterResult, OutgoingLetter, claim_due_letters, take_lease
 from bot.sending.write_batch import BatchWriter
+from bot.system.logs import log_error
+from bot.timing.clock import Clock
 from models.people.tables import identify_channel
 from models.shared.common_facts import sharing_common_facts
 from models.shared.messaging_tables import LetterState

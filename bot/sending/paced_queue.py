@@ -4,8 +4,8 @@ import asyncio
 import itertools
 from enum import IntEnum, auto
 
-from bot.channel import RateLimited
 from bot.sending.cards import HOLD
+from bot.sending.channel import RateLimited
 
 LONGEST_WAIT = HOLD.total_seconds() / 4
 """A card that waited beyond its hold would be claimed again, and sent twice."""

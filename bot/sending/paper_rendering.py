@@ -6,7 +6,7 @@ from functools import partial
 from bot.database import Database
 from bot.files.store import Store
 from handlers.documents.paper_content import render_file_from_wording
-from handlers.screen import File
+from handlers.toolkit.screen import File
 from models.shared.issued_papers import read_file, record_rendering
 
 

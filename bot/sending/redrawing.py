@@ -11,8 +11,8 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.intents.conversation_keys import ASIDE, CONVERSATION_KEYS
-from handlers.route import get_route_name, is_ballot_route, is_home
-from handlers.screen import Button, Screen
+from handlers.toolkit.route import get_route_name, is_ballot_route, is_home
+from handlers.toolkit.screen import Button, Screen
 from handlers.voting.chair_screen.back_to_chair import RETURN_KEYS
 from handlers.voting.conference.chair_routes import is_chair_route
 from models.shared.dates import get_local_date

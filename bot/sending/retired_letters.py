@@ -10,12 +10,12 @@ from markupsafe import Markup
 from sqlalchemy import ColumnElement, update
 from sqlmodel import Session, col, select
 
-from handlers.navigation import make_home_row
 from handlers.reminders.letters import write_letter
-from handlers.route import is_home
 from handlers.routing_tables import on
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit.navigation import make_home_row
+from handlers.toolkit.route import is_home
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.people.tables import Mandate
 from models.shared.messaging_tables import Letter
 

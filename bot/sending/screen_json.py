@@ -10,8 +10,8 @@ from typing import Any, cast
 from markupsafe import Markup
 
 from bot.sending.redrawing import is_dialog
-from handlers.layout import to_html
-from handlers.screen import Button, Screen
+from handlers.toolkit.layout import to_html
+from handlers.toolkit.screen import Button, Screen
 from models.shared.messaging_tables import Card
 from models.shared.stored_screen import StoredButton, StoredScreen, is_encrypted
 from models.voting.ballot_sealing import KeyLost, Keys, StoreAway

@@ -3,7 +3,7 @@
 import html
 import re
 
-from bot.channel import BoldRuns
+from bot.sending.channel import BoldRuns
 
 _TAG = re.compile(r"(<[^>]*>)")
 

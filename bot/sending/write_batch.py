@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import Awaitable, Callable
 from typing import Generic, TypeVar
 
-from bot.logs import log_error
+from bot.system.logs import log_error
 
 T = TypeVar("T")
 

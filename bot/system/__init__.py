@@ -1,1 +1,1 @@
-"""The process and its machine: event loop, garbage collector, limits, signals, tools' folders."""
+"""The process and its machine: event loop, limits, signals, logs, and why a command refuses."""

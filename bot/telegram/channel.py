@@ -22,7 +22,8 @@ from telegram.error import (
     TelegramError,
 )
 
-from bot.channel import (
+from bot.notifications.channel_traffic import CallLog
+from bot.sending.channel import (
     LARGEST_FILE,
     ChannelError,
     ChannelUnavailable,
@@ -36,8 +37,7 @@ from bot.channel import (
     RateLimited,
     convert_network_error,
 )
-from bot.logs import LOG
-from bot.notifications.channel_traffic import CallLog
+from bot.system.logs import LOG
 from bot.telegram.request import AiohttpRequest, AnswerTooLargeError
 from models.shared.refusals import FileTooLarge
 from models.shared.stored_screen import StoredScreen
@@ -83,7 +83,7 @@ def _build_button(button: Mapping[str, Any]) -> dict[str, Any]:
 
 @contextmanager
 def translate_errors() -> Iterator[None]:
-    """Raise the library's errors as those of `bot.channel`; "not modified" counts as success.
+    """Raise the library's errors as those of `bot.sending.channel`; "not modified" is success.
 
     Telegram tells some of them apart only by their English text.
     """

@@ -6,10 +6,10 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from bot.channel import Channel
-from bot.clock import Clock
 from bot.jobs.receiver_lease import ReceiverLease
 from bot.jobs.webhook_watch import Report
+from bot.sending.channel import Channel
+from bot.timing.clock import Clock
 
 Accept = Callable[[list[Mapping[str, Any]]], Awaitable[None]]
 

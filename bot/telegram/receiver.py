@@ -13,12 +13,12 @@ from starlette.routing import Route
 from telegram import Bot
 from telegram.error import Conflict, InvalidToken, NetworkError, RetryAfter
 
-from bot.logs import LOG, log_error
+from bot.network.web_server import list_health_routes
+from bot.system.logs import LOG, log_error
 from bot.telegram.channel import read_retry_after
 from bot.telegram.interface import Accept
 from bot.telegram.payloads import get_raw_update
 from bot.turns.events import ALLOWED_UPDATES
-from bot.web_server import list_health_routes
 
 POLL_SECONDS = 50
 READ_SECONDS = 10.0

@@ -9,9 +9,9 @@ import aiohttp
 from telegram.error import NetworkError, TimedOut
 from telegram.request import BaseRequest, RequestData
 
-from bot.channel import LARGEST_FILE, GatewayAnswered, convert_network_error
+from bot.network.outbound_proxy import find_proxy, is_web_page, make_ssl_context
 from bot.notifications.channel_traffic import CallLog
-from bot.outbound_proxy import find_proxy, is_web_page, make_ssl_context
+from bot.sending.channel import LARGEST_FILE, GatewayAnswered, convert_network_error
 from bot.telegram.error_reports import DIRECTIONS, name_call, note_answer
 from bot.telegram.payloads import reduce_result
 from models.shared.channel_status import CallError

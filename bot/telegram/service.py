@@ -14,16 +14,16 @@ from telegram import Bot, BotCommand, BotCommandScopeAllGroupChats, BotCommandSc
 from telegram.error import BadRequest, InvalidToken, RetryAfter, TelegramError
 
 from bot.jobs.webhook_watch import WebhookWatch
-from bot.logs import LOG, log_error
-from bot.supervisor import supervise
+from bot.network.web_server import serve_on_socket
+from bot.system.logs import LOG, log_error
 from bot.system.signals import sleep_unless_stopped
+from bot.system.supervisor import supervise
 from bot.telegram.channel import Telegram, read_retry_after
 from bot.telegram.interface import Callbacks, TokenUnknownError, WebhookEndpoint, WebhookState
 from bot.telegram.receiver import Poller, webhook_app
 from bot.turns.events import ALLOWED_UPDATES
-from bot.web_server import serve_on_socket
 from handlers.home.help_view import list_commands
-from handlers.i18n import LOCALES, translator
+from handlers.toolkit.i18n import LOCALES, translator
 from models.shared.channel_status import Receiving
 
 RETRY_SECONDS = 3.0

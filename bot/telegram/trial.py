@@ -8,14 +8,14 @@ from typing import Any
 from markupsafe import Markup, escape
 from sqlmodel import Session
 
-from bot.app import App
-from bot.channel import ChannelError
 from bot.database import TRANSIENT
+from bot.sending.channel import ChannelError
 from bot.telegram.error_reports import describe_update
 from bot.turns.connection_trial import COMMON_STEPS, TrialRunner
 from bot.turns.events import Event, get_lane_id, list_content_fields, parse_event
-from handlers.formatting import say_not_saved_yet
-from handlers.i18n import choose_translator
+from bot.wiring.app import App
+from handlers.toolkit.formatting import say_not_saved_yet
+from handlers.toolkit.i18n import choose_translator
 from models.shared.connection_trial import BUTTON, TrialMessage, TrialStep
 
 STEPS = (*COMMON_STEPS, TrialStep.BUTTON, TrialStep.GROUP)

@@ -17,11 +17,11 @@ from handlers.intents.readers.voting.typed_votes import (
     has_secret_vote,
     is_late_choice,
 )
-from handlers.route import HOME, is_ballot_route
 from handlers.routing_tables import on
 from handlers.sheet_messages.message import is_sheet_field
 from handlers.sheet_messages.pastes import find_paste_destination
-from handlers.turn import Turn
+from handlers.toolkit.route import HOME, is_ballot_route
+from handlers.toolkit.turn import Turn
 from handlers.voting.casting.ballot_routes import marks_or_casts
 from models.shared.messaging_tables import REPLY_ROUTES, Card, Letter
 from models.shared.stored_screen import is_encrypted

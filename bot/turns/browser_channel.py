@@ -2,7 +2,7 @@
 
 from typing import Protocol
 
-from bot.channel import Channel
+from bot.sending.channel import Channel
 from bot.turns.dispatch import Dispatcher
 
 

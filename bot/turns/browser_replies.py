@@ -8,13 +8,13 @@ from typing import Any
 from sqlalchemy import Row, bindparam, delete, update
 from sqlmodel import Session, col
 
-from bot.browser_key import encrypt_for
+from bot.network.browser_key import encrypt_for
 from bot.turns.events import Event
 from bot.turns.inbox import KEEP_DONE
 from handlers.home.typed_codes import is_meant_as_code
-from handlers.route import get_route_name, is_ballot_route
 from handlers.routing_tables import on
-from handlers.screen import Screen, to_plain_text
+from handlers.toolkit.route import get_route_name, is_ballot_route
+from handlers.toolkit.screen import Screen, to_plain_text
 from models.shared.messaging_tables import Card, Inbox, PageReply
 from models.shared.tables import build_insert, execute_write, fetch_prepared, select_columns
 from models.shared.topic_versions import add_changes, make_chat_topic

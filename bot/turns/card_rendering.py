@@ -10,10 +10,10 @@ from handlers.home import home
 from handlers.home.concerned_seat import name_concerned_seat
 from handlers.intents.conversation_keys import hide_conversation
 from handlers.intents.fields.unconfirmed_text import keep_conversation
-from handlers.route import get_route_name, unpack
 from handlers.routing_tables import on
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit.route import get_route_name, unpack
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.casting.ballot_routes import (
     BALLOT_SCREEN,
     is_ballot_screen,

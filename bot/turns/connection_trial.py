@@ -8,16 +8,16 @@ from functools import partial
 
 from sqlmodel import Session
 
-from bot.channel import ChannelError, RateLimited
-from bot.clock import Clock
 from bot.database import Database
 from bot.files.worker_pool import WorkerError
-from bot.logs import log_error
+from bot.sending.channel import ChannelError, RateLimited
 from bot.sending.paced_queue import LONGEST_WAIT
+from bot.system.logs import log_error
+from bot.timing.clock import Clock
 from bot.turns.uploads import check_chat_photo
 from handlers.home.connection_trial_view import ask_trial_step, write_long_text
 from handlers.home.zalo_view import say_connection_works
-from handlers.i18n import choose_translator
+from handlers.toolkit.i18n import choose_translator
 from models.shared.channel_status import record_traffic
 from models.shared.connection_trial import (
     PASSED,

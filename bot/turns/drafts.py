@@ -13,8 +13,8 @@ from handlers.home.draft_kinds import (
     offer_discard,
     offer_to_resume_draft,
 )
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.shared.messaging_tables import Card
 from models.shared.topic_versions import add_changes, draft_topic
 

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any, Literal
 
-from handlers.turn import Upload
+from handlers.toolkit.turn import Upload
 
 Kind = Literal[
     "tap",

@@ -10,10 +10,10 @@ from bot.turns import inbox
 from bot.turns.events import Event
 from bot.turns.group_requests import pass_to_private_chat, read_question, read_request
 from bot.turns.outcome import Effects
-from handlers.route import get_route_name, unpack
 from handlers.routing_tables import on
-from handlers.screen import TOAST_LIMIT, to_plain_text
-from handlers.turn import Turn
+from handlers.toolkit.route import get_route_name, unpack
+from handlers.toolkit.screen import TOAST_LIMIT, to_plain_text
+from handlers.toolkit.turn import Turn
 from models.people import access
 from models.people.outbox import enqueue_telegram_news
 from models.people.rules.zalo_posts import GroupQuestion

@@ -8,16 +8,16 @@ from collections import defaultdict
 
 from sqlmodel import Session
 
-from handlers import advertised
-from handlers.grammar.dates_and_times import mark_times
-from handlers.grammar.examples import load_matcher
-from handlers.grammar.sentence import Sentence
 from handlers.intents.classifier.models import SURE, classify, find_joint
 from handlers.intents.definitions import load_intents
 from handlers.intents.parsing.grammar import is_question
 from handlers.intents.parsing.reminders import read_reminder_request
 from handlers.intents.parsing.splitting import LIKELY
 from handlers.intents.request import LONGEST
+from handlers.toolkit import advertised
+from handlers.toolkit.grammar.dates_and_times import mark_times
+from handlers.toolkit.grammar.examples import load_matcher
+from handlers.toolkit.grammar.sentence import Sentence
 from models.people.access import Actor
 from models.people.actions.preferences import switch_active_seat, switch_to_head_seat
 from models.people.rules.zalo_posts import CALLS_FOR_VOTE, GroupQuestion

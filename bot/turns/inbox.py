@@ -17,7 +17,7 @@ from sqlalchemy import BigInteger, bindparam, delete, func, update
 from sqlalchemy.dialects import postgresql, sqlite
 from sqlmodel import Session, col, select
 
-from bot.logs import log_error
+from bot.system.logs import log_error
 from bot.turns.events import get_lane_id, strip_quoted_messages
 from bot.turns.outcome import PreparationNeeded
 from models.people.tables import identify_channel

@@ -31,11 +31,11 @@ from bot.turns.waiting_inputs import (
 from handlers.intents import unsaved_input_view as view
 from handlers.intents.conversation_keys import Conversation, select_input
 from handlers.intents.withdrawals import is_cancelling, is_taking_back
-from handlers.route import get_route_name
 from handlers.routing_tables import on
-from handlers.screen import NoticeCue, Screen
-from handlers.turn import Turn
-from handlers.unsaved_input import ORDER_PART
+from handlers.toolkit.route import get_route_name
+from handlers.toolkit.screen import NoticeCue, Screen
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import ORDER_PART
 from models.shared.messaging_tables import Card
 from models.shared.topic_names import make_sheet_topic, read_topic_id
 

@@ -11,8 +11,8 @@ from sqlmodel import Session
 from bot.database import Database
 from bot.sending.screen_json import restore_buttons
 from bot.turns.events import Event
-from handlers.route import get_route_name
 from handlers.routing_tables import on
+from handlers.toolkit.route import get_route_name
 from models.people.refusals import LostByRestore, QuestionFromBackup
 from models.people.tables import identify_channel
 from models.shared.messaging_tables import Card

@@ -4,8 +4,8 @@ from dataclasses import dataclass
 
 from handlers.intents.current_screen import TypingPlace
 from handlers.intents.replies import ScreenOpening
-from handlers.screen import Screen
 from handlers.sheet_messages.message import Destination
+from handlers.toolkit.screen import Screen
 
 
 @dataclass(frozen=True, slots=True, repr=False)

@@ -1,9 +1,9 @@
 """Keeps a form with several files, or with text beside a file, from losing any of them."""
 
 from bot.turns.events import Event
-from handlers.route import get_route_name
 from handlers.routing_tables import on
 from handlers.sheet_messages.files import UNASSIGNED_FILE_HANDLER
+from handlers.toolkit.route import get_route_name
 from models.shared.messaging_tables import Card
 from models.shared.refusals import OneFileOnly
 

@@ -9,8 +9,8 @@ from markupsafe import Markup
 from bot.files.worker_process import Job
 from bot.sending.cards import CardDelivery
 from bot.turns.events import FileRef
-from handlers.screen import File
-from handlers.turn import Upload
+from handlers.toolkit.screen import File
+from handlers.toolkit.turn import Upload
 from models.shared.refusals import Refusal
 
 

@@ -21,7 +21,6 @@ from bot.turns.card_description import (
 from bot.turns.card_rendering import render_card_route
 from bot.turns.events import Event
 from bot.turns.meaning import Answer, Deliver, Direct, Meaning, Open, Press, Say
-from handlers.advertised import find_advertised
 from handlers.home.concerned_seat import select_seat_of_sheet
 from handlers.home.typed_codes import is_meant_as_code
 from handlers.intents.conversation import interpret_text
@@ -32,13 +31,14 @@ from handlers.intents.readers.voting.unchanged_screens import (
 )
 from handlers.intents.slash_commands import serve_command_as_request
 from handlers.intents.typed_confirmations import TypedPress, confirm_joining
-from handlers.route import get_route_name
 from handlers.routing_tables import on
-from handlers.screen import Screen
 from handlers.sheet_messages.message import Destination, Handling, ShownScreen, is_sheet_field
 from handlers.sheet_messages.pastes import find_paste_destination
 from handlers.sheet_messages.routing import find_destination
-from handlers.turn import Turn
+from handlers.toolkit.advertised import find_advertised
+from handlers.toolkit.route import get_route_name
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.chair_screen.back_to_chair import keep_way_back
 from models.shared.messaging_tables import Card
 from models.shared.refusals import NotUnderstood, ReplyNotTaken

@@ -15,9 +15,9 @@ from bot.sending.screen_json import restore_buttons
 from handlers.intents.conversation_keys import hash_typed_text
 from handlers.intents.parsing.grammar import ControlWord, match_control_phrase
 from handlers.intents.request import extract_meaningful_words
-from handlers.route import is_ballot_route
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit.route import is_ballot_route
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.shared.messaging_tables import Card
 from models.shared.refusals import SentTwice
 from models.shared.stored_screen import is_encrypted

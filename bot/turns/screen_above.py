@@ -13,8 +13,8 @@ from bot.turns.card_rendering import render_card_route
 from bot.turns.events import Event
 from bot.turns.routing import HandlerResult, handle_event
 from handlers.intents.conversation_keys import Conversation, ScreenAbove
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.shared.messaging_tables import Card
 
 

@@ -20,10 +20,10 @@ from bot.turns.events import Event
 from bot.turns.reading import is_pasted_table
 from handlers.home.draft_kinds import identify_draft
 from handlers.intents.fields.unconfirmed_text import keep_conversation
-from handlers.route import get_route_name, is_home, unpack
 from handlers.routing_tables import on
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit.route import get_route_name, is_home, unpack
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.chair_screen.back_to_chair import keep_way_back, strip_return_route
 from models.shared.messaging_tables import Card
 from models.shared.refusals import UnknownButton

@@ -5,14 +5,14 @@ from collections.abc import Awaitable, Callable, Coroutine
 from functools import partial
 from typing import Any, TypeVar
 
-from bot.channel import Channel, ChannelError, ChannelUnavailable, RateLimited
 from bot.files.inspection import inspect_with_text
 from bot.files.store import Store
 from bot.files.worker_pool import Workers
 from bot.files.worker_process import Job
-from bot.logs import log_error
+from bot.sending.channel import Channel, ChannelError, ChannelUnavailable, RateLimited
+from bot.system.logs import log_error
 from bot.turns.events import FileRef
-from handlers.turn import Upload
+from handlers.toolkit.turn import Upload
 from models.people.tables import identify_channel
 from models.shared.refusals import FileUnavailable, Refusal
 

@@ -14,11 +14,11 @@ from sqlmodel import col, select
 from bot.sending.screen_json import restore_buttons
 from bot.turns.drafts import KEPT_FOR
 from handlers.intents.conversation_keys import Conversation
-from handlers.route import get_route_name, is_home, unpack
 from handlers.routing_tables import on
-from handlers.screen import Screen
-from handlers.turn import Turn
-from handlers.unsaved_input import FILE_PART, UnsavedInput, describe_text
+from handlers.toolkit.route import get_route_name, is_home, unpack
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import FILE_PART, UnsavedInput, describe_text
 from handlers.voting.chair_screen.back_to_chair import RETURN_KEYS
 from models.shared.messaging_tables import Card
 from models.shared.refusals import Refusal

@@ -13,16 +13,16 @@ import httpx
 from sqlalchemy import delete
 from sqlmodel import Session, col
 
-from bot.channel import (
+from bot.database import Database
+from bot.sending.channel import (
     ChannelError,
     ChannelUnavailable,
     GatewayAnswered,
     NotConfigured,
     convert_network_error,
 )
-from bot.clock import Clock
-from bot.database import Database
 from bot.sending.outbox import LEASE, take_lease
+from bot.timing.clock import Clock
 from bot.zalo.incoming_messages import get_json_path, read_json
 from models.shared.messaging_tables import Lease, ZaloToken
 

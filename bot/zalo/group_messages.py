@@ -11,8 +11,8 @@ from sqlmodel import Session
 from bot.turns.group_requests import pass_to_private_chat, read_question
 from bot.zalo.incoming_messages import ZaloMessage
 from handlers.home.groups.posts_view import explain_linking
-from handlers.i18n import choose_translator
 from handlers.people.exposed_codes import say_code_spent
+from handlers.toolkit.i18n import choose_translator
 from models.people import access
 from models.people.actions.channels.zalo_group import link_group
 from models.people.actions.signing_in.exposed_codes import spend_exposed_codes

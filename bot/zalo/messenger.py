@@ -2,7 +2,7 @@
 
 from typing import Protocol, runtime_checkable
 
-from bot.channel import BoldRuns, Notifier
+from bot.sending.channel import BoldRuns, Notifier
 from bot.sending.paced_queue import PacedQueue
 
 

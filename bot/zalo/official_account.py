@@ -11,7 +11,10 @@ from typing import Any
 import httpx
 from starlette.types import ASGIApp
 
-from bot.channel import (
+from bot.database import TRANSIENT, Database
+from bot.network.outbound_proxy import make_client
+from bot.notifications.channel_traffic import UPDATE, CallLog
+from bot.sending.channel import (
     BoldRuns,
     ChannelError,
     ChannelUnavailable,
@@ -23,12 +26,9 @@ from bot.channel import (
     RateLimited,
     convert_network_error,
 )
-from bot.clock import Clock
-from bot.database import TRANSIENT, Database
-from bot.logs import LOG, log_error
-from bot.notifications.channel_traffic import UPDATE, CallLog
-from bot.outbound_proxy import make_client
 from bot.sending.paced_queue import PacedQueue
+from bot.system.logs import LOG, log_error
+from bot.timing.clock import Clock
 from bot.zalo.access_tokens import OaApp, Tokens
 from bot.zalo.error_reports import describe_reply
 from bot.zalo.incoming import Doorway

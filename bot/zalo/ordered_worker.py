@@ -5,8 +5,8 @@ from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
 from functools import partial
 
-from bot.logs import LOG, log_error
-from bot.supervisor import supervise
+from bot.system.logs import LOG, log_error
+from bot.system.supervisor import supervise
 
 Job = Callable[[], Awaitable[None]]
 Submit = Callable[[Job], None]

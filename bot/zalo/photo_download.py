@@ -4,15 +4,15 @@ import re
 
 import httpx
 
-from bot.channel import (
+from bot.network.outbound_proxy import is_web_page
+from bot.notifications.channel_traffic import CallLog
+from bot.sending.channel import (
     LARGEST_FILE,
     ChannelUnavailable,
     GatewayAnswered,
     MessageRejected,
     convert_network_error,
 )
-from bot.notifications.channel_traffic import CallLog
-from bot.outbound_proxy import is_web_page
 from models.shared.channel_status import CallError
 from models.shared.refusals import FileTooLarge
 

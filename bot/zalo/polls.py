@@ -12,7 +12,7 @@ from collections.abc import AsyncGenerator
 from dataclasses import dataclass
 from typing import Protocol
 
-from bot.logs import LOG
+from bot.system.logs import LOG
 from models.shared.connection_trial import PollOverlap
 
 POLL_SECONDS = (30, 27, 23)

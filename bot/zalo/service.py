@@ -12,11 +12,11 @@ from urllib.parse import urlsplit
 
 from starlette.types import ASGIApp
 
-from bot.channel import Notifier
 from bot.config import Config, is_local_host
 from bot.jobs.receiver_lease import UNRIVALLED, ReceiverLease
 from bot.jobs.webhook_watch import WebhookWatch, store_receiving
-from bot.supervisor import supervise
+from bot.sending.channel import Notifier
+from bot.system.supervisor import supervise
 from bot.zalo.incoming import Doorway
 from bot.zalo.webhook import Webhook
 from models.people.tables import AddressKind

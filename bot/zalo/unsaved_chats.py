@@ -1,12 +1,12 @@
 """Tells those who write to the Zalo bot that nothing can be stored just now."""
 
-from bot.channel import ChannelError
-from bot.logs import log_error
+from bot.sending.channel import ChannelError
 from bot.sending.paced_queue import PacedQueue, Urgency
+from bot.system.logs import log_error
 from bot.zalo.incoming_messages import ZaloMessage
 from bot.zalo.messenger import Messenger
-from handlers.formatting import say_not_saved_yet
-from handlers.i18n import choose_translator
+from handlers.toolkit.formatting import say_not_saved_yet
+from handlers.toolkit.i18n import choose_translator
 
 
 class UnsavedChats:

@@ -6,8 +6,8 @@ from functools import partial
 
 from sqlmodel import Session, col, select
 
-from bot.channel import ChannelError
-from bot.logs import log_error
+from bot.sending.channel import ChannelError
+from bot.system.logs import log_error
 from bot.zalo.incoming import Doorway
 from bot.zalo.zalo_bot import NO_ANSWER, WEBHOOK_OK, ZaloBot
 from models.people.tables import AddressKind, NotificationAddress

@@ -17,7 +17,10 @@ from urllib.parse import quote
 
 import httpx
 
-from bot.channel import (
+from bot.database import TRANSIENT
+from bot.network.outbound_proxy import make_client
+from bot.notifications.channel_traffic import UPDATE, CallLog
+from bot.sending.channel import (
     BoldRuns,
     ChannelError,
     ChannelUnavailable,
@@ -31,11 +34,8 @@ from bot.channel import (
     RateLimited,
     convert_network_error,
 )
-from bot.database import TRANSIENT
-from bot.logs import LOG, log_error
-from bot.notifications.channel_traffic import UPDATE, CallLog
-from bot.outbound_proxy import make_client
 from bot.sending.paced_queue import PacedQueue
+from bot.system.logs import LOG, log_error
 from bot.system.signals import sleep_unless_stopped
 from bot.zalo.error_reports import describe_reply
 from bot.zalo.incoming import Doorway

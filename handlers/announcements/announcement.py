@@ -4,15 +4,15 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from handlers import on
 from handlers.announcements import announcement_delivery_view as delivery_view
 from handlers.announcements import announcement_draft_view as draft_view
 from handlers.announcements import announcement_view as view
 from handlers.announcements.announcement_draft_view import AnnouncementDraft
-from handlers.field_kinds import ForOthers, OwnDraft
-from handlers.screen import Screen
-from handlers.turn import Turn
-from handlers.unsaved_input import describe_kept_text
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import ForOthers, OwnDraft
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import describe_kept_text
 from models.announcements import actions as act
 from models.announcements.queries import (
     Announced,

@@ -13,14 +13,14 @@ from handlers.announcements.announcement_view import (
     make_list_button,
     render_announcement,
 )
-from handlers.formatting import quote
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, ProgressBar, Status
-from handlers.navigation import home_button
-from handlers.paging import select_page
-from handlers.route import pack
-from handlers.screen import Button, Screen, button, compose, join_lines, to_plain_text
-from handlers.year.layout_parts import count_units, make_rows
+from handlers.toolkit.formatting import quote
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, ProgressBar, Status
+from handlers.toolkit.layout_parts import count_units, make_rows
+from handlers.toolkit.navigation import home_button
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Screen, button, compose, join_lines, to_plain_text
 from models.announcements.queries import Announced, AnnouncementRecipient, Reached, UnitDelivery
 from models.shared.topic_names import make_announcement_topic
 

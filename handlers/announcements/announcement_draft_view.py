@@ -7,13 +7,13 @@ from typing import Any
 from markupsafe import Markup
 
 from handlers.announcements.announcement_view import lay_out_announcement, make_list_button
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status
-from handlers.navigation import back_button
-from handlers.paging import select_page
-from handlers.route import pack
-from handlers.screen import Rows, Screen, button, compose
-from handlers.year.layout_parts import count_units, list_warnings, make_rows
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.layout_parts import count_units, list_warnings, make_rows
+from handlers.toolkit.navigation import back_button
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Rows, Screen, button, compose
 from models.announcements.queries import Announced, AnnouncementAudience
 from models.people.queries.members import MemberUnit
 

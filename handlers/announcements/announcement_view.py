@@ -3,14 +3,15 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
-from handlers.formatting import address_as_comrade, office_name, quote
-from handlers.forms_view import fact
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status
-from handlers.navigation import home_button
-from handlers.paging import select_page
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.formatting import address_as_comrade, office_name, quote
+from handlers.toolkit.forms_view import fact
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.layout_parts import collect, make_rows
+from handlers.toolkit.navigation import home_button
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     File,
     Rows,
@@ -20,7 +21,6 @@ from handlers.screen import (
     join_paragraphs,
     to_plain_text,
 )
-from handlers.year.layout_parts import collect, make_rows
 from models.announcements.queries import Announced, Confirmed, ListedAnnouncement, make_unread_key
 from models.people.rules.features import Feature
 from models.people.tables import Office

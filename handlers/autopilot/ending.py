@@ -1,8 +1,8 @@
 """The head answers whether a conference was held."""
 
-from handlers import on
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from handlers.year.calendar import show_calendar_step
 from handlers.year.review_deadlines import parse_review_code
 from models.meetings.actions.paper_conference import mark_conference_held

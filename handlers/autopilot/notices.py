@@ -3,10 +3,10 @@
 from collections.abc import Mapping
 from typing import Any
 
-from handlers import on
 from handlers.autopilot import notices_view as view
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.autopilot.queries.reviews import Question, Review, find_unused_period
 from models.elections.queries.vacancy import find_acting_term
 from models.people import access

@@ -10,18 +10,18 @@ from handlers.autopilot.view import (
     make_scope_button,
     offer_postponement,
 )
-from handlers.formatting import office_name, period_name
-from handlers.i18n import Translator
-from handlers.layout import Layout
 from handlers.meetings.outcome_view import (
     offer_new_date,
     offer_outcomes,
     write_date_question,
     write_outcome_question,
 )
-from handlers.navigation import home_button
-from handlers.screen import Button, Screen, button, compose, join_lines
-from handlers.year.layout_parts import make_rows
+from handlers.toolkit.formatting import office_name, period_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.layout_parts import make_rows
+from handlers.toolkit.navigation import home_button
+from handlers.toolkit.screen import Button, Screen, button, compose, join_lines
 from models.autopilot.queries.reviews import Opening, Review
 from models.meetings.queries.past_meeting import Occasion
 from models.people.access import Seat

@@ -2,11 +2,11 @@
 
 from datetime import datetime
 
-from handlers import on
 from handlers.autopilot import view
 from handlers.autopilot.notices_view import ask_for_deadline
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from handlers.year.review_deadlines import parse_review_code
 from models.autopilot.actions import settings as act
 from models.autopilot.actions.opening import postpone_opening

@@ -4,13 +4,13 @@ from collections.abc import Iterator, Sequence
 
 from markupsafe import Markup
 
-from handlers.formatting import period_name
-from handlers.i18n import Translator
-from handlers.layout import Layout
-from handlers.navigation import home_button
-from handlers.route import pack
-from handlers.screen import Button, Screen, button, compose, join_lines
-from handlers.year.layout_parts import make_rows
+from handlers.toolkit.formatting import period_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.layout_parts import make_rows
+from handlers.toolkit.navigation import home_button
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Screen, button, compose, join_lines
 from models.autopilot.queries.reviews import Opening, Review
 from models.autopilot.rules import propose_postponement
 from models.people.tables import Cluster, OpeningMode, ScoringScope

@@ -1,6 +1,5 @@
 """The head answers comments one after the other, and ends the consultation."""
 
-from handlers import on
 from handlers.consultation import answering_view as view
 from handlers.consultation.commenting import (
     load_for_head,
@@ -9,9 +8,10 @@ from handlers.consultation.commenting import (
     show_loaded_consultation,
 )
 from handlers.consultation.criteria_articles import convert_criteria_to_articles, find_table_changes
-from handlers.field_kinds import ForOthers
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import ForOthers
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.consultation.actions import consultation as act
 from models.consultation.queries import load_consultation_of_comment
 from models.consultation.rules.consultation import CommentVerdict

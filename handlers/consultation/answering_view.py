@@ -16,13 +16,13 @@ from handlers.consultation.words import (
     name_commented_article,
     name_document,
 )
-from handlers.formatting import quote
-from handlers.i18n import Translator
-from handlers.layout import Layout
-from handlers.navigation import back_button, make_back_row
-from handlers.route import pack
-from handlers.screen import Button, Rows, Screen, button, compose, join_lines, to_plain_text
-from handlers.year.layout_parts import make_rows
+from handlers.toolkit.formatting import quote
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.layout_parts import make_rows
+from handlers.toolkit.navigation import back_button, make_back_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Rows, Screen, button, compose, join_lines, to_plain_text
 from models.consultation.queries import CommentState, ConsultationState
 from models.consultation.rules.consultation import WHOLE, CommentVerdict
 from models.voting.queries.comment_motions import CommentOutcome

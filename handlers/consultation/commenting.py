@@ -4,8 +4,6 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from typing import Any
 
-from handlers import on
-from handlers.arguments import PageNumber
 from handlers.consultation import commenting_view as view
 from handlers.consultation import comments_view, letters_view
 from handlers.consultation.answering_view import list_head_actions
@@ -16,9 +14,11 @@ from handlers.consultation.words import describe_comment_vote
 from handlers.documents.file_names import build_file_name
 from handlers.documents.paper.letterhead import load_letterhead
 from handlers.documents.stored_editions import in_cluster_language
-from handlers.field_kinds import ForOthers
-from handlers.screen import File, Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.field_kinds import ForOthers
+from handlers.toolkit.screen import File, Screen
+from handlers.toolkit.turn import Turn
 from models.consultation.actions import commenting as act
 from models.consultation.queries import (
     ConsultationState,

@@ -16,14 +16,14 @@ from handlers.consultation.words import (
     name_document,
     split_into_pages,
 )
-from handlers.formatting import format_deadline
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, ProgressBar, Status
-from handlers.navigation import home_button, make_back_row
-from handlers.paging import list_neighbour_buttons, select_page
-from handlers.route import pack
-from handlers.screen import Button, Screen, button, compose, join_lines, to_plain_text
-from handlers.year.layout_parts import collect, count_units, list_warnings, make_rows
+from handlers.toolkit.formatting import format_deadline
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, ProgressBar, Status
+from handlers.toolkit.layout_parts import collect, count_units, list_warnings, make_rows
+from handlers.toolkit.navigation import home_button, make_back_row
+from handlers.toolkit.paging import list_neighbour_buttons, select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Screen, button, compose, join_lines, to_plain_text
 from models.consultation.queries import ConsultationState, ListedConsultation
 from models.consultation.rules.consultation import (
     WHOLE,

@@ -19,14 +19,15 @@ from handlers.consultation.words import (
     name_commented_article,
     split_into_pages,
 )
-from handlers.formatting import bold, quote
-from handlers.forms_view import fact
-from handlers.i18n import Translator
-from handlers.layout import Entry
-from handlers.navigation import make_back_row
-from handlers.paging import select_page
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.formatting import bold, quote
+from handlers.toolkit.forms_view import fact
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry
+from handlers.toolkit.layout_parts import collect, join_parts, list_warnings, make_rows
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Rows,
     Screen,
@@ -36,7 +37,6 @@ from handlers.screen import (
     join_paragraphs,
     to_plain_text,
 )
-from handlers.year.layout_parts import collect, join_parts, list_warnings, make_rows
 from models.consultation.queries import CommentState, ConsultationState
 from models.consultation.rules.consultation import WHOLE, Article, CommentVerdict, DiffPiece
 

@@ -9,7 +9,7 @@ from handlers.consultation.words import describe_comment_vote, name_commented_ar
 from handlers.documents.docx_draft_text import WordText
 from handlers.documents.paper.letterhead import Letterhead, format_letterhead, list_signers
 from handlers.documents.paper_content import Column, Official, render_file, to_paper_text
-from handlers.i18n import Translator
+from handlers.toolkit.i18n import Translator
 from models.consultation.queries import CommentState, ConsultationState
 from models.consultation.rules.consultation import (
     PARAGRAPH,

@@ -6,7 +6,7 @@ from itertools import count
 
 from handlers.consultation.first_draft import list_criteria_articles
 from handlers.documents.stored_editions import in_cluster_language
-from handlers.turn import Turn
+from handlers.toolkit.turn import Turn
 from models.consultation.queries import ConsultationState, ConsultedTable
 from models.consultation.rules.consultation import WHOLE, Article
 from models.criteria.queries import read_table_document, require_version

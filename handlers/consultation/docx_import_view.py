@@ -1,8 +1,8 @@
 """The notice that tells the head what was taken from a Word file, and what was not."""
 
 from handlers.documents.docx_draft_text import WordText
-from handlers.i18n import Translator
-from handlers.screen import File, Screen
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import File, Screen
 
 QUOTED_AT_MOST = 500
 """Characters of left-out text that the card quotes; more than that is sent as a file."""

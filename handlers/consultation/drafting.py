@@ -3,8 +3,6 @@
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from handlers import on
-from handlers.arguments import PageNumber
 from handlers.consultation import drafting_view as view
 from handlers.consultation.commenting import (
     load_consultation,
@@ -19,12 +17,14 @@ from handlers.consultation.criteria_articles import (
 )
 from handlers.consultation.docx_import_view import prepend_import_summary
 from handlers.consultation.first_draft import write_plan_text
-from handlers.deadlines import is_only_time, parse_deadline, parse_extension
 from handlers.documents.docx_draft_text import read_word_text
 from handlers.documents.stored_editions import in_cluster_language
-from handlers.field_kinds import ForOthers, OwnDraft, OwnValue
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.deadlines import is_only_time, parse_deadline, parse_extension
+from handlers.toolkit.field_kinds import ForOthers, OwnDraft, OwnValue
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.consultation.actions import consultation as act
 from models.consultation.actions.consulted_table import ensure_table
 from models.consultation.queries import (

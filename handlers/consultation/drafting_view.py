@@ -15,14 +15,14 @@ from handlers.consultation.words import (
     name_document,
     split_into_pages,
 )
-from handlers.formatting import format_deadline
-from handlers.i18n import Translator
-from handlers.layout import Details, Entry, Layout, Status
-from handlers.navigation import back_button, make_back_row
-from handlers.paging import select_page
-from handlers.route import pack
-from handlers.screen import Button, Screen, button, compose, join_lines, split_into_rows
-from handlers.year.layout_parts import collect, list_warnings, make_rows
+from handlers.toolkit.formatting import format_deadline
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Details, Entry, Layout, Status
+from handlers.toolkit.layout_parts import collect, list_warnings, make_rows
+from handlers.toolkit.navigation import back_button, make_back_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Screen, button, compose, join_lines, split_into_rows
 from models.consultation.queries import CommentState, ConsultationState, ConsultedTable, DraftState
 from models.consultation.rules.consultation import Article, CommentVerdict, ConsultedKind, DiffPiece
 from models.shared.topic_names import make_cluster_topic

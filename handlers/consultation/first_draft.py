@@ -2,8 +2,8 @@
 
 from handlers.criteria.scoring_words import describe_scoring
 from handlers.documents.paper_content import to_paper_text
-from handlers.formatting import format_standard_points
-from handlers.i18n import Translator
+from handlers.toolkit.formatting import format_standard_points
+from handlers.toolkit.i18n import Translator
 from handlers.year.calendar_words import (
     describe_step_task,
     format_step_date,

@@ -19,11 +19,11 @@ from handlers.consultation.words import (
     name_commented_article,
     name_document,
 )
-from handlers.formatting import format_deadline
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
-from handlers.screen import Screen, button, compose, to_plain_text
-from handlers.year.layout_parts import collect, group, make_rows
+from handlers.toolkit.formatting import format_deadline
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.layout_parts import collect, group, make_rows
+from handlers.toolkit.screen import Screen, button, compose, to_plain_text
 from models.consultation.queries import ConsultationState
 from models.consultation.rules.consultation import Article, CommentVerdict
 from models.shared.duties import make_duty_key

@@ -1,15 +1,15 @@
 """The head puts accepted wording into a row of the draft criteria table."""
 
-from handlers import on
 from handlers.consultation import rewording_view as view
 from handlers.consultation.commenting import load_for_head, show_comment
 from handlers.consultation.drafting import show_newest_draft
 from handlers.consultation.rewording_view import Rewording
 from handlers.documents.stored_editions import in_cluster_language
-from handlers.field_kinds import ForOthers
-from handlers.screen import Screen
-from handlers.turn import Turn
-from handlers.unsaved_input import UnsavedInput, describe_text
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import ForOthers
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import UnsavedInput, describe_text
 from models.consultation.actions.consultation import answer_comment
 from models.consultation.actions.consulted_table import reword_row
 from models.consultation.refusals import RowGone

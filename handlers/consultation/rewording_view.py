@@ -6,12 +6,13 @@ from hashlib import sha256
 from markupsafe import Markup
 
 from handlers.consultation.words import name_document
-from handlers.formatting import bold, quote
-from handlers.i18n import Translator
-from handlers.layout import Layout
-from handlers.navigation import back_button
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.formatting import bold, quote
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.layout_parts import make_rows
+from handlers.toolkit.navigation import back_button
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Screen,
     button,
@@ -20,7 +21,6 @@ from handlers.screen import (
     join_paragraphs,
     to_plain_text,
 )
-from handlers.year.layout_parts import make_rows
 from models.consultation.queries import CommentState, ConsultationState, ConsultedTable
 from models.consultation.rules.consulted_table import ConsultedRow
 from models.criteria.rules.editing.values import LONG_NAME

@@ -7,12 +7,12 @@ from itertools import groupby
 
 from markupsafe import Markup
 
-from handlers.formatting import bold
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status
-from handlers.route import pack
-from handlers.screen import to_plain_text
-from handlers.year.layout_parts import list_warnings
+from handlers.toolkit.formatting import bold
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.layout_parts import list_warnings
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import to_plain_text
 from models.consultation.queries import CommentState, ConsultationState
 from models.consultation.rules.consultation import (
     WHOLE,

@@ -2,8 +2,8 @@
 
 from markupsafe import Markup
 
-from handlers.screen import Button, Rows, button, join_lines
-from handlers.turn import Turn
+from handlers.toolkit.screen import Button, Rows, button, join_lines
+from handlers.toolkit.turn import Turn
 from models.consultation.queries import find_consultation, link_to_table
 from models.consultation.rules.consultation import ConsultedKind
 from models.criteria.tables import CriteriaSet

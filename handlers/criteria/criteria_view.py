@@ -18,13 +18,13 @@ from handlers.criteria.table_rules_view import (
     list_rule_entries,
     warn_of_added_rules,
 )
-from handlers.formatting import period_name
-from handlers.i18n import Translator
-from handlers.layout import Details, Entry, Figure, Layout, warn
-from handlers.navigation import make_back_row, make_home_row
-from handlers.paging import select_page
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.formatting import period_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Details, Entry, Figure, Layout, warn
+from handlers.toolkit.navigation import make_back_row, make_home_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Rows,
     Screen,

@@ -7,9 +7,9 @@ from markupsafe import Markup
 
 from handlers.criteria.scoring_words import describe_scoring
 from handlers.criteria.table_rules_view import NAMES, TITLE
-from handlers.formatting import format_standard_points, format_with_code
-from handlers.i18n import Translator
-from handlers.screen import to_plain_text
+from handlers.toolkit.formatting import format_standard_points, format_with_code
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import to_plain_text
 from models.criteria.rules.comparison import Comparison
 from models.criteria.rules.table import Item
 

@@ -8,7 +8,7 @@ from decimal import Decimal, InvalidOperation
 
 from markupsafe import Markup
 
-from handlers.i18n import N_, Translator
+from handlers.toolkit.i18n import N_, Translator
 from models.shared.document_validation import Fault
 from models.shared.points import round_points
 

@@ -2,7 +2,7 @@
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
+from handlers.toolkit.i18n import Translator
 from models.criteria.rules.settings import FinalScore, Layer
 from models.scoring.rules.final_points import list_precedence
 from models.shared.points import round_points

@@ -6,12 +6,12 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers.formatting import bold
-from handlers.i18n import N_, Translator
-from handlers.layout import Entry, Layout
-from handlers.paging import select_page
-from handlers.route import pack
-from handlers.screen import Button, Screen, button, compose, join_lines, to_plain_text
+from handlers.toolkit.formatting import bold
+from handlers.toolkit.i18n import N_, Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Screen, button, compose, join_lines, to_plain_text
 from models.criteria.queries import Editable
 from models.criteria.rules.editing.lines import EditorLine
 from models.criteria.rules.editing.rows import Cursor

@@ -8,8 +8,8 @@ from markupsafe import Markup
 
 from handlers.criteria.faults_view import describe_fault
 from handlers.criteria.outline_view import MENUS, QUESTIONS
-from handlers.file_grid import GLIMPSE, Fix, GridQuestion, shorten_cell
-from handlers.i18n import N_, Translator
+from handlers.toolkit.file_grid import GLIMPSE, Fix, GridQuestion, shorten_cell
+from handlers.toolkit.i18n import N_, Translator
 from models.criteria.rules.editing.rows import ITEM_RULES, RowEdit
 from models.criteria.rules.transcript.corrections import ACCEPT, WAIVE, ColumnRole
 from models.criteria.rules.transcript.issues import Issue, IssueCause, Remedy

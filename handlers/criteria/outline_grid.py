@@ -6,7 +6,7 @@ from functools import cached_property
 from handlers.criteria import outline_view as view
 from handlers.criteria.import_report_view import describe_sum_mismatch
 from handlers.criteria.outline import load_editable_table, save_table
-from handlers.grid import (
+from handlers.toolkit.grid import (
     Cell,
     Column,
     Edit,
@@ -19,10 +19,10 @@ from handlers.grid import (
     make_change_digest,
     write_number,
 )
-from handlers.grid_paste import fit_figures
-from handlers.layout import Figure, Status
-from handlers.screen import button, join_lines
-from handlers.turn import Turn
+from handlers.toolkit.grid_paste import fit_figures
+from handlers.toolkit.layout import Figure, Status
+from handlers.toolkit.screen import button, join_lines
+from handlers.toolkit.turn import Turn
 from models.criteria.queries import Editable, require_version
 from models.criteria.refusals import TableChanged
 from models.criteria.rules.editing import rows

@@ -13,12 +13,12 @@ from handlers.criteria.import_report_view import (
     describe_entry,
     describe_sum_mismatch,
 )
-from handlers.i18n import N_, Translator
-from handlers.layout import Entry, Layout, Status
-from handlers.navigation import back_button, make_back_row
-from handlers.paging import select_page
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.i18n import N_, Translator
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.navigation import back_button, make_back_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     NAMES_SHOWN,
     Button,
     InputField,

@@ -5,11 +5,11 @@ from decimal import Decimal
 
 from markupsafe import Markup
 
-from handlers.formatting import bold
-from handlers.i18n import Translator
-from handlers.layout import Entry
-from handlers.route import pack
-from handlers.screen import join_lines, to_plain_text
+from handlers.toolkit.formatting import bold
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import join_lines, to_plain_text
 from models.criteria.rules.kinds import ADDED, RuleKind
 from models.criteria.rules.transcript.proposals import Example, RuleProposal
 

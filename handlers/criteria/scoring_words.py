@@ -3,8 +3,8 @@
 from markupsafe import Markup
 
 from handlers.criteria.kinds import get_kind_view
-from handlers.i18n import Translator
-from handlers.screen import join_lines
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import join_lines
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.table import Item
 from models.scoring.queries.sheets.sheet import ItemState

@@ -15,12 +15,12 @@ from handlers.criteria.outline_view import (
     offer_undo,
     write_entries,
 )
-from handlers.formatting import make_choice
-from handlers.i18n import N_, Translator
-from handlers.layout import Entry, Layout
-from handlers.navigation import back_button
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.formatting import make_choice
+from handlers.toolkit.i18n import N_, Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.navigation import back_button
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Rows,
     Screen,

@@ -10,7 +10,7 @@ from markupsafe import Markup
 from handlers.criteria.issues_view import BONUS_PLACES, DIRECTIONS, TIMES, ask_about
 from handlers.criteria.outline_view import QUESTIONS
 from handlers.criteria.proposals_view import summarize_rule
-from handlers.file_grid import (
+from handlers.toolkit.file_grid import (
     GLIMPSE,
     FileCell,
     FileGrid,
@@ -23,8 +23,8 @@ from handlers.file_grid import (
     offer_choice,
     shorten_cell,
 )
-from handlers.i18n import N_, Translator
-from handlers.layout import Status
+from handlers.toolkit.i18n import N_, Translator
+from handlers.toolkit.layout import Status
 from models.criteria.rules.editing.rows import ADDED_RULES, ITEM_RULES, RowEdit
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.transcript.corrections import (

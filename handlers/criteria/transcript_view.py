@@ -13,13 +13,13 @@ from handlers.criteria.transcript_grid import (
     describe_status,
     summarize_draft,
 )
-from handlers.file_grid import shorten_cell
-from handlers.formatting import bold, small
-from handlers.i18n import N_, Translator
-from handlers.layout import Entry, Layout
-from handlers.paging import select_page
-from handlers.route import pack, url_of
-from handlers.screen import (
+from handlers.toolkit.file_grid import shorten_cell
+from handlers.toolkit.formatting import bold, small
+from handlers.toolkit.i18n import N_, Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack, url_of
+from handlers.toolkit.screen import (
     Button,
     Rows,
     Screen,
@@ -29,7 +29,7 @@ from handlers.screen import (
     join_paragraphs,
     to_plain_text,
 )
-from handlers.turn import Turn
+from handlers.toolkit.turn import Turn
 from models.criteria.queries import OpenTranscript
 from models.criteria.rules.transcript.document import build_document
 from models.criteria.rules.transcript.draft import DoubtAnswer, NumberDoubt, Open, Say, TableDraft

@@ -10,8 +10,8 @@ from handlers.criteria.difference_words import (
     word_change,
 )
 from handlers.criteria.table_rules_view import NAMES, list_rule_entries
-from handlers.i18n import Translator
-from handlers.screen import join_lines, to_plain_text
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import join_lines, to_plain_text
 from models.criteria.rules.setting_origins import BALLOT, GRADES, HONOURS
 from models.voting.queries.criteria_changes import CriteriaChanges
 

@@ -4,7 +4,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from handlers.screen import File
+from handlers.toolkit.screen import File
 
 _DOTS = re.compile(r"…{2,}|\.{6,}")
 

@@ -13,8 +13,8 @@ from typing import Any
 from markupsafe import Markup
 
 from handlers.documents.paper.typesetting import Data, convert_to_json_value, typeset_pdf
-from handlers.i18n import Translator
-from handlers.screen import File, to_plain_text
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import File, to_plain_text
 from models.shared.issued_papers import Wording
 
 SUFFIXES = ("docx", "pdf")

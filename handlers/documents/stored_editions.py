@@ -5,9 +5,9 @@ from dataclasses import replace
 from datetime import date
 
 from handlers.documents.paper_content import add_footnote, to_paper_text
-from handlers.i18n import Translator, load_cluster_translator
-from handlers.screen import File
-from handlers.turn import Turn
+from handlers.toolkit.i18n import Translator, load_cluster_translator
+from handlers.toolkit.screen import File
+from handlers.toolkit.turn import Turn
 from models.people.tables import Cluster
 from models.shared.issued_papers import Edition, add_edition, list_files
 

@@ -28,9 +28,9 @@ from handlers.dossier.cluster_report_scores import (
     write_ranking,
     write_scores_by_criteria_part,
 )
-from handlers.formatting import office_name
 from handlers.honours.honour_words import cite_vote, name_proposed_honour, name_proposed_unit
-from handlers.i18n import Translator
+from handlers.toolkit.formatting import office_name
+from handlers.toolkit.i18n import Translator
 from handlers.voting.papers.signers import add_elected_name
 from handlers.year.report_names import format_report_subject
 from models.dossier.queries.cluster_report import ClusterReport, HeldMeeting, OfficeHolder

@@ -6,9 +6,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from decimal import ROUND_HALF_UP, Decimal
 
 from handlers.documents.paper_content import Column, Official, to_paper_text
-from handlers.i18n import Translator
 from handlers.scoring.papers import score_table_words
 from handlers.scoring.wording.approval_words import summarize_approval
+from handlers.toolkit.i18n import Translator
 from models.criteria.rules.table import Group, Item
 from models.scoring.queries.score_table.scores import ScoreTable, TableRow
 from models.scoring.tables import PeriodCode

@@ -3,15 +3,15 @@
 from dataclasses import replace
 from datetime import date
 
-from handlers import on
 from handlers.dossier import dossier_files as files
 from handlers.dossier import dossier_view as view
 from handlers.dossier.dossier_papers import describe_unproposed_units
 from handlers.dossier.dossier_progress import DossierProgress
 from handlers.dossier.dossier_steps import offer_next_dossier_task
-from handlers.field_kinds import ForOthers, OwnValue
-from handlers.screen import NAMES_SHOWN, Button, File, Screen, button, to_plain_text
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import ForOthers, OwnValue
+from handlers.toolkit.screen import NAMES_SHOWN, Button, File, Screen, button, to_plain_text
+from handlers.toolkit.turn import Turn
 from handlers.voting.chair_screen.chair_question import offer_naming_chair
 from handlers.voting.papers.count_files import issue_count_minutes
 from models.dossier.actions import dossier as act

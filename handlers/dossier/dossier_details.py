@@ -2,17 +2,17 @@
 
 from collections.abc import Mapping, Sequence
 
-from handlers import on
 from handlers.dossier import dossier_details_view as view
 from handlers.dossier.cluster_report_scores import describe_weakest_criteria
 from handlers.dossier.dossier import load_dossier, show_editable_papers
 from handlers.dossier.dossier_view import YEAR_END
 from handlers.dossier.report_draft import load_half_year_review, show_report
-from handlers.field_kinds import OwnDraft, OwnValue, is_name, is_plain_value
-from handlers.forms_view import add_form_faults
 from handlers.scoring.score_table.ranking import find_agreed_table
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import OwnDraft, OwnValue, is_name, is_plain_value
+from handlers.toolkit.forms_view import add_form_faults
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.dossier.actions.paper_details import set_detail
 from models.dossier.queries.dossier import list_sent_dossiers, read_details
 from models.dossier.queries.paper_details import PaperDetails, suggest_details

@@ -4,11 +4,11 @@ from collections.abc import Mapping, Sequence
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
-from handlers.navigation import back_button
-from handlers.route import pack
-from handlers.screen import Button, InputField, Screen, button, compose, to_plain_text
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.navigation import back_button
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, InputField, Screen, button, compose, to_plain_text
 from models.dossier.queries.paper_details import PaperDetails
 from models.dossier.rules.paper_details import LONG_TEXTS, NUMBERS, PaperDetail
 from models.scoring.tables import PeriodCode

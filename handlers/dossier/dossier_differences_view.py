@@ -5,9 +5,9 @@ from collections.abc import Sequence
 from markupsafe import Markup
 
 from handlers.documents.paper_content import to_paper_text
-from handlers.formatting import office_name
-from handlers.i18n import Translator
-from handlers.layout import Entry
+from handlers.toolkit.formatting import office_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry
 from handlers.voting.wording.correction_words import state_reason
 from models.dossier.queries.changed_decisions import ChangedHonour, ChangedOffice
 from models.dossier.queries.dossier_facts import NAME_SEPARATOR, FactDifference

@@ -28,8 +28,8 @@ from handlers.dossier.report_draft import draft_report, list_annexes
 from handlers.dossier.signer_name import find_naming_route
 from handlers.scoring.papers.correction_words import describe_corrections
 from handlers.scoring.score_table.ranking import find_agreed_table, make_table_file
-from handlers.screen import File, to_plain_text
-from handlers.turn import Turn
+from handlers.toolkit.screen import File, to_plain_text
+from handlers.toolkit.turn import Turn
 from handlers.voting.conference.meeting_minutes_download import (
     find_minutes_sent_on,
     make_minutes_files,

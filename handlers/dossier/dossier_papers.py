@@ -22,8 +22,8 @@ from handlers.documents.paper_content import Column, Official, to_paper_text
 from handlers.documents.stored_editions import cite_paper, describe_correction
 from handlers.dossier.cluster_report import format_proposal_lines
 from handlers.honours.honour_words import cite_vote, name_proposed_honour, name_proposed_unit
-from handlers.i18n import Translator
 from handlers.scoring.papers import score_table_words
+from handlers.toolkit.i18n import Translator
 from handlers.voting.papers.corrections import explain_withdrawal
 from models.honours.queries.honours import HonourCard, ProposedHonour, UnproposedUnit
 from models.scoring.queries.score_table.scores import ScoreTable

@@ -1,8 +1,8 @@
 """The dossier's main button: whatever is missing, then the details, the download, the sending."""
 
 from handlers.dossier.dossier_progress import DossierProgress
-from handlers.i18n import Translator
-from handlers.screen import Button, button
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import Button, button
 from models.dossier.queries.dossier import DossierState
 from models.dossier.rules.dossier import PaperKind
 from models.meetings.tables import MeetingKind

@@ -12,13 +12,14 @@ from handlers.dossier.dossier_details_view import name_detail
 from handlers.dossier.dossier_differences_view import warn_of_differences
 from handlers.dossier.dossier_progress import DossierProgress, PaperCheck
 from handlers.dossier.signer_name import warn_of_unnamed_signer
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status
-from handlers.navigation import home_button
 from handlers.people.representatives_view import offer_name_correction
-from handlers.route import pack
 from handlers.scoring.score_table.doubtful_honours import describe_doubtful_honours
-from handlers.screen import (
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.layout_parts import list_warnings, make_rows
+from handlers.toolkit.navigation import home_button
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Rows,
     Screen,
@@ -30,7 +31,6 @@ from handlers.screen import (
     split_into_rows,
     to_plain_text,
 )
-from handlers.year.layout_parts import list_warnings, make_rows
 from models.dossier.queries.dossier import DossierPaperState, DossierState
 from models.dossier.queries.dossier_facts import FactDifference
 from models.dossier.rules.dossier import PaperKind

@@ -2,7 +2,6 @@
 
 from dataclasses import replace
 
-from handlers import on
 from handlers.documents.blanks import count_dotted_blanks
 from handlers.documents.file_names import build_file_name
 from handlers.documents.paper.letterhead import Letterhead, build_letterhead
@@ -12,8 +11,9 @@ from handlers.dossier.cluster_report import OwnParts, build_cluster_report_paper
 from handlers.dossier.report_draft_view import render_report
 from handlers.dossier.signer_name import find_naming_route
 from handlers.scoring.score_table.ranking import find_agreed_table
-from handlers.screen import File, Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.screen import File, Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.conference.meeting_minutes_download import send_minutes
 from handlers.year.report_names import CODE
 from models.dossier.queries.cluster_report import ClusterReport, load_cluster_report

@@ -3,12 +3,12 @@
 from dataclasses import replace
 
 from handlers.dossier.signer_name import warn_of_unnamed_signer
-from handlers.formatting import name_cluster_report
-from handlers.i18n import Translator
-from handlers.layout import Layout, Status
-from handlers.navigation import home_button, make_home_row
-from handlers.route import pack
-from handlers.screen import Screen, button, compose, join_lines
+from handlers.toolkit.formatting import name_cluster_report
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout, Status
+from handlers.toolkit.navigation import home_button, make_home_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, button, compose, join_lines
 from handlers.voting.wording.motion_words import as_links
 from models.dossier.queries.cluster_report import ClusterReport
 from models.dossier.queries.paper_details import PaperDetails

@@ -1,8 +1,8 @@
 """The warning that the head who signs the papers has only a placeholder for a name."""
 
-from handlers.i18n import Translator
-from handlers.layout import Entry, warn
-from handlers.route import pack
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, warn
+from handlers.toolkit.route import pack
 from models.people.access import Actor
 from models.shared.text import is_placeholder_name
 

@@ -6,11 +6,11 @@ from dataclasses import replace
 from datetime import date, datetime, timedelta
 from typing import Any
 
-from handlers import on
 from handlers.elections import election_view as view
-from handlers.field_kinds import ForOthers
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import ForOthers
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.casting.witnessing import write_counted_hands
 from handlers.voting.result_screens.revote_buttons import offer_revote
 from handlers.voting.wording.motion_words import extend_letter

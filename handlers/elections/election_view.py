@@ -5,12 +5,13 @@ from datetime import date
 
 from markupsafe import Markup
 
-from handlers.formatting import bold, office_name
-from handlers.i18n import Translator
-from handlers.layout import Layout
-from handlers.navigation import list_ways_back
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.formatting import bold, office_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.layout_parts import list_warnings, make_rows
+from handlers.toolkit.navigation import list_ways_back
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Rows,
     Screen,
@@ -19,7 +20,6 @@ from handlers.screen import (
     join_lines,
 )
 from handlers.voting.wording.motion_words import as_links
-from handlers.year.layout_parts import list_warnings, make_rows
 from models.elections.queries.election import Election, TermState, get_day_before
 from models.people.tables import Office
 

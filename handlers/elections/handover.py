@@ -5,16 +5,16 @@ from datetime import MAXYEAR, MINYEAR
 from functools import partial
 from typing import Any
 
-from handlers import on
-from handlers.arguments import PageNumber
 from handlers.elections import handover_view as view
 from handlers.elections.record_term_button import make_record_term_button, offer_withdrawal
-from handlers.field_kinds import OwnValue
 from handlers.people.invitation_files import find_ways_in
 from handlers.people.invitation_view import format_invitation
 from handlers.people.representatives_view import add_invitation, make_placeholder_name
-from handlers.screen import Button, Screen, button
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.field_kinds import OwnValue
+from handlers.toolkit.screen import Button, Screen, button
+from handlers.toolkit.turn import Turn
 from models.elections.actions import handover as act
 from models.elections.actions import succession as succession_act
 from models.elections.queries.election import find_staying_deputy

@@ -2,14 +2,14 @@
 
 from functools import partial
 
-from handlers import on
 from handlers.documents.file_names import build_file_name
 from handlers.documents.paper_content import SUFFIXES, make_deferred_paper_file
 from handlers.documents.stored_editions import in_cluster_language
 from handlers.elections.handover import show_handover
 from handlers.elections.handover_paper import draft_handover_minutes
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.elections.queries.handover_minutes import load_handover_minutes
 
 

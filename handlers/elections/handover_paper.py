@@ -9,8 +9,8 @@ from handlers.documents.paper.letterhead import (
 )
 from handlers.documents.paper_content import Column, Official, to_paper_text
 from handlers.elections.handover_view import name_item
-from handlers.formatting import office_name
-from handlers.i18n import Translator
+from handlers.toolkit.formatting import office_name
+from handlers.toolkit.i18n import Translator
 from handlers.voting.papers.signers import add_elected_name, describe_member, make_signer
 from models.elections.queries.handover_minutes import HandoverMinutes
 from models.elections.rules.handover import HandoverLine

@@ -7,13 +7,13 @@ from datetime import date
 from markupsafe import Markup
 
 from handlers.elections.election_view import format_term
-from handlers.formatting import office_name
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status
-from handlers.navigation import home_button, list_ways_back, make_home_row
-from handlers.paging import page_menu
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.formatting import office_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.navigation import home_button, list_ways_back, make_home_row
+from handlers.toolkit.paging import page_menu
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Screen,
     button,

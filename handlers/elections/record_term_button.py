@@ -1,7 +1,7 @@
 """The buttons that lead the head to record an elected term, or to withdraw a named one."""
 
-from handlers.screen import Button, button
-from handlers.turn import Turn
+from handlers.toolkit.screen import Button, button
+from handlers.toolkit.turn import Turn
 from models.elections.queries.succession import find_revocable_naming
 from models.people.access import Right, holds_right
 from models.voting.queries.conferences.conference import find_unrecorded_election

@@ -4,14 +4,14 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from handlers import on
-from handlers.correction_preview import Correction, preview_correction
 from handlers.home.home import show_home
-from handlers.layout import Layout
-from handlers.navigation import make_home_row
-from handlers.route import pack
-from handlers.screen import Screen, button, compose
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.correction_preview import Correction, preview_correction
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.navigation import make_home_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, button, compose
+from handlers.toolkit.turn import Turn
 from models.people import access
 from models.people.access import Right
 from models.people.rules.beginning import list_beginnings, read_beginning

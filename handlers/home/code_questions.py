@@ -7,9 +7,9 @@ from markupsafe import Markup
 
 from handlers.home import shared_login_view, welcome_view
 from handlers.home.zalo_wording import load_zalo_translator
-from handlers.i18n import Translator, choose_translator
-from handlers.screen import Screen, join_lines
-from handlers.turn import Turn
+from handlers.toolkit.i18n import Translator, choose_translator
+from handlers.toolkit.screen import Screen, join_lines
+from handlers.toolkit.turn import Turn
 from models.people.access import Actor
 from models.people.actions.signing_in import logins
 from models.people.queries.login_owners import (

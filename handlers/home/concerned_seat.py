@@ -6,12 +6,12 @@ from typing import Any
 
 from markupsafe import escape
 
-from handlers import on
 from handlers.people.seat_names import name_seat
 from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.sheets.sheet_routes import is_sheet_step
-from handlers.screen import Screen, join_paragraphs
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.screen import Screen, join_paragraphs
+from handlers.toolkit.turn import Turn
 from models.meetings.tables import Meeting
 from models.people.access import find_actor
 from models.people.actions.preferences import switch_active_seat

@@ -1,6 +1,6 @@
 """What the bot says during the operator's connection trial, as plain text."""
 
-from handlers.i18n import N_, Translator
+from handlers.toolkit.i18n import N_, Translator
 from models.shared.connection_trial import NEXT, STOP, TrialMove, TrialStep
 
 LONG_TEXT_LENGTH = 1900

@@ -4,11 +4,11 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from handlers import on
-from handlers.i18n import Translator
-from handlers.route import get_route_name, pack, unpack
-from handlers.screen import Button, Screen, button, to_plain_text
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.route import get_route_name, pack, unpack
+from handlers.toolkit.screen import Button, Screen, button, to_plain_text
+from handlers.toolkit.turn import Turn
 from models.shared.refusals import UnknownButton
 
 DISCARD = "draft.discard"

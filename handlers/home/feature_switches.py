@@ -1,13 +1,13 @@
 """The head chooses which optional features the cluster uses."""
 
-from handlers import on
-from handlers.i18n import N_, Translator
-from handlers.layout import Entry, Layout, Status
-from handlers.navigation import make_back_row, make_home_row
-from handlers.route import pack
-from handlers.screen import Screen, button, compose, join_lines
-from handlers.turn import Turn
-from handlers.year.layout_parts import make_rows
+from handlers.toolkit import on
+from handlers.toolkit.i18n import N_, Translator
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.layout_parts import make_rows
+from handlers.toolkit.navigation import make_back_row, make_home_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, button, compose, join_lines
+from handlers.toolkit.turn import Turn
 from models.people.access import Right, require_right
 from models.people.queries.features import load_features
 from models.people.rules.features import Feature

@@ -2,7 +2,6 @@
 
 from dataclasses import asdict, replace
 
-from handlers import on
 from handlers.home.first_cluster_form import (
     FIRST_CLUSTER,
     ClusterDraft,
@@ -12,8 +11,9 @@ from handlers.home.first_cluster_form import (
     read_choice,
 )
 from handlers.home.home import reload_person, show_home
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.admin.actions.first_cluster import start_first_cluster
 from models.admin.refusals import ClusterExists
 from models.people.actions.signing_in import start_codes

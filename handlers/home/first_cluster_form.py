@@ -5,9 +5,9 @@ from datetime import date, datetime
 
 from sqlmodel import Session
 
-from handlers.forms import Field, Form, make_line_reader
-from handlers.i18n import N_, Translator, choose_translator
 from handlers.people.listed_units import complete_units
+from handlers.toolkit.forms import Field, Form, make_line_reader
+from handlers.toolkit.i18n import N_, Translator, choose_translator
 from models.admin.actions.clusters import NewCluster, check_units
 from models.admin.refusals import NoSuchOption
 from models.admin.rules.unit_list import ListedRow, ListedUnit, read_list, split_pasted

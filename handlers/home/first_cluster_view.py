@@ -4,16 +4,16 @@ from datetime import date
 
 from markupsafe import Markup
 
-from handlers.formatting import bold, office_name
-from handlers.forms import Field
-from handlers.forms_view import list_change_links
 from handlers.home.first_cluster_form import FIRST_CLUSTER, ClusterDraft, map_choices
 from handlers.home.welcome_view import describe_zalo_exposure
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
-from handlers.navigation import make_back_row
-from handlers.route import HOME, pack
-from handlers.screen import Screen, button, compose, join_lines, join_paragraphs
+from handlers.toolkit.formatting import bold, office_name
+from handlers.toolkit.forms import Field
+from handlers.toolkit.forms_view import list_change_links
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.route import HOME, pack
+from handlers.toolkit.screen import Screen, button, compose, join_lines, join_paragraphs
 from models.admin.rules.unit_list import describe_cluster, find_stated_count
 from models.people.tables import Office
 

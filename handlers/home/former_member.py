@@ -3,13 +3,13 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
-from handlers.formatting import period_name
 from handlers.home.tasks.unit_tasks import offer_scoring
-from handlers.i18n import Translator
-from handlers.layout import Layout, Status
 from handlers.scoring.wording.approval_words import make_stage_status
-from handlers.screen import Button, Screen, button, compose, join_lines
-from handlers.turn import Turn
+from handlers.toolkit.formatting import period_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout, Status
+from handlers.toolkit.screen import Button, Screen, button, compose, join_lines
+from handlers.toolkit.turn import Turn
 from models.people.access import Seat
 from models.people.visibility import KeptPlace
 from models.reminders.queries import load_own_duties

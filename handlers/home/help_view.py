@@ -4,13 +4,20 @@ from collections.abc import Mapping
 
 from markupsafe import Markup
 
-from handlers import advertised
-from handlers.advertised import Advertised
-from handlers.i18n import Translator
-from handlers.layout import Details, Layout
-from handlers.navigation import make_home_row
-from handlers.route import GUIDES_PATH
-from handlers.screen import Button, Screen, compose, join_lines, join_paragraphs, to_plain_text
+from handlers.toolkit import advertised
+from handlers.toolkit.advertised import Advertised
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Details, Layout
+from handlers.toolkit.navigation import make_home_row
+from handlers.toolkit.route import GUIDES_PATH
+from handlers.toolkit.screen import (
+    Button,
+    Screen,
+    compose,
+    join_lines,
+    join_paragraphs,
+    to_plain_text,
+)
 from models.people.access import Right, Seat, has_right
 from models.people.tables import Office
 

@@ -41,13 +41,13 @@ from handlers.home.tasks.unit_tasks import (
     list_unit_tasks,
     make_board_task,
 )
-from handlers.i18n import Translator
-from handlers.layout import Details, Layout, Status
-from handlers.paging import MENU_LIMIT
 from handlers.reminders.duty_view import QUESTION_SHOWN
-from handlers.route import pack
 from handlers.scoring.sheets.sheet_routes import is_sheet_step
-from handlers.screen import (
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Details, Layout, Status
+from handlers.toolkit.paging import MENU_LIMIT
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Rows,
     Screen,

@@ -2,8 +2,8 @@
 
 from typing import NamedTuple
 
-from handlers.i18n import N_, Translator
-from handlers.screen import Button, button
+from handlers.toolkit.i18n import N_, Translator
+from handlers.toolkit.screen import Button, button
 
 
 class MenuLine(NamedTuple):

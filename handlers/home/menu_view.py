@@ -10,12 +10,12 @@ from markupsafe import Markup
 
 from handlers.home.recent_decisions import offer_repairs
 from handlers.home.tasks.task import strip_leading_emoji
-from handlers.i18n import Translator
-from handlers.layout import Layout
-from handlers.navigation import make_home_row
-from handlers.route import pack
-from handlers.screen import Button, Role, Screen, button, compose
-from handlers.year.layout_parts import collect
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.layout_parts import collect
+from handlers.toolkit.navigation import make_home_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Role, Screen, button, compose
 from models.people.access import Right, Seat, has_right
 from models.scoring.queries.cross_scores import Crossing
 from models.scoring.queries.progress_board import Board

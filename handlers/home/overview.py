@@ -5,13 +5,6 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import (
-    address_as_comrade,
-    format_deadline,
-    office_name,
-    period_name,
-    role_name,
-)
 from handlers.home.reader_facts import Situation
 from handlers.home.tasks.head_tasks import find_upcoming_review
 from handlers.home.tasks.task import Task
@@ -20,17 +13,24 @@ from handlers.home.tasks.unit_tasks import (
     describe_objection_time,
     make_sheet_task,
 )
-from handlers.i18n import Translator
-from handlers.layout import Layout
 from handlers.reminders.duty_view import format_duty_deadline, name_duty
 from handlers.scoring.wording.approval_words import make_stage_status
-from handlers.screen import join_lines
+from handlers.toolkit.formatting import (
+    address_as_comrade,
+    format_deadline,
+    office_name,
+    period_name,
+    role_name,
+)
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.layout_parts import join_parts
+from handlers.toolkit.screen import join_lines
 from handlers.year.calendar_words import (
     describe_begun_meeting,
     format_units_done,
     name_calendar_step,
 )
-from handlers.year.layout_parts import join_parts
 from handlers.year.review_deadlines_view import describe_conference_start, warn_of_overrun
 from models.movements.queries import MovementOnHome, list_ongoing_movements
 from models.people.rules.features import Feature

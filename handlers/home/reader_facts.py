@@ -5,7 +5,7 @@ from decimal import Decimal
 from functools import cached_property
 
 from handlers.reminders.duty_view import Names
-from handlers.turn import Turn
+from handlers.toolkit.turn import Turn
 from models.people.access import Right, has_right
 from models.people.queries.members import map_unit_names
 from models.pledges.actions.agreement import SIGNERS

@@ -5,25 +5,25 @@ from dataclasses import replace
 from datetime import datetime
 from typing import NamedTuple
 
-from handlers import on
-from handlers.arguments import PageNumber
-from handlers.formatting import office_name, period_name
 from handlers.honours.honour_words import describe_state
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
-from handlers.navigation import make_home_row
-from handlers.paging import select_page
 from handlers.people.representatives_view import offer_name_correction
 from handlers.people.units_view import describe_unit_change
-from handlers.route import pack
 from handlers.scoring.wording.approval_words import make_stage_status
-from handlers.screen import Button, Screen, button, compose, to_plain_text, to_uncut_text
-from handlers.shortening import cut_middle
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.formatting import office_name, period_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.layout_parts import make_rows
+from handlers.toolkit.navigation import make_home_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Screen, button, compose, to_plain_text, to_uncut_text
+from handlers.toolkit.shortening import cut_middle
+from handlers.toolkit.turn import Turn
 from handlers.voting.result_screens.revote_buttons import name_revote
 from handlers.voting.wording.motion_words import format_title
 from handlers.voting.wording.results_words import abbreviate_outcome
-from handlers.year.layout_parts import make_rows
 from models.honours.queries.honours import build_proposal_state
 from models.honours.queries.recent_awards import list_recent_awards
 from models.people import access

@@ -2,13 +2,13 @@
 
 from dataclasses import replace
 
-from handlers import on
 from handlers.home import home
 from handlers.home.code_questions import confirm_joining
 from handlers.people.consent import render_claim
 from handlers.people.representatives_view import make_placeholder_name
-from handlers.screen import Screen
-from handlers.turn import LoginMoved, Turn
+from handlers.toolkit import on
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import LoginMoved, Turn
 from models.people.access import Actor
 from models.people.actions import joining
 from models.people.outbox import note_actor

@@ -4,11 +4,11 @@ from collections.abc import Sequence
 
 from markupsafe import Markup
 
-from handlers.formatting import address_as_comrade
 from handlers.home import welcome_view
-from handlers.i18n import Translator
-from handlers.layout import Layout
-from handlers.screen import Screen, button, compose, join_lines, join_paragraphs
+from handlers.toolkit.formatting import address_as_comrade
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.screen import Screen, button, compose, join_lines, join_paragraphs
 from models.people.access import Seat
 from models.people.queries.login_owners import is_same_name
 from models.people.queries.logins import InvitationState

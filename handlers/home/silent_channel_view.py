@@ -2,10 +2,10 @@
 
 from datetime import datetime
 
-from handlers.i18n import N_, Translator
-from handlers.layout import Layout
-from handlers.navigation import home_button
-from handlers.screen import Screen, compose
+from handlers.toolkit.i18n import N_, Translator
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.navigation import home_button
+from handlers.toolkit.screen import Screen, compose
 from models.shared.channel_status import (
     NEARLY_FULL,
     NEARLY_SPENT,

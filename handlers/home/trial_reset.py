@@ -4,15 +4,15 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from handlers import on
-from handlers.correction_preview import Correction, preview_correction
 from handlers.home.home import show_home
-from handlers.layout import Layout
-from handlers.navigation import make_back_row, make_home_row
 from handlers.people.consent_summary import describe_cause, describe_restart
-from handlers.route import pack
-from handlers.screen import Screen, button, compose, join_paragraphs
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.correction_preview import Correction, preview_correction
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.navigation import make_back_row, make_home_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, button, compose, join_paragraphs
+from handlers.toolkit.turn import Turn
 from models.people import access
 from models.shared.topic_names import make_cluster_topic
 from models.voting.actions.units.trial_reset import restart_cluster

@@ -4,10 +4,10 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers.formatting import address_as_comrade, role_name
-from handlers.i18n import Translator
-from handlers.layout import Layout
-from handlers.screen import Button, Screen, button, compose, join_lines, join_paragraphs
+from handlers.toolkit.formatting import address_as_comrade, role_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.screen import Button, Screen, button, compose, join_lines, join_paragraphs
 from models.people.queries.logins import InvitationState, LinkOffer
 from models.people.refusals import InvitationOver
 from models.shared.refusals import Refusal

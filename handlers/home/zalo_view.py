@@ -7,12 +7,12 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import bold
 from handlers.home.help_view import explain_main_jobs, link_guides
-from handlers.i18n import Translator
-from handlers.reply_words import Word, name_order
-from handlers.route import pack, url_of
-from handlers.screen import Button, Screen, join_lines, join_paragraphs, to_plain_text
+from handlers.toolkit.formatting import bold
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.reply_words import Word, name_order
+from handlers.toolkit.route import pack, url_of
+from handlers.toolkit.screen import Button, Screen, join_lines, join_paragraphs, to_plain_text
 from handlers.voting.wording.motion_words import format_title
 from models.people.access import Right, Seat, has_right
 from models.shared.dates import convert_to_local

@@ -2,7 +2,7 @@
 
 from functools import cache
 
-from handlers.i18n import N_, Translator, translator
+from handlers.toolkit.i18n import N_, Translator, translator
 
 REWORDED = {
     "Invite the rest by QR code": N_("Get the remaining invitation codes"),

@@ -2,14 +2,14 @@
 
 from collections.abc import Sequence
 
-from handlers import on
-from handlers.correction_preview import Correction, preview_correction
 from handlers.honours.honour_plan import show_honours
-from handlers.i18n import load_cluster_translator
-from handlers.reply_words import Word
-from handlers.route import pack
-from handlers.screen import Screen, button
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.correction_preview import Correction, preview_correction
+from handlers.toolkit.i18n import load_cluster_translator
+from handlers.toolkit.reply_words import Word
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, button
+from handlers.toolkit.turn import Turn
 from handlers.voting.chair_screen.roll_first import ask_roll
 from handlers.voting.corrections.revote_plan import Mistake, state_usual_reason
 from handlers.voting.due_decisions.words import name_review_session, say_changed_meanwhile

@@ -2,14 +2,14 @@
 
 from dataclasses import replace
 
-from handlers import on
-from handlers.field_kinds import ForOthers, OwnValue
 from handlers.honours import honour_plan_view as view
 from handlers.honours.honour_year_view import render_planned_honours, render_proposals
 from handlers.honours.unvoted_proposals import read_back_proposals
-from handlers.i18n import load_cluster_translator
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import ForOthers, OwnValue
+from handlers.toolkit.i18n import load_cluster_translator
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.chair_screen.chair_view import (
     load_meeting_step,
     render_conference_step,

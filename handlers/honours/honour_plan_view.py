@@ -5,14 +5,15 @@ from dataclasses import dataclass, replace
 
 from markupsafe import Markup
 
-from handlers.formatting import describe_departure
 from handlers.honours.honour_words import describe_state, describe_vote, format_honour_name
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status
-from handlers.navigation import back_button, make_back_row
-from handlers.paging import select_page
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.formatting import describe_departure
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.layout_parts import list_warnings, make_rows
+from handlers.toolkit.navigation import back_button, make_back_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Rows,
     Screen,
@@ -23,7 +24,6 @@ from handlers.screen import (
     join_lines,
     to_plain_text,
 )
-from handlers.year.layout_parts import list_warnings, make_rows
 from models.criteria.rules.settings import Honour
 from models.honours.queries.honour_plan import HonourPlan, PlanRow, Stand, UnitHonour
 from models.honours.queries.honours import ProposedHonour

@@ -2,8 +2,8 @@
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.screen import (
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import (
     to_plain_text,
 )
 from models.criteria.rules.settings import Honour

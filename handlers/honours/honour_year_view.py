@@ -18,12 +18,13 @@ from handlers.honours.honour_words import (
     format_vote_count,
     name_proposed_honour,
 )
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
-from handlers.navigation import home_button
-from handlers.paging import select_page
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.layout_parts import list_warnings
+from handlers.toolkit.navigation import home_button
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Rows,
     Screen,
@@ -33,7 +34,6 @@ from handlers.screen import (
     join_paragraphs,
 )
 from handlers.voting.wording.motion_words import as_links
-from handlers.year.layout_parts import list_warnings
 from models.honours.queries.honour_plan import HonourPlan, PlanRow, Stand
 from models.honours.queries.honours import ProposedHonour, UnproposedUnit, Vote, YearHonours
 from models.honours.rules.honour_plan import UNNAMED

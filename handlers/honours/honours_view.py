@@ -5,15 +5,15 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers.correction_preview import Correction, preview_correction
-from handlers.formatting import bold, quote
 from handlers.honours.honour_words import describe_state, format_vote_count, name_proposed_honour
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
-from handlers.navigation import home_button, list_ways_back
-from handlers.paging import select_page
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.correction_preview import Correction, preview_correction
+from handlers.toolkit.formatting import bold, quote
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.navigation import home_button, list_ways_back
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Rows,
     Screen,

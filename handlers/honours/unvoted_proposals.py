@@ -1,8 +1,8 @@
 """Read back the honours that the head would propose without a vote."""
 
 from handlers.honours.honour_plan_view import confirm_proposing_without_vote
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.honours.queries.honour_plan import HonourPlan
 from models.honours.queries.unvoted_honours import list_bypassing
 from models.people.queries.consent import needs_second_office

@@ -2,11 +2,11 @@
 
 from datetime import timedelta
 
-from handlers.grammar.sentence import Sentence
 from handlers.intents.commands.command import Command, Verb
 from handlers.intents.commands.free_text import find_meeting_kind
 from handlers.intents.facts import Facts
-from handlers.screen import Button, button
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.screen import Button, button
 from handlers.year.review_deadlines_view import make_dating_button
 from models.meetings.queries.meeting_year import choose_meeting_year
 from models.meetings.tables import MeetingKind

@@ -5,9 +5,9 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, fields, replace
 from typing import Any, NamedTuple, Self
 
-from handlers.route import is_ballot_route, is_reply_route
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit.route import is_ballot_route, is_reply_route
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.casting.dissent import VOTE_REASON, UnsentReason
 
 # Cards in people's chats hold these keys, so none of them may change.

@@ -5,8 +5,6 @@ from dataclasses import dataclass, replace
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.grammar.normalization import Words
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.follow_ups import LastQuestion, recall_exchange
 from handlers.intents.interpretation import Request
@@ -23,10 +21,12 @@ from handlers.intents.reply_view import (
     render_reply,
 )
 from handlers.intents.request import extract_meaningful_words
-from handlers.route import HOME, is_ballot_route, is_home, is_reply_route, unpack
 from handlers.scoring.sheets.part import postpone_item, read_field_numbers
-from handlers.screen import Button, Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.grammar.normalization import Words
+from handlers.toolkit.route import HOME, is_ballot_route, is_home, is_reply_route, unpack
+from handlers.toolkit.screen import Button, Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.casting.ballot_routes import (
     is_ballot_screen,
     is_result_screen,

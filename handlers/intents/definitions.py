@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from functools import cache
 from typing import Any
 
-from handlers.grammar.examples import load_entries
+from handlers.toolkit.grammar.examples import load_entries
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,9 +4,6 @@ The classifier sees only the words. What waits for the writer, an open vote and 
 of two neighbouring things she means.
 """
 
-from handlers.grammar.dates_and_times import DAY, HOUR
-from handlers.grammar.examples import ITEM, UNIT, load_matcher
-from handlers.grammar.sentence import Sentence
 from handlers.intents.commands.free_text import EVERYBODY, find_meeting_kind
 from handlers.intents.commands.vote_question import VOTE_VERB, cut_off_order
 from handlers.intents.definitions import load_intents
@@ -16,6 +13,9 @@ from handlers.intents.parsing import grammar
 from handlers.intents.parsing.periods import PERIOD
 from handlers.intents.parsing.unknown_names import mark_unknown_name
 from handlers.intents.rulebook.subjects import find_item_subject
+from handlers.toolkit.grammar.dates_and_times import DAY, HOUR
+from handlers.toolkit.grammar.examples import ITEM, UNIT, load_matcher
+from handlers.toolkit.grammar.sentence import Sentence
 from handlers.voting.due_decisions.next_step import has_own_decisions
 from models.meetings.tables import MeetingKind
 from models.people.queries.questions_to_head import list_inquiries

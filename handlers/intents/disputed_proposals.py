@@ -7,14 +7,14 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Literal
 
-from handlers.grammar.sentence import Sentence
 from handlers.intents.conversation_keys import DISPUTED, Conversation, drop_keys
 from handlers.intents.parsing import grammar
 from handlers.intents.request import LONGEST
-from handlers.on import is_about
-from handlers.route import get_route_name
-from handlers.screen import Button, Screen
-from handlers.turn import Turn
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.on import is_about
+from handlers.toolkit.route import get_route_name
+from handlers.toolkit.screen import Button, Screen
+from handlers.toolkit.turn import Turn
 from models.shared.leftovers import find_leftovers
 
 _OBJECTS = r"^(?:à|không(?= )|thôi)|nhầm|sai|sửa|đổi|chứ|riêng|trừ"

@@ -6,8 +6,8 @@ from functools import cached_property
 from handlers.intents.answering.pending_work import Waiting
 from handlers.intents.definitions import IntentTarget, load_intents
 from handlers.intents.parsing.periods import choose_period, split_period_key
-from handlers.screen import Button, button
-from handlers.turn import Turn
+from handlers.toolkit.screen import Button, button
+from handlers.toolkit.turn import Turn
 from models.criteria.queries import LoadedCriteria
 from models.criteria.rules.table import Item
 from models.meetings.queries.meeting import (

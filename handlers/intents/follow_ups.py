@@ -5,13 +5,13 @@ The card's route says it all, so it needs no state and is right in every browser
 
 from dataclasses import dataclass
 
-from handlers.grammar.examples import ITEM, UNIT
-from handlers.grammar.sentence import Sentence
 from handlers.intents.definitions import load_intents
 from handlers.intents.facts import Facts
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.periods import PERIOD
-from handlers.on import is_about
+from handlers.toolkit.grammar.examples import ITEM, UNIT
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.on import is_about
 from models.shared.vocabulary import ENDING, OK
 
 FILLERS = (

@@ -2,9 +2,6 @@
 
 from dataclasses import replace
 
-from handlers.grammar.examples import UNIT
-from handlers.grammar.normalization import Words
-from handlers.grammar.sentence import Sentence
 from handlers.intents.answering.small_talk import Remark
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import (
@@ -40,8 +37,11 @@ from handlers.intents.repair_requests import find_named_repairs, find_repair
 from handlers.intents.replies import compose_reply, serve_requests
 from handlers.intents.request import LONGEST, extract_meaningful_words
 from handlers.intents.rulebook.questions import complete_item_code
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit.grammar.examples import UNIT
+from handlers.toolkit.grammar.normalization import Words
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.shared.refusals import NotUnderstood
 from models.voting.rules.motion import VotingForm
 from models.voting.rules.typed_choice import read_yes_or_no

@@ -2,9 +2,6 @@
 
 from dataclasses import dataclass, replace
 
-from handlers.grammar.dates_and_times import TIMES
-from handlers.grammar.examples import ITEM, UNIT
-from handlers.grammar.sentence import Sentence
 from handlers.intents.answering.guides import link_guide
 from handlers.intents.answering.small_talk import Remark
 from handlers.intents.classifier.models import SURE
@@ -31,9 +28,12 @@ from handlers.intents.parsing.unknown_names import mark_unknown_name
 from handlers.intents.period_requests import link_named_period, link_opened_period
 from handlers.intents.rulebook.questions import NO_ARTICLE, RuleTopic, link_rules
 from handlers.intents.rulebook.subjects import find_item_subject
-from handlers.route import get_route_name
 from handlers.scoring.sheets.answer_confirmation_view import TO_EDIT
-from handlers.screen import Button, button
+from handlers.toolkit.grammar.dates_and_times import TIMES
+from handlers.toolkit.grammar.examples import ITEM, UNIT
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.route import get_route_name
+from handlers.toolkit.screen import Button, button
 from models.meetings.tables import MeetingKind
 from models.year.queries.review_deadlines import REVIEW_OF
 

@@ -1,21 +1,22 @@
 """Which texts answer a letter, although its reader has not pressed its button.
 
-A letter only leads to the screen that asks. That screen declares `takes_reply=` (`handlers/on.py`).
+A letter only leads to the screen that asks. That screen declares `takes_reply=`; see
+`handlers/toolkit/on.py`.
 """
 
 from collections.abc import Sequence
 from typing import assert_never
 
-from handlers import on
-from handlers.deadlines import parse_deadline
 from handlers.home.typed_codes import is_meant_as_code
 from handlers.intents.follow_ups import LastQuestion
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.splitting import read_message
 from handlers.intents.request import extract_meaningful_words
-from handlers.route import is_ballot_route, pack, unpack
 from handlers.scoring.sheets.typed_lines import MAX_TYPED_LENGTH
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.deadlines import parse_deadline
+from handlers.toolkit.route import is_ballot_route, pack, unpack
+from handlers.toolkit.turn import Turn
 from models.scoring.rules.typed_figures import rewrite_colon_pairs, split_figure_list
 from models.shared.refusals import NotADate, Refusal
 from models.voting.queries.asked_votes import list_asked_votes

@@ -2,8 +2,6 @@
 
 from dataclasses import replace
 
-from handlers import advertised, on
-from handlers.formatting import format_deadline
 from handlers.home.home import show_home
 from handlers.intents.answering.stage_answers import describe_opening, describe_stage
 from handlers.intents.commands import confirmation
@@ -11,11 +9,13 @@ from handlers.intents.commands.command import Command, Verb
 from handlers.intents.facts import Facts
 from handlers.intents.replies import render_route
 from handlers.intents.reply_view import render_reply
-from handlers.route import pack
 from handlers.scoring.sheets.loading import load_sheet
 from handlers.scoring.sheets.submitting.submission_view import name_sheet
-from handlers.screen import Screen, button, join_lines
-from handlers.turn import Turn
+from handlers.toolkit import advertised, on
+from handlers.toolkit.formatting import format_deadline
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, button, join_lines
+from handlers.toolkit.turn import Turn
 from models.reminders.queries import load_own_duties
 from models.shared.duties import DutyKind
 

@@ -2,10 +2,6 @@
 
 from dataclasses import replace
 
-from handlers.grammar.dates_and_times import DEADLINE_HOURS, TIMES, read_moment
-from handlers.grammar.examples import UNIT
-from handlers.grammar.sentence import Sentence
-from handlers.grammar.time_phrases import read_time_alone
 from handlers.intents.answering.small_talk import Remark
 from handlers.intents.commands import confirmation
 from handlers.intents.commands.command import Command, CommandSlot, Verb
@@ -32,9 +28,13 @@ from handlers.intents.reply_view import render_reply
 from handlers.intents.request import LONGEST, extract_meaningful_words
 from handlers.intents.unsaved_input_view import say_draft_is_dropped
 from handlers.intents.withdrawals import PADDING, is_giving_up
-from handlers.route import pack, unpack
-from handlers.screen import NoticeCue, Screen
-from handlers.turn import Turn
+from handlers.toolkit.grammar.dates_and_times import DEADLINE_HOURS, TIMES, read_moment
+from handlers.toolkit.grammar.examples import UNIT
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.grammar.time_phrases import read_time_alone
+from handlers.toolkit.route import pack, unpack
+from handlers.toolkit.screen import NoticeCue, Screen
+from handlers.toolkit.turn import Turn
 from models.shared.leftovers import refuse_leftovers
 from models.voting.rules.further_options import is_choice, split_draft
 

@@ -2,17 +2,17 @@
 
 from contextlib import suppress
 
-from handlers.grammar.dates_and_times import (
+from handlers.intents.facts import Facts
+from handlers.intents.parsing.periods import PERIOD, read_period_key, split_period_key
+from handlers.toolkit.grammar.dates_and_times import (
     DEADLINE_HOURS,
     TIMES,
     read_deadline_time,
     read_moment,
 )
-from handlers.grammar.examples import UNIT
-from handlers.grammar.sentence import Sentence
-from handlers.intents.facts import Facts
-from handlers.intents.parsing.periods import PERIOD, read_period_key, split_period_key
-from handlers.screen import Button, button
+from handlers.toolkit.grammar.examples import UNIT
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.screen import Button, button
 from models.autopilot.queries.criteria import find_standing_table
 from models.scoring.queries.progress_board import load_opened_codes
 from models.scoring.tables import PeriodCode

@@ -2,12 +2,12 @@
 
 from datetime import date
 
-from handlers.grammar.sentence import Sentence
 from handlers.intents.answering.guides import rank_passages
 from handlers.intents.classifier.models import classify, find_joint
 from handlers.intents.definitions import load_intents
 from handlers.intents.parsing import grammar, reminders
 from handlers.intents.parsing.slots import mark_names_and_times
+from handlers.toolkit.grammar.sentence import Sentence
 from models.scoring.rules.appraiser_replies import parse_appraisal_command
 
 

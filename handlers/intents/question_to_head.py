@@ -6,25 +6,25 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.arguments import PageNumber
-from handlers.field_kinds import OwnDraft
-from handlers.formatting import address_as_comrade, bold, office_name, quote
-from handlers.i18n import Translator
 from handlers.intents.conversation_keys import Conversation, TypedText, hash_typed_text
-from handlers.layout import Layout, Status
-from handlers.navigation import make_home_row
-from handlers.paging import page_menu
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.field_kinds import OwnDraft
+from handlers.toolkit.formatting import address_as_comrade, bold, office_name, quote
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout, Status
+from handlers.toolkit.navigation import make_home_row
+from handlers.toolkit.paging import page_menu
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Screen,
     button,
     compose,
     join_lines,
     to_plain_text,
 )
-from handlers.turn import Turn
-from handlers.unsaved_input import UnsavedInput, describe_text
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import UnsavedInput, describe_text
 from models.people.access import Right, holds_right, seat_in
 from models.people.actions.questions_to_head import ask_head, reply_to_inquiry
 from models.people.queries.lost_people import list_deputies_for_lost_head

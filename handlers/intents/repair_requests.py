@@ -1,7 +1,5 @@
 """Lead a head who speaks of a mistake to its repair. The words are found by rule."""
 
-from handlers.grammar.examples import ITEM, UNIT
-from handlers.grammar.sentence import Sentence
 from handlers.home.recent_decisions import offer_repairs
 from handlers.intents.commands import confirmation
 from handlers.intents.commands.free_text import find_meeting_kind
@@ -14,8 +12,10 @@ from handlers.intents.parsing.periods import PERIOD
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.replies import ScreenOpening
 from handlers.intents.request import LONGEST, extract_meaningful_words
-from handlers.screen import Button, button
-from handlers.turn import Turn
+from handlers.toolkit.grammar.examples import ITEM, UNIT
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.screen import Button, button
+from handlers.toolkit.turn import Turn
 from handlers.year.review_dates import link_both_dates
 from models.shared.leftovers import refuse_leftovers
 from models.year.queries.named_reviews import (

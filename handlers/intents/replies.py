@@ -5,10 +5,6 @@ from typing import NamedTuple
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.field_kinds import OwnDraft
-from handlers.formatting import office_name
-from handlers.grammar.sentence import Sentence
 from handlers.intents.answering.small_talk import Remark, reply_to_remark
 from handlers.intents.answering.stage_answers import describe_stage
 from handlers.intents.commands import confirmation as card
@@ -22,8 +18,12 @@ from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.reply_view import add_reply, list_examples, render_reply
 from handlers.intents.request import LONGEST
 from handlers.people.reminder_link import list_schedule_links
-from handlers.route import pack, unpack
-from handlers.screen import (
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import OwnDraft
+from handlers.toolkit.formatting import office_name
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.route import pack, unpack
+from handlers.toolkit.screen import (
     NO_WORDS,
     Button,
     Screen,
@@ -32,7 +32,7 @@ from handlers.screen import (
     join_paragraphs,
     to_plain_text,
 )
-from handlers.turn import Turn
+from handlers.toolkit.turn import Turn
 from handlers.voting.papers.meeting_decisions_view import offer_decisions
 from models.people.queries.members import name_head_unit
 from models.people.tables import Office

@@ -6,10 +6,10 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers.grammar.normalization import split_words
-from handlers.i18n import Translator
-from handlers.navigation import make_home_row
-from handlers.screen import Button, Screen, join_lines
+from handlers.toolkit.grammar.normalization import split_words
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.navigation import make_home_row
+from handlers.toolkit.screen import Button, Screen, join_lines
 
 
 def render_reply(sentence: Markup, ways: Sequence[Button], t: Translator, **fields: Any) -> Screen:

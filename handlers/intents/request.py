@@ -3,9 +3,6 @@
 from collections import defaultdict
 from dataclasses import replace
 
-from handlers.grammar.examples import UNIT, load_matcher
-from handlers.grammar.normalization import Words, drop_courtesies
-from handlers.grammar.sentence import BREAKS, Sentence
 from handlers.intents.answering.guides import search_guides
 from handlers.intents.classifier.features import FIELDS
 from handlers.intents.classifier.models import ANSWER, SURE, classify
@@ -19,6 +16,9 @@ from handlers.intents.parsing import grammar
 from handlers.intents.parsing.periods import PERIOD
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.period_requests import asks_to_open_review
+from handlers.toolkit.grammar.examples import UNIT, load_matcher
+from handlers.toolkit.grammar.normalization import Words, drop_courtesies
+from handlers.toolkit.grammar.sentence import BREAKS, Sentence
 from models.scoring.rules.clauses import read_clauses
 from models.shared.text import fold_text
 from models.shared.vocabulary import PERSON

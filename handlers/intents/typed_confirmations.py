@@ -11,9 +11,6 @@ from typing import NamedTuple
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.field_kinds import ForOthers
-from handlers.grammar.sentence import Sentence, compile_pattern
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import TypingPlace
 from handlers.intents.disputed_proposals import is_disputed, read_back_again
@@ -22,9 +19,12 @@ from handlers.intents.fields.unconfirmed_text import get_kind
 from handlers.intents.fields.unconfirmed_text_view import APPEND, CONFIRM
 from handlers.intents.parsing.grammar import LONGEST_ANSWER, ControlWord, match_control_phrase
 from handlers.intents.request import extract_meaningful_words
-from handlers.route import get_route_name, unpack
-from handlers.screen import Button, NoticeCue, Screen, to_plain_text
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import ForOthers
+from handlers.toolkit.grammar.sentence import Sentence, compile_pattern
+from handlers.toolkit.route import get_route_name, unpack
+from handlers.toolkit.screen import Button, NoticeCue, Screen, to_plain_text
+from handlers.toolkit.turn import Turn
 from models.scoring.queries.appraisal import load_appraisal
 from models.scoring.rules.appraiser_replies import (
     ENGLISH_GO_AHEAD,

@@ -5,10 +5,10 @@ from datetime import date
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.screen import Button, Screen, to_plain_text
-from handlers.turn import Turn
-from handlers.unsaved_input import UnsavedInput
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import Button, Screen, to_plain_text
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import UnsavedInput
 
 
 def ask_to_settle(unsaved: UnsavedInput, t: Translator) -> Markup:

@@ -4,15 +4,9 @@ from dataclasses import replace
 from datetime import datetime
 from functools import partial
 
-from handlers import on
-from handlers.arguments import PageNumber
-from handlers.deadlines import rewrite_start
 from handlers.documents.file_names import build_file_name
 from handlers.documents.paper.letterhead import load_letterhead
 from handlers.documents.stored_editions import in_cluster_language
-from handlers.field_kinds import OwnDraft, OwnValue, is_moment, is_plain_value
-from handlers.forms_view import add_form_faults
-from handlers.layout import Entry
 from handlers.meetings import editing_view as view
 from handlers.meetings import meeting_view
 from handlers.meetings.guest_invitation_paper import CODE as LETTER_CODE
@@ -26,9 +20,15 @@ from handlers.meetings.meeting import (
 )
 from handlers.meetings.meeting_form import MEETING
 from handlers.meetings.meeting_letters_view import make_paper_files, propose_title
-from handlers.screen import File, Screen
-from handlers.turn import Turn
-from handlers.unsaved_input import UnsavedInput
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.deadlines import rewrite_start
+from handlers.toolkit.field_kinds import OwnDraft, OwnValue, is_moment, is_plain_value
+from handlers.toolkit.forms_view import add_form_faults
+from handlers.toolkit.layout import Entry
+from handlers.toolkit.screen import File, Screen
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import UnsavedInput
 from models.meetings.actions import meeting as act
 from models.meetings.actions.copy_last_meeting import prepare_like
 from models.meetings.queries.meeting import (

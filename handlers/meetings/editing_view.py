@@ -7,21 +7,21 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers.forms import Field
-from handlers.forms_view import list_field_buttons, list_page_fields, list_suggested_answers
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status
 from handlers.meetings.meeting_form import MEETING
 from handlers.meetings.meeting_letters_view import (
     list_day_off_warnings,
     list_time_and_place,
     shorten_programme,
 )
-from handlers.navigation import back_button, home_button
-from handlers.paging import page_menu, select_page
-from handlers.route import pack
-from handlers.screen import Button, Rows, Screen, button, compose, join_lines
-from handlers.year.layout_parts import count_units, make_rows
+from handlers.toolkit.forms import Field
+from handlers.toolkit.forms_view import list_field_buttons, list_page_fields, list_suggested_answers
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.layout_parts import count_units, make_rows
+from handlers.toolkit.navigation import back_button, home_button
+from handlers.toolkit.paging import page_menu, select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Rows, Screen, button, compose, join_lines
 from models.meetings.queries.meeting import MeetingState
 from models.meetings.rules import PAPERS_AT_MOST, TIMES, Changes, MeetingField, Value
 from models.people.queries.members import MemberUnit

@@ -5,8 +5,8 @@ Source of the form: Nghị định 30/2020/NĐ-CP, Phụ lục III.
 
 from handlers.documents.paper.letterhead import BLANK, Letterhead, format_letterhead, list_signers
 from handlers.documents.paper_content import Official, render_docx, to_paper_text
-from handlers.i18n import Translator
 from handlers.meetings.meeting_letters_view import format_time_span
+from handlers.toolkit.i18n import Translator
 from models.meetings.queries.meeting import MeetingState
 
 CODE = "GM"

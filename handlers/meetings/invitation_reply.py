@@ -9,16 +9,16 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
-from handlers import on
-from handlers.field_kinds import ForOthers, OwnDraft, OwnValue, is_name
-from handlers.forms_view import add_form_faults, add_missing_notice
 from handlers.meetings import invitation_reply_view as view
 from handlers.meetings import meeting_letters_view as letters
 from handlers.meetings.invitation_reply_form import ANSWER, AnswerDraft
 from handlers.meetings.meeting_view import add_agenda_button
-from handlers.screen import File, Screen
-from handlers.turn import Turn
-from handlers.unsaved_input import describe_kept_text
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import ForOthers, OwnDraft, OwnValue, is_name
+from handlers.toolkit.forms_view import add_form_faults, add_missing_notice
+from handlers.toolkit.screen import File, Screen
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import describe_kept_text
 from models.meetings.actions import invitation_reply as act
 from models.meetings.queries.meeting import (
     InvitedUnit,

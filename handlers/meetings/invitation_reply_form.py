@@ -2,8 +2,8 @@
 
 from dataclasses import dataclass
 
-from handlers.forms import Field, Form, make_line_reader
-from handlers.i18n import N_
+from handlers.toolkit.forms import Field, Form, make_line_reader
+from handlers.toolkit.i18n import N_
 from models.meetings.rules import NAME_LIMIT, clean_reason, clean_substitute_name
 
 

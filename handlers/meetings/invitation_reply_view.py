@@ -8,9 +8,6 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers.forms_view import fact, list_page_fields
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status
 from handlers.meetings.invitation_reply_form import ANSWER, AnswerDraft
 from handlers.meetings.meeting_letters_view import (
     fold_programme,
@@ -27,12 +24,15 @@ from handlers.meetings.meeting_letters_view import (
 )
 from handlers.meetings.meeting_view import mark_cancelled
 from handlers.meetings.rollcall_view import offer_minutes
-from handlers.navigation import back_button, home_button, make_back_row
-from handlers.paging import select_page
-from handlers.route import pack
-from handlers.screen import Button, File, Rows, Screen, button, compose, join_lines
+from handlers.toolkit.forms_view import fact, list_page_fields
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.layout_parts import collect, list_warnings, make_rows
+from handlers.toolkit.navigation import back_button, home_button, make_back_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, File, Rows, Screen, button, compose, join_lines
 from handlers.year.ics import CalendarEvent, render_calendar_file
-from handlers.year.layout_parts import collect, list_warnings, make_rows
 from models.meetings.queries.meeting import InvitedUnit, MeetingState
 from models.meetings.tables import Reply
 from models.people.queries.members import Speaker

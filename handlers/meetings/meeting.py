@@ -3,18 +3,18 @@
 from dataclasses import replace
 from datetime import datetime
 
-from handlers import on
-from handlers.arguments import PageNumber
-from handlers.field_kinds import ForOthers
-from handlers.layout import Entry
 from handlers.meetings import invitation_reply_view, reply_list_view
 from handlers.meetings import meeting_view as view
 from handlers.people.reminder_receipt import say_units_reminded
-from handlers.route import pack
-from handlers.screen import Screen
-from handlers.turn import Turn
-from handlers.unsaved_input import describe_kept_text
-from handlers.year.layout_parts import list_warnings
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.field_kinds import ForOthers
+from handlers.toolkit.layout import Entry
+from handlers.toolkit.layout_parts import list_warnings
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import describe_kept_text
 from handlers.year.review_deadlines_view import make_replan_button, warn_of_overrun
 from models.meetings.actions import meeting as act
 from models.meetings.actions.invitation_reply import InvitationAnswer, answer_invitation

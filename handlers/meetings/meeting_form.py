@@ -3,9 +3,9 @@
 from datetime import datetime
 from typing import Any
 
-from handlers.deadlines import rewrite_deadline, rewrite_end, rewrite_start
-from handlers.forms import Field, Form
-from handlers.i18n import N_
+from handlers.toolkit.deadlines import rewrite_deadline, rewrite_end, rewrite_start
+from handlers.toolkit.forms import Field, Form
+from handlers.toolkit.i18n import N_
 from models.meetings.queries.meeting import MeetingState
 from models.meetings.rules import MAY_BE_EMPTY, PROGRAMME_LIMIT, SHARES, MeetingField, read_part
 

@@ -6,14 +6,22 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import address_as_comrade, office_name, quote
-from handlers.forms_view import fact
-from handlers.i18n import Translator
-from handlers.layout import Details, Entry, Layout, Status
 from handlers.meetings.meeting_form import MEETING
-from handlers.route import pack
-from handlers.screen import Button, File, Screen, button, compose, join_paragraphs, split_into_rows
-from handlers.year.layout_parts import collect, list_warnings, make_rows
+from handlers.toolkit.formatting import address_as_comrade, office_name, quote
+from handlers.toolkit.forms_view import fact
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Details, Entry, Layout, Status
+from handlers.toolkit.layout_parts import collect, list_warnings, make_rows
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
+    Button,
+    File,
+    Screen,
+    button,
+    compose,
+    join_paragraphs,
+    split_into_rows,
+)
 from models.meetings.queries.meeting import InvitedUnit, MeetingFile, MeetingState
 from models.meetings.rules import MeetingField
 from models.meetings.tables import MeetingKind, Reply

@@ -6,9 +6,6 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.forms_view import fact, list_field_entries
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, ProgressBar, Status, warn
 from handlers.meetings.meeting_form import MEETING
 from handlers.meetings.meeting_letters_view import (
     find_reply_status,
@@ -22,11 +19,14 @@ from handlers.meetings.meeting_letters_view import (
 )
 from handlers.meetings.outcome_view import offer_outcomes, offer_write_up
 from handlers.meetings.rollcall_view import offer_minutes
-from handlers.navigation import back_button, home_button, make_back_row
-from handlers.paging import select_page
-from handlers.route import pack
-from handlers.screen import Button, Screen, button, compose, shorten_names
-from handlers.year.layout_parts import collect, count_units, list_warnings, make_rows
+from handlers.toolkit.forms_view import fact, list_field_entries
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, ProgressBar, Status, warn
+from handlers.toolkit.layout_parts import collect, count_units, list_warnings, make_rows
+from handlers.toolkit.navigation import back_button, home_button, make_back_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Screen, button, compose, shorten_names
 from models.meetings.queries.meeting import InvitedUnit, ListedMeeting, MeetingState, Repeated
 from models.meetings.queries.past_meeting import Occasion
 from models.meetings.rules import MeetingField

@@ -4,8 +4,8 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.screen import Button, button
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import Button, button
 from models.meetings.queries.past_meeting import Occasion
 from models.meetings.rules import MeetingField
 from models.year.queries.calendar_state import StepState

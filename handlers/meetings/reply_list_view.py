@@ -4,8 +4,6 @@ from collections.abc import Sequence
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, ProgressBar
 from handlers.meetings.meeting_letters_view import (
     find_reply_status,
     format_reply,
@@ -14,11 +12,13 @@ from handlers.meetings.meeting_letters_view import (
     make_code_button,
 )
 from handlers.meetings.meeting_view import Powers
-from handlers.navigation import make_back_row
-from handlers.paging import select_page
-from handlers.route import pack
-from handlers.screen import Screen, WideRow, WideTable, button, compose, to_plain_text
-from handlers.year.layout_parts import collect, count_units, make_rows
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, ProgressBar
+from handlers.toolkit.layout_parts import collect, count_units, make_rows
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, WideRow, WideTable, button, compose, to_plain_text
 from models.meetings.queries.meeting import InvitedUnit, MeetingState
 from models.meetings.tables import Reply
 

@@ -6,14 +6,14 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.arguments import PageNumber
-from handlers.deadlines import parse_deadline
-from handlers.field_kinds import ForOthers, OwnDraft, OwnValue, is_name
 from handlers.meetings import rollcall_view as view
 from handlers.meetings import unit_attendance_view
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.deadlines import parse_deadline
+from handlers.toolkit.field_kinds import ForOthers, OwnDraft, OwnValue, is_name
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.meetings.actions import rollcall as act
 from models.meetings.actions.rollcall import NotedStay
 from models.meetings.queries.meeting import load_meeting

@@ -5,12 +5,13 @@ from datetime import date, datetime
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.layout import Entry, Figure, Layout, ProgressBar, Status
-from handlers.navigation import back_button, home_button, make_back_row
-from handlers.paging import select_page
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Figure, Layout, ProgressBar, Status
+from handlers.toolkit.layout_parts import make_rows
+from handlers.toolkit.navigation import back_button, home_button, make_back_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Rows,
     Screen,
@@ -21,7 +22,6 @@ from handlers.screen import (
     join_lines,
     to_plain_text,
 )
-from handlers.year.layout_parts import make_rows
 from models.meetings.queries.rollcall import Roll, RollUnit, Stay
 from models.meetings.rules import compute_roll_call_start
 from models.meetings.tables import Reply

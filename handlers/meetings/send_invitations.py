@@ -2,12 +2,12 @@
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.field_kinds import OwnDraft
 from handlers.meetings.meeting import preview_invitation
 from handlers.meetings.venues import resembles_venue
-from handlers.screen import NO_WORDS, Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import OwnDraft
+from handlers.toolkit.screen import NO_WORDS, Screen
+from handlers.toolkit.turn import Turn
 from models.meetings.actions import meeting as act
 from models.meetings.queries.meeting import lock_editable_meeting
 from models.meetings.refusals import MeetingChanged

@@ -2,14 +2,14 @@
 
 from dataclasses import replace
 
-from handlers import on
 from handlers.meetings.invitation_reply import show_invitation
 from handlers.meetings.meeting import show_unit_answer
 from handlers.people.invitation_files import find_ways_in
 from handlers.people.invitation_view import format_invitation
-from handlers.route import get_route_name
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.route import get_route_name
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.meetings.queries.meeting import load_meeting
 from models.people.queries.members import list_representatives, map_unit_names
 from models.people.rules.invitation_expiry import VALID_FOR

@@ -2,23 +2,23 @@
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
 from handlers.meetings.rollcall_view import (
     describe_unit_attendance,
     format_invitation_answer,
     format_stay_span,
 )
-from handlers.navigation import make_back_row
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.layout_parts import list_warnings, make_rows
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Rows,
     Screen,
     button,
     compose,
     split_into_rows,
 )
-from handlers.year.layout_parts import list_warnings, make_rows
 from models.meetings.queries.rollcall import Roll, RollUnit, Stay
 from models.meetings.rules import split_guest_names
 from models.meetings.tables import Reply

@@ -5,17 +5,17 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from handlers import on
-from handlers.field_kinds import ForOthers, OwnDraft, OwnValue
-from handlers.forms import Field
-from handlers.forms_view import add_form_faults, add_missing_notice, list_suggested_answers
 from handlers.movements import movement_draft_view
 from handlers.movements import movement_questions_view as questions_view
 from handlers.movements import movement_view as view
 from handlers.movements.movement_form import MOVEMENT, MovementDraft
-from handlers.screen import Screen
-from handlers.turn import Turn
-from handlers.unsaved_input import describe_kept_text
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import ForOthers, OwnDraft, OwnValue
+from handlers.toolkit.forms import Field
+from handlers.toolkit.forms_view import add_form_faults, add_missing_notice, list_suggested_answers
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import describe_kept_text
 from models.movements import actions as act
 from models.movements.queries import (
     MovementState,
@@ -345,7 +345,7 @@ def choose_report_days(turn: Turn, cluster_id: int, quarterly: bool) -> Screen:
 def _update_default_theme(turn: Turn, draft: MovementDraft) -> MovementDraft:
     """Use the theme of the movement's first year, unless the head has typed another."""
     theme_in = partial(load_theme, turn.session, draft.cluster_id)
-    year_of = turn.year_kind(draft.cluster_id).year_of
+    year_of = turn.year_kind(draft.cluster_id).get_year
     if draft.starts and draft.theme == theme_in(year_of(turn.today)):
         return replace(draft, theme=theme_in(year_of(draft.starts)))
     return draft

@@ -7,16 +7,24 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers.forms import Field
-from handlers.forms_view import list_change_links, list_page_fields, list_suggested_answers
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status
 from handlers.movements.movement_form import MOVEMENT, MovementDraft
 from handlers.movements.movement_view import format_movement_dates, lay_out_launch, lay_out_movement
-from handlers.navigation import back_button
-from handlers.route import pack
-from handlers.screen import Button, Rows, Screen, button, compose, join_lines, split_into_rows
-from handlers.year.layout_parts import list_warnings, make_rows
+from handlers.toolkit.forms import Field
+from handlers.toolkit.forms_view import list_change_links, list_page_fields, list_suggested_answers
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.layout_parts import list_warnings, make_rows
+from handlers.toolkit.navigation import back_button
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
+    Button,
+    Rows,
+    Screen,
+    button,
+    compose,
+    join_lines,
+    split_into_rows,
+)
 from models.movements.rules import MovementPlan
 from models.shared.dates import is_working, name_holiday
 

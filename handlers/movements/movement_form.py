@@ -4,9 +4,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 
-from handlers.deadlines import rewrite_deadline
-from handlers.forms import Field, Form, Offer, make_line_reader
-from handlers.i18n import N_
+from handlers.toolkit.deadlines import rewrite_deadline
+from handlers.toolkit.forms import Field, Form, Offer, make_line_reader
+from handlers.toolkit.i18n import N_
 from models.movements import actions as act
 from models.movements.rules import MovementPlan, list_quarter_ends, parse_day, parse_days
 from models.shared.dates import find_working_day_from, get_local_date

@@ -2,14 +2,14 @@
 
 from datetime import date
 
-from handlers.formatting import quote
-from handlers.i18n import Translator
-from handlers.layout import Figure, Layout, ProgressBar
 from handlers.movements.movement_view import FULL_PERCENT
-from handlers.navigation import make_back_row
-from handlers.route import pack
-from handlers.screen import Screen, button, compose, join_lines, join_paragraphs
-from handlers.year.layout_parts import make_rows
+from handlers.toolkit.formatting import quote
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Figure, Layout, ProgressBar
+from handlers.toolkit.layout_parts import make_rows
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, button, compose, join_lines, join_paragraphs
 from models.movements.queries import MovementState, UnitProgress
 
 OFFERED_PERCENTS = (0, 25, 50, 75, 100)

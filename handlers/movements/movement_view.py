@@ -6,14 +6,15 @@ from datetime import date
 
 from markupsafe import Markup
 
-from handlers.formatting import address_as_comrade, quote
-from handlers.forms_view import fact
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, ProgressBar, Status, warn
-from handlers.navigation import home_button, make_back_row
-from handlers.paging import select_page
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.formatting import address_as_comrade, quote
+from handlers.toolkit.forms_view import fact
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, ProgressBar, Status, warn
+from handlers.toolkit.layout_parts import collect, count_units, group, make_rows
+from handlers.toolkit.navigation import home_button, make_back_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Screen,
     WideRow,
@@ -24,7 +25,6 @@ from handlers.screen import (
     join_paragraphs,
     to_plain_text,
 )
-from handlers.year.layout_parts import collect, count_units, group, make_rows
 from models.movements.queries import MovementCard, MovementState, Report, UnitProgress
 from models.movements.rules import MovementPlan
 from models.shared.duties import Duty, DutyKind

@@ -9,10 +9,10 @@ from itertools import zip_longest
 from markupsafe import Markup
 from sqlmodel import Session, col, select
 
-from handlers.formatting import name_with_number, office_name, period_name
-from handlers.i18n import Translator
 from handlers.people.consent_tally import describe_tally
-from handlers.screen import join_lines, to_plain_text
+from handlers.toolkit.formatting import name_with_number, office_name, period_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import join_lines, to_plain_text
 from models.criteria.queries import find_current, find_previous_adopted_table
 from models.criteria.tables import CriteriaSet, SetState
 from models.honours.tables import HonourProposal, HonourState

@@ -7,11 +7,11 @@ from typing import Any
 from markupsafe import Markup
 from sqlmodel import Session
 
-from handlers.formatting import address_as_comrade, role_name
-from handlers.i18n import Translator
 from handlers.people.consent_votes import describe_vote_request
 from handlers.people.units_view import describe_unit_change
-from handlers.screen import join_lines
+from handlers.toolkit.formatting import address_as_comrade, role_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import join_lines
 from models.admin.actions.clusters import ADMINISTRATOR
 from models.people.queries.consent import (
     compute_answer_deadline,

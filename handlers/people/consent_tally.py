@@ -5,8 +5,8 @@ from collections.abc import Iterator, Mapping
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.screen import to_plain_text
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import to_plain_text
 from models.voting.queries.results import Result
 from models.voting.rules.motion import ABSTAIN, NO, YES, Method
 

@@ -5,10 +5,10 @@ from dataclasses import replace
 from markupsafe import Markup
 from sqlmodel import Session
 
-from handlers.formatting import cite_item
-from handlers.i18n import Translator
 from handlers.people.consent_differences import compare_rules, describe_differences
-from handlers.screen import Rows, button, join_lines, shorten_names
+from handlers.toolkit.formatting import cite_item
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import Rows, button, join_lines, shorten_names
 from models.people.queries.members import map_unit_names
 from models.people.rules.consent import ConsentKind
 from models.people.tables import ConsentRequest

@@ -5,15 +5,15 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.formatting import role_name
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
-from handlers.navigation import home_button
 from handlers.people.invitation_view import format_invitee_name
 from handlers.people.representatives_view import MAX_NAMED
-from handlers.screen import Button, Screen, button, compose
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.formatting import role_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.navigation import home_button
+from handlers.toolkit.screen import Button, Screen, button, compose
+from handlers.toolkit.turn import Turn
 from models.people import access
 from models.people.access import Right
 from models.people.queries.members import list_representatives, map_unit_names

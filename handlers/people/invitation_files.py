@@ -5,15 +5,15 @@ from dataclasses import dataclass
 
 from handlers.documents.list_workbook.layout import DAY, ListColumn, Listing
 from handlers.documents.list_workbook.writing import Writer
-from handlers.formatting import role_name
-from handlers.i18n import choose_translator
 from handlers.people.invitation_view import (
     format_invitation,
     format_invitee_name,
     list_invitation_links,
 )
-from handlers.screen import join_paragraphs
-from handlers.turn import Turn
+from handlers.toolkit.formatting import role_name
+from handlers.toolkit.i18n import choose_translator
+from handlers.toolkit.screen import join_paragraphs
+from handlers.toolkit.turn import Turn
 from models.people.actions.bulk_invitations import InvitedPerson
 from models.people.rules.invitation_expiry import get_last_valid_day
 from models.people.tables import AddressKind

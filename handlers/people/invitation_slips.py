@@ -9,10 +9,10 @@ import segno
 from markupsafe import Markup
 
 from handlers.documents.paper.typesetting import Data, typeset_pdf
-from handlers.formatting import address_as_comrade, role_name
-from handlers.i18n import Translator, choose_translator
 from handlers.people.invitation_files import WaysIn
 from handlers.people.invitation_view import format_invitee_name, is_unnamed
+from handlers.toolkit.formatting import address_as_comrade, role_name
+from handlers.toolkit.i18n import Translator, choose_translator
 from models.people.actions.bulk_invitations import InvitedPerson
 from models.people.rules.invitation_expiry import get_last_valid_day
 

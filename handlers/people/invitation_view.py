@@ -5,9 +5,9 @@ from datetime import datetime
 
 from markupsafe import Markup, escape
 
-from handlers.formatting import address_as_comrade, role_name
-from handlers.i18n import Translator, choose_translator
-from handlers.screen import join_lines, join_paragraphs
+from handlers.toolkit.formatting import address_as_comrade, role_name
+from handlers.toolkit.i18n import Translator, choose_translator
+from handlers.toolkit.screen import join_lines, join_paragraphs
 from models.people.queries.members import Speaker
 from models.people.rules.invitation_expiry import get_last_valid_day
 from models.shared.text import is_placeholder_name

@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from handlers.i18n import Translator
 from handlers.people.representatives_view import make_placeholder_name
+from handlers.toolkit.i18n import Translator
 from models.admin.rules.unit_list import ListedUnit, add_short_names
 from models.people.rules.unit_change import NAME_LIMIT
 from models.people.tables import NAME_AT_MOST

@@ -3,9 +3,6 @@
 from collections.abc import Mapping
 from typing import Any
 
-from handlers import on
-from handlers.arguments import PageNumber
-from handlers.field_kinds import ForOthers
 from handlers.people import person_changes_view as view
 from handlers.people.representatives import (
     describe_sent_dossier,
@@ -15,8 +12,11 @@ from handlers.people.representatives import (
     load_seat_to_hand_on,
     show_person,
 )
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.field_kinds import ForOthers
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.meetings.actions.attendee_names import correct_attendee_name
 from models.people.access import Right, holds_right
 from models.people.actions import person_moves as act

@@ -2,15 +2,15 @@
 
 from collections.abc import Sequence
 
-from handlers.correction_preview import Correction, preview_correction
-from handlers.formatting import address_as_comrade, role_name
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
-from handlers.navigation import home_button
-from handlers.paging import page_menu
 from handlers.people.representatives_view import make_person_row
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.correction_preview import Correction, preview_correction
+from handlers.toolkit.formatting import address_as_comrade, role_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.navigation import home_button
+from handlers.toolkit.paging import page_menu
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Screen,
     button,
     compose,

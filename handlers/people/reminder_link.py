@@ -1,7 +1,7 @@
 """The button that leads from any reply about reminders to the cluster's schedule."""
 
-from handlers.screen import Button, button
-from handlers.turn import Turn
+from handlers.toolkit.screen import Button, button
+from handlers.toolkit.turn import Turn
 from models.people.access import Right, has_right
 
 

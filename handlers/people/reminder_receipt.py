@@ -2,8 +2,8 @@
 
 from markupsafe import Markup
 
-from handlers.screen import NO_WORDS, join_lines
-from handlers.turn import Turn
+from handlers.toolkit.screen import NO_WORDS, join_lines
+from handlers.toolkit.turn import Turn
 from models.people.queries.delivery_settings import list_quiet_hours_delays
 
 

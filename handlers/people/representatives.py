@@ -8,15 +8,15 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.arguments import PageNumber
-from handlers.field_kinds import OwnValue, is_name
 from handlers.people import representatives_view as view
 from handlers.people.invitation_files import find_ways_in
 from handlers.people.invitation_view import format_invitation
 from handlers.people.seats import show_seats
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.field_kinds import OwnValue, is_name
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.dossier.queries.dossier import list_sent_dossiers
 from models.people import access
 from models.people.access import Right

@@ -7,13 +7,18 @@ from datetime import date, datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import address_as_comrade, describe_departure, office_name, role_name
-from handlers.i18n import LOCALES, Translator, translator
-from handlers.layout import Entry, Figure, Layout, ProgressBar, Status, warn
-from handlers.navigation import make_home_row
-from handlers.paging import select_page
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.formatting import (
+    address_as_comrade,
+    describe_departure,
+    office_name,
+    role_name,
+)
+from handlers.toolkit.i18n import LOCALES, Translator, translator
+from handlers.toolkit.layout import Entry, Figure, Layout, ProgressBar, Status, warn
+from handlers.toolkit.navigation import make_home_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Screen,
     WideRow,

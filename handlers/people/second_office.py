@@ -7,11 +7,11 @@ from random import SystemRandom
 
 from sqlmodel import Session
 
-from handlers import on
-from handlers.handler_tables import Handler
-from handlers.i18n import translator
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.handler_tables import Handler
+from handlers.toolkit.i18n import translator
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.people.access import Actor, load_actor
 from models.people.actions.consent import call_for_second_office
 from models.people.refusals import ConsentNeeded, RequestOutdated

@@ -2,14 +2,14 @@
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.field_kinds import OwnValue, is_name
-from handlers.layout import Entry, Layout, Status
-from handlers.navigation import make_home_row
 from handlers.people.representatives import invite_person, show_person
-from handlers.route import pack
-from handlers.screen import Screen, compose
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import OwnValue, is_name
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.navigation import make_home_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, compose
+from handlers.toolkit.turn import Turn
 from models.people import access
 from models.people.access import Right
 from models.people.actions.mandates import add_speaker

@@ -3,13 +3,13 @@
 from collections.abc import Mapping
 from typing import Any
 
-from handlers import on
-from handlers.correction_preview import Correction, preview_correction
-from handlers.layout import Layout
 from handlers.people.representatives import describe_sent_dossier, show_unit
-from handlers.route import pack
-from handlers.screen import Screen, button, compose
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.correction_preview import Correction, preview_correction
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, button, compose
+from handlers.toolkit.turn import Turn
 from models.people import access
 from models.people.queries.unit_spelling import check_respelling
 from models.shared.refusals import UnknownButton

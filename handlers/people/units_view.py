@@ -6,14 +6,14 @@ from datetime import date
 
 from markupsafe import Markup
 
-from handlers.correction_preview import Correction, preview_correction
-from handlers.formatting import office_name, period_name
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
-from handlers.paging import page_menu
 from handlers.people.representatives_view import make_units_row
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.correction_preview import Correction, preview_correction
+from handlers.toolkit.formatting import office_name, period_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.paging import page_menu
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Screen,
     button,

@@ -7,13 +7,9 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.arguments import PageNumber
 from handlers.consultation.docx_import_view import prepend_import_summary
-from handlers.deadlines import parse_deadline
 from handlers.documents.paper.letterhead import load_letterhead
 from handlers.documents.stored_editions import load_edition
-from handlers.field_kinds import ForOthers, OwnDraft
 from handlers.pledges import agreement_draft_view as draft_view
 from handlers.pledges import agreement_view as view
 from handlers.pledges.agreement_draft_view import AgreementDraft
@@ -23,9 +19,13 @@ from handlers.pledges.agreement_files import (
     store_signed_agreement_edition,
 )
 from handlers.pledges.agreement_text import parse_agreement_file
-from handlers.screen import NO_WORDS, File, Screen, button
-from handlers.turn import Turn
-from handlers.unsaved_input import describe_kept_text
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.deadlines import parse_deadline
+from handlers.toolkit.field_kinds import ForOthers, OwnDraft
+from handlers.toolkit.screen import NO_WORDS, File, Screen, button
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import describe_kept_text
 from models.consultation.queries import find_open_consultation
 from models.consultation.refusals import WordNeeded
 from models.consultation.rules.consultation import ConsultedKind

@@ -5,19 +5,20 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Any
 
-from handlers.formatting import format_deadline
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
-from handlers.navigation import back_button, home_button
-from handlers.paging import MENU_LIMIT, page_menu, select_page
 from handlers.pledges.agreement_view import (
     count_clauses_per_page,
     format_agreement_clause,
     format_clause_count,
     lay_out_heading,
 )
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.formatting import format_deadline
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.layout_parts import list_warnings, make_rows
+from handlers.toolkit.navigation import back_button, home_button
+from handlers.toolkit.paging import MENU_LIMIT, page_menu, select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Screen,
     button,
@@ -26,7 +27,6 @@ from handlers.screen import (
     split_into_rows,
     to_plain_text,
 )
-from handlers.year.layout_parts import list_warnings, make_rows
 from models.pledges.refusals import CommentsBeforeSigning
 from models.pledges.rules.agreement import AgreementItem, deserialize_contents, serialize_contents
 

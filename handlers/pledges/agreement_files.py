@@ -13,8 +13,8 @@ from handlers.documents.stored_editions import (
     store_edition,
 )
 from handlers.pledges.agreement_paper import build_agreement_paper
-from handlers.screen import File
-from handlers.turn import Turn
+from handlers.toolkit.screen import File
+from handlers.toolkit.turn import Turn
 from models.dossier.rules.paper_details import suggest_place
 from models.pledges.queries.agreement import AgreementState, build_agreement_state, load_agreement
 from models.pledges.queries.ceremony import Ceremony, load_ceremony

@@ -5,10 +5,10 @@ from collections.abc import Sequence
 
 from handlers.documents.paper.letterhead import Letterhead, format_letterhead, list_signers
 from handlers.documents.paper_content import Official, add_audit_annex, to_paper_text
-from handlers.i18n import Translator
 from handlers.people.invitation_view import is_unnamed
 from handlers.pledges.agreement_text import write_closing_sentence
-from handlers.screen import split_into_rows
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import split_into_rows
 from models.pledges.queries.agreement import AgreementState, UnitWord
 
 UNITS_PER_PAGE = 8

@@ -5,7 +5,7 @@ from dataclasses import replace
 from textwrap import wrap
 
 from handlers.documents.docx_draft_text import WordText, read_word_text
-from handlers.i18n import LOCALES, Translator, translator
+from handlers.toolkit.i18n import LOCALES, Translator, translator
 from models.pledges.rules.agreement import CONTENT_AT_MOST
 from models.shared.text import fold_text
 

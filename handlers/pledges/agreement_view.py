@@ -6,13 +6,14 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import address_as_comrade, format_deadline, quote
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, ProgressBar, Status
-from handlers.navigation import back_button, home_button
-from handlers.paging import select_page
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.formatting import address_as_comrade, format_deadline, quote
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, ProgressBar, Status
+from handlers.toolkit.layout_parts import count_units, join_parts, list_warnings, make_rows
+from handlers.toolkit.navigation import back_button, home_button
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Screen,
     button,
@@ -21,7 +22,6 @@ from handlers.screen import (
     shorten_names,
     split_into_rows,
 )
-from handlers.year.layout_parts import count_units, join_parts, list_warnings, make_rows
 from models.pledges.queries.agreement import AgreementState, UnitWord
 from models.pledges.rules.agreement import AgreementItem
 from models.shared.duties import make_duty_key

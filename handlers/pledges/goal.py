@@ -4,13 +4,13 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from handlers import on
-from handlers.arguments import PageNumber
-from handlers.field_kinds import OwnValue, is_plain_value
 from handlers.pledges import goal_view as view
 from handlers.scoring.sheets.attachments.evidence import convert_upload
-from handlers.screen import File, Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.field_kinds import OwnValue, is_plain_value
+from handlers.toolkit.screen import File, Screen
+from handlers.toolkit.turn import Turn
 from models.people import access
 from models.people.access import Right, holds_right, list_own_unit_ids
 from models.people.refusals import NotForYou

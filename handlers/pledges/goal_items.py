@@ -1,10 +1,10 @@
 """The head links items of the criteria table to targets of the year, or to good practices."""
 
-from handlers import on
-from handlers.arguments import PageNumber
 from handlers.pledges import goal_items_view as view
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.people import access
 from models.people.access import Right
 from models.pledges.actions import goal_items as act

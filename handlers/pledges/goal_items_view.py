@@ -4,14 +4,14 @@ from collections.abc import Mapping, Sequence
 
 from markupsafe import Markup
 
-from handlers.formatting import cite_item, format_with_code
-from handlers.i18n import N_, Translator
-from handlers.layout import Entry, Layout
-from handlers.navigation import back_button
-from handlers.paging import select_page
-from handlers.route import pack
-from handlers.screen import Screen, button, compose, to_plain_text
-from handlers.year.layout_parts import make_rows
+from handlers.toolkit.formatting import cite_item, format_with_code
+from handlers.toolkit.i18n import N_, Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.layout_parts import make_rows
+from handlers.toolkit.navigation import back_button
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, button, compose, to_plain_text
 from models.criteria.rules.table import Item
 from models.pledges.queries.goal import Goal, GoalsState
 from models.pledges.queries.goal_items import BoundItem

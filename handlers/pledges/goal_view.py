@@ -5,14 +5,15 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers.formatting import address_as_comrade
-from handlers.forms_view import fact
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, ProgressBar, Status
-from handlers.navigation import back_button, home_button
-from handlers.paging import select_page
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.formatting import address_as_comrade
+from handlers.toolkit.forms_view import fact
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, ProgressBar, Status
+from handlers.toolkit.layout_parts import collect, count_units, make_rows
+from handlers.toolkit.navigation import back_button, home_button
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Screen,
     WideRow,
@@ -22,7 +23,6 @@ from handlers.screen import (
     shorten_names,
     to_plain_text,
 )
-from handlers.year.layout_parts import collect, count_units, make_rows
 from models.pledges.queries.goal import WHOLE, Goal, GoalProgress, GoalsState, UnitGoals
 from models.pledges.rules.agreement import AgreementItem
 from models.shared.topic_names import make_cluster_topic

@@ -5,20 +5,20 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from handlers import on
-from handlers.arguments import PageNumber
 from handlers.documents.file_names import build_file_name
 from handlers.documents.paper.letterhead import load_letterhead
 from handlers.documents.stored_editions import in_cluster_language
-from handlers.field_kinds import OwnDraft
-from handlers.formatting import describe_reminded
-from handlers.i18n import load_cluster_translator
 from handlers.pledges import registration_draft_view as draft_view
 from handlers.pledges import registration_view as view
 from handlers.pledges.registration_draft_view import RegistrationDraft
 from handlers.pledges.registration_paper import render_registration_file
-from handlers.screen import File, Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.field_kinds import OwnDraft
+from handlers.toolkit.formatting import describe_reminded
+from handlers.toolkit.i18n import load_cluster_translator
+from handlers.toolkit.screen import File, Screen
+from handlers.toolkit.turn import Turn
 from models.criteria.queries import find_current, get_cached_table
 from models.honours.rules.honours import strip_honour_prefix
 from models.people import access

@@ -5,12 +5,6 @@ from dataclasses import dataclass, replace
 from typing import Any
 from zlib import crc32
 
-from handlers.formatting import address_as_comrade
-from handlers.forms_view import fact
-from handlers.i18n import Translator
-from handlers.layout import Entry
-from handlers.navigation import back_button
-from handlers.paging import select_page
 from handlers.pledges.agreement_draft_view import lay_out_rewording, make_clause_entry
 from handlers.pledges.registration_view import (
     TARGETS_PER_PAGE,
@@ -18,9 +12,15 @@ from handlers.pledges.registration_view import (
     list_honours,
     list_targets,
 )
-from handlers.route import pack
-from handlers.screen import Button, Screen, button, compose, join_lines
-from handlers.year.layout_parts import collect, make_rows
+from handlers.toolkit.formatting import address_as_comrade
+from handlers.toolkit.forms_view import fact
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry
+from handlers.toolkit.layout_parts import collect, make_rows
+from handlers.toolkit.navigation import back_button
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Screen, button, compose, join_lines
 from models.pledges.queries.registration import Registered, UnitRegistration
 from models.pledges.rules.agreement import AgreementItem, deserialize_contents, serialize_contents
 

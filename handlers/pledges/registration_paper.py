@@ -5,7 +5,7 @@ from datetime import datetime
 
 from handlers.documents.paper.letterhead import Letterhead, format_letterhead, list_signers
 from handlers.documents.paper_content import Column, Official, render_file, to_paper_text
-from handlers.i18n import Translator
+from handlers.toolkit.i18n import Translator
 from models.pledges.queries.registration import RegistrationState
 
 

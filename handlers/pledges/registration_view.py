@@ -6,14 +6,15 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import address_as_comrade, format_deadline
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, ProgressBar, Status
-from handlers.navigation import back_button, home_button
-from handlers.paging import select_page
 from handlers.pledges.agreement_view import format_agreement_clause
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.formatting import address_as_comrade, format_deadline
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, ProgressBar, Status
+from handlers.toolkit.layout_parts import collect, count_units, group, join_parts, make_rows
+from handlers.toolkit.navigation import back_button, home_button
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Screen,
     WideRow,
@@ -23,7 +24,6 @@ from handlers.screen import (
     join_lines,
     to_plain_text,
 )
-from handlers.year.layout_parts import collect, count_units, group, join_parts, make_rows
 from models.pledges.queries.registration import Registered, RegistrationState, UnitRegistration
 from models.pledges.rules.agreement import AgreementItem
 from models.shared.topic_names import make_cluster_topic

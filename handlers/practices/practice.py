@@ -4,19 +4,19 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from handlers import on
 from handlers.documents.file_names import build_file_name
 from handlers.documents.paper.letterhead import load_letterhead
 from handlers.documents.paper_content import make_deferred_paper_file
 from handlers.documents.stored_editions import in_cluster_language
-from handlers.field_kinds import ForOthers, OwnDraft
-from handlers.forms import Field
-from handlers.forms_view import add_form_faults, add_missing_notice
 from handlers.practices import practice_view as view
 from handlers.practices.practice_form import PRACTICE, PracticeDraft
 from handlers.practices.practice_paper import build_practice_paper
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import ForOthers, OwnDraft
+from handlers.toolkit.forms import Field
+from handlers.toolkit.forms_view import add_form_faults, add_missing_notice
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.people import access
 from models.people.access import Right, draft_key, find_own_unit, holds_right, list_own_unit_ids
 from models.people.queries.members import map_unit_names

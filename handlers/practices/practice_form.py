@@ -2,8 +2,8 @@
 
 from dataclasses import dataclass
 
-from handlers.forms import Field, Form, make_line_reader
-from handlers.i18n import N_
+from handlers.toolkit.forms import Field, Form, make_line_reader
+from handlers.toolkit.i18n import N_
 from models.practices.actions import NAME_AT_MOST, RESULTS_AT_MOST, SAID_AT_MOST, NewPractice
 from models.shared.text import clean_lines
 

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from handlers.documents.paper.letterhead import Letterhead, format_letterhead, list_signers
 from handlers.documents.paper_content import Official, to_paper_text
-from handlers.i18n import Translator
+from handlers.toolkit.i18n import Translator
 from models.practices.queries import PracticeState
 
 

@@ -7,16 +7,17 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers.formatting import bold
-from handlers.forms import Field
-from handlers.forms_view import fact, list_change_links, list_page_fields
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status
-from handlers.navigation import back_button, home_button
-from handlers.paging import select_page
 from handlers.practices.practice_form import PRACTICE, PracticeDraft
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.formatting import bold
+from handlers.toolkit.forms import Field
+from handlers.toolkit.forms_view import fact, list_change_links, list_page_fields
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.layout_parts import group, join_parts, make_rows
+from handlers.toolkit.navigation import back_button, home_button
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     File,
     Screen,
@@ -26,7 +27,6 @@ from handlers.screen import (
     join_paragraphs,
     to_plain_text,
 )
-from handlers.year.layout_parts import group, join_parts, make_rows
 from models.practices.queries import PracticeState
 
 PRACTICES_PER_PAGE = 6
@@ -287,7 +287,7 @@ def render_commendation(practice: PracticeState, mine: frozenset[int], t: Transl
         "%(cluster)s commends a good practice to all units.", cluster=practice.cluster_name
     )
     may_follow = (
-        bool(mine) and practice.unit_id not in mine and not any(map(practice.follower, mine))
+        bool(mine) and practice.unit_id not in mine and not any(map(practice.find_follower, mine))
     )
     rows = make_rows(
         button(t("See the practice"), "practice.show", practice.practice_id, style="primary"),

@@ -5,13 +5,13 @@ from datetime import date
 
 from markupsafe import Markup
 
-from handlers.formatting import explain_extension
-from handlers.i18n import Translator
-from handlers.layout import Details, Entry, Figure, Layout
-from handlers.navigation import make_home_row
-from handlers.paging import select_page
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.formatting import explain_extension
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Details, Entry, Figure, Layout
+from handlers.toolkit.navigation import make_home_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Rows,
     Screen,
     button,

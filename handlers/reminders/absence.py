@@ -7,12 +7,12 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.formatting import describe_absence, quote, warn_of_lost_input
-from handlers.layout import Layout
-from handlers.navigation import home_button
-from handlers.screen import Screen, button, compose, join_lines
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.formatting import describe_absence, quote, warn_of_lost_input
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.navigation import home_button
+from handlers.toolkit.screen import Screen, button, compose, join_lines
+from handlers.toolkit.turn import Turn
 from handlers.voting.casting.ballot import write_opening_letter
 from models.reminders.queries import load_own_duties
 from models.scoring.rules.stages import Stage

@@ -5,11 +5,11 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.layout import Layout
 from handlers.reminders import reminders_view as view
-from handlers.route import pack
-from handlers.screen import Screen, compose, join_lines, join_paragraphs
-from handlers.turn import Turn
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, compose, join_lines, join_paragraphs
+from handlers.toolkit.turn import Turn
 from handlers.voting.ballot_screens.ballot_call import render_call
 from handlers.voting.ballot_screens.choice import BallotPaper
 from models.shared.dates import get_local_date

@@ -7,17 +7,17 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.consultation.words import name_document
-from handlers.formatting import (
+from handlers.people.seat_names import name_own_unit
+from handlers.toolkit.formatting import (
     describe_late_cost,
     describe_time_left,
     format_deadline,
     name_report,
     period_name,
 )
-from handlers.i18n import Translator
-from handlers.layout import Figure, Layout, ProgressBar, Status
-from handlers.people.seat_names import name_own_unit
-from handlers.screen import LABEL_LIMIT, Button, button, join_lines, to_plain_text
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Figure, Layout, ProgressBar, Status
+from handlers.toolkit.screen import LABEL_LIMIT, Button, button, join_lines, to_plain_text
 from handlers.year.calendar_step_view import TASK_ROUTES
 from handlers.year.calendar_words import format_short_date, name_calendar_step
 from models.consultation.rules.consultation import ConsultedKind

@@ -6,16 +6,16 @@ from typing import Any
 
 from markupsafe import Markup, escape
 
-from handlers.i18n import N_
-from handlers.layout import Layout
-from handlers.on import LETTERS, ROUTES
 from handlers.people.seat_names import name_seat
 from handlers.reminders.duty_view import format_duty_deadline, name_shared_duty
-from handlers.route import get_route_name
 from handlers.scoring.layouts import join_with_dots
-from handlers.screen import Button, Screen, join_lines
-from handlers.subject_cluster import follow_subject
-from handlers.turn import Turn
+from handlers.toolkit.i18n import N_
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.on import LETTERS, ROUTES
+from handlers.toolkit.route import get_route_name
+from handlers.toolkit.screen import Button, Screen, join_lines
+from handlers.toolkit.subject_cluster import follow_subject
+from handlers.toolkit.turn import Turn
 from models.reminders.queries import load_own_duties
 from models.shared.dates import count_days_between
 from models.shared.duties import DutyKind

@@ -3,13 +3,13 @@
 from collections.abc import Mapping
 from typing import Any
 
-from handlers import on
-from handlers.formatting import office_name
-from handlers.layout import Entry, Layout
-from handlers.navigation import make_home_row
 from handlers.reminders.duty_view import format_duty_deadline, name_shared_duty
-from handlers.screen import Screen, compose, join_lines
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.formatting import office_name
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.navigation import make_home_row
+from handlers.toolkit.screen import Screen, compose, join_lines
+from handlers.toolkit.turn import Turn
 from models.people import access
 from models.people.queries.lost_people import is_head_lost
 from models.people.queries.members import list_member_units, list_representatives

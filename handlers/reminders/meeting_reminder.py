@@ -5,11 +5,11 @@ from typing import Any
 
 from markupsafe import Markup, escape
 
-from handlers import on
-from handlers.formatting import office_name
 from handlers.reminders.reminders_view import render_meeting_reminder
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.formatting import office_name
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from handlers.year.calendar_words import name_calendar_step
 from models.people import access
 from models.people.tables import Office

@@ -11,8 +11,6 @@ from typing import Any
 
 from markupsafe import escape
 
-from handlers.i18n import Translator
-from handlers.layout import Layout
 from handlers.meetings.meeting_letters_view import format_meeting_kind
 from handlers.record.record_view import describe_checkpoint
 from handlers.reminders.letters import (
@@ -22,9 +20,11 @@ from handlers.reminders.letters import (
     rewrite_sent_letter,
 )
 from handlers.reminders.public_wording import PublicTranslator
-from handlers.route import url_of
-from handlers.screen import Screen, join_lines, to_plain_text
-from handlers.turn import Turn
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.route import url_of
+from handlers.toolkit.screen import Screen, join_lines, to_plain_text
+from handlers.toolkit.turn import Turn
 from models.meetings.tables import Meeting
 from models.people.queries.members import map_unit_names
 from models.voting.queries.record import find_letter_checkpoint

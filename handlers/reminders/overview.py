@@ -5,16 +5,16 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.arguments import PageNumber
-from handlers.formatting import quote
-from handlers.layout import Entry
 from handlers.reminders import overview_view as view
 from handlers.reminders import plan_view
 from handlers.reminders.requested import describe_matter, format_reminder_time
-from handlers.route import pack
-from handlers.screen import Button, Screen, button, join_lines
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.formatting import quote
+from handlers.toolkit.layout import Entry
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Screen, button, join_lines
+from handlers.toolkit.turn import Turn
 from models.people import access
 from models.people.access import Right
 from models.people.queries.members import map_unit_names

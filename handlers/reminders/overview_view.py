@@ -7,10 +7,6 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import office_name, period_name
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
-from handlers.navigation import make_home_row
 from handlers.reminders.duty_view import name_shared_duty
 from handlers.reminders.schedules_view import (
     explain_days_off,
@@ -18,8 +14,13 @@ from handlers.reminders.schedules_view import (
     name_schedule_days,
 )
 from handlers.reminders.timing_view import name_rhythm
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.formatting import office_name, period_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.layout_parts import collect, group, join_parts, make_rows
+from handlers.toolkit.navigation import make_home_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Rows,
     Screen,
@@ -28,7 +29,6 @@ from handlers.screen import (
     join_lines,
     to_plain_text,
 )
-from handlers.year.layout_parts import collect, group, join_parts, make_rows
 from models.people.tables import Office
 from models.reminders.overview import (
     ComingReminder,

@@ -6,11 +6,6 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import office_name
-from handlers.i18n import Translator
-from handlers.layout import Details, Entry, Layout, Status, warn
-from handlers.navigation import make_back_row
-from handlers.paging import select_page
 from handlers.reminders.duty_view import Names, name_shared_duty
 from handlers.reminders.reminders_view import (
     Reminder,
@@ -18,8 +13,14 @@ from handlers.reminders.reminders_view import (
     render_reminder,
 )
 from handlers.reminders.schedules_view import format_duty_kind, format_step_day
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.formatting import office_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Details, Entry, Layout, Status, warn
+from handlers.toolkit.layout_parts import join_parts
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Screen,
     button,
@@ -27,7 +28,6 @@ from handlers.screen import (
     join_lines,
     to_uncut_text,
 )
-from handlers.year.layout_parts import join_parts
 from models.people.tables import Office
 from models.reminders.plan import PlanState, ReminderScope, SlotState
 from models.reminders.rules.plan import Planned, hash_duty_subject

@@ -6,11 +6,11 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import bold
-from handlers.i18n import Translator
 from handlers.reminders.duty_view import format_duty_deadline, name_shared_duty
-from handlers.route import pack, url_of
-from handlers.screen import join_lines, join_paragraphs, shorten_names
+from handlers.toolkit.formatting import bold
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.route import pack, url_of
+from handlers.toolkit.screen import join_lines, join_paragraphs, shorten_names
 from models.shared.duties import Duty, DutyKind
 
 TASKS_SHOWN = 4

@@ -10,7 +10,7 @@ from datetime import datetime, tzinfo
 
 from markupsafe import Markup, escape
 
-from handlers.i18n import N_, Translator, When
+from handlers.toolkit.i18n import N_, Translator, When
 
 _PUBLIC_PARAMETERS = ("cluster", "quarter", "month", "week", "late_rate", "late_cap", "published")
 _PRIVATE_PARAMETERS = ("answer", "choice", "points", "rank")

@@ -6,11 +6,6 @@ from datetime import datetime, timedelta
 
 from markupsafe import Markup
 
-from handlers.formatting import period_name
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
-from handlers.navigation import home_button, make_home_row
-from handlers.paging import select_page
 from handlers.reminders.duty_view import (
     NO_NAMES,
     Names,
@@ -24,9 +19,15 @@ from handlers.reminders.duty_view import (
 )
 from handlers.reminders.public_duties_view import PublicDuties, describe_public_duties
 from handlers.reminders.public_wording import PublicTranslator
-from handlers.route import pack
 from handlers.scoring.wording.missing_sheets import warn_of_unranked
-from handlers.screen import (
+from handlers.toolkit.formatting import period_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.layout_parts import join_parts
+from handlers.toolkit.navigation import home_button, make_home_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Screen,
     button,
@@ -34,7 +35,6 @@ from handlers.screen import (
     join_lines,
 )
 from handlers.year.calendar_words import describe_step_task
-from handlers.year.layout_parts import join_parts
 from models.reminders.duties.head_duties import StageToBegin
 from models.reminders.rules.group_reminders import is_public
 from models.reminders.rules.plan import ReminderItem, find_most_urgent_tone, sort_by_urgency

@@ -7,10 +7,6 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.formatting import quote
-from handlers.layout import Layout
-from handlers.navigation import home_button, make_home_row
 from handlers.reminders.duty_view import (
     NO_NAMES,
     format_duty_deadline,
@@ -20,9 +16,13 @@ from handlers.reminders.duty_view import (
 from handlers.reminders.meeting_reminder import name_meeting
 from handlers.reminders.reminders_view import format_snoozed
 from handlers.reminders.timing_view import name_offset, name_rhythm, say_how_to_stop
-from handlers.screen import Button, Screen, button, compose, join_lines, to_plain_text
-from handlers.turn import Turn
-from handlers.year.layout_parts import join_parts
+from handlers.toolkit import on
+from handlers.toolkit.formatting import quote
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.layout_parts import join_parts
+from handlers.toolkit.navigation import home_button, make_home_row
+from handlers.toolkit.screen import Button, Screen, button, compose, join_lines, to_plain_text
+from handlers.toolkit.turn import Turn
 from models.people.queries.delivery_settings import (
     find_quiet_hours_ends,
     is_anybody_only_notified,

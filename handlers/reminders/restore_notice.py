@@ -7,12 +7,12 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
-from handlers.navigation import home_button
-from handlers.screen import Button, Screen, button, compose, join_lines
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.navigation import home_button
+from handlers.toolkit.screen import Button, Screen, button, compose, join_lines
+from handlers.toolkit.turn import Turn
 from models.people import access
 from models.people.access import Right
 from models.people.queries.logins import SignIn, list_channels, list_persons_browsers

@@ -6,10 +6,6 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.i18n import Translator
-from handlers.layout import Layout
-from handlers.navigation import make_back_row
 from handlers.reminders.overview import show_overview
 from handlers.reminders.plan_view import format_moment
 from handlers.reminders.schedules_view import (
@@ -17,9 +13,13 @@ from handlers.reminders.schedules_view import (
     list_schedule_hours,
     name_schedule_days,
 )
-from handlers.route import pack
-from handlers.screen import Screen, button, compose, join_lines
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, button, compose, join_lines
+from handlers.toolkit.turn import Turn
 from models.people import access
 from models.people.access import Right
 from models.reminders.actions.schedules import change_reminder_schedule

@@ -6,20 +6,20 @@ from datetime import date
 
 from markupsafe import Markup
 
-from handlers.formatting import make_choice, office_name
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status
-from handlers.navigation import make_back_row
-from handlers.paging import page_menu
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.formatting import make_choice, office_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.layout_parts import collect, make_rows
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.paging import page_menu
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Screen,
     button,
     compose,
     join_lines,
     split_into_rows,
 )
-from handlers.year.layout_parts import collect, make_rows
 from models.people.tables import ClusterKind, Office
 from models.reminders.plan import ReminderScope
 from models.reminders.rules.schedule import (

@@ -4,7 +4,7 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
+from handlers.toolkit.i18n import Translator
 from models.reminders.rules.timing import LAST_DAY, Frequency, ReviewOffset, Rhythm
 from models.year.queries.named_reviews import ReviewDate
 from models.year.rules.steps import YearStep

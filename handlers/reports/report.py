@@ -2,18 +2,18 @@
 
 from functools import partial
 
-from handlers import on
-from handlers.arguments import PageNumber
 from handlers.documents.file_names import build_file_name, name_period_in_file
 from handlers.documents.stored_editions import in_cluster_language
-from handlers.field_kinds import OwnDraft
-from handlers.formatting import describe_reminded
-from handlers.forms_view import add_form_faults
 from handlers.reports import report_view as view
 from handlers.reports.report_form import REPORT
 from handlers.reports.report_paper import render_unit_report
-from handlers.screen import File, Screen, join_lines
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.field_kinds import OwnDraft
+from handlers.toolkit.formatting import describe_reminded
+from handlers.toolkit.forms_view import add_form_faults
+from handlers.toolkit.screen import File, Screen, join_lines
+from handlers.toolkit.turn import Turn
 from models.people.access import Right, holds_right
 from models.people.refusals import NotForYou
 from models.pledges.queries.goal import count_unreported_targets, load_goals

@@ -2,8 +2,8 @@
 
 from datetime import datetime
 
-from handlers.forms import Field, Form
-from handlers.i18n import N_
+from handlers.toolkit.forms import Field, Form
+from handlers.toolkit.i18n import N_
 from models.reports.rules import PART_AT_MOST, Words
 from models.shared.text import clean_lines
 

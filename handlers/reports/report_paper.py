@@ -4,10 +4,10 @@ from dataclasses import replace
 
 from handlers.documents.paper.letterhead import BLANK, Letterhead, format_letterhead, format_roman
 from handlers.documents.paper_content import Official, render_docx, to_paper_text
-from handlers.i18n import Translator
 from handlers.reports.report_form import REPORT
 from handlers.reports.report_view import list_known_facts
-from handlers.screen import to_plain_text
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import to_plain_text
 from handlers.year.report_names import CODE, format_report_subject
 from models.reports.queries.report import ReportState
 from models.shared.dates import get_local_date

@@ -7,16 +7,16 @@ from textwrap import wrap
 
 from markupsafe import Markup
 
-from handlers.formatting import format_deadline, name_report
-from handlers.forms_view import list_field_entries, list_page_fields
-from handlers.i18n import Translator
-from handlers.layout import Details, Entry, Layout, ProgressBar, Status, warn
-from handlers.navigation import back_button, home_button, make_back_row
-from handlers.paging import select_page
 from handlers.reports.report_form import REPORT
-from handlers.route import pack
-from handlers.screen import Button, Screen, button, compose, join_lines, to_plain_text
-from handlers.year.layout_parts import collect, count_units, make_rows
+from handlers.toolkit.formatting import format_deadline, name_report
+from handlers.toolkit.forms_view import list_field_entries, list_page_fields
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Details, Entry, Layout, ProgressBar, Status, warn
+from handlers.toolkit.layout_parts import collect, count_units, make_rows
+from handlers.toolkit.navigation import back_button, home_button, make_back_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Screen, button, compose, join_lines, to_plain_text
 from models.pledges.queries.goal import Goal
 from models.reports.queries.report import Reports, ReportState, UnitFacts
 from models.reports.rules import PART_AT_MOST

@@ -1,8 +1,8 @@
 """Lead to the appraisals that come before a score table is opened."""
 
-from handlers.i18n import Translator
-from handlers.screen import Button, button
-from handlers.turn import Turn
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import Button, button
+from handlers.toolkit.turn import Turn
 from models.scoring.queries.score_table.unfinished_work import list_unappraised_returns
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period

@@ -3,9 +3,9 @@
 from collections.abc import Iterable
 from dataclasses import replace
 
-from handlers.i18n import Translator
-from handlers.layout import ProgressBar, Status
-from handlers.screen import Button, Role, Rows, button, to_plain_text
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import ProgressBar, Status
+from handlers.toolkit.screen import Button, Role, Rows, button, to_plain_text
 from models.criteria.rules.table import Group
 from models.scoring.queries.appraisal_overview import AppraisalSummary
 from models.scoring.queries.sheets.sheet import ItemState

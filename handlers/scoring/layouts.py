@@ -6,10 +6,10 @@ from typing import Any
 
 from markupsafe import Markup, escape
 
-from handlers.formatting import address_as_comrade, name_with_number, period_of
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, warn
-from handlers.screen import Screen, to_plain_text
+from handlers.toolkit.formatting import address_as_comrade, name_with_number, period_of
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, warn
+from handlers.toolkit.screen import Screen, to_plain_text
 from models.criteria.queries import LoadedCriteria
 from models.criteria.rules.table import Item
 from models.scoring.queries.period import PeriodState

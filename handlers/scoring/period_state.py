@@ -1,6 +1,6 @@
 """Read the state of a period, and the reader's own unit and sheet in it."""
 
-from handlers.turn import Turn
+from handlers.toolkit.turn import Turn
 from models.people.access import seat_in
 from models.scoring import access
 from models.scoring.queries.period import PeriodState, build_period_state

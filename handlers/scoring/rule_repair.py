@@ -2,8 +2,8 @@
 
 from dataclasses import replace
 
-from handlers.screen import Button, Screen, button
-from handlers.turn import Turn
+from handlers.toolkit.screen import Button, Screen, button
+from handlers.toolkit.turn import Turn
 from models.people.access import Right, holds_right
 from models.scoring.access import load_any_sheet
 from models.scoring.queries.sheets.sheet import ItemState, SheetDetails, load_sheet_table

@@ -5,8 +5,8 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.turn import Turn
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.turn import Turn
 from models.scoring.queries.period import PeriodState
 from models.scoring.tables import Period
 from models.shared.dates import end_of_day, get_local_date

@@ -2,15 +2,15 @@
 
 from functools import partial
 
-from handlers import on
 from handlers.documents.file_names import build_file_name, name_period_in_file
 from handlers.documents.stored_editions import in_cluster_language
 from handlers.scoring.papers.sheet_paper import build_sheet_pdf
 from handlers.scoring.papers.sheet_picture import render_sheet_picture
 from handlers.scoring.periods import progress_board
 from handlers.scoring.sheets.sheet import load_readable_sheet, show_sheet
-from handlers.screen import File, Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.screen import File, Screen
+from handlers.toolkit.turn import Turn
 from models.people.access import speaks_for
 from models.scoring.queries.sheets.sheet import SheetDetails
 

@@ -3,17 +3,17 @@
 from dataclasses import replace
 from functools import partial
 
-from handlers.arguments import with_args
 from handlers.intents.fields.unconfirmed_text import submit_text
-from handlers.route import pack, unpack
 from handlers.routing_tables import on
 from handlers.scoring.sheets.attachments import file_targets
 from handlers.scoring.sheets.batch import batch
 from handlers.scoring.sheets.importing import workbook
-from handlers.screen import Screen
 from handlers.sheet_messages.files import ITEM_HANDLERS, WORKBOOK_HANDLER
 from handlers.sheet_messages.message import Destination, Handling, SentFile, ShownScreen
-from handlers.turn import Turn
+from handlers.toolkit.arguments import with_args
+from handlers.toolkit.route import pack, unpack
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.shared.refusals import FileKindUnknown
 from models.shared.topic_names import make_sheet_topic
 

@@ -2,7 +2,6 @@
 
 from dataclasses import replace
 
-from handlers.route import unpack
 from handlers.scoring.sheets.figure_list import find_listed_page
 from handlers.scoring.sheets.importing.pasting.coded_rows import find_coded_answers
 from handlers.scoring.sheets.importing.pasting.recognition import is_column
@@ -18,7 +17,8 @@ from handlers.sheet_messages.message import (
     is_sheet_field,
 )
 from handlers.sheet_messages.texts import find_text_destination
-from handlers.turn import Turn
+from handlers.toolkit.route import unpack
+from handlers.toolkit.turn import Turn
 from models.scoring.queries.sheets.sheet import SheetDetails
 from models.scoring.rules.typed_figures import rewrite_colon_pairs, split_figure_list
 

@@ -3,8 +3,6 @@
 from dataclasses import replace
 from datetime import timedelta
 
-from handlers.arguments import with_args
-from handlers.route import get_route_name, unpack
 from handlers.scoring.sheets.attachments import file_targets
 from handlers.scoring.sheets.attachments.last_sent import (
     FOLLOWING_HANDLER,
@@ -23,7 +21,9 @@ from handlers.sheet_messages.message import (
     ShownScreen,
     is_sheet_field,
 )
-from handlers.turn import Turn
+from handlers.toolkit.arguments import with_args
+from handlers.toolkit.route import get_route_name, unpack
+from handlers.toolkit.turn import Turn
 from models.criteria.rules.partial_answers import read_lone_amount
 from models.criteria.rules.sentence_answers.answers import is_bare_answer
 from models.scoring.queries.sheets.evidence import list_evidence_pieces

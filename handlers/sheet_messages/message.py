@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from enum import Enum, auto
 from typing import Any
 
-from handlers.route import get_route_name, pack
+from handlers.toolkit.route import get_route_name, pack
 
 SHEET_FIELD = "sheet.typed"
 

@@ -11,9 +11,9 @@ from handlers.scoring.sheets.importing.pasting.kept_paste import PASTE, KeptPast
 from handlers.scoring.sheets.loading import load_sheet
 from handlers.scoring.sheets.sheet_routes import asks_for_item_of_file
 from handlers.scoring.sheets.typed_lines import MAX_TYPED_LENGTH
-from handlers.screen import Screen
 from handlers.sheet_messages.message import Destination, Handling, ShownScreen, is_sheet_field
-from handlers.turn import Turn
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.shared.refusals import Refusal
 from models.shared.topic_names import make_sheet_topic, read_topic_id
 

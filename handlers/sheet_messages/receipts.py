@@ -10,16 +10,16 @@ from dataclasses import replace
 
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.reply_view import add_reply
-from handlers.route import get_route_name, pack, unpack
 from handlers.routing_tables import on
 from handlers.scoring.sheets.attachments.evidence_words import confirm_received
 from handlers.scoring.sheets.attachments.last_sent import FOLLOWING_HANDLER, list_album_codes
 from handlers.scoring.sheets.loading import load_sheet
 from handlers.scoring.sheets.sheet_routes import is_sheet_step
-from handlers.screen import Button, NoticeCue, Screen, join_lines
 from handlers.sheet_messages.files import EVIDENCE_HANDLER
 from handlers.sheet_messages.message import Destination, SentFile, ShownScreen
-from handlers.turn import Turn
+from handlers.toolkit.route import get_route_name, pack, unpack
+from handlers.toolkit.screen import Button, NoticeCue, Screen, join_lines
+from handlers.toolkit.turn import Turn
 from models.shared.text import fold_text
 from models.shared.topic_names import make_sheet_topic, read_topic_id
 from models.shared.vocabulary import ENDING

@@ -9,7 +9,7 @@ from handlers.sheet_messages.files import find_file_destination
 from handlers.sheet_messages.message import Destination, SentFile, ShownScreen
 from handlers.sheet_messages.pastes import find_paste_destination
 from handlers.sheet_messages.texts import find_text_destination
-from handlers.turn import Turn
+from handlers.toolkit.turn import Turn
 
 
 def find_destination(turn: Turn, shown: ShownScreen, message: str | SentFile) -> Destination | None:

@@ -2,13 +2,11 @@
 
 from dataclasses import replace
 
-from handlers.grammar.sentence import Sentence
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.facts import Facts
 from handlers.intents.fields.open_field import sounds_like_question
 from handlers.intents.parsing.reminders import read_reminder_request
 from handlers.intents.request import LONGEST
-from handlers.route import HOME, is_ballot_route, is_home, unpack
 from handlers.scoring.sheets.attachments import file_targets
 from handlers.scoring.sheets.loading import load_sheet
 from handlers.scoring.sheets.proposed_answers import is_proposed_list
@@ -21,7 +19,9 @@ from handlers.sheet_messages.message import (
     ShownScreen,
     is_sheet_field,
 )
-from handlers.turn import Turn
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.route import HOME, is_ballot_route, is_home, unpack
+from handlers.toolkit.turn import Turn
 from models.scoring.rules.evidence import names_document, reads_as_link
 from models.shared.topic_names import make_sheet_topic
 

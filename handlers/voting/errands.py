@@ -3,10 +3,10 @@
 from contextlib import suppress
 from dataclasses import replace
 
-from handlers import on
-from handlers.route import get_route_name, unpack
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.route import get_route_name, unpack
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.casting.ballot import show_ballot
 from handlers.voting.chair_screen.back_to_chair import (
     VOTE_KEY,

@@ -5,10 +5,10 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers.navigation import make_home_row
-from handlers.route import pack
-from handlers.screen import NO_WORDS, Screen, join_lines
-from handlers.turn import Turn
+from handlers.toolkit.navigation import make_home_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import NO_WORDS, Screen, join_lines
+from handlers.toolkit.turn import Turn
 from handlers.voting.ballot_screens.ballot_call import add_own_ballot
 from handlers.voting.chair_screen.chair_view import show_chair_screen
 from handlers.voting.due_decisions.next_step import add_consequences, lead_with_step

@@ -5,10 +5,10 @@ from datetime import datetime
 from enum import StrEnum
 from typing import NamedTuple
 
-from handlers.forms import Field, Form, make_line_reader
-from handlers.i18n import N_
 from handlers.intents.facts import Facts
 from handlers.intents.score_sentence import read_score_sentence
+from handlers.toolkit.forms import Field, Form, make_line_reader
+from handlers.toolkit.i18n import N_
 from handlers.write_up import readers
 from handlers.write_up.draft import PastMeeting
 from models.honours.queries.honour_plan import Stand

@@ -4,14 +4,14 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.field_kinds import OwnDraft, is_name
-from handlers.forms_view import add_form_faults
 from handlers.meetings.venues import resembles_venue
 from handlers.pledges.agreement_files import store_signed_agreement_edition
-from handlers.reply_words import Word
-from handlers.screen import NO_WORDS, Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import OwnDraft, is_name
+from handlers.toolkit.forms_view import add_form_faults
+from handlers.toolkit.reply_words import Word
+from handlers.toolkit.screen import NO_WORDS, Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.due_decisions.words import explain_waiting, say_changed_meanwhile
 from handlers.voting.result_screens.write_up_news import show_write_up
 from handlers.write_up import answers, form, readers

@@ -8,11 +8,11 @@ from typing import Any, NamedTuple
 
 from pydantic import TypeAdapter
 
-from handlers.i18n import load_cluster_translator
 from handlers.meetings.meeting_letters_view import propose_title
 from handlers.pledges.agreement import suggest_deadline
 from handlers.scoring.score_table.stage_changes import load_scores
-from handlers.turn import Turn
+from handlers.toolkit.i18n import load_cluster_translator
+from handlers.toolkit.turn import Turn
 from handlers.voting.wording.motion_words import make_cluster_wording
 from models.honours.queries.honour_plan import HonourPlan
 from models.meetings.queries.meeting import list_invited_ids

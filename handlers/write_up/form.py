@@ -3,12 +3,12 @@
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
-from handlers.forms_view import list_page_fields
 from handlers.honours.honour_words import format_honour_name
 from handlers.intents.parsing.score_sentences import split_off_units
-from handlers.layout import Layout
-from handlers.route import pack
-from handlers.screen import InputField, Screen, to_plain_text
+from handlers.toolkit.forms_view import list_page_fields
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import InputField, Screen, to_plain_text
 from handlers.voting.wording.write_up_words import name_matter
 from handlers.write_up import answers
 from handlers.write_up.answers import DETAILS, Question, Topic

@@ -6,18 +6,18 @@ from dataclasses import replace
 from markupsafe import Markup
 
 from handlers.honours.honour_words import format_honour_name
-from handlers.i18n import Translator
-from handlers.layout import Layout
-from handlers.navigation import make_home_row
-from handlers.route import pack
-from handlers.screen import Button, Screen, button, compose, join_lines, shorten_names
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.layout_parts import make_rows
+from handlers.toolkit.navigation import make_home_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Screen, button, compose, join_lines, shorten_names
 from handlers.voting.due_decisions.words import Waiting
 from handlers.voting.wording.unit_numbers import ask_for_exceptions
 from handlers.voting.wording.write_up_words import name_matter
 from handlers.write_up import answers
 from handlers.write_up.answers import DETAILS, Question, Topic
 from handlers.write_up.draft import PastMeeting, Ranking
-from handlers.year.layout_parts import make_rows
 from models.honours.queries.honour_plan import PlanRow, Stand
 from models.honours.rules.honour_plan import LEVELS
 from models.people.queries.members import MemberUnit

@@ -5,9 +5,9 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers.layout import Entry, Layout
-from handlers.route import pack
-from handlers.screen import Screen, button, join_lines, to_plain_text
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, button, join_lines, to_plain_text
 from handlers.voting.wording.step_words import describe_attendance, name_step
 from handlers.voting.wording.write_up_words import (
     describe_matter,

@@ -3,8 +3,6 @@
 import re
 from collections.abc import Mapping, Sequence
 
-from handlers.grammar.examples import UNIT
-from handlers.grammar.sentence import Sentence
 from handlers.intents.parsing.names import mark_units
 from handlers.intents.parsing.score_sentences import split_off_units
 from handlers.intents.parsing.unit_lists import (
@@ -16,6 +14,8 @@ from handlers.intents.parsing.unit_lists import (
     Vocabulary,
     parse_unit_list,
 )
+from handlers.toolkit.grammar.examples import UNIT
+from handlers.toolkit.grammar.sentence import Sentence
 from models.criteria.rules.settings import Honour
 from models.people.queries.members import MemberUnit
 from models.shared.text import fold_text

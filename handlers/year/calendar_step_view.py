@@ -6,12 +6,13 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.forms_view import fact
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, ProgressBar
-from handlers.navigation import home_button, make_back_row
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.forms_view import fact
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, ProgressBar
+from handlers.toolkit.layout_parts import collect, count_units, group, list_warnings, make_rows
+from handlers.toolkit.navigation import home_button, make_back_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Screen,
     button,
@@ -36,7 +37,6 @@ from handlers.year.calendar_words import (
     warn_of_days_off,
 )
 from handlers.year.calling_off_view import offer_calling_off
-from handlers.year.layout_parts import collect, count_units, group, list_warnings, make_rows
 from models.people.rules.features import Feature
 from models.scoring.tables import PeriodCode
 from models.year.queries.calendar_state import (

@@ -6,12 +6,13 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import office_name
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status
-from handlers.navigation import home_button, make_back_row
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.formatting import office_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.layout_parts import join_parts, list_warnings, make_rows
+from handlers.toolkit.navigation import home_button, make_back_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Rows,
     Screen,
@@ -28,7 +29,6 @@ from handlers.year.calendar_words import (
     name_step_owner,
     warn_of_disorder,
 )
-from handlers.year.layout_parts import join_parts, list_warnings, make_rows
 from handlers.year.review_deadlines_view import make_replan_button, warn_of_overrun
 from models.people.tables import Office
 from models.shared.dates import get_local_date, name_holiday

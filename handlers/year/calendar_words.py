@@ -5,8 +5,8 @@ from datetime import date, datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import describe_overdue, office_name
-from handlers.i18n import Translator
+from handlers.toolkit.formatting import describe_overdue, office_name
+from handlers.toolkit.i18n import Translator
 from models.people.tables import ClusterKind, Office
 from models.shared.dates import (
     count_days_between,

@@ -5,9 +5,9 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
-from handlers import on
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from handlers.year import calling_off_view as view
 from handlers.year.calendar import load_visible_calendar, show_calendar_step
 from models.meetings.actions import planned_conference as act

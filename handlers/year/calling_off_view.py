@@ -2,13 +2,13 @@
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.layout import Layout
-from handlers.navigation import make_back_row
-from handlers.route import pack
-from handlers.screen import Button, Screen, button, compose, join_lines
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.layout_parts import make_rows
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Screen, button, compose, join_lines
 from handlers.year.calendar_words import format_step_date
-from handlers.year.layout_parts import make_rows
 from handlers.year.review_deadlines_view import name_with_year
 from models.year.queries.calendar_state import StepState, YearCalendar
 from models.year.queries.open_conferences import YearConference

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import UTC, date, datetime
 from typing import TYPE_CHECKING
 
-from handlers.i18n import Translator
+from handlers.toolkit.i18n import Translator
 from handlers.year.calendar_words import describe_step_task, name_calendar_step
 from models.shared.dates import end_of_day, get_local_date
 from models.year.queries.calendar_state import YearCalendar

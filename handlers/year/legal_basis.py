@@ -2,13 +2,13 @@
 
 from functools import partial
 
-from handlers import on
 from handlers.documents.file_names import build_file_name
 from handlers.documents.paper.letterhead import load_letterhead
 from handlers.documents.stored_editions import in_cluster_language
-from handlers.field_kinds import ForOthers
-from handlers.screen import File, Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import ForOthers
+from handlers.toolkit.screen import File, Screen
+from handlers.toolkit.turn import Turn
 from handlers.year import legal_basis_view as view
 from handlers.year.calendar import load_visible_calendar, show_calendar
 from handlers.year.calendar_words import warn_of_disorder

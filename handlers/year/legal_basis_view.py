@@ -1,11 +1,11 @@
 """The screen on which the head edits the legal texts that papers cite."""
 
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
-from handlers.navigation import back_button
-from handlers.route import pack
-from handlers.screen import Screen, button, compose
-from handlers.year.layout_parts import list_warnings, make_rows
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.layout_parts import list_warnings, make_rows
+from handlers.toolkit.navigation import back_button
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, button, compose
 from models.year.queries.legal_basis import Basis
 
 

@@ -11,8 +11,8 @@ from handlers.documents.paper.letterhead import (
     list_signers,
 )
 from handlers.documents.paper_content import Column, Official, render_docx, to_paper_text
-from handlers.formatting import capitalise, office_name
-from handlers.i18n import Translator
+from handlers.toolkit.formatting import capitalise, office_name
+from handlers.toolkit.i18n import Translator
 from handlers.year.calendar_words import (
     describe_step_task,
     format_step_date,

@@ -1,7 +1,7 @@
 """The code and the subject that the reports of units and of the cluster share."""
 
 from handlers.documents.paper_content import to_paper_text
-from handlers.i18n import Translator
+from handlers.toolkit.i18n import Translator
 from models.scoring.tables import PeriodCode
 from models.year.queries.half_years import HalfYear
 

@@ -2,12 +2,12 @@
 
 from datetime import date, datetime
 
-from handlers import on
-from handlers.deadlines import parse_deadline, rewrite_start
-from handlers.field_kinds import ForOthers
-from handlers.route import decode_moment, encode_moment
-from handlers.screen import Button, Screen, button
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.deadlines import parse_deadline, rewrite_start
+from handlers.toolkit.field_kinds import ForOthers
+from handlers.toolkit.route import decode_moment, encode_moment
+from handlers.toolkit.screen import Button, Screen, button
+from handlers.toolkit.turn import Turn
 from handlers.year.calendar import preview_step_rescheduling
 from handlers.year.review_deadlines import (
     ask_which_conference,

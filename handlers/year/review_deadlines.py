@@ -6,10 +6,10 @@ from dataclasses import replace
 from datetime import date, datetime, time, timedelta
 from typing import Any
 
-from handlers import on
-from handlers.route import pack
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from handlers.year import review_deadlines_view as view
 from models.meetings.actions.review_deadlines import propose_schedule
 from models.people import access

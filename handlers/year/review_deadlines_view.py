@@ -6,14 +6,14 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import period_name
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
-from handlers.navigation import home_button
-from handlers.route import encode_moment, pack
-from handlers.screen import Button, Rows, Screen, button, compose, join_lines
+from handlers.toolkit.formatting import period_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.layout_parts import collect, list_warnings, make_rows
+from handlers.toolkit.navigation import home_button
+from handlers.toolkit.route import encode_moment, pack
+from handlers.toolkit.screen import Button, Rows, Screen, button, compose, join_lines
 from handlers.year.calendar_words import format_step_date, warn_of_days_off
-from handlers.year.layout_parts import collect, list_warnings, make_rows
 from models.scoring.tables import PeriodCode
 from models.shared.dates import get_local_date
 from models.year.queries.open_conferences import YearConference

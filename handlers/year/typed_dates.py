@@ -3,7 +3,7 @@
 import re
 from typing import NamedTuple
 
-from handlers.deadlines import is_only_time
+from handlers.toolkit.deadlines import is_only_time
 from models.shared.text import allow_bare_letters
 
 

@@ -11,7 +11,7 @@ from models.shared.years import YearKind
 
 
 class Language(Protocol):
-    """Translates English message ids and formats values; `handlers/i18n.py` implements it.
+    """Translates English message ids and formats values; `handlers/toolkit/i18n.py` implements it.
 
     Callers pass it in, since nothing in `models` knows who is reading.
     """

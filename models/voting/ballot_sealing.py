@@ -1,4 +1,4 @@
-"""The interface of the key store (`bot/ballot_key_store.py`), and the sealing of secret ballots."""
+"""The interface of the key store (in `bot/key_places`), and the sealing of secret ballots."""
 
 import hashlib
 import json

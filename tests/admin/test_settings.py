@@ -7,11 +7,11 @@ from types import SimpleNamespace
 import httpx
 import pytest
 
-from bot.clock import system_clock
 from bot.config import Config
 from bot.playground.mail_server import LocalMailServer
 from bot.playground.zalo.bot_platform import BotPlatform
-from bot.stored_settings import GROUPS, locate_group, read_groups
+from bot.settings.stored_settings import GROUPS, locate_group, read_groups
+from bot.timing.clock import system_clock
 from bot.zalo.zalo_bot import ZaloBot
 from models.people.tables import Account, AddressKind, NotificationAddress
 from tests.admin.clerk import Clerk, served

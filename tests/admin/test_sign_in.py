@@ -116,7 +116,7 @@ async def test_a_start_prints_no_link_into_the_log_of_an_installation_in_use(sta
 @pytest.mark.parametrize(("options", "status"), [([], 200), (["--desk"], 403)])
 async def test_the_command_prints_a_link(admin, tmp_path, monkeypatch, options, status):
     monkeypatch.setattr("bot.commands.admin.read_time", admin.stage.clock)
-    monkeypatch.setattr("bot.logs.set_up", lambda _level: None)
+    monkeypatch.setattr("bot.system.logs.set_up", lambda _level: None)
     settings = {"THIDUA_HOME": str(tmp_path), "DATABASE_URL": admin.stage.url}
     printed = CliRunner().invoke(app, ["admin", *options], env=settings).stdout
     newcomer = Clerk(admin.stage, admin.url)

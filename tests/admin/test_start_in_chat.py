@@ -15,7 +15,7 @@ from bot.database import Database
 from bot.files.import_export import import_cluster, make_roster_defaults, read_cluster
 from bot.playground.zalo.bot_platform import BOT_NAME
 from handlers.home.first_cluster_form import ClusterDraft, describe_new_cluster
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.admin.actions.clusters import create_cluster, remove_cluster
 from models.admin.actions.first_cluster import start_first_cluster
 from models.admin.refusals import ClusterExists

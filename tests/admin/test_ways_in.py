@@ -8,11 +8,11 @@ import segno
 from pypdf import PdfReader
 from telegram import Bot
 
-from bot.bot_name import note_bot_name
 from bot.commands.invitation_files import load_page_url_and_bot_name
 from bot.config import Config
 from bot.playground.telegram.state import World
 from bot.playground.zalo.bot_platform import BotPlatform
+from bot.telegram.bot_name import note_bot_name
 from bot.zalo.zalo_bot import ZaloBot
 from handlers.people.invitation_files import WaysIn
 from models.people.tables import AddressKind

@@ -12,7 +12,7 @@ from handlers.announcements.announcement_draft_view import (
     render_preview,
     render_recipients,
 )
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.announcements.queries import (
     Announced,
     AnnouncementAudience,

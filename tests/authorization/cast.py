@@ -9,7 +9,7 @@ from datetime import date
 from sqlmodel import select
 
 from bot.files.import_export import SAMPLES, import_cluster, import_criteria, read_cluster
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.people.tables import Account, Mandate, Office, OfficeTerm, Role
 from tests.criteria.rules.criteria_tables import sample_document
 from tests.databases import CLUSTER, OTHER_CLUSTER, SEEDED_AT, switch_everything_on

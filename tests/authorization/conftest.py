@@ -4,8 +4,8 @@ import shutil
 
 import pytest
 
-from bot.ballot_key_store import KeyStore
 from bot.database import Database
+from bot.key_places.ballot_key_store import KeyStore
 from tests.authorization.cast import seat_everybody
 from tests.authorization.play import Play
 from tests.databases import share_statements

@@ -8,7 +8,7 @@ from pathlib import Path
 from types import CodeType
 
 from handlers.routing_tables import on
-from handlers.screen import File
+from handlers.toolkit.screen import File
 from tests.authorization.cast import ACCOUNTS
 
 WRITING = ("ACTS", "IDEMPOTENT_ACTS", "ANSWERS", "FORMS", "FILES", "COMMANDS")

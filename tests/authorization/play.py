@@ -10,13 +10,13 @@ from random import Random
 
 from sqlmodel import SQLModel
 
-from bot.database_session import WorkSession
 from bot.files.import_export import read_sample_criteria
-from handlers.i18n import translator
-from handlers.route import unpack
+from bot.storage.database_session import WorkSession
 from handlers.routing_tables import on
-from handlers.screen import NO_WORDS, Screen
-from handlers.turn import LoginMoved, Turn, Upload
+from handlers.toolkit.i18n import translator
+from handlers.toolkit.route import unpack
+from handlers.toolkit.screen import NO_WORDS, Screen
+from handlers.toolkit.turn import LoginMoved, Turn, Upload
 from models.people import access
 from models.shared.dates import get_local_date
 from models.shared.refusals import Refusal

@@ -3,9 +3,9 @@
 from hashlib import sha256
 
 from bot.page.worksheets.grid_transactions import open_grid, take_snapshot
-from handlers.grid import Edit
-from handlers.screen import NO_WORDS, File, Screen
-from handlers.turn import Upload
+from handlers.toolkit.grid import Edit
+from handlers.toolkit.screen import NO_WORDS, File, Screen
+from handlers.toolkit.turn import Upload
 from models.people.refusals import NotForYou
 from models.scoring.queries.sheets.stored_files import may_see_file
 from tests.authorization.play import PHOTO, WORDS

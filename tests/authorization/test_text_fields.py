@@ -12,8 +12,8 @@ import pytest
 from bot.sending.screen_json import serialize_screen
 from bot.turns.events import Event
 from bot.turns.routing import handle_event
-from handlers.route import get_route_name
 from handlers.routing_tables import on
+from handlers.toolkit.route import get_route_name
 from models.shared.messaging_tables import Card
 from tests.authorization.matrix import RULES
 from tests.authorization.play import Play

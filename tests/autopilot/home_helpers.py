@@ -4,10 +4,10 @@ from datetime import timedelta
 
 from sqlmodel import select
 
-from handlers.i18n import translator
-from handlers.route import unpack
 from handlers.routing_tables import on
-from handlers.turn import Turn
+from handlers.toolkit.i18n import translator
+from handlers.toolkit.route import unpack
+from handlers.toolkit.turn import Turn
 from models.scoring.tables import Period, Sheet
 from models.voting.tables import Motion, MotionState
 from tests.home.walking import list_buttons

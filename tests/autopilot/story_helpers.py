@@ -8,8 +8,8 @@ from random import Random
 from sqlalchemy import delete
 
 from bot.jobs.unattended_votes import settle_unattended_votes
-from handlers.i18n import translator
 from handlers.meetings.meeting_letters_view import propose_title
+from handlers.toolkit.i18n import translator
 from models.elections.actions.succession import name_successor
 from models.meetings.actions.meeting import call_meeting, create_draft
 from models.meetings.actions.review_deadlines import adopt_schedule, propose_schedule

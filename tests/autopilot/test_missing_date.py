@@ -4,7 +4,7 @@ from datetime import date, timedelta
 
 import pytest
 
-from handlers.route import get_route_name
+from handlers.toolkit.route import get_route_name
 from models.shared.dates import get_local_date, is_working
 from models.shared.messaging_tables import Letter
 from models.voting.rules.motion import MotionKind, VotingForm

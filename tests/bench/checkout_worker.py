@@ -1,6 +1,6 @@
 """Prepares databases with the code and the schema of the checkout on PYTHONPATH.
 
-Everything that it imports is that checkout's, so it may use only what the last release has, too.
+Each checkout runs its own copy of this file, so a function must keep the last release's arguments.
 """
 
 import pickle
@@ -18,13 +18,13 @@ from unittest.mock import patch
 from sqlalchemy import delete, update
 from sqlmodel import select
 
-from bot.ballot_key_store import KeyStore
-from bot.clock import MovableClock, system_clock
 from bot.database import Database
 from bot.files.import_export import import_cluster, import_criteria
 from bot.files.store import Store
+from bot.key_places.ballot_key_store import KeyStore
 from bot.playground.telegram.state import World
-from handlers.turn import Turn
+from bot.timing.clock import MovableClock, system_clock
+from handlers.toolkit.turn import Turn
 from models.people import access
 from models.people.actions.signing_in import devices
 from models.people.tables import PAGE_NUMBERS, Account, Cluster
@@ -52,7 +52,7 @@ def migrate(url):
 
 def import_program():
     """Leave the bytecode of what a start imports, as an installation has it."""
-    for module in ("bot.commands.cli", "bot.serve", "bot.demo.free_exploration"):
+    for module in ("bot.commands.cli", "bot.serving.serve", "bot.demo.free_exploration"):
         import_module(module)
     compile_dir(Path(import_module("bot").__file__).parent, quiet=1)
 

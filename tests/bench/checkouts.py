@@ -55,7 +55,7 @@ class Checkout:
         self.name, self.root, self._folder = name, str(root), folder
         self.scripts = Scripts.read(root)
         self._worker = subprocess.Popen(
-            [sys.executable, "-P", HERE / "checkout_worker.py"],
+            [sys.executable, "-P", Path(root) / "tests/bench/checkout_worker.py"],
             cwd=folder,
             env=os.environ | {"PYTHONPATH": self.root, "PYTHONDONTWRITEBYTECODE": ""},
             stdin=subprocess.PIPE,

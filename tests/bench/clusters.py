@@ -10,10 +10,10 @@ import psycopg
 from sqlalchemy import NullPool, create_engine, update
 from sqlmodel import select
 
-from bot.clock import system_clock
 from bot.database import Database
 from bot.files.import_export import SAMPLES, import_cluster, import_criteria, read_criteria
-from handlers.i18n import translator
+from bot.timing.clock import system_clock
+from handlers.toolkit.i18n import translator
 from models.people import access
 from models.people.actions import joining as invitation_act
 from models.people.actions import mandates

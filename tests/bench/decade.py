@@ -18,14 +18,14 @@ from statistics import median
 
 from sqlalchemy import UniqueConstraint
 
-from bot.ballot_key_store import KeyStore
-from bot.clock import MovableClock
 from bot.database import Database
 from bot.demo.free_exploration import BEGINS, prepare_demo
 from bot.files.store import Store
 from bot.jobs.dead_processes import find_jobs_with_work
+from bot.key_places.ballot_key_store import KeyStore
 from bot.playground.telegram.state import World
 from bot.sending import cards
+from bot.timing.clock import MovableClock
 from bot.turns.outcome import TurnRefused
 from handlers.routing_tables import on
 from models.schema import METADATA

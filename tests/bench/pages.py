@@ -9,9 +9,9 @@ from collections import defaultdict
 import httpx
 from sqlmodel import select
 
-from bot.clock import system_clock
 from bot.database import Database
 from bot.page.signing_in.visitor_cookies import name_plain_http_cookie
+from bot.timing.clock import system_clock
 from models.people import access
 from models.people.actions.signing_in import devices
 from models.people.tables import PAGE_NUMBERS, Account

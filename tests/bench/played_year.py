@@ -4,7 +4,7 @@ import re
 from contextlib import asynccontextmanager
 from itertools import product
 
-from handlers.route import get_route_name
+from handlers.toolkit.route import get_route_name
 from models.dossier.tables import Dossier
 from models.meetings.tables import Meeting
 from models.people.actions.signing_in.start_codes import make_start_code

@@ -9,7 +9,7 @@ from statistics import median
 
 import psycopg
 
-from bot.clock import system_clock
+from bot.timing.clock import system_clock
 from tests.databases import POSTGRES
 
 BEGIN, END = "<!-- figures: written by python -m tests.bench --write -->", "<!-- end of figures -->"

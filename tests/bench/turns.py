@@ -12,8 +12,8 @@ from statistics import median, quantiles
 
 from telegram import Bot, User
 
-from bot.clock import system_clock
 from bot.database import Database
+from bot.timing.clock import system_clock
 from bot.turns import inbox
 from bot.turns.dispatch import Dispatcher
 from bot.turns.outcome import TurnRefused

@@ -9,9 +9,9 @@ from datetime import datetime, timedelta
 from sqlalchemy import update
 from sqlmodel import select
 
-from bot.ballot_key_store import KeyStore
-from bot.clock import system_clock
 from bot.database import Database
+from bot.key_places.ballot_key_store import KeyStore
+from bot.timing.clock import system_clock
 from models.people.tables import Cluster
 from models.shared.messaging_tables import Card, Letter, LetterState
 from models.voting.rules.motion import MotionKind

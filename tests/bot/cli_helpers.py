@@ -58,5 +58,7 @@ def called_from(place, monkeypatch, *settings):
     elsewhere = place / "elsewhere"
     elsewhere.mkdir()
     monkeypatch.chdir(elsewhere)
-    monkeypatch.setattr("bot.installation_folder._around_the_program", lambda: list(settings))
+    monkeypatch.setattr(
+        "bot.settings.installation_folder._around_the_program", lambda: list(settings)
+    )
     return elsewhere

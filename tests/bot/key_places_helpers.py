@@ -5,9 +5,9 @@ from contextlib import closing
 
 import pytest
 
-from bot.ballot_key_store import KeyStore
-from bot.clock import system_clock
-from bot.installation_folder import DATABASE, HOME
+from bot.key_places.ballot_key_store import KeyStore
+from bot.settings.installation_folder import DATABASE, HOME
+from bot.timing.clock import system_clock
 from tests.secrecy.town import VotingInstallation, letters
 
 CHOICES = ("o0", "o0", "o0", "o1", "o1")

@@ -5,10 +5,10 @@ from email.utils import format_datetime
 
 import pytest
 
-from bot.clock import MovableClock
 from bot.jobs.presence import ABSENT_AFTER
 from bot.jobs.timekeeper import Timekeeper
-from bot.service_clock import ServiceClock
+from bot.timing.clock import MovableClock
+from bot.timing.service_clock import ServiceClock
 from tests.stage import MONDAY, run_jobs
 
 WRONG = timedelta(hours=15)
@@ -22,8 +22,8 @@ class Pc:
         self.time = time or MovableClock(lambda: MONDAY)
         self.folder = folder
         self.error = self.slept = timedelta()
-        monkeypatch.setattr("bot.service_clock.system_clock", self.read)
-        monkeypatch.setattr("bot.service_clock.monotonic", self.tick)
+        monkeypatch.setattr("bot.timing.service_clock.system_clock", self.read)
+        monkeypatch.setattr("bot.timing.service_clock.monotonic", self.tick)
 
     def read(self):
         return self.time() + self.error

@@ -12,9 +12,9 @@ from random import Random
 import pytest
 from nacl.public import PrivateKey
 
-from bot import ballot_key_store
-from bot.ballot_key_store import KEY_BYTES, KeyStore
 from bot.files import store
+from bot.key_places import ballot_key_store
+from bot.key_places.ballot_key_store import KEY_BYTES, KeyStore
 from models.voting.ballot_sealing import (
     KeyLost,
     NoKeys,

@@ -13,9 +13,9 @@ LIBRARIES = {"telegram", "aiohttp", "httpx", "smtplib", "webpush"} | {
     *("alembic", "icalendar", "markdown_it"),
 }
 SET_UP_CHANNELS = """
-import bot.serve
+import bot.serving.serve
 from bot.config import load_config
-assert bot.serve.create_notifiers(load_config(), None, None)
+assert bot.serving.serve.create_notifiers(load_config(), None, None)
 """
 
 

@@ -20,8 +20,6 @@ from openpyxl import load_workbook
 from sqlalchemy import text
 from sqlmodel import select
 
-from bot.bot_name import note_bot_name
-from bot.clock import MovableClock, system_clock
 from bot.commands.doctor import run_checks
 from bot.commands.help_sections import SECTIONS
 from bot.commands.startup_checks import lock_sqlite_file
@@ -29,9 +27,11 @@ from bot.config import Config, load_config
 from bot.database import Database
 from bot.files.import_export import SAMPLES
 from bot.files.store import Store
+from bot.network.web_server import bind_socket
 from bot.playground.server import serve
 from bot.playground.telegram.state import DEFAULT_TOKEN, World
-from bot.web_server import bind_socket
+from bot.telegram.bot_name import note_bot_name
+from bot.timing.clock import MovableClock, system_clock
 from models.criteria.rules.comparison import normalize_value
 from models.criteria.tables import CriteriaSet
 from models.people.tables import Invitation, Mandate
@@ -640,11 +640,11 @@ def test_env_and_data_belong_to_one_folder_wherever_the_command_is_called(place,
     assert load_config().files_dir == place / "kept"
     monkeypatch.delenv("THIDUA_HOME")
     monkeypatch.setattr(
-        "bot.installation_folder._around_the_program", lambda: [place]
+        "bot.settings.installation_folder._around_the_program", lambda: [place]
     )  # its .venv lies there
     assert "Phạm Thanh Sơn" in run("invite", CLUSTER).stdout
     monkeypatch.chdir(place)  # as the released version wanted it
-    monkeypatch.setattr("bot.installation_folder._around_the_program", list)
+    monkeypatch.setattr("bot.settings.installation_folder._around_the_program", list)
     assert "Phạm Thanh Sơn" in run("invite", CLUSTER, "--all").stdout
     assert list(elsewhere.iterdir()) == []
 
@@ -669,7 +669,7 @@ def test_run_begins_an_installation_in_an_empty_folder(place, monkeypatch):
     elsewhere = called_from(place, monkeypatch)
     monkeypatch.setenv("WEB_LISTEN", f"127.0.0.1:{free_port()}")
     monkeypatch.setenv("MONITOR_LISTEN", "")
-    monkeypatch.setattr("bot.serve.serve_with_stored_settings", serve_and_stop)
+    monkeypatch.setattr("bot.serving.serve.serve_with_stored_settings", serve_and_stop)
 
     result = run("run")
 
@@ -710,7 +710,7 @@ def test_an_administrators_link_is_made_without_the_pages():
 
 
 def test_the_server_loads_the_libraries_for_push_only_when_they_are_needed():
-    look = "import sys, bot.serve; print(*sys.modules)"
+    look = "import sys, bot.serving.serve; print(*sys.modules)"
     loaded = subprocess.run(
         [sys.executable, "-c", look], cwd=ROOT, capture_output=True, text=True, check=True
     )

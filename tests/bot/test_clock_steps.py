@@ -10,8 +10,8 @@ from apscheduler.triggers.cron import CronTrigger
 
 from bot.backups import schedule
 from bot.config import Config
-from bot.monitor import monitor_app
-from bot.scheduler import Scheduler, repeat_every
+from bot.serving.monitor import monitor_app
+from bot.timing.scheduler import Scheduler, repeat_every
 from models.people.actions.signing_in import invitation_codes
 from models.people.outbox import enqueue_letter_at
 from models.people.tables import AddressKind, Role
@@ -30,7 +30,7 @@ CLOCK_READERS = (
     "apscheduler.executors.base",
     "apscheduler.triggers.interval",
     "apscheduler.triggers.date",
-    "bot.clock",
+    "bot.timing.clock",
 )
 
 
@@ -62,12 +62,12 @@ def machine(monkeypatch):
     for module in CLOCK_READERS:
         monkeypatch.setattr(f"{module}.datetime", SteppedDatetime)
     monkeypatch.setattr(
-        "bot.scheduler.monotonic", lambda: time.monotonic() + machine.elapsed.total_seconds()
+        "bot.timing.scheduler.monotonic", lambda: time.monotonic() + machine.elapsed.total_seconds()
     )
-    monkeypatch.setattr("bot.scheduler.WATCH_EVERY_SECONDS", OFTEN.total_seconds())
-    monkeypatch.setattr("bot.app.SECOND", 5 * OFTEN)
+    monkeypatch.setattr("bot.timing.scheduler.WATCH_EVERY_SECONDS", OFTEN.total_seconds())
+    monkeypatch.setattr("bot.wiring.app.SECOND", 5 * OFTEN)
     monkeypatch.setattr("models.shared.hearing.HEARTBEAT_EVERY", 20 * OFTEN)
-    monkeypatch.setattr("bot.app.PAUSE_AFTER_STEP", OFTEN)
+    monkeypatch.setattr("bot.wiring.app.PAUSE_AFTER_STEP", OFTEN)
     return machine
 
 
@@ -209,7 +209,7 @@ async def test_ready_fails_while_counting_is_stalled(machine, stage, monkeypatch
             raise ValueError
         await repaired.wait()
 
-    monkeypatch.setattr("bot.app.VoteCounter.count_due_votes", count)
+    monkeypatch.setattr("bot.wiring.app.VoteCounter.count_due_votes", count)
     stage.app.database.close()
     stage.app = stage.new_app()
     await stage.begin()

@@ -12,7 +12,7 @@ from bot.demo.tour.autoplay import Helper
 from bot.demo.tour.installation import Installation, run_tour_installation
 from bot.demo.tour.people import choose_route
 from bot.demo.tour.progress import TourStep
-from handlers.route import pack
+from handlers.toolkit.route import pack
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Sheet
 from models.shared.messaging_tables import Letter, LetterState

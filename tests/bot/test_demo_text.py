@@ -13,7 +13,7 @@ from typer.testing import CliRunner
 from bot.commands.cli import app
 from bot.demo.tour import autoplay
 from bot.demo.tour.text_tour import play_text_tour
-from bot.refusals import TourUnfinished
+from bot.system.refusals import TourUnfinished
 
 ROOT = Path(__file__).parents[2]
 VIETNAMESE_WORD = re.compile(r"\w*[À-ÖØ-öø-ưẠ-ỹ]\w*")
@@ -76,7 +76,7 @@ def test_an_unfinished_tour_is_an_error_of_the_command(monkeypatch):
         raise TourUnfinished
 
     monkeypatch.setattr("bot.demo.startup.run_text_demo", give_up)
-    monkeypatch.setattr("bot.logs.set_up", lambda _level: None)
+    monkeypatch.setattr("bot.system.logs.set_up", lambda _level: None)
 
     ended = CliRunner().invoke(app, ["demo", "--text", "--language", "vi"], env={"LANGUAGE": "en"})
 

@@ -1,6 +1,6 @@
 """What the bot says before any cluster exists."""
 
-from handlers.advertised import ADVERTISED
+from handlers.toolkit.advertised import ADVERTISED
 from tests.stage import Stage
 from tests.zalo.platforms import Chat
 from tests.zalo.zalo_chat_helpers import start

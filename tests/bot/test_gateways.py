@@ -9,14 +9,14 @@ import pytest
 from aiohttp import web
 from aiohttp.test_utils import RawTestServer
 
-from bot.channel import (
+from bot.notifications.channel_traffic import CallLog
+from bot.sending.channel import (
     ChannelError,
     ChannelUnavailable,
     ChatUnreachable,
     MessageRejected,
     convert_network_error,
 )
-from bot.notifications.channel_traffic import CallLog
 from bot.telegram.channel import Telegram, make_bot, translate_errors
 from bot.zalo.photo_download import fetch_photo
 from bot.zalo.zalo_bot import ZaloBot

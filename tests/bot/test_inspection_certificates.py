@@ -11,9 +11,9 @@ from aiohttp.test_utils import RawTestServer
 from aiosmtpd.smtp import SMTP
 from cryptography.hazmat.primitives.serialization import Encoding
 
-from bot.channel import CertificateUntrusted
 from bot.commands.doctor import check_notifiers
 from bot.notifications.mail import Mail, MailServer
+from bot.sending.channel import CertificateUntrusted
 from bot.telegram.channel import make_bot, translate_errors
 from bot.zalo.zalo_bot import ZaloBot
 from models.people.tables import AddressKind

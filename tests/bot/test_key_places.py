@@ -13,17 +13,17 @@ from pathlib import Path
 
 import pytest
 
-from bot.ballot_key_store import KeyStore
 from bot.commands.key_checks import prepare_keys
 from bot.commands.multi_process_checks import join_installation
 from bot.config import load_config
 from bot.database import Database
 from bot.files import store
-from bot.installation_folder import HOME
 from bot.key_places import key_files, moving
+from bot.key_places.ballot_key_store import KeyStore
 from bot.key_places.choice import find_chosen_state_folder
-from bot.refusals import KeyOfOtherUser
+from bot.settings.installation_folder import HOME
 from bot.system import state_folder
+from bot.system.refusals import KeyOfOtherUser
 from models.voting.actions.open_votes import declare_void
 from models.voting.refusals import KeysUnavailable
 from models.voting.tables import Motion

@@ -6,9 +6,9 @@ from functools import cache
 import grimp
 import pytest
 
-from handlers.route import is_draft_order, is_home, is_reply_route
 from handlers.routing_tables import on
 from handlers.scoring.sheets.sheet_routes import is_own_sheet_route, is_sheet_step
+from handlers.toolkit.route import is_draft_order, is_home, is_reply_route
 from handlers.voting.casting import ballot_routes
 from handlers.voting.conference.chair_routes import is_chair_route, is_chair_step
 from tests.architecture_helpers import ROOT, sources, tree_of

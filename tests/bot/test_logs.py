@@ -3,7 +3,7 @@ import re
 import pytest
 from sqlalchemy.exc import IntegrityError
 
-from bot.logs import LOG, RepeatFilter, log_error, log_turn
+from bot.system.logs import LOG, RepeatFilter, log_error, log_turn
 from models.people.outbox import enqueue_letters
 
 

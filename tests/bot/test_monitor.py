@@ -6,10 +6,10 @@ import httpx
 import pytest
 
 from bot.config import Config
-from bot.monitor import monitor_app
 from bot.playground.telegram.user_actions import set_blocked
+from bot.serving.monitor import monitor_app
 from handlers.home.account.data_export_view import describe_person
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.people.outbox import enqueue_letters
 from models.people.tables import Account, Person
 from models.personal_data import load_personal_data
@@ -37,7 +37,7 @@ async def test_a_full_disk_is_not_ready_and_the_backups_age_is_a_metric(
     stage, tmp_path, monkeypatch
 ):
     config = Config(_env_file=None, database_url=stage.url, backup_dir=tmp_path)
-    monkeypatch.setattr("bot.disk_space.FULL_BELOW", 2**62)
+    monkeypatch.setattr("bot.storage.disk_space.FULL_BELOW", 2**62)
     wire = httpx.ASGITransport(monitor_app(stage.app, config))
     async with httpx.AsyncClient(transport=wire, base_url="http://127.0.0.1") as asked:
         before = await asked.get("/metrics")

@@ -5,8 +5,8 @@ from markupsafe import Markup, escape
 
 from bot.page.rendering.screen_content import read_content
 from bot.sending.screen_json import restore_notice, serialize_screen
-from handlers.notice_tone import NoticeTone, find_tones
-from handlers.screen import InputField, Screen
+from handlers.toolkit.notice_tone import NoticeTone, find_tones
+from handlers.toolkit.screen import InputField, Screen
 
 SHEET = Screen(Markup("✅ Submitted"))
 

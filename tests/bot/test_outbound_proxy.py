@@ -13,15 +13,15 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from cryptography.hazmat.primitives.serialization import Encoding
 
 from bot.admin.connection_checks import advise_on_connection, try_group
-from bot.channel import ChannelUnavailable
 from bot.commands.doctor import check_notifiers, run_checks
 from bot.config import Config, find_proxy_host, load_config
+from bot.network.outbound_proxy import find_proxy, make_ssl_context
 from bot.notifications.push import WebPusher
-from bot.outbound_proxy import find_proxy, make_ssl_context
+from bot.sending.channel import ChannelUnavailable
 from bot.zalo.access_tokens import OaApp
 from bot.zalo.official_account import OfficialAccount
 from bot.zalo.zalo_bot import ZaloBot
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.people.tables import AddressKind
 
 

@@ -11,7 +11,6 @@ import pytest
 from sqlalchemy import update
 from sqlalchemy.exc import OperationalError
 
-from bot.clock import system_clock
 from bot.database import Database
 from bot.jobs.dead_processes import ProcessLiveness
 from bot.jobs.receiver_lease import UNRIVALLED, ReceiverLease
@@ -22,6 +21,7 @@ from bot.playground.zalo.bot_platform import BotPlatform
 from bot.telegram.channel import make_bot
 from bot.telegram.interface import Callbacks
 from bot.telegram.service import Connection
+from bot.timing.clock import system_clock
 from bot.zalo.incoming import Doorway
 from bot.zalo.service import receive_zalo_messages
 from bot.zalo.zalo_bot import ZaloBot

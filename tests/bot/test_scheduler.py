@@ -6,7 +6,7 @@ from unittest.mock import AsyncMock, Mock
 
 import pytest
 
-from bot.scheduler import Scheduler, repeat_every
+from bot.timing.scheduler import Scheduler, repeat_every
 from bot.turns.inbox import KEEP_DONE
 from models.shared.messaging_tables import Inbox
 from tests.bot.scheduler_helpers import OFTEN, BlockedJob

@@ -8,15 +8,15 @@ from functools import partial
 import httpx
 import pytest
 
-from bot import serve as server
 from bot.admin.welcome import Welcome
-from bot.clock import system_clock
 from bot.config import Config
+from bot.network.web_server import bind_socket
 from bot.playground.server import serve
 from bot.playground.telegram.state import DEFAULT_TOKEN, World
 from bot.playground.zalo.bot_platform import BotPlatform
-from bot.service_clock import ServiceClock
-from bot.web_server import bind_socket
+from bot.serving import serve as server
+from bot.timing.clock import system_clock
+from bot.timing.service_clock import ServiceClock
 from bot.zalo.zalo_bot import ZaloBot
 from models.shared.messaging_tables import HEARTBEAT, Lease
 from models.shared.restores import Restore

@@ -14,15 +14,15 @@ from aiohttp import web
 from aiohttp.test_utils import RawTestServer
 from telegram.error import NetworkError
 
-from bot.channel import ChannelError
 from bot.commands.terminal import read_time
 from bot.config import load_config
 from bot.database import Database
 from bot.jobs.timekeeper import WAIT_SECONDS, Timekeeper
 from bot.notifications.channel_traffic import CallLog
-from bot.scheduler import Scheduler
-from bot.service_clock import ServiceClock, forget_service_time
+from bot.sending.channel import ChannelError
 from bot.telegram.channel import make_bot
+from bot.timing.scheduler import Scheduler
+from bot.timing.service_clock import ServiceClock, forget_service_time
 from bot.zalo.access_tokens import OaApp
 from bot.zalo.official_account import OfficialAccount
 from bot.zalo.zalo_bot import ZaloBot
@@ -107,8 +107,8 @@ def test_a_running_clock_does_not_move_when_the_pcs_is_mended(pc, error):
     scheduler = Scheduler(partial(steps.append, "step"))
     scheduler.get_correction = clock.get_correction
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr("bot.scheduler.system_clock", pc.read)
-        patch.setattr("bot.scheduler.monotonic", pc.tick)
+        patch.setattr("bot.timing.scheduler.system_clock", pc.read)
+        patch.setattr("bot.timing.scheduler.monotonic", pc.tick)
         scheduler._notice_clock_step()
         steps.clear()
         pc.error = NONE

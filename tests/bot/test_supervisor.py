@@ -13,20 +13,20 @@ from aiohttp.test_utils import RawTestServer
 from starlette.responses import PlainTextResponse
 
 from bot.admin import settings_reload
-from bot.clock import system_clock
 from bot.config import Config
 from bot.jobs.webhook_watch import FAILURES, WebhookWatch
+from bot.network.web_server import EmbeddedServer, bind_socket, serve_on_socket
 from bot.page.long_polling import Changes
 from bot.playground.zalo.bot_platform import BotPlatform
-from bot.scheduler import Scheduler, repeat_every
 from bot.sending.write_batch import BatchWriter
-from bot.serve import make_callbacks
-from bot.supervisor import supervise
+from bot.serving.serve import make_callbacks
+from bot.system.supervisor import supervise
 from bot.telegram import service as telegram
 from bot.telegram.interface import WebhookEndpoint
 from bot.telegram.receiver import Poller
+from bot.timing.clock import system_clock
+from bot.timing.scheduler import Scheduler, repeat_every
 from bot.turns.inbox import Lanes
-from bot.web_server import EmbeddedServer, bind_socket, serve_on_socket
 from bot.zalo.ordered_worker import work_in_order
 from bot.zalo.service import receive_zalo_messages
 from bot.zalo.zalo_bot import ZaloBot
@@ -42,8 +42,8 @@ class SurpriseError(Exception):
 
 @pytest.fixture(autouse=True)
 def short_pauses(monkeypatch):
-    monkeypatch.setattr("bot.supervisor.RESTART_SECONDS", 0.001)
-    monkeypatch.setattr("bot.scheduler.WATCH_EVERY_SECONDS", 0.001)
+    monkeypatch.setattr("bot.system.supervisor.RESTART_SECONDS", 0.001)
+    monkeypatch.setattr("bot.timing.scheduler.WATCH_EVERY_SECONDS", 0.001)
 
 
 @pytest.fixture

@@ -6,24 +6,24 @@ import pytest
 from telegram import Bot
 from telegram import error as of_telegram
 
-from bot import channel
-from bot.clock import system_clock
 from bot.commands.startup_checks import require_usable_webhook_url
 from bot.config import TELEGRAM
 from bot.jobs.receiver_lease import UNRIVALLED
-from bot.outbound_proxy import find_proxy
+from bot.network.outbound_proxy import find_proxy
+from bot.network.web_server import bind_socket
 from bot.playground.server import serve
 from bot.playground.telegram.state import DEFAULT_TOKEN, World
 from bot.playground.telegram.update_queue import WebhookSettings
 from bot.playground.telegram.user_actions import send_user_text
-from bot.refusals import WebhookUnusable
+from bot.sending import channel
+from bot.system.refusals import WebhookUnusable
 from bot.telegram import service
 from bot.telegram.channel import make_bot, translate_errors
 from bot.telegram.interface import Callbacks, TokenUnknownError, WebhookEndpoint
 from bot.telegram.receiver import Poller
 from bot.telegram.service import Connection
+from bot.timing.clock import system_clock
 from bot.turns.events import parse_event
-from bot.web_server import bind_socket
 from tests.inprocess import InProcess
 
 

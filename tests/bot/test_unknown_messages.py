@@ -4,7 +4,7 @@ from functools import partial
 
 import pytest
 
-from bot.serve import make_callbacks
+from bot.serving.serve import make_callbacks
 from bot.turns.events import parse_event
 from models.shared.channel_status import list_errors
 

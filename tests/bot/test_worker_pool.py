@@ -15,7 +15,7 @@ from bot.files.worker_pool import WorkerError, Workers
 from bot.files.worker_process import MEMORY_LIMIT
 from bot.playground.telegram.user_actions import send_user_text
 from handlers.routing_tables import on
-from handlers.screen import Screen
+from handlers.toolkit.screen import Screen
 from models.people.tables import Cluster
 from models.shared.refusals import ReadingStopped, ReadingTooSlow, TextTooLong
 from tests.bot import worker_jobs as jobs

@@ -8,7 +8,7 @@ from docx import Document
 from sqlmodel import select
 
 from bot.files.import_export import SAMPLES, import_cluster, read_cluster
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.consultation.actions import consultation as act
 from models.consultation.refusals import DraftChanged
 from models.consultation.rules.consultation import CommentVerdict, ConsultedKind

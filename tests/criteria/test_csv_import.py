@@ -12,9 +12,9 @@ import pytest
 from bot.files.criteria_conversion import convert_own_table
 from bot.files.import_export import find_own_kind
 from bot.files.inspection import inspect_with_text
-from bot.refusals import UnsettledError
+from bot.system.refusals import UnsettledError
 from handlers.documents.readers.rows import read_rows
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.criteria.refusals import TooManyCriteria
 from models.shared.refusals import FileKindUnknown, LettersGarbled
 from tests.criteria.reading_helpers import read_tables

@@ -13,7 +13,7 @@ import pytest
 from bot.files.criteria_conversion import convert_own_table, report_import
 from handlers.criteria.table_file_reader import read_file
 from handlers.documents.readers.rows import read_rows
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.criteria.refusals import NoPointsColumn, NoTableFound, TooFewCriteria, UnclearColumns
 from models.criteria.rules.points import sum_sheet
 from models.criteria.rules.table import read_table

@@ -7,9 +7,9 @@ from hypothesis import strategies as st
 
 from bot.files.import_export import read_cluster
 from bot.files.yaml_file import load_yaml
-from bot.refusals import FaultyFileError
+from bot.system.refusals import FaultyFileError
 from handlers.criteria import faults_view as view
-from handlers.i18n import LOCALES, translator
+from handlers.toolkit.i18n import LOCALES, translator
 from models.people.rules.roster import read_roster
 from models.people.rules.roster_check import check_roster
 from models.shared.document_validation import FAULT_CODES, Fault

@@ -5,8 +5,8 @@ from datetime import date
 import pytest
 
 from bot.files.import_export import CRITERIA_SAMPLE, read_criteria
-from bot.refusals import FaultyFileError
-from handlers.i18n import translator
+from bot.system.refusals import FaultyFileError
+from handlers.toolkit.i18n import translator
 from tests.documents import sample_files as sample
 from tests.documents.formats_helpers import MAKERS
 from tests.documents.office_files import CRITERIA

@@ -7,7 +7,7 @@ import pytest
 
 from handlers.criteria.kinds import VIEWS
 from handlers.criteria.kinds import get_kind_view as view_of_item
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.items import check_answer, compute_item_points, is_complete, parse_answer
 from models.criteria.rules.kinds import RULES, RuleKind

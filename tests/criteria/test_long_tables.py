@@ -10,7 +10,7 @@ from handlers.criteria.criteria_layout import ITEMS
 from handlers.criteria.criteria_workbook import read_criteria_workbook, write_criteria_workbook
 from handlers.documents.list_workbook.writing import FIRST, HEADINGS
 from handlers.home.groups.telegram_group_view import render_scoring_status, render_voting_status
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.criteria.rules.table import read_table
 from models.criteria.rules.validation import MOST_PARTS, MOST_ROWS, check_table
 from models.scoring.queries.progress_board import load_board

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from bot.files.criteria_conversion import convert_own_table, report_import
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from tests.criteria.reading_helpers import read_tables
 from tests.criteria.rules.own_rows import (
     HEADINGS,

@@ -5,7 +5,7 @@ from types import SimpleNamespace
 import pytest
 
 from handlers.criteria.transcript_view import render_reading
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.criteria import actions
 from models.criteria.queries import open_transcript
 from models.criteria.rules.transcript.review import review_file

@@ -34,8 +34,8 @@ from handlers.criteria.table_file_reader import is_in_senders_layout
 from handlers.documents.list_workbook import grids
 from handlers.documents.list_workbook.reading import MARK_SHEET
 from handlers.documents.list_workbook.writing import FIRST, HEADINGS
-from handlers.i18n import LOCALES, translator
 from handlers.people.roster_workbook import build_roster_workbook, read_roster_workbook
+from handlers.toolkit.i18n import LOCALES, translator
 from models.criteria.rules.comparison import compare_tables, normalize_value
 from models.criteria.rules.table import read_table
 from models.criteria.rules.validation import check_table

@@ -9,7 +9,7 @@ from unicodedata import normalize
 
 from pypdf import PdfReader
 
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.criteria.rules.settings import Layer
 from models.scoring.rules.stages import Stage
 from tests.scoring.score_tables import score_table

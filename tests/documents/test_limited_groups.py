@@ -4,9 +4,9 @@ from decimal import Decimal
 
 from handlers.documents.paper.letterhead import Letterhead
 from handlers.documents.readers.rows import read_rows
-from handlers.i18n import translator
 from handlers.scoring.papers.criteria_paper import build_criteria_pdf
 from handlers.scoring.papers.sheet_paper import build_sheet_paper_data
+from handlers.toolkit.i18n import translator
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.table import read_table
 from tests.criteria.rules.own_rows import BLOCKS, CAPPED_GROUP, SHARED_LOSSES, read

@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import date
 
 from handlers.dossier.cluster_report_scores import describe_weakest_criteria
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.dossier.tables import DossierDraft
 from models.meetings.actions import rollcall
 from models.scoring.tables import TableVersion

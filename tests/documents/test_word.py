@@ -12,7 +12,7 @@ from docx.oxml import parse_xml
 from docx.oxml.ns import qn
 
 from handlers.documents.paper_content import Column, Official, render_docx
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 
 ORDER = {
     "pPr": """pStyle keepNext keepLines pageBreakBefore framePr widowControl numPr

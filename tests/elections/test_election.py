@@ -8,7 +8,7 @@ from sqlalchemy import update
 from sqlmodel import select
 
 from bot.files.import_export import SAMPLES, import_cluster, read_cluster
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.criteria.rules.settings import Layer
 from models.dossier.tables import Dossier
 from models.elections.actions import election as electing

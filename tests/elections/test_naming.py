@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from handlers.elections.handover_view import ask_successor
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.elections.actions.succession import name_successor, withdraw_naming
 from models.elections.queries.handover import Outlook
 from models.elections.refusals import ElectionOpen, NamingStands

@@ -4,8 +4,8 @@ from collections import Counter
 from datetime import UTC, datetime, timedelta
 
 from handlers.home.main_menu import list_section_buttons
-from handlers.i18n import translator
-from handlers.route import get_route_name
+from handlers.toolkit.i18n import translator
+from handlers.toolkit.route import get_route_name
 from models.people.tables import Role
 from models.scoring.tables import PeriodCode
 from tests.home.walking import draw, list_buttons

@@ -2,7 +2,7 @@
 
 import pytest
 
-from handlers.paging import select_page
+from handlers.toolkit.paging import select_page
 
 
 def labels(page):

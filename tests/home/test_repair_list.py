@@ -4,8 +4,8 @@ from datetime import date
 
 import pytest
 
-from handlers.grammar.sentence import Sentence
 from handlers.intents.repair_requests import admits_mistake
+from handlers.toolkit.grammar.sentence import Sentence
 from models.meetings.tables import Meeting
 from models.scoring.tables import PeriodCode, ProxySheet
 from models.shared.dates import get_local_date

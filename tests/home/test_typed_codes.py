@@ -6,7 +6,7 @@ import pytest
 
 from handlers.home.account.logins_view import describe_login_code
 from handlers.home.typed_codes import is_meant_as_code
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.people.actions.signing_in.invitation_codes import CODE_LETTERS
 from models.people.tables import WrongCode
 from models.shared.text import fold_text

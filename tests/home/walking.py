@@ -1,9 +1,9 @@
 """Walk the screens that can be reached from home, without changing anything."""
 
-from handlers.i18n import translator
-from handlers.route import unpack
 from handlers.routing_tables import on
-from handlers.turn import Turn
+from handlers.toolkit.i18n import translator
+from handlers.toolkit.route import unpack
+from handlers.toolkit.turn import Turn
 from models.people.access import find_actor
 from models.shared.dates import get_local_date
 from models.shared.refusals import Refusal

@@ -5,8 +5,8 @@ from datetime import date, timedelta
 
 import pytest
 
-from handlers.i18n import translator
 from handlers.record.record_view import describe_milestone
+from handlers.toolkit.i18n import translator
 from models.criteria.queries import parse_stored_table
 from models.criteria.tables import CriteriaSet
 from models.honours.actions import honours as act

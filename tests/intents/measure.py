@@ -38,11 +38,11 @@ from bot.files.import_export import (
 )
 from bot.sending.screen_json import restore_buttons
 from bot.turns import reading
-from handlers.i18n import translator
 from handlers.intents import conversation, general_readers
 from handlers.intents.fields import open_field
-from handlers.route import get_route_name
 from handlers.routing_tables import on
+from handlers.toolkit.i18n import translator
+from handlers.toolkit.route import get_route_name
 from models.criteria.rules.kinds import RuleKind
 from models.people.tables import Account, UnitName
 from models.scoring.queries.progress_board import load_period_criteria

@@ -7,12 +7,12 @@ from time import thread_time
 import pytest
 from markupsafe import Markup
 
-from handlers.grammar.examples import load_matcher
 from handlers.intents.conversation import interpret_text
 from handlers.intents.current_screen import TypingPlace
 from handlers.intents.facts import Facts
 from handlers.intents.request import match_text_to_intent
-from handlers.screen import Screen
+from handlers.toolkit.grammar.examples import load_matcher
+from handlers.toolkit.screen import Screen
 from models.shared.text import fold_text
 from tests.intents.spellings import list_by_spelling, load_held_out
 from tests.intents.training.examples import load_examples

@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from handlers.deadlines import parse_deadline
+from handlers.toolkit.deadlines import parse_deadline
 from models.shared.dates import ZONE, convert_to_local
 from models.shared.refusals import DateInPast, NotADate
 

@@ -4,10 +4,10 @@ from pathlib import Path
 
 import pytest
 
-from handlers.grammar.sentence import Sentence
 from handlers.intents.commands.vote_question import put_options_on_lines, quote_secrecy
 from handlers.intents.parsing.english_points import find_stated_points
 from handlers.intents.parsing.reminders import read_reminder_request
+from handlers.toolkit.grammar.sentence import Sentence
 from models.voting.rules.stated_terms import split_off_terms
 from tests.intents.measure import judge_phrases, read_phrases
 

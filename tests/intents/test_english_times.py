@@ -5,9 +5,9 @@ from random import Random
 
 import pytest
 
-from handlers.grammar.dates_and_times import HOUR, SPAN, mark_times, read_moment
-from handlers.grammar.sentence import Sentence
 from handlers.intents.commands.slot_filling import DEADLINE_HOURS, read_duration
+from handlers.toolkit.grammar.dates_and_times import HOUR, SPAN, mark_times, read_moment
+from handlers.toolkit.grammar.sentence import Sentence
 from models.shared.dates import convert_to_local
 from models.shared.refusals import NoSuchDay
 

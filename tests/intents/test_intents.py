@@ -6,12 +6,12 @@ from functools import partial
 
 from sqlalchemy import event
 
-from handlers.grammar.examples import load_matcher
 from handlers.intents.definitions import load_intents
 from handlers.intents.facts import Facts
 from handlers.intents.request import extract_meaningful_words
-from handlers.route import unpack
 from handlers.routing_tables import on
+from handlers.toolkit.grammar.examples import load_matcher
+from handlers.toolkit.route import unpack
 from models.shared.refusals import Refusal
 from tests.intents.turns import with_turn
 from tests.meetings.meetings import Gathering

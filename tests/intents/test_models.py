@@ -6,7 +6,6 @@ from random import Random
 
 import pytest
 
-from handlers.grammar.sentence import Sentence
 from handlers.intents.answering.small_talk import Remark
 from handlers.intents.classifier.feature_table import FeatureTable
 from handlers.intents.classifier.models import (
@@ -19,6 +18,7 @@ from handlers.intents.classifier.models import (
 )
 from handlers.intents.classifier.network import Network
 from handlers.intents.definitions import load_intents
+from handlers.toolkit.grammar.sentence import Sentence
 from tests.intents.training.english import load_english_examples, vary_example
 from tests.intents.training.examples import load_examples, spell_out
 from tests.intents.training.packing import pack_network, pack_table

@@ -2,9 +2,9 @@
 
 import pytest
 
-from handlers.grammar.examples import UNIT
-from handlers.grammar.sentence import Sentence
 from handlers.intents.parsing.names import STRANGER, list_namesakes, mark_units
+from handlers.toolkit.grammar.examples import UNIT
+from handlers.toolkit.grammar.sentence import Sentence
 from models.people.queries.members import MemberUnit
 
 NAMES = (

@@ -4,15 +4,15 @@ import asyncio
 from datetime import date, timedelta
 from types import SimpleNamespace
 
-from bot import serve
-from bot.clock import system_clock
-from bot.scheduler import Scheduler
-from handlers.grammar.examples import load_matcher
-from handlers.grammar.sentence import Sentence, compile_pattern
+from bot.serving import serve
+from bot.timing.clock import system_clock
+from bot.timing.scheduler import Scheduler
 from handlers.intents import definitions
 from handlers.intents.answering import guides
 from handlers.intents.parsing.reminders import read_pause
 from handlers.intents.preloading import preload_indexes
+from handlers.toolkit.grammar.examples import load_matcher
+from handlers.toolkit.grammar.sentence import Sentence, compile_pattern
 
 INDEXES = (definitions.load_intents, load_matcher, guides._index_passages)
 

@@ -6,8 +6,8 @@ from random import Random
 
 import pytest
 
-from handlers.grammar.dates_and_times import REPEATED, read_reminder_time
 from handlers.intents.parsing.reminders import Matter, read_reminder_request
+from handlers.toolkit.grammar.dates_and_times import REPEATED, read_reminder_time
 from models.people.queries.members import MemberUnit
 from models.shared.dates import ZONE, convert_to_local
 from models.shared.refusals import DateInPast, Refusal

@@ -6,10 +6,10 @@ from random import Random
 
 import pytest
 
-from handlers.grammar.dates_and_times import REVIEW, read_reminder_time
-from handlers.grammar.review_distances import ReviewDistance
-from handlers.grammar.rhythms import read_rhythm
 from handlers.intents.parsing.reminders import read_reminder_request
+from handlers.toolkit.grammar.dates_and_times import REVIEW, read_reminder_time
+from handlers.toolkit.grammar.review_distances import ReviewDistance
+from handlers.toolkit.grammar.rhythms import read_rhythm
 from models.reminders.refusals import OtherRhythm
 from models.reminders.rules.timing import Frequency, Rhythm
 from models.shared.dates import ZONE, get_local_date

@@ -5,7 +5,7 @@ from markupsafe import Markup
 from sqlmodel import select
 
 from handlers.intents.reply_view import add_reply
-from handlers.screen import Screen, button
+from handlers.toolkit.screen import Screen, button
 from models.announcements.tables import Announcement
 from models.meetings.tables import Meeting
 from models.people.tables import UnitName

@@ -6,14 +6,14 @@ from types import SimpleNamespace
 
 import pytest
 
-from handlers.grammar.dates_and_times import mark_times
-from handlers.grammar.sentence import Sentence
 from handlers.intents.readers.voting.vote_steps import (
     MAY_ORDER,
     VoteStep,
     list_fitting_votes,
     read_step_order,
 )
+from handlers.toolkit.grammar.dates_and_times import mark_times
+from handlers.toolkit.grammar.sentence import Sentence
 from models.shared.messaging_tables import Card
 from models.shared.text import fold_text
 from models.voting.rules.motion import Option, VotingForm

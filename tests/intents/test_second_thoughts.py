@@ -5,8 +5,8 @@ from decimal import Decimal
 
 import pytest
 
-from handlers.grammar.sentence import Sentence
 from handlers.intents.parsing.periods import mark_periods, read_period_key
+from handlers.toolkit.grammar.sentence import Sentence
 from models.criteria.actions import add_version, adopt_version
 from models.criteria.rules.sentence_answers.answers import list_choices, read_worded_answer
 from models.criteria.rules.table import read_table

@@ -4,8 +4,8 @@ from random import Random
 
 import pytest
 
-from handlers.grammar.dates_and_times import REMINDER_TIMES
 from handlers.intents.parsing.reminders import read_reminder_request
+from handlers.toolkit.grammar.dates_and_times import REMINDER_TIMES
 
 
 def read(text):

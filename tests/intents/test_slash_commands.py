@@ -7,12 +7,12 @@ import pytest
 from sqlalchemy import update
 
 from bot.turns.group_requests import read_request
-from handlers.advertised import ADVERTISED, Advertised, find_advertised
-from handlers.grammar.examples import load_matcher
 from handlers.home.groups.posts_view import explain_questions
 from handlers.home.help_view import explain_main_jobs, list_commands
-from handlers.i18n import translator
 from handlers.routing_tables import on
+from handlers.toolkit.advertised import ADVERTISED, Advertised, find_advertised
+from handlers.toolkit.grammar.examples import load_matcher
+from handlers.toolkit.i18n import translator
 from models.people.rules.zalo_posts import GroupQuestion
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Entry, Period, PeriodCode
@@ -204,7 +204,7 @@ async def test_once_the_latest_sheet_is_in_an_older_one_that_is_owed_is_opened(s
 
 def test_a_declared_name_may_have_an_underscore(monkeypatch):
     row = Advertised("goi_don_vi", "ping_units", "", in_group=GroupQuestion.DUE)
-    monkeypatch.setattr("handlers.advertised.ADVERTISED", (*ADVERTISED, row))
+    monkeypatch.setattr("handlers.toolkit.advertised.ADVERTISED", (*ADVERTISED, row))
 
     assert find_advertised("ping_units") is find_advertised("gọiđơnvị") is row
     assert read_request("/ping_units") is GroupQuestion.DUE

@@ -4,11 +4,11 @@ from random import Random
 
 import pytest
 
-from handlers.grammar.examples import load_matcher
-from handlers.grammar.normalization import strip_telex_vni_keys
 from handlers.intents.definitions import load_intents
 from handlers.intents.parsing import grammar
 from handlers.intents.request import extract_meaningful_words
+from handlers.toolkit.grammar.examples import load_matcher
+from handlers.toolkit.grammar.normalization import strip_telex_vni_keys
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.spoken_answers import read_spoken
 from models.people.actions.signing_in.invitation_codes import looks_like_code

@@ -8,7 +8,7 @@ from random import Random
 
 import pytest
 
-from handlers.deadlines import read_time_of_day, rewrite_end
+from handlers.toolkit.deadlines import read_time_of_day, rewrite_end
 from models.reminders.refusals import ScheduleLimits
 from models.reminders.rules.schedule import read_days
 from tests.meetings.rollcall_helpers import EIGHT, CalledMeeting

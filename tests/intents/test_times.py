@@ -5,8 +5,8 @@ from random import Random
 
 import pytest
 
-from handlers.grammar.dates_and_times import mark_times, read_moment
-from handlers.grammar.sentence import Sentence
+from handlers.toolkit.grammar.dates_and_times import mark_times, read_moment
+from handlers.toolkit.grammar.sentence import Sentence
 from models.shared.dates import convert_to_local, parse_moment
 from models.shared.refusals import Refusal
 from models.shared.text import fold_text

@@ -5,10 +5,10 @@ from decimal import Decimal
 import pytest
 
 from bot.files.import_export import SAMPLES, read_criteria
-from handlers import on
-from handlers.field_kinds import ForOthers
-from handlers.i18n import translator
 from handlers.intents.fields.unconfirmed_text import get_kind
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import ForOthers
+from handlers.toolkit.i18n import translator
 from models.announcements.tables import Announcement
 from models.criteria.rules.sentence_answers.answers import is_bare_answer, read_worded_answer
 from models.criteria.rules.table import read_table

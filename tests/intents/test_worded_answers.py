@@ -7,7 +7,7 @@ from random import Random
 import pytest
 
 from bot.files.import_export import SAMPLES, read_criteria
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.criteria.rules.items import parse_answer
 from models.criteria.rules.partial_answers import is_answer, write_answer
 from models.criteria.rules.sentence_answers.answers import read_worded_answer

@@ -6,7 +6,7 @@ from contextlib import asynccontextmanager
 
 from playwright.async_api import expect
 
-from bot.clock import system_clock
+from bot.timing.clock import system_clock
 from bot.turns.dispatch import MIN_READING_TIME
 from tests.bench.programs import Program, free_port
 from tests.browser import SEEN_WITHIN

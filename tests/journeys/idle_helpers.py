@@ -5,8 +5,8 @@ from collections import Counter
 from random import Random
 from typing import NamedTuple
 
-from handlers.field_kinds import OwnValue
 from handlers.intents.fields.unconfirmed_text import get_kind
+from handlers.toolkit.field_kinds import OwnValue
 from models.people.tables import Person
 from models.shared.messaging_tables import Card
 from tests.journeys.people_helpers import READING, Press

@@ -12,9 +12,9 @@ from telegram import Bot
 from bot.admin.admin_request import AdminVisits, Services
 from bot.admin.routes import list_admin_routes
 from bot.config import Config
-from bot.notifiers import create_notifiers
 from bot.page.site import Site
 from bot.playground.zalo.bot_platform import BotPlatform
+from bot.wiring.notifiers import create_notifiers
 from bot.zalo.incoming import Doorway
 from bot.zalo.service import receive_zalo_messages
 from bot.zalo.zalo_bot import ZaloBot
@@ -39,7 +39,7 @@ class ObservedDoorway(Doorway):
 
 
 class Installation:
-    """The program's parts, wired from the stored settings as `bot.serve` does, on a test clock."""
+    """The program's parts, wired from the stored settings as in a real run, on a test clock."""
 
     def __init__(self, stage, folder):
         self.stage, self.folder, self.polling = stage, folder, AsyncExitStack()

@@ -8,12 +8,12 @@ from datetime import timedelta
 from functools import partial
 from pathlib import Path
 
-import bot.clock
+import bot.timing.clock
 
 # Imported first, the scheduler keeps the machine's clock, and so does not pause after each step.
-import bot.scheduler
+import bot.timing.scheduler
 
-read_machine_clock = bot.clock.system_clock
+read_machine_clock = bot.timing.clock.system_clock
 
 
 def read_moved_clock():
@@ -22,9 +22,9 @@ def read_moved_clock():
 
 
 if __name__ == "__main__":
-    bot.clock.system_clock = read_moved_clock
+    bot.timing.clock.system_clock = read_moved_clock
     from bot.jobs import presence
-    from bot.service_clock import ServiceClock
+    from bot.timing.service_clock import ServiceClock
 
     presence.ABSENT_AFTER = timedelta(minutes=2)  # skipping a short wait is no outage
     # The imitations' server dates its answers by the machine's clock, which would undo the move.

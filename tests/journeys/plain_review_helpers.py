@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from bot.files import import_export
 from bot.jobs.calendar_run import CalendarJob
 from bot.playground.zalo.bot_platform import BOT_NAME
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.people.actions.bulk_invitations import Whom, invite_people
 from models.shared.dates import ZONE, convert_to_local, get_local_date
 from tests.bot.group_helpers import Group

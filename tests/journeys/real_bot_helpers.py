@@ -7,10 +7,10 @@ from datetime import timedelta
 
 from starlette.routing import Mount
 
-from bot.clock import MovableClock
 from bot.playground.server import serve
 from bot.playground.telegram.state import World
 from bot.playground.zalo.bot_platform import BotPlatform
+from bot.timing.clock import MovableClock
 from models.people.tables import PAGE_NUMBERS, ZALO_NUMBERS
 from tests.journeys.first_use_helpers import run_program
 from tests.phone import Phone
@@ -100,5 +100,5 @@ async def run_real_bot(folder, now, settings):
     async with serve(bot.world, 0, [Mount("/zalo", bot.zalo.app)]) as bot.url:
         addresses = {"TELEGRAM_API_URL": bot.url, "ZALO_API_URL": f"{bot.url}/zalo"}
         async with run_program(folder, now, **addresses) as bot.server:
-            bot.clock.server = bot.server
+            bot.timing.clock.server = bot.server
             yield bot

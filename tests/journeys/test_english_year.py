@@ -22,7 +22,7 @@ APPROVED = Path(__file__).with_name("english_year.txt")
 
 
 async def test_an_english_year_end_reads_as_approved(empty_url, tmp_path, monkeypatch):
-    monkeypatch.setattr("handlers.i18n._default_locale", "en")
+    monkeypatch.setattr("handlers.toolkit.i18n._default_locale", "en")
     async with install(empty_url, tmp_path, monkeypatch) as installation:
         stage = installation.stage
         people = [EnglishReader(installation, name) for name in PEOPLE]

@@ -25,7 +25,7 @@ async def prepare_review(chat, url, folder, monkeypatch):
     """Run the program with the token of this chat alone, and yield the review to be played."""
     review_class, setting, token = CHATS[chat]
     monkeypatch.setenv(setting, token)
-    monkeypatch.setattr("handlers.i18n._default_locale", review_class.language)
+    monkeypatch.setattr("handlers.toolkit.i18n._default_locale", review_class.language)
     async with install(url, folder, monkeypatch) as installation:
         yield review_class(installation, monkeypatch)
 

@@ -4,9 +4,9 @@ import re
 import shlex
 from asyncio import to_thread
 
-from bot.bot_name import note_bot_name
-from bot.clock import system_clock
 from bot.config import load_config
+from bot.telegram.bot_name import note_bot_name
+from bot.timing.clock import system_clock
 from tests.architecture_helpers import ROOT
 from tests.bot.cli_helpers import place, run  # noqa: F401 - a fixture
 from tests.journeys.installation_helpers import install
@@ -29,7 +29,7 @@ def run_commands():
 
 
 async def test_the_head_joins_and_finds_her_criteria(empty_url, tmp_path, monkeypatch):
-    monkeypatch.setattr("handlers.i18n._default_locale", "en")
+    monkeypatch.setattr("handlers.toolkit.i18n._default_locale", "en")
     settings = {"DATABASE_URL": empty_url, "LANGUAGE": "en", "TELEGRAM_TOKEN": "123456:token"}
     for name, value in settings.items():
         monkeypatch.setenv(name, value)

@@ -13,7 +13,7 @@ from pathlib import Path
 from tests.bench.programs import Program
 
 _NURSERY = multiprocessing.get_context("forkserver")
-_NURSERY.set_forkserver_preload(["bot.__main__", "bot.demo.free_exploration", "bot.serve"])
+_NURSERY.set_forkserver_preload(["bot.__main__", "bot.demo.free_exploration", "bot.serving.serve"])
 
 
 class Forked(Program):

@@ -5,8 +5,8 @@ import time
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from bot.clock import system_clock
 from bot.database import Database
+from bot.timing.clock import system_clock
 from models.people.outbox import enqueue_letters
 from tests.bench import programs
 from tests.bench.clients.people import gather_people

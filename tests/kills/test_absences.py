@@ -9,10 +9,10 @@ import pytest
 from sqlalchemy.exc import OperationalError
 
 from bot.jobs.presence import ABSENT_AFTER, Presence
-from bot.logs import log_error
 from bot.playground.telegram.user_actions import send_user_text
+from bot.system.logs import log_error
 from bot.telegram.trial import TelegramTrial
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from handlers.voting.papers.resolution import list_vote_notes
 from models.people.tables import AddressKind
 from models.scoring.tables import Period

@@ -12,9 +12,9 @@ import pytest
 from bot.commands.doctor import _examine_channel
 from bot.config import Config
 from bot.jobs.presence import ABSENT_AFTER
-from bot.monitor import monitor_app
-from handlers.i18n import translator
-from handlers.route import pack
+from bot.serving.monitor import monitor_app
+from handlers.toolkit.i18n import translator
+from handlers.toolkit.route import pack
 from handlers.voting.papers.resolution import list_vote_notes
 from models.shared.dates import convert_to_local, end_of_working_day
 from models.shared.hearing import PROGRAM, Gap, choose_interval

@@ -6,9 +6,9 @@ from collections import Counter
 
 from sqlmodel import Session, col, func, select
 
-from bot.clock import system_clock
+from bot.timing.clock import system_clock
 from bot.turns.dispatch import MIN_READING_TIME, Dispatcher
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.people.tables import Account
 from models.shared.audit import Audit
 from models.shared.messaging_tables import Card, Inbox, Letter, LetterState, Mark

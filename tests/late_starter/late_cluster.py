@@ -9,7 +9,7 @@ from bot.files.import_export import (
     read_cluster,
     read_criteria,
 )
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 
 CODE = "cum-11"
 

@@ -6,13 +6,13 @@ import icalendar
 import pytest
 from sqlalchemy import event
 
-from handlers.i18n import translator
 from handlers.meetings.meeting_letters_view import (
     PAGE,
     shorten_programme,
     split_programme,
     warn_of_day_off,
 )
+from handlers.toolkit.i18n import translator
 from models.meetings.actions import invitation_reply, rollcall
 from models.meetings.actions import meeting as calling
 from models.meetings.actions.invitation_reply import InvitationAnswer

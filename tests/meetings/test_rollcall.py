@@ -4,8 +4,8 @@ from datetime import timedelta
 
 import pytest
 
-from handlers.i18n import translator
 from handlers.meetings import rollcall_view as view
+from handlers.toolkit.i18n import translator
 from handlers.voting.papers.attendance import _name_roll_attendees
 from models.meetings.actions import meeting as meeting_act
 from models.meetings.actions import rollcall

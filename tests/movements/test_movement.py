@@ -6,12 +6,12 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 from sqlmodel import select
 
-from handlers.i18n import translator
 from handlers.movements.movement_view import (
     render_movement,
     render_movement_progress_board,
     render_unit_progress,
 )
+from handlers.toolkit.i18n import translator
 from models.movements import actions as act
 from models.movements.queries import (
     MovementCard,

@@ -3,7 +3,7 @@
 import httpx
 from lxml import etree, html
 
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 
 HERE = "http://127.0.0.1"
 _ANSWER = translator("vi")("Your answer")

@@ -6,7 +6,7 @@ from datetime import date
 from io import BytesIO
 from zipfile import ZipFile
 
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from handlers.voting.conference.hall_slides import render_hall_slide
 from models.criteria.queries import get_cached_table, load_current_criteria
 from models.elections.tables import Handover

@@ -4,11 +4,11 @@ import re
 import shutil
 from dataclasses import replace
 
-from bot.ballot_key_store import KeyStore
-from bot.channel import NothingToSend
 from bot.database import Database
-from bot.database_session import WorkSession
+from bot.key_places.ballot_key_store import KeyStore
 from bot.notifications.queue import make_reader_turn
+from bot.sending.channel import NothingToSend
+from bot.storage.database_session import WorkSession
 from bot.turns.zalo_chat.news import collect_news
 from bot.turns.zalo_chat.notification_text import prepare_message
 from models.shared.messaging_tables import Card

@@ -1,6 +1,6 @@
 """Helpers and values that `test_notifying.py` shares with other tests."""
 
-from bot.channel import (
+from bot.sending.channel import (
     ChannelUnavailable,
 )
 from models.people.tables import NotificationAddress, Role

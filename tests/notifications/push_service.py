@@ -17,7 +17,7 @@ from starlette.applications import Starlette
 from starlette.responses import Response
 from starlette.routing import Route
 
-from bot.web_server import bind_socket, serve_on_socket
+from bot.network.web_server import bind_socket, serve_on_socket
 
 ORIGIN = "https://fcm.googleapis.com"
 

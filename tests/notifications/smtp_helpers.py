@@ -5,8 +5,8 @@ import contextlib
 
 from aiosmtpd.smtp import SMTP, AuthResult
 
-from bot.clock import system_clock
 from bot.notifications.mail import Mail, MailServer
+from bot.timing.clock import system_clock
 
 
 class Handler:

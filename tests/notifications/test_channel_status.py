@@ -11,7 +11,6 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from starlette.responses import JSONResponse
 
-from bot.channel import ChannelError, MessageRejected
 from bot.commands.doctor import examine_zalo_webhook, run_checks
 from bot.jobs.webhook_watch import store_receiving
 from bot.notifications.channel_traffic import CallLog
@@ -21,13 +20,14 @@ from bot.playground.telegram.state import DEFAULT_TOKEN, World
 from bot.playground.telegram.update_queue import WebhookSettings
 from bot.playground.telegram.user_actions import send_user_text
 from bot.playground.zalo.bot_platform import BotPlatform
-from bot.serve import make_callbacks
+from bot.sending.channel import ChannelError, MessageRejected
+from bot.serving.serve import make_callbacks
 from bot.telegram.channel import make_bot
 from bot.telegram.error_reports import note_answer
 from bot.telegram.service import connect_and_poll
 from bot.zalo.error_reports import describe_reply
 from bot.zalo.zalo_bot import ZaloBot
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.people.tables import AddressKind
 from models.shared.channel_status import (
     MOST_ERRORS,
@@ -177,7 +177,7 @@ async def test_without_telegram_the_clock_is_compared_with_zalos(
         "bot.commands.doctor.create_notifiers", lambda *_: {AddressKind.ZALO_BOT: bot}
     )
     monkeypatch.setattr(
-        "bot.service_clock.system_clock", lambda: stage.clock() + timedelta(minutes=minutes)
+        "bot.timing.service_clock.system_clock", lambda: stage.clock() + timedelta(minutes=minutes)
     )
     clock = (await doctor())["clock"]
 

@@ -17,7 +17,7 @@ from bot.admin.connection_trial import write_report
 from bot.config import Config
 from bot.playground.telegram.user_actions import new_group, send_user_text
 from bot.playground.zalo.bot_platform import BOT_ID, BOT_NAME, BotPlatform
-from bot.serve import make_callbacks
+from bot.serving.serve import make_callbacks
 from bot.zalo.incoming import Doorway
 from bot.zalo.service import receive_zalo_messages
 from bot.zalo.zalo_bot import ZaloBot

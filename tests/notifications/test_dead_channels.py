@@ -7,15 +7,15 @@ from datetime import timedelta
 import pytest
 from telegram.error import NetworkError
 
-from bot.channel import ChatUnreachable, NotConfigured
 from bot.config import Config
 from bot.jobs.presence import ABSENT_AFTER
 from bot.jobs.silent_channels import LASTING
 from bot.notifications.channel_traffic import CallLog
 from bot.notifications.mail import Mail, MailServer
 from bot.playground.mail_server import LocalMailServer
-from bot.serve import schedule_silence_alarm
-from bot.stored_settings import locate_group
+from bot.sending.channel import ChatUnreachable, NotConfigured
+from bot.serving.serve import schedule_silence_alarm
+from bot.settings.stored_settings import locate_group
 from bot.telegram.error_reports import note_answer
 from bot.telegram.receiver import Poller
 from models.people.tables import AddressKind, NotificationAddress

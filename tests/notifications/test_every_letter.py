@@ -11,12 +11,12 @@ from sqlmodel import col, select
 
 from bot.notifications.push_queue import write_push_body
 from bot.sending.retired_letters import is_watched, render_retired_call, watch_call
-from handlers.i18n import translator
 from handlers.reminders.letters import find_letter_subject, write_letter
 from handlers.reminders.notification_text import sum_up_letters
-from handlers.route import get_route_name, unpack
 from handlers.routing_tables import on
-from handlers.screen import Screen
+from handlers.toolkit.i18n import translator
+from handlers.toolkit.route import get_route_name, unpack
+from handlers.toolkit.screen import Screen
 from models.dossier.tables import Dossier
 from models.meetings.tables import Meeting
 from models.people.queries.members import map_unit_names

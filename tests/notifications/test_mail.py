@@ -7,10 +7,10 @@ from email.header import decode_header, make_header
 
 import pytest
 
-from bot.channel import Notification
 from bot.notifications.mail import Mail, MailServer, build_mail
 from bot.playground import mail_server
-from handlers.route import url_of
+from bot.sending.channel import Notification
+from handlers.toolkit.route import url_of
 from models.people.tables import AddressKind, NotificationAddress, Role
 from models.reminders.actions.notifications import GATHERED
 from models.scoring.tables import PeriodCode

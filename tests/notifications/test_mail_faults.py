@@ -7,7 +7,9 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from aiosmtpd.smtp import AuthResult
 
-from bot.channel import (
+from bot.commands.status import status_lines
+from bot.notifications.mail import LOGIN_PAUSE, Mail, MailServer
+from bot.sending.channel import (
     ChannelUnavailable,
     ChatUnreachable,
     LoginRefused,
@@ -15,10 +17,8 @@ from bot.channel import (
     Notification,
     RateLimited,
 )
-from bot.commands.status import status_lines
-from bot.disk_space import Room
-from bot.notifications.mail import LOGIN_PAUSE, Mail, MailServer
-from handlers.i18n import translator
+from bot.storage.disk_space import Room
+from handlers.toolkit.i18n import translator
 from models.installation_status import load_overview
 from models.people.queries.delivery_settings import is_reached
 from models.people.refusals import NotAnAddress

@@ -8,20 +8,20 @@ import pytest
 import yaml
 from sqlalchemy.exc import OperationalError
 
-from bot.channel import (
+from bot.database import Database
+from bot.files.import_export import SAMPLES
+from bot.notifications.queue import GIVE_UP_AFTER, HOLD, TRIES
+from bot.notifications.sender import NotificationSender
+from bot.sending.channel import (
     ChatUnreachable,
     ConversationClosed,
     NotConfigured,
     QuotaExhausted,
     RateLimited,
 )
-from bot.database import Database
-from bot.files.import_export import SAMPLES
-from bot.notifications.queue import GIVE_UP_AFTER, HOLD, TRIES
-from bot.notifications.sender import NotificationSender
-from handlers.i18n import LOCALES, translator
 from handlers.reminders.notification_text import MAX_ALERT_LENGTH, sum_up_letters
-from handlers.turn import Turn
+from handlers.toolkit.i18n import LOCALES, translator
+from handlers.toolkit.turn import Turn
 from models.people import access
 from models.people.actions.channels.notification_addresses import queue_test_message
 from models.people.tables import (

@@ -3,8 +3,8 @@
 from datetime import date
 from random import Random
 
-from handlers.i18n import translator
 from handlers.reminders.public_wording import PublicTranslator
+from handlers.toolkit.i18n import translator
 
 
 def test_a_typed_text_never_becomes_public():

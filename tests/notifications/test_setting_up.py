@@ -3,14 +3,14 @@
 import httpx
 import pytest
 
-from bot.channel import Notification
-from bot.clock import system_clock
 from bot.commands.doctor import check_notifiers, run_checks
 from bot.config import ConfigError, load_config
-from bot.notifiers import create_notifiers
 from bot.playground.mail_server import LocalMailServer
 from bot.playground.zalo.bot_platform import BotPlatform
 from bot.playground.zalo.official_account import AccountPlatform
+from bot.sending.channel import Notification
+from bot.timing.clock import system_clock
+from bot.wiring.notifiers import create_notifiers
 from bot.zalo.access_tokens import OaApp
 from bot.zalo.official_account import OfficialAccount
 from bot.zalo.zalo_bot import ZaloBot

@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.channel import ChatUnreachable
+from bot.sending.channel import ChatUnreachable
 from bot.sending.outbox import UNANSWERED
 from models.people.tables import PAGE_NUMBERS, Account, AddressKind, NotificationAddress, Role
 from models.shared.messaging_tables import Letter, LetterState, PageLetter, PendingNotification

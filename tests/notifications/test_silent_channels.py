@@ -7,10 +7,10 @@ import httpx
 import pytest
 
 from bot.config import Config
-from bot.monitor import monitor_app
 from bot.notifications.mail import Mail, MailServer
 from bot.playground import mail_server
-from bot.serve import schedule_silence_alarm
+from bot.serving.monitor import monitor_app
+from bot.serving.serve import schedule_silence_alarm
 from bot.zalo.quota import Quota
 from models.people.actions.channels.zalo_plan import WARN_FROM
 from models.people.outbox import enqueue_letters

@@ -6,7 +6,7 @@ from functools import partial
 import pytest
 
 from bot.commands.doctor import _examine_channel
-from bot.serve import make_callbacks
+from bot.serving.serve import make_callbacks
 from models.people.tables import AddressKind
 from tests.zalo.platforms import Chat
 from tests.zalo.zalo_chat_helpers import start

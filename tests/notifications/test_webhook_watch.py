@@ -9,16 +9,16 @@ from functools import partial
 import httpx
 import pytest
 
+from bot.network.web_server import bind_socket
 from bot.playground.server import serve
 from bot.playground.telegram.state import DEFAULT_TOKEN, World
 from bot.playground.telegram.update_queue import LIFETIMES
 from bot.playground.telegram.user_actions import send_user_text
 from bot.playground.zalo.bot_platform import WEBHOOK_OK, BotPlatform
-from bot.serve import make_callbacks
+from bot.serving.serve import make_callbacks
 from bot.telegram.channel import make_bot
 from bot.telegram.interface import WebhookEndpoint
 from bot.telegram.service import Connection
-from bot.web_server import bind_socket
 from bot.zalo.incoming import Doorway
 from bot.zalo.quota import record_accepted
 from bot.zalo.service import receive_zalo_messages

@@ -15,11 +15,11 @@ from bot.sending.screen_json import serialize_screen
 from bot.turns.card_rendering import render_card_route
 from bot.turns.events import Event, FileRef
 from bot.turns.routing import handle_event
-from handlers import on
-from handlers.i18n import translator
-from handlers.route import get_route_name, unpack
-from handlers.screen import NO_WORDS, Screen
-from handlers.turn import Turn, Upload
+from handlers.toolkit import on
+from handlers.toolkit.i18n import translator
+from handlers.toolkit.route import get_route_name, unpack
+from handlers.toolkit.screen import NO_WORDS, Screen
+from handlers.toolkit.turn import Turn, Upload
 from models.elections.actions.election import record_due_term
 from models.people.access import find_actor
 from models.people.queries.members import list_member_units

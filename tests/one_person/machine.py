@@ -16,8 +16,8 @@ from bot.admin.admin_request import AdminVisits, Services
 from bot.admin.routes import list_admin_routes
 from bot.config import Config
 from bot.page.site import Site
-from handlers.route import get_route_name
 from handlers.routing_tables import on
+from handlers.toolkit.route import get_route_name
 from models.admin.actions.clusters import NewCluster, create_cluster
 from models.admin.rules.unit_list import ListedUnit
 from models.admin.tables import AdminRole

@@ -18,9 +18,9 @@ from zipfile import ZipFile
 import pytest
 
 from bot import __version__
-from bot.ballot_key_store import KeyStore
 from bot.files.import_export import SAMPLES
 from bot.files.store import Store
+from bot.key_places.ballot_key_store import KeyStore
 from tests.bench.programs import ROOT, free_port
 from tests.databases import CLUSTER
 

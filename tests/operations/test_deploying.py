@@ -14,7 +14,7 @@ from typer.testing import CliRunner
 
 from bot.commands.cli import app
 from bot.config import Config
-from bot.installation_folder import HOME
+from bot.settings.installation_folder import HOME
 
 ROOT = Path(__file__).parents[2]
 UNIT = ROOT / "docs" / "thidua.service"

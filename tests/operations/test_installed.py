@@ -16,9 +16,9 @@ import pytest
 from playwright.async_api import expect
 
 from bot import __version__
-from bot.clock import system_clock
 from bot.commands.cli import ServerFile
 from bot.page.guides import MANUAL
+from bot.timing.clock import system_clock
 from models.people.rules.beginning import (
     FirstStep,
     propose_beginning,

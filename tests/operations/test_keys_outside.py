@@ -7,9 +7,9 @@ from contextlib import contextmanager
 
 from sqlalchemy import update
 
-from bot.ballot_key_store import KeyStore
-from bot.clock import system_clock
-from bot.installation_folder import HOME
+from bot.key_places.ballot_key_store import KeyStore
+from bot.settings.installation_folder import HOME
+from bot.timing.clock import system_clock
 from models.shared.hearing import find_last_heartbeat
 from models.voting.tables import Motion, MotionState
 from tests.bench.programs import Program, free_port, wait_for

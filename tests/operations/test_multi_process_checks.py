@@ -11,8 +11,8 @@ from typer.testing import CliRunner
 from bot.commands.cli import app
 from bot.commands.multi_process_checks import join_installation
 from bot.database import Database
-from bot.postgresql_checks import is_any_running
-from bot.refusals import FolderIncomplete, FolderNotShared, PooledByTransaction
+from bot.storage.postgresql_checks import is_any_running
+from bot.system.refusals import FolderIncomplete, FolderNotShared, PooledByTransaction
 from tests.bench.programs import free_port
 from tests.bot.backups.backup_damage_helpers import attach_papers
 from tests.bot.backups.backup_helpers import config_of

@@ -9,7 +9,7 @@ import pytest
 from alembic import command
 
 from bot.database import NEWEST, Database, alembic_config
-from bot.postgresql_checks import is_any_running
+from bot.storage.postgresql_checks import is_any_running
 from tests.bench.programs import free_port
 from tests.bot.cli_helpers import place, run  # noqa: F401 - a fixture for every test
 from tests.databases import POSTGRES, need_postgres
@@ -25,7 +25,7 @@ def stop_before_serving(place, monkeypatch):  # noqa: F811
     async def return_at_once(*_):
         pass
 
-    monkeypatch.setattr("bot.serve.serve_until_stopped", return_at_once)
+    monkeypatch.setattr("bot.serving.serve.serve_until_stopped", return_at_once)
     monkeypatch.setenv("WEB_LISTEN", f"127.0.0.1:{free_port()}")
     (place / ".env").write_text("LANGUAGE=en\n")
 

@@ -9,13 +9,13 @@ import aiohttp
 import httpx
 import pytest
 
-from bot.clock import system_clock
 from bot.commands.doctor import run_checks
 from bot.page.endpoints import BALLOT_BLOCK
 from bot.page.signing_in.visitor_cookies import COOKIE
 from bot.playground.server import serve
 from bot.playground.telegram.state import DEFAULT_TOKEN, World
 from bot.playground.telegram.user_actions import send_user_text
+from bot.timing.clock import system_clock
 from models.scoring.tables import Evidence, Sheet
 from models.shared.messaging_tables import Inbox
 from models.voting.tables import MotionState

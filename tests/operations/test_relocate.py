@@ -13,7 +13,7 @@ import pytest
 
 from bot.commands import folder_move
 from bot.commands.startup_checks import lock_sqlite_file
-from bot.installation_folder import (
+from bot.settings.installation_folder import (
     DATABASE,
     HOME,
     RELOCATION_JOURNAL,

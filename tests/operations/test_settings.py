@@ -10,11 +10,11 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from bot.clock import system_clock
 from bot.commands.terminal import get_translator
 from bot.config import ConfigError, load_config
-from bot.installation_folder import read_language_setting
+from bot.settings.installation_folder import read_language_setting
 from bot.system.signals import listen_for_stop
+from bot.timing.clock import system_clock
 from models.shared.dates import convert_to_local
 from tests.bench.programs import ROOT, free_port
 from tests.bot.backups.backup_helpers import touch_nightly_backup
@@ -132,7 +132,7 @@ def test_addresses_are_checked(monkeypatch, name, good, bad):
 
 def test_a_path_in_the_public_address_is_a_warning(monkeypatch):
     monkeypatch.setenv("WEB_LISTEN", f"127.0.0.1:{free_port()}")
-    monkeypatch.setattr("bot.serve.serve_until_stopped", serve := AsyncMock())
+    monkeypatch.setattr("bot.serving.serve.serve_until_stopped", serve := AsyncMock())
     monkeypatch.setenv("PUBLIC_URL", "https://thidua.example/")
     assert "has a path" not in run("run").output
     monkeypatch.setenv("PUBLIC_URL", "https://thidua.example/thidua/")

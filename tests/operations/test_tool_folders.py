@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.installation_folder import (
+from bot.settings.installation_folder import (
     DATABASE,
     HOME,
     choose_safe_home,
@@ -109,7 +109,8 @@ def test_a_plain_environment_keeps_its_data_beside_it(user, monkeypatch, mark):
 def test_a_clone_keeps_its_data_whatever_runs_it(user, monkeypatch):
     touch(user / "clone/pyproject.toml")
     monkeypatch.setattr(
-        "bot.installation_folder.__file__", str(user / "clone/bot/installation_folder.py")
+        "bot.settings.installation_folder.__file__",
+        str(user / "clone/bot/settings/installation_folder.py"),
     )
     run_from(monkeypatch, user / "tools/t", user / "tools/t" / UV)
 

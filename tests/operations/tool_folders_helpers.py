@@ -4,7 +4,7 @@ import sys
 
 import pytest
 
-from bot.installation_folder import (
+from bot.settings.installation_folder import (
     HOME,
 )
 
@@ -37,7 +37,8 @@ def user(tmp_path, monkeypatch):
     monkeypatch.setenv("APPDATA", str(folder / "AppData/Roaming"))
     monkeypatch.setenv("LOCALAPPDATA", str(folder / "AppData/Local"))
     monkeypatch.setattr(
-        "bot.installation_folder.__file__", str(tmp_path / "thidua_bot/bot/installation_folder.py")
+        "bot.settings.installation_folder.__file__",
+        str(tmp_path / "thidua_bot/bot/settings/installation_folder.py"),
     )
     return folder
 

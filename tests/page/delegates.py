@@ -6,8 +6,8 @@ import contextlib
 import httpx
 from lxml import html
 
-from bot.clock import system_clock
 from bot.page.signing_in.visitor_cookies import name_plain_http_cookie
+from bot.timing.clock import system_clock
 from tests.bench import programs
 from tests.page.reading import hidden_fields, label_of
 from tests.page.visitor import plain_client

@@ -8,8 +8,8 @@ from sqlalchemy import delete, update
 
 from bot.demo.tour.cluster import CODE, CRITERIA, NAMES, _write_roster
 from bot.files.import_export import import_cluster, import_criteria, read_criteria
-from handlers.i18n import translator
-from handlers.route import url_of
+from handlers.toolkit.i18n import translator
+from handlers.toolkit.route import url_of
 from models.meetings.actions.start_now import mark_all_units_present, start_unplanned
 from models.meetings.tables import MeetingKind
 from models.shared.messaging_tables import PageLetter

@@ -4,7 +4,7 @@ import re
 
 from playwright.async_api import expect
 
-from handlers.route import url_of
+from handlers.toolkit.route import url_of
 from tests.documents.sample_files import pdf, picture
 from tests.meetings.meetings import HEAD
 from tests.page.scoring.worksheet import PASTE, cell, row

@@ -11,9 +11,9 @@ from markupsafe import Markup
 from bot.page.rendering import chat_html
 from bot.page.rendering.tab_view import Bubble, Download, LetterView, View
 from bot.sending.screen_json import serialize_screen
-from handlers.i18n import translator
-from handlers.layout import Attachment, Details, Entry, Figure, Layout, ProgressBar, Status
-from handlers.screen import Button, InputField, Screen, WideRow, WideTable, compose
+from handlers.toolkit.i18n import translator
+from handlers.toolkit.layout import Attachment, Details, Entry, Figure, Layout, ProgressBar, Status
+from handlers.toolkit.screen import Button, InputField, Screen, WideRow, WideTable, compose
 from tests.page.reading import assert_shows, label_of
 from tests.words import in_template
 

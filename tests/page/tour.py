@@ -6,7 +6,7 @@ from decimal import Decimal
 from urllib.parse import urlsplit
 
 from bot.page.signing_in.visitor_cookies import name_plain_http_cookie
-from handlers.route import url_of
+from handlers.toolkit.route import url_of
 from models.criteria.rules.answers import Answer
 from models.voting.rules.motion import MotionKind
 from tests.browser import open_browser

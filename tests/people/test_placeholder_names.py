@@ -2,9 +2,9 @@
 
 import pytest
 
-from handlers.formatting import address_as_comrade
-from handlers.i18n import LOCALES, translator
 from handlers.people.representatives_view import make_placeholder_name
+from handlers.toolkit.formatting import address_as_comrade
+from handlers.toolkit.i18n import LOCALES, translator
 
 
 @pytest.mark.parametrize("reader", LOCALES)

@@ -7,8 +7,8 @@ import yaml
 
 from bot.commands import seat_consent
 from bot.files.import_export import SAMPLES, import_cluster
-from handlers.i18n import translator
 from handlers.people.second_office import give_consent
+from handlers.toolkit.i18n import translator
 from models.people.actions.consent import ask_consent
 from models.people.actions.signing_in import pins
 from models.people.refusals import ChangeBuiltOn, ConsentNeeded, RequestOver

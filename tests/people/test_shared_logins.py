@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import delete
 
-from bot.channel import NothingToSend, Notification
+from bot.sending.channel import NothingToSend, Notification
 from models.people.actions.signing_in import devices, logins
 from models.people.actions.signing_in.invitation_codes import hash_code
 from models.people.outbox import enqueue_letters

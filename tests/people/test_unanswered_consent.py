@@ -5,9 +5,9 @@ from datetime import date
 import pytest
 
 from bot.playground.telegram.user_actions import set_blocked
-from handlers.i18n import translator
 from handlers.reminders.duty_view import NO_NAMES, name_duty
 from handlers.reminders.public_wording import PublicTranslator
+from handlers.toolkit.i18n import translator
 from models.people.rules.consent import ConsentState
 from models.people.tables import ConsentRequest, Mandate, Role
 from models.shared.duties import Duty, DutyKind

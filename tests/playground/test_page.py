@@ -16,9 +16,9 @@ from telegram.ext import (
     filters,
 )
 
-from bot.clock import MovableClock
 from bot.playground.server import serve
 from bot.playground.telegram.state import DEFAULT_TOKEN, World
+from bot.timing.clock import MovableClock
 from tests.browser import open_browser, script_errors
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")  # what drives the browser starts once

@@ -7,7 +7,7 @@ from functools import cache
 import pytest
 
 from bot.files.import_export import SAMPLES, read_criteria
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.criteria.rules.items import parse_answer
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.table import read_table

@@ -4,7 +4,7 @@ from datetime import UTC, date, datetime, timedelta
 
 import pytest
 
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import Membership, Role, Unit
 from models.pledges.refusals import TooManyTargets

@@ -177,8 +177,8 @@ async def test_the_record_reads_in_english_too(stage):
 
 
 def test_every_kind_has_its_words():
-    from handlers.i18n import translator
     from handlers.record.record_view import describe_milestone
+    from handlers.toolkit.i18n import translator
     from models.voting.queries.record import RecordEntryDetails
     from tests.stage import MONDAY
 

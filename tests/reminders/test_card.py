@@ -6,8 +6,8 @@ from datetime import date, time, timedelta
 import pytest
 
 from bot.turns.zalo_chat.text_menu import LONGEST
-from handlers.grammar.sentence import Sentence
 from handlers.intents.parsing.reminders import asks_for_list
+from handlers.toolkit.grammar.sentence import Sentence
 from models.people.tables import Membership, OpeningMode, Role, ScoringScope, Unit, UnitName
 from models.reminders.actions.requested import schedule_units_reminder
 from models.reminders.plan import load_reminder_schedule

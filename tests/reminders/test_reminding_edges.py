@@ -9,9 +9,9 @@ from sqlalchemy import update
 from sqlmodel import select
 
 from bot.sending.outbox import LetterResult, claim_due_letters, record_letter_results
-from handlers.formatting import describe_time_left, format_deadline
-from handlers.i18n import translator
 from handlers.reminders.reminders_view import Names, Reminder, render_reminder
+from handlers.toolkit.formatting import describe_time_left, format_deadline
+from handlers.toolkit.i18n import translator
 from handlers.year.calendar_words import format_days_left
 from models.people import access
 from models.people.outbox import enqueue_letter_at, recheck_reminders

@@ -6,8 +6,8 @@ from email import message_from_bytes
 import icalendar
 import pytest
 
-from bot.channel import Notification
 from bot.notifications.mail import MailServer, build_mail
+from bot.sending.channel import Notification
 from models.shared.dates import get_local_date
 from tests.notifications.letters_helpers import DAY, make_template
 from tests.reminders.year_messages_helpers import Year, play_first_half, play_second_half

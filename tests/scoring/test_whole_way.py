@@ -14,7 +14,7 @@ from bot.files.import_export import (
     read_cluster,
     read_criteria,
 )
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.criteria.rules.answers import Answer
 from models.scoring.actions import explanations
 from models.scoring.actions.score_table import review

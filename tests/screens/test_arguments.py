@@ -2,8 +2,8 @@ from datetime import UTC, datetime
 
 import pytest
 
-from handlers.arguments import PageNumber, with_args
-from handlers.turn import Turn
+from handlers.toolkit.arguments import PageNumber, with_args
+from handlers.toolkit.turn import Turn
 from models.scoring.rules.stages import Stage
 from models.shared.refusals import UnknownButton
 

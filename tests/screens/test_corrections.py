@@ -1,9 +1,9 @@
 """The screen that shows a correction's consequences."""
 
-from handlers.correction_preview import Correction, preview_correction
-from handlers.i18n import translator
-from handlers.layout import Entry
-from handlers.screen import button
+from handlers.toolkit.correction_preview import Correction, preview_correction
+from handlers.toolkit.i18n import translator
+from handlers.toolkit.layout import Entry
+from handlers.toolkit.screen import button
 
 CONFIRM = button("Sửa", "thing.change", 7)
 

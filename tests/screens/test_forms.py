@@ -10,12 +10,12 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from handlers.forms import Field, Form, Offer, make_line_reader
-from handlers.forms_view import list_field_buttons, list_suggested_answers
-from handlers.i18n import translator
 from handlers.meetings.meeting_form import MEETING
 from handlers.movements.movement_draft_view import read_draft, serialize_draft
 from handlers.movements.movement_form import MOVEMENT, MovementDraft
+from handlers.toolkit.forms import Field, Form, Offer, make_line_reader
+from handlers.toolkit.forms_view import list_field_buttons, list_suggested_answers
+from handlers.toolkit.i18n import translator
 from models.meetings.rules import MeetingField
 from models.shared.dates import get_local_date, parse_moment
 from models.shared.refusals import NothingTyped, UnknownButton
@@ -128,8 +128,8 @@ def test_a_date_pickers_value_is_parsed():
 
 
 def test_a_description_knows_nothing_of_chats():
-    described = [ROOT / "handlers/forms.py", *(ROOT / "handlers").rglob("*_form.py")]
-    chat = re.compile(r"from handlers\.(screen|route|turn|.*_view) import")
+    described = [ROOT / "handlers/toolkit/forms.py", *(ROOT / "handlers").rglob("*_form.py")]
+    chat = re.compile(r"from handlers\.(toolkit\.(screen|route|turn)|.*_view) import")
 
     assert len(described) > 3
     assert not [path.name for path in described if chat.search(path.read_text("utf-8"))]

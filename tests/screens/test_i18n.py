@@ -6,7 +6,7 @@ from zoneinfo import ZoneInfo
 import pytest
 from markupsafe import Markup
 
-from handlers.i18n import N_, translator
+from handlers.toolkit.i18n import N_, translator
 
 FIVE_IN_THE_AFTERNOON = datetime(2026, 11, 27, 10, tzinfo=UTC)
 

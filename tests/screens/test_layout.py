@@ -6,8 +6,8 @@ from itertools import product
 from markupsafe import Markup, escape
 
 from bot.sending.screen_json import serialize_screen
-from handlers.layout import Entry, Figure, Layout, ProgressBar, Status, to_html, warn
-from handlers.screen import Screen, button, compose, join_paragraphs
+from handlers.toolkit.layout import Entry, Figure, Layout, ProgressBar, Status, to_html, warn
+from handlers.toolkit.screen import Screen, button, compose, join_paragraphs
 
 SHEET = Layout(
     "Sở <A> & B",

@@ -15,7 +15,7 @@ TABLE_OF_FIELD = {"asks": "ANSWERS", "fills": "FORMS", "takes": "FILES"}
 ROUTE_POSITION = {"button": 1, "pack": 0}
 MAY_READ_BY_POSITION = {
     "handlers/people/second_office.py",
-    "handlers/arguments.py",
+    "handlers/toolkit/arguments.py",
 }
 """They store a payload whole, and read it for all handlers."""
 

@@ -6,7 +6,7 @@ import tempfile
 import time
 from pathlib import Path
 
-from bot.ballot_key_store import KeyStore
+from bot.key_places.ballot_key_store import KeyStore
 from tests.databases import PostgresTemplate, SqliteTemplate
 from tests.secrecy.elections import UNITS, Attacked, naive, ours
 from tests.secrecy.order import CRITICAL, chi_square, elected_orders, listed_orders

@@ -11,9 +11,9 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from sqlalchemy.exc import DBAPIError
 
-from bot.ballot_key_store import KeyStore
-from bot.logs import LOG
-from handlers.screen import Screen
+from bot.key_places.ballot_key_store import KeyStore
+from bot.system.logs import LOG
+from handlers.toolkit.screen import Screen
 from models.voting.actions.casting import cast_vote
 from models.voting.ballot_sealing import PLAIN, KeyLost, read_ballot, seal_envelope
 from models.voting.rules.motion import MotionKind, VotingForm

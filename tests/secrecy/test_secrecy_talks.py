@@ -7,7 +7,7 @@ from collections import Counter, defaultdict
 import pytest
 from sqlalchemy import update
 
-from bot.logs import LOG
+from bot.system.logs import LOG
 from models.people.tables import Account
 from models.voting.actions import casting
 from models.voting.rules.motion import MotionKind, Option, VotingForm

@@ -9,10 +9,10 @@ from nacl.encoding import HexEncoder
 from nacl.public import PrivateKey
 from sqlmodel import col, select
 
-from bot.ballot_key_store import KeyStore
 from bot.database import Database
 from bot.files.import_export import import_cluster
 from bot.jobs.vote_counting import VoteCounter
+from bot.key_places.ballot_key_store import KeyStore
 from models.people import access
 from models.people.refusals import ConsentNeeded
 from models.people.tables import Account, Cluster, Mandate, Membership, Role, Unit

@@ -6,14 +6,14 @@ from random import Random
 
 import pytest
 
-from handlers.grammar.dates_and_times import (
+from handlers.toolkit.grammar.dates_and_times import (
     mark_reminder_times,
     mark_times,
     read_moment,
     read_reminder_time,
 )
-from handlers.grammar.sentence import Sentence
-from handlers.i18n import translator
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.i18n import translator
 from models.movements.rules import parse_days
 from models.people.rules.unit_change import read_effective_day
 from models.shared.dates import ZONE, end_of_day, get_local_date, parse_moment, parse_past_day

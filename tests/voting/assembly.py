@@ -5,7 +5,7 @@ from decimal import Decimal
 from functools import partial
 
 from bot.files.import_export import SAMPLES, import_cluster, import_criteria, read_criteria
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.criteria.rules.answers import Answer
 from models.meetings.actions.start_now import mark_all_units_present, start_unplanned
 from models.meetings.tables import MeetingKind

@@ -20,7 +20,7 @@ from bot.files.import_export import (
     read_cluster,
     read_criteria,
 )
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.criteria.rules.answers import Answer
 from models.honours.tables import HonourProposal, HonourState
 from models.meetings.actions import meeting as meeting_act

@@ -5,7 +5,7 @@ from random import Random
 
 import pytest
 
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from handlers.voting.papers.resolution import describe_votes
 from models.voting.actions.motion import change_motion
 from models.voting.actions.show_of_hands import enter_remaining_hands

@@ -9,7 +9,7 @@ from contextlib import AsyncExitStack
 
 from pypdfium2 import PdfDocument
 
-from bot.clock import system_clock
+from bot.timing.clock import system_clock
 from models.shared.dates import get_local_date
 from tests.criteria.own_tables import word_file
 from tests.windows.installation import Installation, find_free_port, wait_until

@@ -8,8 +8,8 @@ from alembic import command
 
 from bot.admin.links import ROOT
 from bot.database import Database, alembic_config
-from handlers.i18n import translator
 from handlers.reminders.duty_view import format_duty_deadline
+from handlers.toolkit.i18n import translator
 from models.people.tables import EmulationYear
 from models.reminders.duties.head_duties import StageToBegin
 from models.shared.audit import write_audit_entry

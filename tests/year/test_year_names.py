@@ -13,11 +13,11 @@ from sqlmodel import update
 
 import handlers
 from bot.files.import_export import read_sample_criteria
-from handlers.formatting import period_name
-from handlers.grammar.sentence import Sentence
-from handlers.i18n import translator
 from handlers.intents.parsing.periods import mark_periods, read_period_key
 from handlers.reminders.public_wording import PublicTranslator
+from handlers.toolkit.formatting import period_name
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.i18n import translator
 from models.criteria.rules.default_names import fit_default_title, translate_default_name
 from models.criteria.rules.editing.settings import move_to_year
 from models.people.tables import Cluster

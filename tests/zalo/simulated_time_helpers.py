@@ -7,8 +7,8 @@ from contextlib import asynccontextmanager
 
 import httpx
 
-from bot.clock import system_clock
 from bot.playground.zalo.bot_platform import BotPlatform, Overlap
+from bot.timing.clock import system_clock
 from bot.zalo.zalo_bot import ZaloBot
 
 ROUND_TRIP = 0.08

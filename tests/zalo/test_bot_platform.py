@@ -5,8 +5,8 @@ import asyncio
 import httpx
 import pytest
 
-from bot.clock import system_clock
 from bot.playground.zalo.bot_platform import BotPlatform
+from bot.timing.clock import system_clock
 from tests.zalo.zalo_bot_helpers import sees
 
 MESSAGE = {"chat_id": "lan", "text": "Chào chị"}

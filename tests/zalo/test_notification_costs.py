@@ -4,7 +4,7 @@ from datetime import timedelta
 from functools import partial
 
 from bot.zalo.quota import pause_sending
-from handlers.on import LETTERS
+from handlers.toolkit.on import LETTERS
 from models.people.actions.mandates import create_invitation
 from models.people.queries.members import list_representatives
 from models.people.tables import Role

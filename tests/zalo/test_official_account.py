@@ -9,14 +9,14 @@ import httpx
 import pytest
 from starlette.responses import PlainTextResponse
 
-from bot.channel import (
+from bot.playground.zalo.official_account import A_MINUTE, AccountPlatform
+from bot.sending.channel import (
     ChannelUnavailable,
     ConversationClosed,
     NotConfigured,
     Notification,
     RateLimited,
 )
-from bot.playground.zalo.official_account import A_MINUTE, AccountPlatform
 from bot.zalo.access_tokens import OaApp
 from bot.zalo.incoming import Doorway
 from bot.zalo.official_account import HOOK, Hooked, OfficialAccount

@@ -7,8 +7,8 @@ from functools import partial
 import httpx
 import pytest
 
-from bot.channel import RateLimited
 from bot.sending.cards import HOLD
+from bot.sending.channel import RateLimited
 from bot.sending.paced_queue import PacedQueue, Urgency
 from bot.zalo.quota import PAUSES, Quota, count_sent, find_pause, record_accepted
 from bot.zalo.sender import ZaloSender

@@ -3,10 +3,10 @@
 import httpx
 import pytest
 
-from bot.clock import system_clock
 from bot.config import Config
-from bot.notifiers import create_notifiers
 from bot.playground.zalo.bot_platform import BotPlatform
+from bot.timing.clock import system_clock
+from bot.wiring.notifiers import create_notifiers
 from bot.zalo.service import choose_zalo_webhook, select_webhook_channels
 from bot.zalo.webhook_key import load_webhook_key
 from bot.zalo.zalo_bot import HOOK, ZaloBot

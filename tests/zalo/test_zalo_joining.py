@@ -7,8 +7,8 @@ from types import SimpleNamespace
 import pytest
 from sqlalchemy import delete, update
 
-from handlers.i18n import translator
 from handlers.people.invitation_view import format_invitation
+from handlers.toolkit.i18n import translator
 from models.people import access
 from models.people.actions.mandates import add_speaker, create_invitation
 from models.people.actions.person_moves import name_successor

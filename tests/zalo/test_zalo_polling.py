@@ -6,8 +6,8 @@ import httpx
 import pytest
 from sqlalchemy.exc import OperationalError
 
-from bot.clock import system_clock
 from bot.playground.zalo.bot_platform import BotPlatform
+from bot.timing.clock import system_clock
 from bot.zalo.zalo_bot import ZaloBot
 from models.shared.channel_status import Receiving, record_receiving
 from tests.zalo.simulated_time_helpers import (

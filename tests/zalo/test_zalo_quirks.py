@@ -5,8 +5,8 @@ import json
 import httpx
 import pytest
 
-from bot.channel import ChatUnreachable, ConversationClosed, MessageRejected
 from bot.playground.zalo.bot_platform import BotPlatform
+from bot.sending.channel import ChatUnreachable, ConversationClosed, MessageRejected
 from bot.zalo.incoming import Doorway
 from bot.zalo.service import receive_zalo_messages
 from bot.zalo.zalo_bot import ZaloBot

@@ -20,8 +20,8 @@ from bot.demo.tour.people import (
     choose_route,
 )
 from bot.demo.tour.progress import Progress, TourStep, read_progress
-from handlers.reply_words import Word
-from handlers.route import pack
+from handlers.toolkit.reply_words import Word
+from handlers.toolkit.route import pack
 from models.shared.refusals import Refusal
 from models.voting.rules.conference import StepKind
 

@@ -8,11 +8,11 @@ from functools import partial
 from sqlalchemy import update
 from sqlmodel import Session, col
 
-from bot.app import App
 from bot.demo.tour.cluster import TourCluster
 from bot.demo.tour.installation import Installation
 from bot.demo.tour.offstage import cast_agreement, list_open_votes
 from bot.demo.tour.progress import list_voted_units
+from bot.wiring.app import App
 from models.reminders.actions.notifications import GATHERED
 from models.shared.messaging_tables import PendingNotification
 from models.shared.refusals import Refusal

@@ -14,7 +14,7 @@ from bot.demo.scoring_period import Month, hand_in, open_month
 from bot.files.import_export import import_cluster, import_criteria, read_criteria
 from bot.files.store import Store
 from bot.playground.telegram.state import World
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.people.tables import PAGE_NUMBERS
 from models.reminders.actions.due_reminders import queue_due_reminders
 from models.reminders.queries import find_next_reminder_time

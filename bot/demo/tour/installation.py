@@ -14,18 +14,18 @@ from pathlib import Path
 
 import httpx
 
-from bot.app import App
-from bot.ballot_key_store import KeyStore
-from bot.clock import MovableClock
 from bot.database import Database
 from bot.demo.bot_runner import BEGINS, DemoBot, DemoChannels
 from bot.demo.pages import Pages, sign_in_with_address
 from bot.demo.tour.cluster import TourCluster, seed_cluster
 from bot.files.store import Store
+from bot.key_places.ballot_key_store import KeyStore
 from bot.playground.page_api.other_channels import Window
 from bot.playground.server import serve
 from bot.playground.telegram.state import World
 from bot.playground.zalo.bot_platform import BotPlatform
+from bot.timing.clock import MovableClock
+from bot.wiring.app import App
 from bot.zalo.channel import ZaloChats
 from bot.zalo.incoming import Doorway
 from bot.zalo.quota import Quota

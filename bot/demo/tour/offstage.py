@@ -14,7 +14,7 @@ from bot.demo.scoring_period import Month, hand_in
 from bot.demo.tour.cluster import CODE, NAMES, TourCluster
 from bot.demo.tour.installation import Installation
 from bot.demo.tour.progress import find_meeting, list_voted_units, read_progress
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.meetings.actions.rollcall import resume_meeting
 from models.meetings.actions.start_now import mark_all_units_present, start_unplanned
 from models.meetings.tables import Meeting, MeetingKind

@@ -24,8 +24,8 @@ from bot.playground.errors import PlaygroundError
 from bot.playground.page_api.json_responses import json_reply
 from bot.playground.page_api.other_channels import set_sign_in_cookies
 from bot.playground.server import create_app
-from bot.supervisor import supervise
-from handlers.route import url_of
+from bot.system.supervisor import supervise
+from handlers.toolkit.route import url_of
 from handlers.voting.conference.hall_codes import PATH as HALL_PATH
 from models.voting.actions.conferences.hall_codes import make_code
 

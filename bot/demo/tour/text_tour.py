@@ -9,9 +9,9 @@ from bot.demo.tour.people import NoWayOnError
 from bot.demo.tour.progress import TourStep
 from bot.demo.tour.transcript import Transcript
 from bot.playground.errors import PlaygroundError
-from bot.refusals import TourUnfinished
-from handlers.i18n import Translator, translator
-from handlers.route import pack
+from bot.system.refusals import TourUnfinished
+from handlers.toolkit.i18n import Translator, translator
+from handlers.toolkit.route import pack
 
 
 async def play_text_tour(language: str, write: Callable[[str], None], stop: asyncio.Event) -> None:

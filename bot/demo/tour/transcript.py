@@ -5,7 +5,7 @@ from collections.abc import Callable
 from bot.demo.personas import Persona
 from bot.demo.tour.audience import HurriedAudience
 from bot.demo.tour.installation import Installation
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 
 _BOT = "  │ "
 _PERSON = "  → "

@@ -7,9 +7,9 @@ from itertools import groupby
 
 from bot.page.rendering.richtext import sanitize_html, split_sign
 from handlers.home.main_menu import SECTIONS
-from handlers.i18n import Translator
-from handlers.layout import Status
-from handlers.route import GUIDES_PATH, is_home
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Status
+from handlers.toolkit.route import GUIDES_PATH, is_home
 from models.shared.stored_screen import StoredButton, StoredScreen
 
 _STATE_SIGNS = frozenset("✅☑✔✓⬜☐🔘⚪●○🟢🟡🔴⚠")
@@ -22,7 +22,7 @@ _PAIR = 2
 
 @dataclass(frozen=True, slots=True)
 class Action:
-    """A `handlers.screen.Button` as the page shows it."""
+    """A `handlers.toolkit.screen.Button` as the page shows it."""
 
     label: str
     to: str = ""

@@ -12,8 +12,8 @@ from bot.page.rendering.screen_content import read_content, read_fields
 from bot.page.rendering.tab_view import View
 from bot.page.templating import render_template
 from handlers.home.main_menu import find_section
-from handlers.i18n import Translator
-from handlers.route import is_home
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.route import is_home
 
 
 def render_tab(view: View, t: Translator, *, fragment: bool = False) -> str:

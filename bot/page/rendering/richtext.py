@@ -7,7 +7,7 @@ from typing import Literal
 from markupsafe import Markup, escape
 
 from bot.page.templating import ENVIRONMENT
-from handlers.notice_tone import NoticeTone, read_tone
+from handlers.toolkit.notice_tone import NoticeTone, read_tone
 
 _TAG = re.compile(r"<[^<>]*>?")
 _ALLOWED = re.compile(

@@ -15,9 +15,9 @@ from bot.page.rendering.richtext import (
     split_heading,
     split_paragraphs,
 )
-from handlers.layout import Attachment, Details, Entry, Figure, Layout, ProgressBar, Status
-from handlers.notice_tone import NoticeTone
-from handlers.screen import InputField, WideRow
+from handlers.toolkit.layout import Attachment, Details, Entry, Figure, Layout, ProgressBar, Status
+from handlers.toolkit.notice_tone import NoticeTone
+from handlers.toolkit.screen import InputField, WideRow
 from models.shared.stored_screen import StoredScreen
 
 _PARTS: dict[str, type] = {

@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 
-from handlers.route import is_ballot_route, url_of
+from handlers.toolkit.route import is_ballot_route, url_of
 from models.shared.stored_screen import StoredScreen
 
 _LONG_AGO = datetime.min.replace(tzinfo=UTC)

@@ -3,7 +3,7 @@
 from starlette.requests import Request
 from starlette.responses import Response
 
-from handlers.i18n import LOCALES
+from handlers.toolkit.i18n import LOCALES
 from models.people.queries.logins import LASTS
 
 COOKIE = "thidua-language"

@@ -8,8 +8,8 @@ from functools import partial
 
 from sqlmodel import Session
 
-from bot.clock import Clock
 from bot.database import Database
+from bot.timing.clock import Clock
 from models.people.actions.signing_in.invitation_codes import count_wrong_code
 from models.people.tables import WrongCode
 from models.shared.tables import insert_new

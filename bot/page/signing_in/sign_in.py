@@ -18,7 +18,6 @@ from starlette.requests import Request
 from starlette.responses import RedirectResponse, Response
 from starlette.routing import Route
 
-from bot.clock import Clock
 from bot.database import Database
 from bot.page.chat_history import count_new_letters
 from bot.page.forms import open_form
@@ -33,10 +32,11 @@ from bot.page.signing_in.visitor_cookies import (
     in_zalo,
     respond_with_html,
 )
+from bot.timing.clock import Clock
 from handlers.home.home import JOINED
-from handlers.i18n import Translator, choose_translator
-from handlers.route import get_route_name, unpack, url_of
 from handlers.routing_tables import on
+from handlers.toolkit.i18n import Translator, choose_translator
+from handlers.toolkit.route import get_route_name, unpack, url_of
 from models.people import access
 from models.people.actions import preferences
 from models.people.actions.channels import notification_addresses, zalo_consent

@@ -7,7 +7,7 @@ from markupsafe import Markup
 
 from bot.page.signing_in.destination import Arrival
 from bot.page.templating import draw_qr_code, render_template
-from handlers.i18n import Translator
+from handlers.toolkit.i18n import Translator
 from models.people.queries.logins import SignIn
 from models.people.queries.zalo_consent import ZaloLink
 

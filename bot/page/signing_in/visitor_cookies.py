@@ -7,10 +7,10 @@ from urllib.parse import unquote, urlsplit
 from starlette.requests import Request
 from starlette.responses import Response
 
-from bot.clock import Clock
 from bot.database import Database
 from bot.page.signing_in.language_choice import read_chosen_language
-from handlers.i18n import Translator, choose_translator
+from bot.timing.clock import Clock
+from handlers.toolkit.i18n import Translator, choose_translator
 from models.people.actions.signing_in import devices
 from models.people.queries.logins import LASTS, SHOWN
 

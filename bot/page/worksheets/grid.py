@@ -16,7 +16,6 @@ from starlette.requests import Request
 from starlette.responses import JSONResponse, RedirectResponse, Response
 from starlette.routing import Route
 
-from bot.channel import LARGEST_FILE
 from bot.database import Database
 from bot.files.inspection import inspect_upload
 from bot.files.store import Store
@@ -41,12 +40,13 @@ from bot.page.worksheets.grid_transactions import (
     try_paste,
 )
 from bot.page.worksheets.grid_updates import GridNews, GridState, save_and_watch
+from bot.sending.channel import LARGEST_FILE
 from bot.turns.lost_requests import LostTimes
-from handlers.grid import Edit, NotSavedError, Row
 from handlers.home.main_menu import SCORING
-from handlers.i18n import Translator
-from handlers.route import url_of
-from handlers.turn import Turn, Upload
+from handlers.toolkit.grid import Edit, NotSavedError, Row
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.route import url_of
+from handlers.toolkit.turn import Turn, Upload
 from models.people.refusals import PageFromLostTime
 from models.shared.refusals import FileNotExpected, FileTooLarge, Refusal
 

@@ -8,7 +8,7 @@ from collections.abc import Mapping
 
 from bot.page.forms import MAX_TEXT
 from handlers.documents.readers.pasted import split_copied_cells
-from handlers.grid import Edit, Paste, make_change_digest
+from handlers.toolkit.grid import Edit, Paste, make_change_digest
 from models.shared.refusals import TextTooLong
 
 

@@ -12,15 +12,15 @@ from datetime import datetime
 from bot.sending.cards import lock_or_create_card
 from bot.turns.drafts import Drafts
 from handlers.criteria.outline_grid import OutlineGrid
-from handlers.grid import Column, Edit, Grid, NotSavedError, Paste, Row, Summary
 from handlers.home.draft_kinds import identify_draft
-from handlers.i18n import Translator
-from handlers.route import pack, unpack
 from handlers.scoring.grids.appraisal import AppraisalGrid
 from handlers.scoring.grids.on_behalf import ProxyGrid
 from handlers.scoring.grids.own_sheet import OwnGrid
-from handlers.screen import NO_WORDS, Screen
-from handlers.turn import Turn, Upload
+from handlers.toolkit.grid import Column, Edit, Grid, NotSavedError, Paste, Row, Summary
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.route import pack, unpack
+from handlers.toolkit.screen import NO_WORDS, Screen
+from handlers.toolkit.turn import Turn, Upload
 from models.criteria.refusals import TableChanged
 from models.shared.refusals import Refusal, UnknownButton
 from models.shared.stored_screen import is_encrypted

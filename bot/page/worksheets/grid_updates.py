@@ -24,8 +24,8 @@ from bot.page.worksheets.grid_transactions import (
     save_edits,
     take_snapshot,
 )
-from handlers.grid import Edit
-from handlers.turn import Turn
+from handlers.toolkit.grid import Edit
+from handlers.toolkit.turn import Turn
 from models.meetings.queries.next_meeting import find_next_start
 from models.shared.dates import end_of_day
 from models.shared.topic_names import make_cluster_topic, make_person_topic

@@ -8,7 +8,6 @@ from starlette.requests import Request
 from starlette.responses import Response
 from starlette.routing import Route
 
-from bot.clock import MovableClock
 from bot.playground.errors import ConnectionCutError, PlaygroundError
 from bot.playground.page_api.json_responses import json_reply
 from bot.playground.page_api.user_endpoints import parse_integer, read_json
@@ -16,6 +15,7 @@ from bot.playground.telegram import user_actions
 from bot.playground.telegram.chats import Chat
 from bot.playground.telegram.files import picture_type
 from bot.playground.telegram.state import World
+from bot.timing.clock import MovableClock
 
 _DURATION = re.compile(
     r"(?P<sign>[+-]?)P(?=.)(?:(?P<weeks>\d+)W)?(?:(?P<days>\d+)D)?"

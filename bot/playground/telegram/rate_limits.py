@@ -4,9 +4,9 @@ from dataclasses import dataclass
 from datetime import datetime
 from math import ceil
 
-from bot.clock import Clock
 from bot.playground.errors import too_many
 from bot.playground.telegram.chats import Chat
+from bot.timing.clock import Clock
 
 
 @dataclass(frozen=True, slots=True)

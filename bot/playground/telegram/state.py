@@ -5,7 +5,6 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 
-from bot.clock import Clock, MovableClock
 from bot.playground.bot_api.params import Json
 from bot.playground.bot_api.profile_methods import Profile
 from bot.playground.errors import PlaygroundError, bad_request
@@ -16,6 +15,7 @@ from bot.playground.telegram.faults import Faults
 from bot.playground.telegram.files import Files, StoredFile
 from bot.playground.telegram.rate_limits import Flood, FloodLimits
 from bot.playground.telegram.update_queue import Updates
+from bot.timing.clock import Clock, MovableClock
 
 if TYPE_CHECKING:
     from pathlib import Path

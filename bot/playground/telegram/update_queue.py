@@ -9,9 +9,9 @@ from datetime import datetime, timedelta
 
 import aiohttp
 
-from bot.clock import Clock
 from bot.playground.bot_api.params import Json
 from bot.playground.errors import ApiError, ConnectionCutError, bad_request, make_conflict_error
+from bot.timing.clock import Clock
 
 FIRST_UPDATE = 700_000_001
 MAX_POLL = 50

@@ -26,13 +26,13 @@ from bot.turns.zalo_chat.meeting_questions import (
     render_question,
 )
 from bot.turns.zalo_chat.stored_prompt import Prompt, load_prompt
-from handlers.advertised import Advertised
 from handlers.home import zalo_view as view
 from handlers.intents.readers.voting.unchanged_screens import warn_of_no_vote
-from handlers.route import get_route_name, is_ballot_route
 from handlers.routing_tables import on
-from handlers.screen import NoticeCue, Screen
-from handlers.turn import Turn
+from handlers.toolkit.advertised import Advertised
+from handlers.toolkit.route import get_route_name, is_ballot_route
+from handlers.toolkit.screen import NoticeCue, Screen
+from handlers.toolkit.turn import Turn
 from models.reminders.queries import load_own_duties
 from models.shared.duties import DutyKind
 from models.shared.messaging_tables import Card

@@ -15,10 +15,10 @@ from handlers.home import zalo_view as view
 from handlers.home.home import show_home
 from handlers.home.papers.mailing import ask_address, can_mail
 from handlers.home.papers.substitutes import map_substitutes, say_who_has_files
-from handlers.route import HOME, get_route_name, is_home, unpack
 from handlers.routing_tables import on
-from handlers.screen import Screen, join_lines, join_paragraphs
-from handlers.turn import Turn
+from handlers.toolkit.route import HOME, get_route_name, is_home, unpack
+from handlers.toolkit.screen import Screen, join_lines, join_paragraphs
+from handlers.toolkit.turn import Turn
 from models.people.access import Right, has_right
 from models.people.tables import MailedPaper
 from models.shared.refusals import Refusal

@@ -10,7 +10,7 @@ from bot.turns.meaning import Press, Say
 from bot.turns.zalo_chat.ballot_replies import BallotReply, TypedVote
 from bot.turns.zalo_chat.keywords import Order
 from bot.turns.zalo_chat.stored_prompt import Prompt
-from handlers.advertised import Advertised
+from handlers.toolkit.advertised import Advertised
 
 
 @dataclass(frozen=True, slots=True, repr=False)

@@ -12,10 +12,10 @@ from bot.turns.zalo_chat.meeting_questions import name_question, render_question
 from bot.turns.zalo_chat.meeting_summary import write_letters
 from bot.turns.zalo_chat.text_menu import write_unkeyed_text
 from handlers.reminders.letters import find_letter_link
-from handlers.route import pack
 from handlers.routing_tables import on
-from handlers.screen import Screen, Urgency
-from handlers.turn import Turn
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, Urgency
+from handlers.toolkit.turn import Turn
 from models.people.queries.pending_letters import drop_repeated_letters
 from models.reminders.duties.ballots import read_duty_session
 from models.shared.messaging_tables import Letter

@@ -8,8 +8,8 @@ import re
 from markupsafe import Markup
 
 from handlers.home import zalo_view as view
-from handlers.i18n import Translator
-from handlers.route import get_route_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.route import get_route_name
 
 _SIGNS = r"(?:<[^>]*>|&#?\w+;|[^\w\n<&“])*"
 _LETTERED = re.compile(rf"({_SIGNS})(?:[A-Za-z][.)](?=\s|<|$)|([A-HJ-Z]\.\d))")

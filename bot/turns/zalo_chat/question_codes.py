@@ -8,8 +8,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from itertools import chain, count, product
 
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.people.queries.zalo_consent import find_link
 from models.shared.channel_status import Receiving, load_proof
 from models.shared.restores import CODES_RESERVED_FOR, find_last_restore

@@ -41,16 +41,16 @@ from handlers.intents.disputed_proposals import is_disputed, read_back_again
 from handlers.intents.fields.unconfirmed_text import awaits_rest
 from handlers.intents.readers.voting.running_vote import is_order_for_open_vote
 from handlers.intents.reply_view import add_reply
-from handlers.reply_words import Word, parse_control_word
-from handlers.route import get_route_name, is_home
 from handlers.routing_tables import on
 from handlers.scoring.sheets.attachments import file_targets
 from handlers.scoring.sheets.attachments.evidence import pack_removal
-from handlers.screen import NoticeCue, Screen
 from handlers.sheet_messages.message import is_sheet_field
 from handlers.sheet_messages.receipts import asks_to_remove_photo, find_offered_removal
 from handlers.sheet_messages.texts import are_sheet_lines, depends_on_screen
-from handlers.turn import Turn
+from handlers.toolkit.reply_words import Word, parse_control_word
+from handlers.toolkit.route import get_route_name, is_home
+from handlers.toolkit.screen import NoticeCue, Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.conference.chair_routes import is_chair_step
 from models.people.refusals import LateReply, NoSuchChoice, PhotosOnly
 from models.shared.messaging_tables import Card

@@ -12,7 +12,7 @@ from handlers.criteria.sheetbook.layout import (
     list_met_labels,
     strip_markup,
 )
-from handlers.i18n import Translator
+from handlers.toolkit.i18n import Translator
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.kinds.binary import read_met
 from models.criteria.rules.kinds.rule import Working

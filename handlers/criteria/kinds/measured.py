@@ -12,7 +12,7 @@ from handlers.criteria.sheetbook.file import (
     read_cell,
 )
 from handlers.criteria.sheetbook.layout import ItemBlock
-from handlers.i18n import Translator
+from handlers.toolkit.i18n import Translator
 from models.criteria.rules.answers import Answer, choose_target
 from models.criteria.rules.items import parse_answer
 from models.scoring.refusals import CellEmpty

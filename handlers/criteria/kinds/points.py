@@ -20,9 +20,9 @@ from handlers.criteria.sheetbook.file import (
     read_cell,
 )
 from handlers.criteria.sheetbook.layout import RESULT, ItemBlock
-from handlers.formatting import format_highest_points
-from handlers.i18n import Translator
-from handlers.screen import split_into_rows
+from handlers.toolkit.formatting import format_highest_points
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import split_into_rows
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.kinds.rule import Working
 from models.criteria.rules.table import Item

@@ -23,9 +23,9 @@ from handlers.criteria.sheetbook.cells import (
 )
 from handlers.criteria.sheetbook.layout import MOST, RESULT, TARGET, ItemBlock
 from handlers.documents.list_workbook.layout import NUMBER, SHARE, ListColumn
-from handlers.formatting import format_highest_points
-from handlers.i18n import Translator
-from handlers.screen import join_lines, split_into_rows
+from handlers.toolkit.formatting import format_highest_points
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import join_lines, split_into_rows
 from models.criteria.rules.answers import PERCENT
 from models.criteria.rules.kinds.proportional import get_full_percent
 from models.criteria.rules.kinds.rule import Working

@@ -18,7 +18,7 @@ from handlers.criteria.sheetbook.cells import (
 )
 from handlers.criteria.sheetbook.file import ItemRows
 from handlers.criteria.sheetbook.layout import MOST, RESULT, ItemBlock
-from handlers.i18n import Translator
+from handlers.toolkit.i18n import Translator
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.kinds.rule import Working
 from models.scoring.queries.sheets.sheet import ItemState

@@ -7,8 +7,8 @@ from handlers.criteria.kinds.view import Offers, ask_result
 from handlers.criteria.sheetbook.cells import format_formula_number, quote_formula_string
 from handlers.criteria.sheetbook.layout import RESULT, ItemBlock, label_pending_points
 from handlers.documents.list_workbook.layout import SHARE, ListColumn, make_choice_kind
-from handlers.i18n import Translator
-from handlers.screen import join_lines
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import join_lines
 from models.criteria.rules.kinds.rule import Working
 from models.scoring.queries.sheets.sheet import ItemState
 

@@ -12,7 +12,7 @@ from handlers.criteria.sheetbook.layout import (
     list_level_labels,
     strip_markup,
 )
-from handlers.i18n import LOCALES, Translator, translator
+from handlers.toolkit.i18n import LOCALES, Translator, translator
 from models.criteria.refusals import LevelOrPoints
 from models.criteria.rules.answers import LINE_LIMIT, Answer
 from models.criteria.rules.items import parse_answer

@@ -12,8 +12,8 @@ from handlers.criteria.sheetbook.cells import Check
 from handlers.criteria.sheetbook.file import ItemRows
 from handlers.criteria.sheetbook.layout import ItemBlock
 from handlers.documents.list_workbook.layout import NUMBER, ListColumn
-from handlers.i18n import Translator
-from handlers.screen import NO_WORDS, join_lines
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import NO_WORDS, join_lines
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.kinds.rule import Working
 from models.criteria.rules.table import Item

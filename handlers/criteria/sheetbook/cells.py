@@ -7,7 +7,7 @@ from itertools import groupby
 from typing import Any
 
 from handlers.criteria.sheetbook.layout import MOST, RESULT, ItemBlock, strip_markup
-from handlers.i18n import Translator
+from handlers.toolkit.i18n import Translator
 from models.criteria.rules.answers import MOST_TIMES
 from models.criteria.rules.table import Group, Item
 from models.criteria.rules.terms import Violation

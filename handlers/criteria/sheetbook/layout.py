@@ -8,7 +8,7 @@ from functools import cached_property
 from itertools import count
 from typing import TYPE_CHECKING
 
-from handlers.i18n import Translator
+from handlers.toolkit.i18n import Translator
 from models.criteria.rules.answers import PERCENT, Answer
 from models.criteria.rules.kinds import ADDED
 from models.criteria.rules.kinds.measured import Measured

@@ -11,8 +11,8 @@ from datetime import date
 from sqlmodel import Session
 
 from handlers.documents.paper.typesetting import Data, unescape_text
-from handlers.formatting import office_name
-from handlers.i18n import Translator
+from handlers.toolkit.formatting import office_name
+from handlers.toolkit.i18n import Translator
 from models.dossier.rules.paper_details import complete_number
 from models.people.tables import ClusterKind, Office
 from models.shared.text import fold_text, is_placeholder_name

@@ -1,11 +1,11 @@
 """Let people download the data that is stored about them."""
 
-from handlers import on
 from handlers.documents.file_names import build_file_name
 from handlers.home.account import data_export_view as view
 from handlers.home.account.data_export_workbook import build_personal_workbook
-from handlers.screen import File, Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.screen import File, Screen
+from handlers.toolkit.turn import Turn
 from models.personal_data import load_personal_data
 
 

@@ -5,12 +5,12 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import role_name
-from handlers.i18n import N_, Translator
-from handlers.layout import Details, Layout
-from handlers.navigation import make_back_row
 from handlers.reminders.letters import find_letter_subject
-from handlers.screen import (
+from handlers.toolkit.formatting import role_name
+from handlers.toolkit.i18n import N_, Translator
+from handlers.toolkit.layout import Details, Layout
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.screen import (
     Screen,
     button,
     compose,

@@ -11,8 +11,8 @@ from handlers.home.account.data_export_view import (
     describe_retained_data,
     describe_seat,
 )
-from handlers.i18n import Translator
 from handlers.reminders.letters import find_letter_subject
+from handlers.toolkit.i18n import Translator
 from models.personal_data import PersonalData
 
 

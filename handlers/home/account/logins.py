@@ -4,10 +4,10 @@ from collections.abc import Mapping
 from datetime import datetime
 from typing import Any
 
-from handlers import on
 from handlers.home.account import logins_view as view
-from handlers.screen import Screen, join_lines
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.screen import Screen, join_lines
+from handlers.toolkit.turn import Turn
 from models.people.actions.signing_in import logins, pins
 from models.people.actions.signing_in.devices import create_sign_in_code
 from models.people.queries.logins import list_browsers, list_channels

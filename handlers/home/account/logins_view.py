@@ -6,10 +6,11 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status
-from handlers.navigation import back_button, home_button, make_home_row
-from handlers.screen import (
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.layout_parts import make_rows
+from handlers.toolkit.navigation import back_button, home_button, make_home_row
+from handlers.toolkit.screen import (
     Screen,
     button,
     compose,
@@ -17,7 +18,6 @@ from handlers.screen import (
     join_paragraphs,
     to_plain_text,
 )
-from handlers.year.layout_parts import make_rows
 from models.people.queries.logins import SignIn
 from models.people.rules.pin import MOST_TRIES
 

@@ -1,10 +1,10 @@
 """Notification settings for people who use the page: push, e-mail and Zalo."""
 
-from handlers import on
-from handlers.field_kinds import OwnValue
 from handlers.home.account import notifications_view as view
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import OwnValue
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.people.actions.channels import notification_addresses as act
 from models.people.actions.channels.push import delete_subscription
 from models.people.actions.signing_in.devices import create_sign_in_code

@@ -5,12 +5,12 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers.formatting import bold
-from handlers.i18n import Translator
-from handlers.layout import Details, Entry, Layout, Status
-from handlers.navigation import make_back_row
 from handlers.reminders.notification_text import Alert
-from handlers.screen import Button, Screen, button, compose, to_plain_text
+from handlers.toolkit.formatting import bold
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Details, Entry, Layout, Status
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.screen import Button, Screen, button, compose, to_plain_text
 from models.people.queries.delivery_settings import AddressState
 from models.people.queries.push import PushDevice, PushState
 from models.people.tables import AddressKind, AddressProblem

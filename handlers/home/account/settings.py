@@ -2,15 +2,15 @@
 
 from dataclasses import replace
 
-from handlers import advertised, on
-from handlers.arguments import PageNumber
-from handlers.field_kinds import OwnValue, is_name
 from handlers.home.account import settings_view as view
 from handlers.home.home import name_own_seats, show_home
-from handlers.i18n import translator
 from handlers.people.reminder_link import list_schedule_links
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import advertised, on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.field_kinds import OwnValue, is_name
+from handlers.toolkit.i18n import translator
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.meetings.actions.attendee_names import correct_own_name
 from models.people import access
 from models.people.actions import preferences as act

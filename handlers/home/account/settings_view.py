@@ -6,13 +6,13 @@ from zoneinfo import ZoneInfo
 
 from markupsafe import Markup
 
-from handlers.formatting import make_choice, role_name
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
-from handlers.navigation import make_back_row, make_home_row
-from handlers.paging import page_menu
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.formatting import make_choice, role_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.navigation import make_back_row, make_home_row
+from handlers.toolkit.paging import page_menu
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Screen,
     button,

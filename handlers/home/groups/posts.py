@@ -6,9 +6,6 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.formatting import bold, bot_button
-from handlers.handler_tables import log_unknown_letter
 from handlers.home.groups import posts_view as view
 from handlers.home.groups.telegram_group_view import render_voting_status
 from handlers.home.groups.vote_posts import (
@@ -19,13 +16,16 @@ from handlers.home.groups.vote_posts import (
     write_call,
 )
 from handlers.home.groups.vote_posts_view import link_to_table
-from handlers.on import GROUP_LETTERS
 from handlers.record.record_view import describe_checkpoint
 from handlers.reminders.public_duties_view import describe_public_duties, format_link
 from handlers.reminders.reminders import load_public_duties
 from handlers.reminders.restore_notice import render_loss
-from handlers.screen import Rows, Screen, join_lines, join_paragraphs
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.formatting import bold, bot_button
+from handlers.toolkit.handler_tables import log_unknown_letter
+from handlers.toolkit.on import GROUP_LETTERS
+from handlers.toolkit.screen import Rows, Screen, join_lines, join_paragraphs
+from handlers.toolkit.turn import Turn
 from handlers.voting.result_screens.write_up_news import describe_days
 from handlers.voting.wording.write_up_words import describe_decisions
 from handlers.year.calling_off import find_cancelled_conference

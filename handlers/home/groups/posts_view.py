@@ -4,13 +4,13 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers import advertised
-from handlers.formatting import bold, period_name
-from handlers.i18n import Translator
 from handlers.reminders.public_duties_view import NAMES_ROOM, format_link
-from handlers.route import pack
 from handlers.scoring.wording.objection_time import announce_objection_time
-from handlers.screen import join_lines, shorten_names
+from handlers.toolkit import advertised
+from handlers.toolkit.formatting import bold, period_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import join_lines, shorten_names
 from handlers.year.calling_off_view import say_day_cancelled
 from handlers.year.review_deadlines_view import name_with_year
 from models.meetings.queries.notices import MeetingNotice

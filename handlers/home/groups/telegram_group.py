@@ -4,11 +4,11 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from handlers import on
 from handlers.home.groups import telegram_group_view as view
-from handlers.i18n import Translator, load_cluster_translator
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.i18n import Translator, load_cluster_translator
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.people.access import Right, has_right, require_right
 from models.people.actions.channels import telegram_group as act
 from models.people.queries.delivery_settings import find_group_restriction

@@ -6,14 +6,14 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import bold, bot_button, small
 from handlers.home.groups.vote_posts_view import UNITS_ROOM, name_missing_units
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
-from handlers.navigation import make_home_row
-from handlers.route import pack
 from handlers.scoring.periods.progress_board_view import format_progress
-from handlers.screen import (
+from handlers.toolkit.formatting import bold, bot_button, small
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.navigation import make_home_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     NAMES_SHOWN,
     Button,
     Screen,

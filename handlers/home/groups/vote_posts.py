@@ -6,14 +6,14 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.formatting import bold, bot_button, small
 from handlers.home.groups import vote_posts_view as view
 from handlers.record.record_view import describe_checkpoint
 from handlers.reminders.public_duties_view import format_link
-from handlers.route import pack
-from handlers.screen import Rows, Screen, join_lines, join_paragraphs
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.formatting import bold, bot_button, small
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Rows, Screen, join_lines, join_paragraphs
+from handlers.toolkit.turn import Turn
 from handlers.voting.outcome.results_letters import select_announced
 from handlers.voting.wording.motion_words import explain_restored_vote, format_title
 from handlers.voting.wording.voters_view import list_voter_lines

@@ -6,9 +6,9 @@ from typing import NamedTuple
 
 from markupsafe import Markup
 
-from handlers.formatting import bold
-from handlers.i18n import Translator
-from handlers.screen import (
+from handlers.toolkit.formatting import bold
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import (
     Button,
     Rows,
     button,
@@ -17,7 +17,7 @@ from handlers.screen import (
     shorten_names,
     to_plain_text,
 )
-from handlers.shortening import cut_middle, shorten_among
+from handlers.toolkit.shortening import cut_middle, shorten_among
 from handlers.voting.ballot_screens.vote_list_and_receipt_view import shorten_label
 from handlers.voting.wording import hands_words, results_words
 from handlers.voting.wording.majority_words import describe_passing

@@ -3,14 +3,14 @@
 from dataclasses import replace
 from datetime import datetime
 
-from handlers import on
 from handlers.home.groups import zalo_group_view as view
 from handlers.home.groups.posts import describe_topic
 from handlers.home.reader_facts import Situation
-from handlers.i18n import load_cluster_translator
-from handlers.layout import Entry
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.i18n import load_cluster_translator
+from handlers.toolkit.layout import Entry
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.people import access
 from models.people.access import Right
 from models.people.actions.channels import zalo_group as act

@@ -6,12 +6,12 @@ from dataclasses import replace
 from markupsafe import Markup
 
 from handlers.home.groups.posts_view import say_nothing_about
-from handlers.i18n import N_, Translator
-from handlers.layout import Details, Entry, Layout, Status, warn
-from handlers.navigation import make_back_row
-from handlers.route import pack
-from handlers.screen import Button, Screen, button, compose, shorten_names
-from handlers.year.layout_parts import make_rows
+from handlers.toolkit.i18n import N_, Translator
+from handlers.toolkit.layout import Details, Entry, Layout, Status, warn
+from handlers.toolkit.layout_parts import make_rows
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Screen, button, compose, shorten_names
 from models.people.queries.zalo_group import GroupState
 from models.people.rules.zalo_posts import PostTopic
 from models.shared.messaging_tables import GroupProblem

@@ -2,15 +2,15 @@
 
 from dataclasses import replace
 
-from handlers import on
 from handlers.documents.file_names import build_file_name, name_period_in_file
 from handlers.meetings.rollcall_view import get_meeting_day
 from handlers.scoring.periods.progress_board import show_board
 from handlers.scoring.score_table.ranking import export_pdf
 from handlers.scoring.sheet_downloads import make_sheet_pdf
 from handlers.scoring.sheets.sheet import load_readable_sheet
-from handlers.screen import File, Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.screen import File, Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.conference.chair import send_meeting_and_count_minutes
 from handlers.voting.conference.meeting_minutes_download import load_readable_roll
 from models.meetings.tables import REVIEWED

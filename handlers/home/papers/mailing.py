@@ -4,15 +4,15 @@ from collections.abc import Mapping
 from functools import partial
 from typing import Any
 
-from handlers import on
-from handlers.field_kinds import OwnValue
 from handlers.home.papers import mailing_view as view
 from handlers.home.papers.mailing_view import Paper
-from handlers.reply_words import Word
 from handlers.scoring.sheet_downloads import make_sheet_pdf
 from handlers.scoring.sheets.sheet import load_readable_sheet
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import OwnValue
+from handlers.toolkit.reply_words import Word
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.conference.meeting_minutes_download import load_readable_roll, make_minutes_pdf
 from models.people.actions.channels.paper_mails import request_paper_mail
 from models.people.queries.members import name_head_unit

@@ -5,11 +5,11 @@ from dataclasses import dataclass
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.layout import Layout
-from handlers.navigation import make_home_row
-from handlers.route import pack
-from handlers.screen import Button, File, Screen, button, compose, join_lines
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.navigation import make_home_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, File, Screen, button, compose, join_lines
 from models.people.tables import MailedPaper
 
 ADDRESS = "mail_to"

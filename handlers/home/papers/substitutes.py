@@ -6,9 +6,9 @@ from markupsafe import Markup
 
 from handlers.home.papers.mailing import can_mail
 from handlers.home.papers.mailing_view import offer_mail
-from handlers.route import get_route_name, unpack
-from handlers.screen import Button, Screen
-from handlers.turn import Turn
+from handlers.toolkit.route import get_route_name, unpack
+from handlers.toolkit.screen import Button, Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.papers.meeting_decisions_view import offer_decisions
 from models.people.queries.members import name_head_unit
 from models.people.tables import MailedPaper

@@ -3,16 +3,16 @@
 from dataclasses import dataclass, field, replace
 
 from handlers.dossier.dossier_differences_view import warn_of_differences
-from handlers.formatting import period_name
 from handlers.home.reader_facts import Situation
 from handlers.home.tasks.task import Task, make_task_from_button
-from handlers.layout import Entry, Layout, Status
 from handlers.scoring.score_table.doubtful_honours import warn_of_doubtful_honours
 from handlers.scoring.score_table.pending_vote import (
     find_pending_vote,
 )
 from handlers.scoring.wording.approval_words import summarize_approval
-from handlers.screen import Button, button
+from handlers.toolkit.formatting import period_name
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.screen import Button, button
 from models.dossier.queries.dossier_facts import list_differences
 from models.scoring.queries.score_table.reopening import (
     find_waiting_reopening,

@@ -4,7 +4,6 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
-from handlers.formatting import period_name
 from handlers.home.reader_facts import Situation
 from handlers.home.tasks.setup_tasks import find_near_review
 from handlers.home.tasks.task import Task, make_task_from_button
@@ -12,6 +11,7 @@ from handlers.scoring.score_table.pending_vote import (
     PendingVote,
     find_pending_vote,
 )
+from handlers.toolkit.formatting import period_name
 from handlers.voting.due_decisions.next_step import (
     offer_next_round,
     offer_next_step,

@@ -3,11 +3,11 @@
 from collections.abc import Iterator
 
 from handlers.dossier.dossier_view import name_dossier
-from handlers.formatting import name_cluster_report
 from handlers.home.reader_facts import SOON, Situation
 from handlers.home.tasks.setup_tasks import find_near_review
 from handlers.home.tasks.task import Task, make_task_from_button
-from handlers.screen import button
+from handlers.toolkit.formatting import name_cluster_report
+from handlers.toolkit.screen import button
 from models.dossier.queries.dossier import has_own_minutes, read_details
 from models.dossier.queries.paper_details import load_details
 from models.dossier.rules.paper_details import PaperDetail

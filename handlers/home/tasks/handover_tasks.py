@@ -7,8 +7,8 @@ from markupsafe import Markup
 from handlers.home.reader_facts import Situation
 from handlers.home.tasks.dossier_tasks import is_conference_ahead
 from handlers.home.tasks.task import Task, make_task_from_button
-from handlers.layout import Layout
-from handlers.screen import button
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.screen import button
 from handlers.year.calendar_words import announce_next_head_term
 from models.elections.queries.handover import build_handover_state, build_outlook, find_handover
 from models.scoring.tables import PeriodCode

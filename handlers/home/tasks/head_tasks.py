@@ -13,12 +13,12 @@ from handlers.home.tasks.setup_tasks import (
 )
 from handlers.home.tasks.task import Task, make_duty_task, make_task_from_button
 from handlers.home.tasks.unit_tasks import make_board_task
-from handlers.layout import Entry, warn
-from handlers.route import pack
 from handlers.scoring.score_table.pending_vote import (
     find_pending_vote,
 )
-from handlers.screen import button, join_lines
+from handlers.toolkit.layout import Entry, warn
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import button, join_lines
 from handlers.year.review_deadlines_view import (
     describe_conference_start,
     make_replan_button,

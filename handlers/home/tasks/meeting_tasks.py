@@ -9,14 +9,14 @@ from sqlalchemy import Row
 from handlers.home.reader_facts import Situation
 from handlers.home.tasks.dossier_tasks import is_left_to_predecessor, list_review_wrap_up_tasks
 from handlers.home.tasks.task import Task, make_duty_task, make_task_from_button
-from handlers.i18n import Translator
-from handlers.layout import Layout, ProgressBar, Status
 from handlers.meetings.outcome_view import offer_write_up
 from handlers.meetings.rollcall_view import make_present_button
 from handlers.people.consent_summary import describe_change
 from handlers.people.consent_votes import describe_vote_request
-from handlers.screen import button, join_lines
-from handlers.turn import Turn
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout, ProgressBar, Status
+from handlers.toolkit.screen import button, join_lines
+from handlers.toolkit.turn import Turn
 from handlers.voting.casting.witnessing_view import name_witness_request
 from handlers.voting.opening_preview.latecomers_view import advise_latecomer
 from models.meetings.queries.chair import is_chair_vacant

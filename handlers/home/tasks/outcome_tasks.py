@@ -4,14 +4,14 @@ from collections.abc import Iterator
 
 from handlers.home.reader_facts import Situation
 from handlers.home.tasks.task import Task
-from handlers.layout import Layout
 from handlers.meetings.outcome_view import (
     offer_new_date,
     offer_outcomes,
     write_date_question,
     write_outcome_question,
 )
-from handlers.screen import button
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.screen import button
 from models.autopilot.queries.ended_reviews import ASKED_WITHIN, is_outcome_unknown
 from models.meetings.queries.past_meeting import Occasion, identify_occasion
 from models.meetings.tables import Meeting, has_current_roll, is_after_last_day, is_written_up

@@ -7,12 +7,12 @@ from typing import Literal
 
 from markupsafe import Markup
 
-from handlers.formatting import period_name
 from handlers.home.reader_facts import Situation
 from handlers.home.tasks.task import Task, make_task_from_button, strip_leading_emoji
-from handlers.i18n import Translator
-from handlers.layout import Entry, Figure, ProgressBar, Status
-from handlers.screen import Button, button
+from handlers.toolkit.formatting import period_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Figure, ProgressBar, Status
+from handlers.toolkit.screen import Button, button
 from models.autopilot.queries.reviews import Review
 from models.people.queries.logins import list_unrepresented_units
 from models.people.queries.zalo_group import load_group

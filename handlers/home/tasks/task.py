@@ -4,9 +4,9 @@ from dataclasses import dataclass
 from typing import Any
 
 from handlers.home.reader_facts import Situation
-from handlers.layout import Layout
 from handlers.reminders.duty_view import lay_out_duty, make_duty_button
-from handlers.screen import Button
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.screen import Button
 from models.shared.duties import Duty
 
 

@@ -7,16 +7,16 @@ from decimal import Decimal
 
 from markupsafe import Markup
 
-from handlers.formatting import describe_time_left, period_name
 from handlers.home.reader_facts import Situation
 from handlers.home.tasks.task import Task, make_duty_task, make_task_from_button
-from handlers.i18n import Translator
-from handlers.layout import Figure, Layout, ProgressBar, Status
 from handlers.people.consent_summary import describe_change
 from handlers.scoring.buttons import list_appraisal_buttons
 from handlers.scoring.wording.approval_words import make_stage_status
 from handlers.scoring.wording.proxy_words import describe_proxy
-from handlers.screen import Button, button, join_lines
+from handlers.toolkit.formatting import describe_time_left, period_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Figure, Layout, ProgressBar, Status
+from handlers.toolkit.screen import Button, button, join_lines
 from models.announcements.queries import count_unconfirmed_announcements
 from models.people.access import Right, has_right
 from models.people.queries.consent import find_approvers, list_hall_people, list_waiting

@@ -4,11 +4,8 @@ from collections.abc import Callable, Sequence
 
 from markupsafe import Markup, escape
 
-from handlers import on
-from handlers.formatting import describe_time_left, period_name, period_of, small
 from handlers.home.overview import describe_next_calendar_step
 from handlers.home.reader_facts import Situation
-from handlers.i18n import Translator
 from handlers.intents.answering.appraisal_answers import (
     tell_appraised_points,
     tell_explanation_deadline,
@@ -40,10 +37,13 @@ from handlers.reminders.duty_view import (
     make_duty_button,
     name_duty,
 )
-from handlers.route import pack
 from handlers.scoring.score_table.ranking import read_table
-from handlers.screen import Button, Screen, button, join_lines
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.formatting import describe_time_left, period_name, period_of, small
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Screen, button, join_lines
+from handlers.toolkit.turn import Turn
 from models.scoring.access import load_period
 from models.scoring.queries.progress_board import BoardStatus, UnitRow
 from models.scoring.queries.score_table.scores import ScoreTable

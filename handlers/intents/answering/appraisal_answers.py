@@ -1,10 +1,10 @@
 """Answer questions about the appraisal and about the own unit's objections."""
 
-from handlers.formatting import office_name
 from handlers.intents.answering.cluster_answers import MAX_NAMED, Answer, join_first_names
 from handlers.intents.answering.stage_answers import describe_stage
 from handlers.intents.facts import Facts
-from handlers.screen import button, join_lines, to_plain_text
+from handlers.toolkit.formatting import office_name
+from handlers.toolkit.screen import button, join_lines, to_plain_text
 from models.people.queries.questions_to_head import list_inquiries
 from models.people.tables import Office
 from models.scoring.queries.appraisal import load_appraisal, load_own_appraisal

@@ -4,14 +4,14 @@ from collections.abc import Sequence
 
 from markupsafe import Markup
 
-from handlers.formatting import address_as_comrade, office_name
 from handlers.home.overview import describe_next_calendar_step
 from handlers.home.reader_facts import Situation
-from handlers.i18n import Translator
 from handlers.intents.commands.command import name_units
 from handlers.intents.facts import Facts
 from handlers.intents.parsing.periods import split_period_key
-from handlers.screen import Button, button, join_lines, to_plain_text
+from handlers.toolkit.formatting import address_as_comrade, office_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import Button, button, join_lines, to_plain_text
 from handlers.year.calendar_words import format_short_date, name_calendar_step
 from models.elections.queries.election import OFFICE_OF, find_elected_unit, list_coming_terms
 from models.meetings.queries.meeting import load_meeting

@@ -3,20 +3,20 @@
 import re
 from functools import cache
 
-from handlers import on
-from handlers.formatting import small
-from handlers.grammar.examples import load_concepts
-from handlers.grammar.matcher import Match, Matcher
-from handlers.grammar.normalization import drop_courtesies, split_words
-from handlers.grammar.sentence import Sentence
 from handlers.home.guide_passages import Passage, load_passages
 from handlers.intents.definitions import load_intents
 from handlers.intents.facts import Facts
 from handlers.intents.parsing import grammar
 from handlers.intents.reply_view import render_reply
-from handlers.route import pack
-from handlers.screen import Button, Screen, button, join_lines
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.formatting import small
+from handlers.toolkit.grammar.examples import load_concepts
+from handlers.toolkit.grammar.matcher import Match, Matcher
+from handlers.toolkit.grammar.normalization import drop_courtesies, split_words
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Screen, button, join_lines
+from handlers.toolkit.turn import Turn
 from models.shared.refusals import UnknownButton
 
 FOR_HEADS = "cum-truong"

@@ -2,7 +2,7 @@
 
 from functools import cached_property
 
-from handlers.turn import Turn
+from handlers.toolkit.turn import Turn
 from models.scoring.queries.appraisal_overview import (
     AppraisalOverview,
     UnitAppraisal,

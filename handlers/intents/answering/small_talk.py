@@ -4,7 +4,7 @@ from enum import StrEnum
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
+from handlers.toolkit.i18n import Translator
 
 
 class Remark(StrEnum):

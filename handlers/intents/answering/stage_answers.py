@@ -2,10 +2,10 @@
 
 from markupsafe import Markup
 
-from handlers.formatting import bold, period_name
 from handlers.intents.answering.cluster_answers import Answer, join_first_names
 from handlers.intents.facts import Facts
-from handlers.screen import button, join_lines
+from handlers.toolkit.formatting import bold, period_name
+from handlers.toolkit.screen import button, join_lines
 from models.scoring.rules.stages import Stage
 from models.voting.queries.score_table_votes import awaits_new_vote
 

@@ -5,11 +5,11 @@ from collections.abc import Iterator
 from itertools import pairwise
 from string import ascii_lowercase
 
-from handlers.grammar.examples import load_matcher
-from handlers.grammar.language import drop_apostrophes, load_english_words
-from handlers.grammar.normalization import Words
-from handlers.grammar.sentence import BREAKS, Sentence, Token
 from handlers.intents.classifier.features import ELLIPTIC, FIELDS
+from handlers.toolkit.grammar.examples import load_matcher
+from handlers.toolkit.grammar.language import drop_apostrophes, load_english_words
+from handlers.toolkit.grammar.normalization import Words
+from handlers.toolkit.grammar.sentence import BREAKS, Sentence, Token
 
 _NAME = "xname"
 _CORRECTED_LENGTHS = range(4, 16)

@@ -4,9 +4,9 @@ from collections.abc import Iterator, Sequence
 from functools import lru_cache
 from itertools import pairwise
 
-from handlers.grammar.examples import load_matcher
-from handlers.grammar.normalization import Words
-from handlers.grammar.sentence import BREAKS, Sentence
+from handlers.toolkit.grammar.examples import load_matcher
+from handlers.toolkit.grammar.normalization import Words
+from handlers.toolkit.grammar.sentence import BREAKS, Sentence
 from models.shared.text import fold_text, is_syllable
 
 ELLIPTIC = 7

@@ -13,7 +13,6 @@ from operator import add
 from pathlib import Path
 from threading import Lock
 
-from handlers.grammar.sentence import BREAKS, Sentence
 from handlers.intents.classifier import english_features as english
 from handlers.intents.classifier.features import (
     describe_halves,
@@ -23,6 +22,7 @@ from handlers.intents.classifier.features import (
 )
 from handlers.intents.classifier.network import Guess, Network
 from handlers.intents.definitions import load_intents
+from handlers.toolkit.grammar.sentence import BREAKS, Sentence
 
 SECOND = "B-second"
 """The tag of the first word of a second request."""

@@ -9,10 +9,10 @@ from typing import Any, NamedTuple, Self
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
 from handlers.intents.facts import Facts
 from handlers.intents.parsing.names import list_namesakes
-from handlers.screen import Button
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import Button
 
 
 class Verb(StrEnum):

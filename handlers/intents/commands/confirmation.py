@@ -8,8 +8,6 @@ from functools import partial
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.field_kinds import OwnDraft
 from handlers.intents.commands import meetings, messages, scoring
 from handlers.intents.commands.command import Command, CommandKind, CommandSlot, Verb, name_units
 from handlers.intents.commands.corrections import fill_slot
@@ -17,14 +15,24 @@ from handlers.intents.commands.vote_terms import read_ordered_terms
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.facts import Facts
 from handlers.intents.reply_view import render_reply
-from handlers.layout import Layout
 from handlers.meetings.send_invitations import doubt_venue
 from handlers.people.reminder_link import list_schedule_links
-from handlers.reply_words import Word
-from handlers.route import decode_moment, pack
-from handlers.screen import Button, Rows, Screen, button, compose, join_lines, split_into_rows
-from handlers.turn import Turn
-from handlers.unsaved_input import UnsavedInput, describe_order
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import OwnDraft
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.reply_words import Word
+from handlers.toolkit.route import decode_moment, pack
+from handlers.toolkit.screen import (
+    Button,
+    Rows,
+    Screen,
+    button,
+    compose,
+    join_lines,
+    split_into_rows,
+)
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import UnsavedInput, describe_order
 from handlers.voting.deciding.decision_list import put_decisions_first
 from handlers.voting.preparing.quick_vote import ask_change, preview_question
 from handlers.voting.preparing.quick_vote_view import QuickQuestion

@@ -3,10 +3,6 @@
 import re
 from dataclasses import replace
 
-from handlers.formatting import capitalise
-from handlers.grammar.dates_and_times import HOUR, TIMES, mark_bare_day
-from handlers.grammar.examples import ITEM, UNIT
-from handlers.grammar.sentence import Sentence
 from handlers.intents.classifier.models import SURE, FreeTextKind, classify
 from handlers.intents.commands.command import Command, CommandSlot, Verb
 from handlers.intents.commands.free_text import (
@@ -29,6 +25,10 @@ from handlers.intents.parsing import grammar
 from handlers.intents.parsing.names import STRANGER
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.rulebook.subjects import find_item_subject
+from handlers.toolkit.formatting import capitalise
+from handlers.toolkit.grammar.dates_and_times import HOUR, TIMES, mark_bare_day
+from handlers.toolkit.grammar.examples import ITEM, UNIT
+from handlers.toolkit.grammar.sentence import Sentence
 from models.announcements.actions import clean_announcement_text
 from models.meetings.rules import PLACE_LIMIT, clean_substitute_name
 from models.meetings.tables import MeetingKind

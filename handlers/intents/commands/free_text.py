@@ -3,13 +3,13 @@
 from dataclasses import dataclass, replace
 from typing import Self
 
-from handlers.formatting import capitalise
-from handlers.grammar.dates_and_times import TIMES
-from handlers.grammar.examples import UNIT
-from handlers.grammar.sentence import Sentence
 from handlers.intents.classifier.models import FreeTextKind, find_parts
 from handlers.intents.follow_ups import FILLERS
 from handlers.intents.parsing.names import STRANGER
+from handlers.toolkit.formatting import capitalise
+from handlers.toolkit.grammar.dates_and_times import TIMES
+from handlers.toolkit.grammar.examples import UNIT
+from handlers.toolkit.grammar.sentence import Sentence
 from models.meetings.tables import MeetingKind
 from models.shared.vocabulary import ENDING, PERSON
 

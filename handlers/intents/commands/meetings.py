@@ -6,7 +6,6 @@ from datetime import datetime, timedelta
 from markupsafe import Markup
 
 from handlers.documents.stored_editions import in_cluster_language
-from handlers.formatting import bold
 from handlers.intents.commands.command import (
     Command,
     CommandKind,
@@ -22,7 +21,8 @@ from handlers.meetings.meeting import call_and_attend
 from handlers.meetings.meeting_letters_view import propose_title
 from handlers.meetings.meeting_view import warn_of_lost_roll
 from handlers.people.reminder_receipt import say_units_reminded
-from handlers.screen import Button, button, join_lines
+from handlers.toolkit.formatting import bold
+from handlers.toolkit.screen import Button, button, join_lines
 from models.meetings.actions import invitation_reply, meeting
 from models.meetings.queries.meeting import (
     find_start_time,

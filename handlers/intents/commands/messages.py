@@ -4,7 +4,6 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers.formatting import quote
 from handlers.intents.commands.command import (
     Command,
     CommandKind,
@@ -13,7 +12,8 @@ from handlers.intents.commands.command import (
     name_units,
 )
 from handlers.intents.facts import Facts
-from handlers.screen import Button, button, to_plain_text
+from handlers.toolkit.formatting import quote
+from handlers.toolkit.screen import Button, button, to_plain_text
 from models.announcements import actions as announcement
 from models.people.actions.preferences import choose_quiet_hours
 from models.people.queries.delivery_settings import load_quiet_hours

@@ -7,7 +7,6 @@ from enum import Enum, auto
 
 from markupsafe import Markup
 
-from handlers.formatting import bold, name_with_number, office_name, period_name, quote
 from handlers.intents.commands.command import (
     Command,
     CommandKind,
@@ -19,7 +18,8 @@ from handlers.intents.commands.command import (
 from handlers.intents.facts import Facts
 from handlers.people.reminder_receipt import mention_quiet_hours, mention_unreached
 from handlers.scoring.schedule import cap_deadlines_to_schedule, warn_of_date
-from handlers.screen import Button, button, join_lines
+from handlers.toolkit.formatting import bold, name_with_number, office_name, period_name, quote
+from handlers.toolkit.screen import Button, button, join_lines
 from models.meetings.actions.review_deadlines import move_review_deadline
 from models.people.access import Right, holds_right
 from models.people.tables import Office

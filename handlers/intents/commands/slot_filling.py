@@ -7,23 +7,6 @@ from datetime import date, datetime
 from functools import partial
 from itertools import chain
 
-from handlers.formatting import capitalise
-from handlers.grammar.dates_and_times import (
-    DAY,
-    DEADLINE_HOURS,
-    HOUR,
-    MEETING_HOURS,
-    MINUTES,
-    SPAN,
-    TIMES,
-    VAGUE,
-    list_other_days,
-    mark_bare_day,
-    read_deadline_time,
-    read_moment,
-)
-from handlers.grammar.examples import ITEM, UNIT, load_matcher
-from handlers.grammar.sentence import Sentence
 from handlers.intents.classifier.models import FreeTextKind
 from handlers.intents.commands import free_text
 from handlers.intents.commands.command import Command, Verb, explain_unknown_name, name_units
@@ -40,6 +23,23 @@ from handlers.intents.follow_ups import OWN_UNIT, LastQuestion
 from handlers.intents.parsing.names import OFFICE_HOLDER, STRANGER
 from handlers.intents.parsing.slots import THEM, mark_slots
 from handlers.intents.rulebook.subjects import find_item_subject
+from handlers.toolkit.formatting import capitalise
+from handlers.toolkit.grammar.dates_and_times import (
+    DAY,
+    DEADLINE_HOURS,
+    HOUR,
+    MEETING_HOURS,
+    MINUTES,
+    SPAN,
+    TIMES,
+    VAGUE,
+    list_other_days,
+    mark_bare_day,
+    read_deadline_time,
+    read_moment,
+)
+from handlers.toolkit.grammar.examples import ITEM, UNIT, load_matcher
+from handlers.toolkit.grammar.sentence import Sentence
 from models.meetings.queries.meeting import load_meeting
 from models.meetings.rules import choose_start
 from models.shared.dates import convert_to_local, get_local_date

@@ -7,12 +7,12 @@ belongs to the question too, unless it speaks of the vote itself.
 import re
 from dataclasses import replace
 
-from handlers.formatting import capitalise
-from handlers.grammar.dates_and_times import MINUTES, SPAN, TIMES
-from handlers.grammar.sentence import Sentence
 from handlers.intents.classifier.models import FreeTextKind
 from handlers.intents.commands.free_text import ABOUT_DEADLINE, EVERYBODY, MARKS_DEADLINE, Wording
 from handlers.intents.follow_ups import FILLERS
+from handlers.toolkit.formatting import capitalise
+from handlers.toolkit.grammar.dates_and_times import MINUTES, SPAN, TIMES
+from handlers.toolkit.grammar.sentence import Sentence
 from models.shared.vocabulary import AGREEING, ENDING, PERSON, THANKS
 from models.voting.rules.stated_terms import mentions_majority_or_seats
 

@@ -5,16 +5,16 @@ A decision has its own title, so no word of the order has to be spared as part o
 
 from datetime import datetime, timedelta
 
-from handlers.grammar.dates_and_times import DEADLINE_HOURS, TIMES, read_moment
-from handlers.grammar.examples import UNIT
-from handlers.grammar.sentence import Sentence
 from handlers.intents.commands.free_text import ABOUT_DEADLINE, MARKS_DEADLINE
 from handlers.intents.commands.slot_filling import read_duration
 from handlers.intents.commands.vote_question import cut_off_order, quote_secrecy
 from handlers.intents.facts import Facts
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.score_sentence import read_score_sentence
-from handlers.route import encode_moment
+from handlers.toolkit.grammar.dates_and_times import DEADLINE_HOURS, TIMES, read_moment
+from handlers.toolkit.grammar.examples import UNIT
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.route import encode_moment
 from handlers.voting.opening_preview.ordered_terms import OrderedChange, OrderedTerms
 from models.shared.refusals import Refusal
 from models.voting.actions.opening import check_closing_time

@@ -2,13 +2,13 @@
 
 from dataclasses import replace
 
-from handlers.field_kinds import OwnValue
-from handlers.grammar.sentence import Sentence
 from handlers.intents.current_screen import TypingPlace
 from handlers.intents.fields.unconfirmed_text import get_kind, read_draft, submit_edited_draft
 from handlers.intents.parsing import grammar
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit.field_kinds import OwnValue
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.shared.text import WORDS_AT_MOST
 
 _DRAFT = "(?:lý do|lí do|giải trình)"

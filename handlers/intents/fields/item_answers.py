@@ -2,15 +2,15 @@
 
 import re
 
-from handlers.grammar.examples import ITEM, UNIT
-from handlers.grammar.sentence import Sentence
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import LastQuestion
 from handlers.intents.parsing import grammar
 from handlers.intents.rulebook.subjects import find_item_subject
 from handlers.scoring.sheets.answer_confirmation_view import OR
 from handlers.scoring.sheets.loading import load_sheet
-from handlers.screen import Button, button
+from handlers.toolkit.grammar.examples import ITEM, UNIT
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.screen import Button, button
 from models.criteria.rules.readings import list_readings
 from models.criteria.rules.sentence_answers.answers import (
     list_choices,

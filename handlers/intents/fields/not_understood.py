@@ -1,15 +1,15 @@
 """Reply to a sentence that is no request, and in which the open field finds no value."""
 
-from handlers.formatting import office_name
 from handlers.intents.conversation_keys import Conversation, TextProposal, TypedText
 from handlers.intents.current_screen import TypingPlace
 from handlers.intents.facts import Facts
 from handlers.intents.reply_view import add_reply
-from handlers.route import pack, unpack
 from handlers.scoring.appraising.appraised_item_view import offer_as_reason
 from handlers.scoring.sheets.sheet_routes import asks_for_item_of_file
-from handlers.screen import Screen, button
-from handlers.turn import Turn
+from handlers.toolkit.formatting import office_name
+from handlers.toolkit.route import pack, unpack
+from handlers.toolkit.screen import Screen, button
+from handlers.toolkit.turn import Turn
 from models.criteria.refusals import AnswerNotRead, UnknownLevel, YesOrNoNeeded
 from models.criteria.rules.item_codes import find_item_code
 from models.criteria.rules.sentence_answers.sentences import is_remark

@@ -6,10 +6,6 @@ from taking effect (`unconfirmed_text.py`).
 
 from dataclasses import replace
 
-from handlers.field_kinds import ForOthers, OwnDraft, OwnValue
-from handlers.grammar.dates_and_times import DAY, TIMES, mark_times
-from handlers.grammar.english_times import NUMBER_WORDS
-from handlers.grammar.sentence import Sentence
 from handlers.intents.answering.small_talk import Remark
 from handlers.intents.commands.command import Verb
 from handlers.intents.commands.confirmation import find_unmet_precondition
@@ -44,8 +40,12 @@ from handlers.intents.reply_view import add_reply
 from handlers.intents.request import LONGEST, extract_meaningful_words
 from handlers.intents.rulebook.questions import RuleTopic
 from handlers.intents.rulebook.subjects import find_item_subject
-from handlers.screen import Button, Screen, button, join_lines, to_plain_text
-from handlers.turn import Turn
+from handlers.toolkit.field_kinds import ForOthers, OwnDraft, OwnValue
+from handlers.toolkit.grammar.dates_and_times import DAY, TIMES, mark_times
+from handlers.toolkit.grammar.english_times import NUMBER_WORDS
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.screen import Button, Screen, button, join_lines, to_plain_text
+from handlers.toolkit.turn import Turn
 from models.criteria.rules.item_codes import list_item_codes
 from models.criteria.rules.sentence_answers.answers import says_unknown, states_points_in_words
 from models.criteria.rules.sentence_answers.sentences import is_remark

@@ -1,8 +1,8 @@
 """Remember that a screen was opened by typed words, so that its first text is read back."""
 
 from handlers.intents.conversation_keys import Conversation
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 
 
 def mark_as_guessed(screen: Screen) -> Screen:

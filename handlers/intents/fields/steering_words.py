@@ -2,16 +2,16 @@
 
 import re
 
-from handlers.grammar.sentence import Sentence
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.fields.unconfirmed_text import takes_content
 from handlers.intents.parsing.grammar import grade_reply
 from handlers.intents.replies import ScreenOpening
 from handlers.intents.request import LONGEST
-from handlers.reply_words import parse_control_word
-from handlers.screen import to_plain_text
-from handlers.turn import Turn
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.reply_words import parse_control_word
+from handlers.toolkit.screen import to_plain_text
+from handlers.toolkit.turn import Turn
 from handlers.voting.conference.chair_routes import is_chair_step
 from models.shared.vocabulary import MILD, POLITE, Grade
 

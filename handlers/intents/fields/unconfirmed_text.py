@@ -13,9 +13,6 @@ from typing import NamedTuple
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.arguments import with_args
-from handlers.field_kinds import ForOthers, Kind, OwnDraft, OwnValue
 from handlers.home.home import show_home
 from handlers.intents.conversation_keys import (
     GUESSED,
@@ -28,9 +25,12 @@ from handlers.intents.conversation_keys import (
 from handlers.intents.disputed_proposals import keep_dispute
 from handlers.intents.fields import unconfirmed_text_view as view
 from handlers.intents.fields.read_back import keep_guess
-from handlers.route import get_route_name, unpack
-from handlers.screen import NO_WORDS, Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.arguments import with_args
+from handlers.toolkit.field_kinds import ForOthers, Kind, OwnDraft, OwnValue
+from handlers.toolkit.route import get_route_name, unpack
+from handlers.toolkit.screen import NO_WORDS, Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.chair_screen.back_to_chair import strip_return_route
 from models.scoring.access import forget_sheets
 from models.shared.refusals import Refusal, StaleCard

@@ -2,10 +2,10 @@
 
 from markupsafe import Markup
 
-from handlers.formatting import bold, quote
-from handlers.i18n import Translator
-from handlers.layout import Layout, Status
-from handlers.screen import Rows, Screen, button, compose, join_lines
+from handlers.toolkit.formatting import bold, quote
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout, Status
+from handlers.toolkit.screen import Rows, Screen, button, compose, join_lines
 
 CONFIRM = "ask.confirm"
 APPEND = "ask.append"

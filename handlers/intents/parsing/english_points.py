@@ -2,9 +2,9 @@
 
 from typing import NamedTuple
 
-from handlers.grammar.english_times import NUMBER_WORDS
-from handlers.grammar.examples import UNIT
-from handlers.grammar.sentence import Sentence
+from handlers.toolkit.grammar.english_times import NUMBER_WORDS
+from handlers.toolkit.grammar.examples import UNIT
+from handlers.toolkit.grammar.sentence import Sentence
 
 _NUMBER = rf"(?:[0-9]{{1,3}}(?:\.[0-9]{{1,2}})?|{'|'.join(NUMBER_WORDS)})"
 _NO_POINTS = (

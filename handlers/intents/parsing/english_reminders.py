@@ -3,8 +3,6 @@
 from dataclasses import replace
 from typing import NamedTuple
 
-from handlers.grammar.dates_and_times import mark_times
-from handlers.grammar.sentence import Sentence
 from handlers.intents.classifier.models import (
     OWN_REMINDER,
     SURE,
@@ -13,6 +11,8 @@ from handlers.intents.classifier.models import (
     classify,
     find_parts,
 )
+from handlers.toolkit.grammar.dates_and_times import mark_times
+from handlers.toolkit.grammar.sentence import Sentence
 
 
 class WordedReminder(NamedTuple):

@@ -3,8 +3,8 @@
 import re
 from enum import Enum, auto
 
-from handlers.grammar.normalization import Words
-from handlers.grammar.sentence import Sentence
+from handlers.toolkit.grammar.normalization import Words
+from handlers.toolkit.grammar.sentence import Sentence
 from models.shared.text import fold_text
 from models.shared.vocabulary import MILD, OPENING, PLAIN_YES, POLITE, Grade, grade_answer
 

@@ -7,8 +7,8 @@ from functools import lru_cache
 from typing import NamedTuple
 from unicodedata import normalize
 
-from handlers.grammar.examples import load_matcher
-from handlers.grammar.normalization import Words, split_words
+from handlers.toolkit.grammar.examples import load_matcher
+from handlers.toolkit.grammar.normalization import Words, split_words
 from models.shared.text import fold_text, is_syllable
 
 Names = tuple[tuple[int, str, str], ...]

@@ -6,10 +6,10 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import lru_cache
 
-from handlers.grammar.examples import UNIT
-from handlers.grammar.normalization import split_words
-from handlers.grammar.sentence import Sentence
 from handlers.intents.parsing.name_parts import NamePart, Names, map_name_parts
+from handlers.toolkit.grammar.examples import UNIT
+from handlers.toolkit.grammar.normalization import split_words
+from handlers.toolkit.grammar.sentence import Sentence
 from models.criteria.rules.item_names import SHORTEST_INITIALS
 from models.people.queries.members import MemberUnit
 from models.shared.text import fold_text, is_syllable

@@ -7,7 +7,7 @@ import re
 from collections.abc import Sequence
 from datetime import date
 
-from handlers.grammar.sentence import Sentence
+from handlers.toolkit.grammar.sentence import Sentence
 from models.scoring.tables import Period, PeriodCode
 from models.shared.number_words import read_small_number
 from models.shared.years import YearKind

@@ -8,12 +8,16 @@ import re
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from handlers.grammar import dates_and_times as times
-from handlers.grammar.courtesies import CLOSING, COULD_YOU, FINAL_THANKS, ME, PREAMBLE
-from handlers.grammar.examples import UNIT
-from handlers.grammar.kinship_terms import KINSHIP_TERM, may_begin_with_name
-from handlers.grammar.sentence import Sentence, compile_pattern
-from handlers.grammar.time_phrases import (
+from handlers.intents.parsing import grammar
+from handlers.intents.parsing.english_reminders import WordedReminder, split_reminder
+from handlers.intents.parsing.names import OFFICE_HOLDER, STRANGER, mark_units
+from handlers.intents.parsing.several_times import Shortened, shorten_counts, shorten_times
+from handlers.toolkit.grammar import dates_and_times as times
+from handlers.toolkit.grammar.courtesies import CLOSING, COULD_YOU, FINAL_THANKS, ME, PREAMBLE
+from handlers.toolkit.grammar.examples import UNIT
+from handlers.toolkit.grammar.kinship_terms import KINSHIP_TERM, may_begin_with_name
+from handlers.toolkit.grammar.sentence import Sentence, compile_pattern
+from handlers.toolkit.grammar.time_phrases import (
     JOINT,
     LINK,
     TIME,
@@ -22,10 +26,6 @@ from handlers.grammar.time_phrases import (
     mark_all_times,
     read_time_alone,
 )
-from handlers.intents.parsing import grammar
-from handlers.intents.parsing.english_reminders import WordedReminder, split_reminder
-from handlers.intents.parsing.names import OFFICE_HOLDER, STRANGER, mark_units
-from handlers.intents.parsing.several_times import Shortened, shorten_counts, shorten_times
 from models.people.queries.members import MemberUnit
 from models.reminders.requested import Matter
 from models.shared.leftovers import find_leftovers, list_second_thoughts

@@ -5,9 +5,9 @@ from collections.abc import Sequence
 from dataclasses import replace
 from decimal import Decimal
 
-from handlers.grammar.examples import UNIT
-from handlers.grammar.sentence import Sentence
 from handlers.intents.parsing.names import STRANGER, mark_units
+from handlers.toolkit.grammar.examples import UNIT
+from handlers.toolkit.grammar.sentence import Sentence
 from models.criteria.rules.items import compute_item_points
 from models.criteria.rules.readings import parse_points_or_result
 from models.criteria.rules.sentence_answers.answers import USUAL_WORDS

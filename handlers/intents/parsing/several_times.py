@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from handlers.grammar.dates_and_times import (
+from handlers.toolkit.grammar.dates_and_times import (
     AHEAD,
     DAY,
     HOUR,
@@ -13,7 +13,7 @@ from handlers.grammar.dates_and_times import (
     REVIEW,
     SPAN,
 )
-from handlers.grammar.sentence import Sentence, compile_pattern
+from handlers.toolkit.grammar.sentence import Sentence, compile_pattern
 
 
 class Shortened(NamedTuple):

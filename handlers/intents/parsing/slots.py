@@ -4,12 +4,12 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 
-from handlers.grammar.dates_and_times import mark_times
-from handlers.grammar.examples import ITEM, UNIT
-from handlers.grammar.sentence import Sentence
 from handlers.intents.facts import Facts
 from handlers.intents.parsing import names
 from handlers.intents.parsing.periods import mark_periods
+from handlers.toolkit.grammar.dates_and_times import mark_times
+from handlers.toolkit.grammar.examples import ITEM, UNIT
+from handlers.toolkit.grammar.sentence import Sentence
 from models.criteria.rules.item_codes import find_item_code
 from models.people.queries.members import MemberUnit
 from models.shared.years import YearKind

@@ -2,9 +2,6 @@
 
 from dataclasses import replace
 
-from handlers.formatting import capitalise
-from handlers.grammar.examples import UNIT
-from handlers.grammar.sentence import Sentence
 from handlers.intents.classifier.models import SURE, find_joint
 from handlers.intents.commands.command import Command, Verb
 from handlers.intents.commands.vote_question import cut_off_order
@@ -14,7 +11,10 @@ from handlers.intents.interpretation import Request, read_as_intent
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.request import LONGEST, extract_meaningful_words, read_as_request
-from handlers.turn import Turn
+from handlers.toolkit.formatting import capitalise
+from handlers.toolkit.grammar.examples import UNIT
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.turn import Turn
 from models.people.rules.zalo_posts import CALLS_FOR_VOTE
 from models.shared.text import fold_text
 from models.voting.rules.quick_vote import read_choice_order, split_vote_lines

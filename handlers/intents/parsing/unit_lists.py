@@ -8,9 +8,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from itertools import groupby
 
-from handlers.grammar.examples import UNIT
-from handlers.grammar.sentence import Sentence, Token
 from handlers.intents.parsing.names import mark_units
+from handlers.toolkit.grammar.examples import UNIT
+from handlers.toolkit.grammar.sentence import Sentence, Token
 from models.meetings.queries.rollcall import RollUnit
 from models.people.queries.members import MemberUnit
 from models.shared.vocabulary import AGREEING, PARTICLES

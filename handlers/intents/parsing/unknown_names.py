@@ -3,12 +3,12 @@
 import re
 from itertools import pairwise, takewhile
 
-from handlers.grammar.examples import UNIT, load_matcher
-from handlers.grammar.language import load_english_words
-from handlers.grammar.sentence import Sentence, Token, compile_pattern
 from handlers.intents.classifier.features import list_words
 from handlers.intents.classifier.models import is_familiar
 from handlers.intents.parsing.names import STRANGER
+from handlers.toolkit.grammar.examples import UNIT, load_matcher
+from handlers.toolkit.grammar.language import load_english_words
+from handlers.toolkit.grammar.sentence import Sentence, Token, compile_pattern
 from models.shared.text import is_syllable
 
 _ADDRESSEE = f"(?:(?:riêng|ngay|gấp|lại|giúp) )?(?:cho|tới|đến|{UNIT})"

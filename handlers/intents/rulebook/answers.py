@@ -4,23 +4,23 @@ from decimal import Decimal
 
 from markupsafe import Markup
 
-from handlers import on
 from handlers.criteria.scoring_words import explain_scoring
 from handlers.criteria.table_rules_view import describe_band
-from handlers.formatting import bold, name_with_number, period_name, period_of, quote, small
 from handlers.intents.commands.command import name_units
 from handlers.intents.facts import Facts
 from handlers.intents.reply_view import render_reply
 from handlers.intents.rulebook.questions import NO_ARTICLE, RuleTopic, load_articles
 from handlers.intents.rulebook.subjects import list_headings
-from handlers.route import pack
 from handlers.scoring.appraising import appraisal_view
 from handlers.scoring.appraising.explanations_view import format_exchange
 from handlers.scoring.score_table.ranking import read_table
 from handlers.scoring.score_table.ranking_view import join_reasons
 from handlers.scoring.wording.item_view import format_answer, format_calculation
-from handlers.screen import Button, Screen, button, join_lines, to_plain_text
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.formatting import bold, name_with_number, period_name, period_of, quote, small
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Screen, button, join_lines, to_plain_text
+from handlers.toolkit.turn import Turn
 from models.criteria.rules.items import compute_item_points, parse_answer
 from models.criteria.rules.partial_answers import lacks_target
 from models.criteria.rules.settings import Layer

@@ -2,9 +2,6 @@
 
 from enum import StrEnum
 
-from handlers.formatting import name_with_number
-from handlers.grammar.examples import ITEM, UNIT
-from handlers.grammar.sentence import Sentence
 from handlers.intents.facts import Facts
 from handlers.intents.fields.item_answers import remove_item_codes
 from handlers.intents.follow_ups import LastQuestion, continues_last
@@ -15,8 +12,11 @@ from handlers.intents.rulebook.subjects import (
     list_subjects,
     rank_texts,
 )
-from handlers.route import pack
-from handlers.screen import Button, to_plain_text
+from handlers.toolkit.formatting import name_with_number
+from handlers.toolkit.grammar.examples import ITEM, UNIT
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, to_plain_text
 from models.consultation.queries import load_published_articles
 from models.consultation.rules.consultation import ConsultedKind
 from models.criteria.rules.item_names import HINTED, MENTIONED, choose_among, find_item_names

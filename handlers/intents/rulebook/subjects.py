@@ -7,10 +7,10 @@ import re
 from collections.abc import Sequence
 from functools import lru_cache
 
-from handlers.grammar.examples import ITEM
-from handlers.grammar.normalization import split_words
-from handlers.grammar.sentence import Sentence
 from handlers.intents.facts import Facts
+from handlers.toolkit.grammar.examples import ITEM
+from handlers.toolkit.grammar.normalization import split_words
+from handlers.toolkit.grammar.sentence import Sentence
 from models.criteria.rules.item_names import MENTIONED, Names, choose_among, rank_names
 from models.criteria.rules.table import Group, walk_tree
 from models.scoring.rules.clauses import read_clauses

@@ -4,8 +4,8 @@ from dataclasses import replace
 
 from handlers.scoring.appraising import appraised_item_view as view
 from handlers.scoring.appraising.typed_results import read_back_value
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.scoring.actions.appraisal import parse_recognition, weigh_recognition
 from models.scoring.queries.appraisal import AppraisalDetails, AppraisedItem, ItemExchange
 from models.scoring.rules.answer_outcomes import Outcome, fit_to_outcome

@@ -6,13 +6,6 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.arguments import PageNumber
-from handlers.field_kinds import ForOthers
-from handlers.formatting import cite_item
-from handlers.i18n import Translator
-from handlers.reply_words import Word
-from handlers.route import get_route_name, pack
 from handlers.scoring.appraising import appraisal_view as view
 from handlers.scoring.appraising import appraised_item_view as item_view
 from handlers.scoring.appraising import explanations_view
@@ -43,9 +36,16 @@ from handlers.scoring.rulings.typed_points_view import (
     say_unchanged,
 )
 from handlers.scoring.schedule import fit_deadline_to_schedule
-from handlers.screen import Screen, join_lines, to_plain_text
-from handlers.turn import Turn
-from handlers.unsaved_input import UnsavedInput, Work
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.field_kinds import ForOthers
+from handlers.toolkit.formatting import cite_item
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.reply_words import Word
+from handlers.toolkit.route import get_route_name, pack
+from handlers.toolkit.screen import Screen, join_lines, to_plain_text
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import UnsavedInput, Work
 from models.criteria.rules.settings import Layer
 from models.people.access import Right, may_in_review
 from models.scoring.access import require_sheet_to_judge
@@ -228,7 +228,7 @@ def _keep_origin(turn: Turn, screen: Screen) -> Screen:
 
 def _describe_sheet(turn: Turn, appraisal: AppraisalDetails) -> ScoredSheet:
     status = appraisal.sheet.status
-    find = appraisal.by_number
+    find = appraisal.get_by_number
     return ScoredSheet(
         "appraisal",
         status.sheet_id,

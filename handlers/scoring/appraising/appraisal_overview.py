@@ -4,12 +4,12 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from handlers import on
-from handlers.arguments import PageNumber
 from handlers.scoring.appraising import appraisal_overview_view as view
 from handlers.scoring.appraising import explanations_view
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.people.queries.members import list_member_units
 from models.people.refusals import NotForYou
 from models.people.tables import Office

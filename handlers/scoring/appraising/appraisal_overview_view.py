@@ -2,17 +2,17 @@
 
 from markupsafe import Markup
 
-from handlers.formatting import (
+from handlers.scoring.buttons import lead_with_primary
+from handlers.toolkit.formatting import (
     cite_item,
     period_of,
 )
-from handlers.i18n import Translator
-from handlers.layout import Details, Entry, Figure, Layout, ProgressBar, Status, Tone
-from handlers.navigation import make_back_row, make_home_row
-from handlers.paging import page_menu, select_page
-from handlers.route import pack
-from handlers.scoring.buttons import lead_with_primary
-from handlers.screen import (
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Details, Entry, Figure, Layout, ProgressBar, Status, Tone
+from handlers.toolkit.navigation import make_back_row, make_home_row
+from handlers.toolkit.paging import page_menu, select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Rows,
     Screen,
     WideRow,

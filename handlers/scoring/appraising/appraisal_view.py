@@ -6,17 +6,6 @@ from decimal import Decimal
 
 from markupsafe import Markup
 
-from handlers.formatting import (
-    PART_SHOWN,
-    format_standard_points,
-    format_with_code,
-    period_of,
-)
-from handlers.i18n import Translator
-from handlers.layout import Entry, Figure, Layout, ProgressBar, Status
-from handlers.navigation import make_back_row
-from handlers.paging import list_neighbour_buttons, select_page
-from handlers.route import pack
 from handlers.scoring.appraising.uncounted_words import warn_of_uncounted
 from handlers.scoring.buttons import make_sheet_part_button, set_button_role
 from handlers.scoring.layouts import join_with_dots, name_item, name_row
@@ -30,7 +19,18 @@ from handlers.scoring.wording.item_view import (
     mark_stated_points,
 )
 from handlers.scoring.wording.proxy_words import describe_entry_on_behalf, offer_files
-from handlers.screen import (
+from handlers.toolkit.formatting import (
+    PART_SHOWN,
+    format_standard_points,
+    format_with_code,
+    period_of,
+)
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Figure, Layout, ProgressBar, Status
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.paging import list_neighbour_buttons, select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Rows,
     Screen,

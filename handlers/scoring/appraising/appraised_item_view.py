@@ -7,12 +7,6 @@ from decimal import Decimal
 from markupsafe import Markup
 
 from handlers.criteria.scoring_words import explain_scoring
-from handlers.formatting import PART_SHOWN, address_as_comrade, bold
-from handlers.i18n import Translator
-from handlers.layout import Details, Entry, Layout, Status
-from handlers.navigation import make_back_row
-from handlers.paging import find_page_number, list_neighbour_buttons
-from handlers.route import pack, unpack
 from handlers.scoring.appraising.appraisal_view import (
     can_appraise,
     format_declared_points,
@@ -43,7 +37,13 @@ from handlers.scoring.wording.item_view import (
     lay_out_item,
     name_required_evidence,
 )
-from handlers.screen import (
+from handlers.toolkit.formatting import PART_SHOWN, address_as_comrade, bold
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Details, Entry, Layout, Status
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.paging import find_page_number, list_neighbour_buttons
+from handlers.toolkit.route import pack, unpack
+from handlers.toolkit.screen import (
     NO_WORDS,
     Button,
     Rows,

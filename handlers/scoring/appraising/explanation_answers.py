@@ -2,7 +2,6 @@
 
 from dataclasses import replace
 
-from handlers import on
 from handlers.scoring.appraising import appraised_item_view as view
 from handlers.scoring.appraising.answer_drafts import read_answer_back, weigh_answer
 from handlers.scoring.appraising.appraisal import describe_judged_item, load_exchange
@@ -14,9 +13,10 @@ from handlers.scoring.rulings.typed_points import (
     load_ruling,
     read_answer,
 )
-from handlers.screen import Screen, join_lines
-from handlers.turn import Turn
-from handlers.unsaved_input import describe_kept_text
+from handlers.toolkit import on
+from handlers.toolkit.screen import Screen, join_lines
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import describe_kept_text
 from models.scoring.actions import explanations as act
 from models.scoring.queries.appraisal import (
     AppraisalDetails,

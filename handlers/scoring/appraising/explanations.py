@@ -5,16 +5,16 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.arguments import PageNumber
-from handlers.field_kinds import ForOthers, OwnDraft
 from handlers.scoring.appraising import explanations_view as view
 from handlers.scoring.sheets.attachments.evidence import convert_upload
 from handlers.scoring.sheets.attachments.evidence_words import confirm_received
 from handlers.scoring.sheets.loading import load_sheet
-from handlers.screen import Screen
-from handlers.turn import Turn
-from handlers.unsaved_input import describe_kept_text
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.field_kinds import ForOthers, OwnDraft
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import describe_kept_text
 from models.scoring.actions import explanations as act
 from models.scoring.queries.appraisal import (
     AppraisalDetails,

@@ -5,18 +5,6 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import (
-    bold,
-    cite_item,
-    describe_highest_points,
-    format_with_code,
-    quote,
-)
-from handlers.i18n import Translator
-from handlers.layout import Entry, Figure, Layout, Status
-from handlers.navigation import make_back_row, make_home_row
-from handlers.paging import select_page
-from handlers.route import pack
 from handlers.scoring.appraising.appraisal_view import (
     LISTED,
     format_declared_points,
@@ -34,7 +22,19 @@ from handlers.scoring.layouts import (
     name_author,
 )
 from handlers.scoring.wording.proxy_words import format_who_entered_sheet
-from handlers.screen import (
+from handlers.toolkit.formatting import (
+    bold,
+    cite_item,
+    describe_highest_points,
+    format_with_code,
+    quote,
+)
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Figure, Layout, Status
+from handlers.toolkit.navigation import make_back_row, make_home_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Rows,
     Screen,
     button,

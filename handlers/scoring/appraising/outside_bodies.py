@@ -3,13 +3,13 @@
 from collections.abc import Mapping
 from typing import Any
 
-from handlers import on
-from handlers.field_kinds import ForOthers, OwnValue, is_name
 from handlers.people import representatives
 from handlers.people.representatives_view import make_placeholder_name
 from handlers.scoring.appraising import outside_bodies_view as view
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import ForOthers, OwnValue, is_name
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.people.access import Seat
 from models.people.actions import outside_bodies as people_act
 from models.people.actions.mandates import add_speaker

@@ -5,23 +5,23 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers.formatting import (
-    address_as_comrade,
-    format_with_code,
-    period_of,
-    role_name,
-)
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status
-from handlers.navigation import make_back_row
-from handlers.route import pack
 from handlers.scoring.appraising.appraisal_overview_view import (
     format_progress,
     offer_waiting_sheets,
 )
 from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.layouts import lay_out_news
-from handlers.screen import (
+from handlers.toolkit.formatting import (
+    address_as_comrade,
+    format_with_code,
+    period_of,
+    role_name,
+)
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Rows,
     Screen,
     button,

@@ -1,8 +1,8 @@
 """Read back a typed result of an item whose points come from comparing all units."""
 
 from handlers.scoring.wording.item_view import format_answer
-from handlers.screen import to_plain_text
-from handlers.turn import Turn
+from handlers.toolkit.screen import to_plain_text
+from handlers.toolkit.turn import Turn
 from models.criteria.rules.answers import Answer, deserialize_answer
 from models.scoring.actions.appraisal import parse_recognition
 from models.scoring.queries.appraisal import AppraisalDetails, AppraisedItem

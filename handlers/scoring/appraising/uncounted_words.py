@@ -4,8 +4,8 @@ from collections.abc import Iterable
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.screen import NO_WORDS
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import NO_WORDS
 from models.scoring.queries.appraisal import AppraisalDetails, AppraisedItem
 
 _CODES_NAMED = 6

@@ -4,8 +4,6 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from handlers import on
-from handlers.arguments import PageNumber
 from handlers.scoring.cross_scoring import cross_letters_view as letters
 from handlers.scoring.cross_scoring import cross_view as view
 from handlers.scoring.period_state import read_period_state
@@ -30,9 +28,11 @@ from handlers.scoring.rulings.typed_points_view import (
     say_saved,
     say_unchanged,
 )
-from handlers.screen import Screen
-from handlers.turn import Turn
-from handlers.unsaved_input import UnsavedInput, Work
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import UnsavedInput, Work
 from models.people.queries.members import map_unit_names
 from models.scoring import access
 from models.scoring.access import require_own_cross_task

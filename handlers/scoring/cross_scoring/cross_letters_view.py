@@ -5,12 +5,12 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import format_deadline
-from handlers.i18n import Translator
-from handlers.layout import Entry
-from handlers.navigation import home_button
 from handlers.scoring.layouts import lay_out_news
-from handlers.screen import (
+from handlers.toolkit.formatting import format_deadline
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry
+from handlers.toolkit.navigation import home_button
+from handlers.toolkit.screen import (
     Screen,
     button,
     compose,

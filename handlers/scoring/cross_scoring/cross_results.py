@@ -1,10 +1,10 @@
 """The points that peers have given, for those who appraise a sheet."""
 
-from handlers import on
-from handlers.arguments import PageNumber
 from handlers.scoring.cross_scoring import cross_results_view as view
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.criteria.rules.settings import Layer
 from models.people.queries.members import map_unit_names
 from models.people.refusals import NotForYou

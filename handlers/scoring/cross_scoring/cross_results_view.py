@@ -4,19 +4,19 @@ from collections.abc import Sequence
 
 from markupsafe import Markup
 
-from handlers.formatting import (
+from handlers.scoring.buttons import make_secondary_button, set_button_role
+from handlers.scoring.layouts import join_with_dots, name_item
+from handlers.toolkit.formatting import (
     format_standard_points,
     format_with_code,
     period_name,
 )
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status
-from handlers.navigation import make_back_row, make_home_row
-from handlers.paging import find_page_number, page_menu, select_page
-from handlers.route import pack
-from handlers.scoring.buttons import make_secondary_button, set_button_role
-from handlers.scoring.layouts import join_with_dots, name_item
-from handlers.screen import (
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.navigation import make_back_row, make_home_row
+from handlers.toolkit.paging import find_page_number, page_menu, select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Screen,
     button,

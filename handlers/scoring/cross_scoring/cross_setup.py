@@ -4,17 +4,17 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
-from handlers import on
-from handlers.arguments import PageNumber
-from handlers.deadlines import is_only_time, parse_deadline, parse_extension
-from handlers.field_kinds import ForOthers, OwnDraft
 from handlers.people.reminder_receipt import say_units_reminded
-from handlers.route import decode_moment, encode_moment
 from handlers.scoring.cross_scoring import cross_setup_view as view
 from handlers.scoring.layouts import add_entries, list_warnings
 from handlers.scoring.schedule import cap_deadlines_to_schedule, warn_of_date
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.deadlines import is_only_time, parse_deadline, parse_extension
+from handlers.toolkit.field_kinds import ForOthers, OwnDraft
+from handlers.toolkit.route import decode_moment, encode_moment
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.people.access import Right
 from models.scoring import access
 from models.scoring.actions import cross_round, cross_scores

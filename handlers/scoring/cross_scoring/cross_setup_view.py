@@ -6,15 +6,15 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import format_deadline
-from handlers.i18n import Translator
-from handlers.layout import Entry, Figure, Layout, ProgressBar, Status
-from handlers.navigation import make_back_row, make_home_row
-from handlers.paging import select_page
-from handlers.route import encode_moment, pack
 from handlers.scoring.buttons import lead_with_primary
 from handlers.scoring.layouts import lay_out_period, list_warnings
-from handlers.screen import (
+from handlers.toolkit.formatting import format_deadline
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Figure, Layout, ProgressBar, Status
+from handlers.toolkit.navigation import make_back_row, make_home_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import encode_moment, pack
+from handlers.toolkit.screen import (
     Button,
     Rows,
     Screen,

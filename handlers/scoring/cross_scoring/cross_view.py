@@ -4,21 +4,6 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers.formatting import (
-    PART_SHOWN,
-    cite_item,
-    format_deadline,
-    format_highest_points,
-    format_standard_points,
-    format_with_code,
-    part_name,
-    period_of,
-)
-from handlers.i18n import Translator
-from handlers.layout import Details, Entry, Figure, Layout, ProgressBar, Status
-from handlers.navigation import make_back_row, make_home_row
-from handlers.paging import find_page_number, list_neighbour_buttons, select_page
-from handlers.route import pack
 from handlers.scoring.buttons import make_secondary_button, offer_evidence, set_button_role
 from handlers.scoring.layouts import join_with_dots, list_warnings, name_author, name_row
 from handlers.scoring.rulings.typed_points_view import (
@@ -30,7 +15,22 @@ from handlers.scoring.wording.item_view import (
     describe_declaration,
 )
 from handlers.scoring.wording.proxy_words import format_who_entered_sheet
-from handlers.screen import (
+from handlers.toolkit.formatting import (
+    PART_SHOWN,
+    cite_item,
+    format_deadline,
+    format_highest_points,
+    format_standard_points,
+    format_with_code,
+    part_name,
+    period_of,
+)
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Details, Entry, Figure, Layout, ProgressBar, Status
+from handlers.toolkit.navigation import make_back_row, make_home_row
+from handlers.toolkit.paging import find_page_number, list_neighbour_buttons, select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     NO_WORDS,
     Button,
     Rows,
@@ -40,7 +40,7 @@ from handlers.screen import (
     join_lines,
     to_plain_text,
 )
-from handlers.shortening import cut_middle
+from handlers.toolkit.shortening import cut_middle
 from models.criteria.rules.table import Group
 from models.scoring.queries.cross_scores import Crossing, CrossItem, TaskDetails
 from models.scoring.rules.typed_points import Ruling

@@ -4,19 +4,6 @@ from collections.abc import Mapping
 from functools import cached_property
 
 from handlers.criteria.scoring_words import explain_scoring
-from handlers.grid import (
-    Cell,
-    Column,
-    Edit,
-    NotSavedError,
-    Paste,
-    Row,
-    RowDetail,
-    Summary,
-    write_number,
-)
-from handlers.grid_paste import fit_figures
-from handlers.layout import Figure, Status
 from handlers.scoring.appraising.appraisal_view import can_appraise, format_declared_points
 from handlers.scoring.appraising.typed_results import describe_result
 from handlers.scoring.appraising.uncounted_words import warn_of_uncounted
@@ -30,7 +17,20 @@ from handlers.scoring.wording.item_view import (
     mark_stated_points,
     name_required_evidence,
 )
-from handlers.screen import button, join_lines
+from handlers.toolkit.grid import (
+    Cell,
+    Column,
+    Edit,
+    NotSavedError,
+    Paste,
+    Row,
+    RowDetail,
+    Summary,
+    write_number,
+)
+from handlers.toolkit.grid_paste import fit_figures
+from handlers.toolkit.layout import Figure, Status
+from handlers.toolkit.screen import button, join_lines
 from models.criteria.rules.table import CriteriaTable, Item
 from models.scoring import access
 from models.scoring.actions import appraisal as act

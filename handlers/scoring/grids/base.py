@@ -6,18 +6,27 @@ from datetime import datetime
 from decimal import Decimal
 from functools import cached_property, lru_cache
 
-from handlers.formatting import format_standard_points, format_with_code
-from handlers.grid import Cell, Column, Edit, Grid, Paste, Row, RowDetail, make_change_digest
-from handlers.grid_paste import fit_figures
-from handlers.layout import Status
 from handlers.scoring.sheets.attachments.evidence_view import preview_files
 from handlers.scoring.sheets.attachments.evidence_words import (
     format_decision_reference,
     list_reuse_warnings,
 )
 from handlers.scoring.sheets.importing.pasting.column import read_column, split_column
-from handlers.screen import Button, join_lines
-from handlers.turn import Turn
+from handlers.toolkit.formatting import format_standard_points, format_with_code
+from handlers.toolkit.grid import (
+    Cell,
+    Column,
+    Edit,
+    Grid,
+    Paste,
+    Row,
+    RowDetail,
+    make_change_digest,
+)
+from handlers.toolkit.grid_paste import fit_figures
+from handlers.toolkit.layout import Status
+from handlers.toolkit.screen import Button, join_lines
+from handlers.toolkit.turn import Turn
 from models.criteria.refusals import TableChanged
 from models.criteria.rules.table import CriteriaTable, Group, Item, walk_tree
 from models.scoring.access import OpenSheet

@@ -5,9 +5,6 @@ from dataclasses import replace
 from decimal import Decimal
 from functools import cached_property
 
-from handlers.grid import Cell, Column, Edit, Paste, Row, Summary, make_change_digest, write_number
-from handlers.layout import Figure, Status
-from handlers.route import pack
 from handlers.scoring.grids.base import SheetGrid, make_key
 from handlers.scoring.grids.pasting import prepare_paste
 from handlers.scoring.sheets.cells import format_answer_for_cell
@@ -15,8 +12,20 @@ from handlers.scoring.sheets.importing.filled_table_view import name_total
 from handlers.scoring.sheets.importing.pasting.column import split_column
 from handlers.scoring.sheets.on_behalf.proxy import is_saved, open_draft, preview_draft
 from handlers.scoring.wording.item_view import format_answer, is_in_points
-from handlers.screen import button
-from handlers.turn import Turn
+from handlers.toolkit.grid import (
+    Cell,
+    Column,
+    Edit,
+    Paste,
+    Row,
+    Summary,
+    make_change_digest,
+    write_number,
+)
+from handlers.toolkit.layout import Figure, Status
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import button
+from handlers.toolkit.turn import Turn
 from models.criteria.rules.answers import NOTE_LIMIT
 from models.criteria.rules.items import compute_item_points
 from models.criteria.rules.readings import parse_points_or_result

@@ -9,23 +9,6 @@ from functools import cached_property
 from handlers.criteria.kinds.view import format_unit_suffix, get_target
 from handlers.criteria.scoring_words import describe_violation, explain_scoring
 from handlers.documents.paper.typesetting import unescape_text
-from handlers.formatting import period_of, quote
-from handlers.grid import (
-    Cell,
-    CellCorrection,
-    Column,
-    Edit,
-    NotSavedError,
-    Paste,
-    Press,
-    Row,
-    RowDetail,
-    Summary,
-    write_number,
-)
-from handlers.i18n import Translator
-from handlers.layout import Figure, Status
-from handlers.route import pack
 from handlers.scoring.grids.base import SheetGrid, make_key
 from handlers.scoring.grids.pasting import prepare_paste
 from handlers.scoring.layouts import join_with_dots
@@ -49,8 +32,25 @@ from handlers.scoring.wording.item_view import (
     mark_stated_points,
     name_required_evidence,
 )
-from handlers.screen import button, join_lines, to_plain_text
-from handlers.turn import Turn, Upload
+from handlers.toolkit.formatting import period_of, quote
+from handlers.toolkit.grid import (
+    Cell,
+    CellCorrection,
+    Column,
+    Edit,
+    NotSavedError,
+    Paste,
+    Press,
+    Row,
+    RowDetail,
+    Summary,
+    write_number,
+)
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Figure, Status
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import button, join_lines, to_plain_text
+from handlers.toolkit.turn import Turn, Upload
 from models.criteria.refusals import UnknownLevel, YesOrNoNeeded
 from models.criteria.rules.answers import PERCENT
 from models.criteria.rules.kinds import RuleKind

@@ -3,12 +3,12 @@
 from collections.abc import Callable, Mapping
 from decimal import Decimal
 
-from handlers.grid import NotSavedError, Paste
-from handlers.grid_paste import ITEM_LINE, place_column
 from handlers.scoring.grids.base import SheetGrid
 from handlers.scoring.sheets.cells import combine_cells_into_answer
 from handlers.scoring.sheets.importing.pasting.column import read_pasted_column
 from handlers.scoring.sheets.importing.pasting.recognition import is_column, is_paste
+from handlers.toolkit.grid import NotSavedError, Paste
+from handlers.toolkit.grid_paste import ITEM_LINE, place_column
 from models.criteria.rules.table import Item
 from models.scoring.rules.column_headings import names_results
 from models.shared.refusals import Refusal

@@ -1,7 +1,7 @@
 """What papers say of the corrections of an agreed score table."""
 
 from handlers.documents.paper_content import to_paper_text
-from handlers.i18n import Translator
+from handlers.toolkit.i18n import Translator
 from models.scoring.queries.score_table.scores import ScoreTable
 
 

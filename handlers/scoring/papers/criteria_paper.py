@@ -10,10 +10,10 @@ from handlers.criteria.final_score_words import describe_final_score
 from handlers.criteria.scoring_words import describe_scoring
 from handlers.documents.paper.letterhead import Letterhead, format_letterhead, list_signers
 from handlers.documents.paper_content import Column, Official, render_pdf, to_paper_text
-from handlers.formatting import format_standard_points
-from handlers.i18n import Translator
 from handlers.scoring.papers.score_paper import walk_nodes
 from handlers.scoring.papers.score_table_words import format_maximum_points
+from handlers.toolkit.formatting import format_standard_points
+from handlers.toolkit.i18n import Translator
 from models.criteria.rules.comparison import Comparison
 from models.criteria.rules.settings import read_final_score
 from models.criteria.rules.table import CriteriaTable, Group, Item

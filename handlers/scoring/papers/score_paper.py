@@ -13,10 +13,10 @@ from handlers.documents.paper.letterhead import (
     list_signers,
 )
 from handlers.documents.paper.typesetting import Data, break_long_words, unescape_text
-from handlers.formatting import explain_lower_grade
-from handlers.i18n import Translator
 from handlers.scoring.papers import score_table_words
 from handlers.scoring.papers.score_table_words import sort_by_honour
+from handlers.toolkit.formatting import explain_lower_grade
+from handlers.toolkit.i18n import Translator
 from models.criteria.rules.points import counts_in_full
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Group, Item, walk_tree

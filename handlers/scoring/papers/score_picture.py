@@ -7,9 +7,9 @@ shrunk: the rows of a large cluster go on the next one, shared out evenly.
 from datetime import datetime
 
 from handlers.documents.paper.typesetting import Data, typeset_png
-from handlers.i18n import Translator
 from handlers.scoring.papers import score_table_words
 from handlers.scoring.wording.proxy_words import format_who_entered_sheet
+from handlers.toolkit.i18n import Translator
 from models.criteria.rules.settings import Layer
 from models.scoring.queries.score_table.scores import ScoreTable, TableRow
 

@@ -8,8 +8,6 @@ from decimal import Decimal
 from itertools import pairwise
 
 from handlers.documents.paper.typesetting import Data, unescape_text
-from handlers.formatting import format_standard_points, period_of
-from handlers.i18n import Translator
 from handlers.scoring.wording.approval_words import summarize_approval
 from handlers.scoring.wording.method_words import (
     describe_method,
@@ -17,6 +15,8 @@ from handlers.scoring.wording.method_words import (
     list_method_remarks,
 )
 from handlers.scoring.wording.proxy_words import describe_proxy
+from handlers.toolkit.formatting import format_standard_points, period_of
+from handlers.toolkit.i18n import Translator
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Group, Item
 from models.criteria.rules.terms import UNCAPPED

@@ -9,11 +9,11 @@ from markupsafe import Markup
 from handlers.criteria.kinds.view import format_unit_suffix
 from handlers.documents.paper.letterhead import Letterhead, format_letterhead
 from handlers.documents.paper.typesetting import Data, break_long_words, typeset_pdf, unescape_text
-from handlers.formatting import period_of
-from handlers.i18n import Translator
 from handlers.scoring.papers.score_table_words import format_maximum_points
 from handlers.scoring.papers.sheet_picture import describe_state, list_submission_details
 from handlers.scoring.wording.item_view import format_answer
+from handlers.toolkit.formatting import period_of
+from handlers.toolkit.i18n import Translator
 from models.criteria.rules.table import Group, Item, walk_tree
 from models.scoring.queries.sheets.sheet import ItemState, SheetDetails
 from models.shared.dates import get_local_date

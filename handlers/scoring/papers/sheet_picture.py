@@ -7,9 +7,9 @@ from datetime import datetime
 from decimal import Decimal
 
 from handlers.documents.paper.typesetting import Data, typeset_png, unescape_text
-from handlers.formatting import format_standard_points, period_of
-from handlers.i18n import Translator
 from handlers.scoring.wording.proxy_words import describe_proxy
+from handlers.toolkit.formatting import format_standard_points, period_of
+from handlers.toolkit.i18n import Translator
 from models.criteria.rules.table import Group, Item
 from models.scoring.queries.sheets.sheet import SheetDetails
 from models.scoring.tables import SheetState

@@ -3,12 +3,12 @@
 from collections.abc import Mapping
 from typing import Any
 
-from handlers import on
 from handlers.scoring.period_changes import cancelling_view as view
 from handlers.scoring.period_state import read_own_status, read_period_state
 from handlers.scoring.periods.progress_board import show_board
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.people.access import Right, load_row
 from models.scoring import access
 from models.scoring.actions import cancelling as act

@@ -1,12 +1,12 @@
 """The menu of a period's corrections, and the screens and letters about cancelling."""
 
-from handlers.i18n import Translator
-from handlers.navigation import home_button, make_back_row, make_home_row
-from handlers.route import pack
 from handlers.scoring.buttons import make_secondary_button, set_button_role
 from handlers.scoring.layouts import lay_out_news, lay_out_period, lay_out_sheet_news, list_warnings
 from handlers.scoring.score_table.time_limits_view import NAMES_AT_MOST, offer_timer
-from handlers.screen import (
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.navigation import home_button, make_back_row, make_home_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Screen,
     button,
     compose,

@@ -4,18 +4,18 @@ from collections.abc import Mapping
 from datetime import datetime
 from typing import Any
 
-from handlers import on
 from handlers.criteria.consultation_warning import warn_of_consultation
 from handlers.criteria.criteria import preview_draft
 from handlers.criteria.import_report_view import describe_sums
 from handlers.criteria.table_rules_view import warn_of_added_rules
-from handlers.route import pack
 from handlers.scoring.period_changes import criteria_swap_view as view
 from handlers.scoring.period_state import read_own_status, read_period_state
 from handlers.scoring.periods.progress_board import show_board
 from handlers.scoring.schedule import cap_deadlines_to_schedule
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.criteria.actions import adopt_draft
 from models.criteria.queries import load_editable, require_version
 from models.criteria.tables import CriteriaSet

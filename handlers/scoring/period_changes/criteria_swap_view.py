@@ -8,15 +8,21 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.correction_preview import Correction, preview_correction
-from handlers.formatting import bold, cite_item, format_deadline, format_table_title, period_of
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status
-from handlers.navigation import make_back_row
-from handlers.paging import select_page
-from handlers.route import pack
 from handlers.scoring.layouts import lay_out_news, lay_out_period, list_warnings, name_item
-from handlers.screen import Button, Rows, Screen, button, compose, join_lines, to_plain_text
+from handlers.toolkit.correction_preview import Correction, preview_correction
+from handlers.toolkit.formatting import (
+    bold,
+    cite_item,
+    format_deadline,
+    format_table_title,
+    period_of,
+)
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Rows, Screen, button, compose, join_lines, to_plain_text
 from models.scoring.queries.criteria_swap import SwapPlan
 from models.scoring.queries.period import PeriodState
 from models.scoring.queries.sheets.sheet import SheetStatus

@@ -4,16 +4,16 @@ from collections.abc import Mapping
 from datetime import datetime
 from typing import Any
 
-from handlers import on
-from handlers.deadlines import is_only_time, parse_extension
-from handlers.field_kinds import ForOthers
 from handlers.scoring.period_changes import deadline_extension_view as view
 from handlers.scoring.period_state import read_own_status
 from handlers.scoring.periods.progress_board import show_board
 from handlers.scoring.schedule import cap_deadlines_to_schedule, warn_of_date
-from handlers.screen import Screen
-from handlers.turn import Turn
-from handlers.unsaved_input import UnsavedInput, describe_text
+from handlers.toolkit import on
+from handlers.toolkit.deadlines import is_only_time, parse_extension
+from handlers.toolkit.field_kinds import ForOthers
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import UnsavedInput, describe_text
 from models.people.access import Right, holds_right
 from models.scoring import access
 from models.scoring.access import OpenSheet

@@ -5,14 +5,14 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import format_deadline, quote
-from handlers.i18n import Translator
-from handlers.layout import Entry
-from handlers.navigation import make_back_row, make_home_row
-from handlers.route import pack
 from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.layouts import lay_out_period, lay_out_sheet_news, list_warnings
-from handlers.screen import (
+from handlers.toolkit.formatting import format_deadline, quote
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry
+from handlers.toolkit.navigation import make_back_row, make_home_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Screen,
     button,

@@ -4,9 +4,6 @@ from collections.abc import Mapping
 from datetime import datetime
 from typing import Any
 
-from handlers import on
-from handlers.deadlines import parse_deadline
-from handlers.field_kinds import ForOthers
 from handlers.scoring.period_state import read_period_state
 from handlers.scoring.periods.progress_board import show_board
 from handlers.scoring.schedule import warn_of_date
@@ -15,8 +12,11 @@ from handlers.scoring.score_table.ranking import show_table
 from handlers.scoring.score_table.stage_changes import confirm_closing, confirm_next_step
 from handlers.scoring.sheets.on_behalf.proxy_offer import offer_proxy_sheet_entry
 from handlers.scoring.wording.missing_sheets import split_missing_sheets
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.deadlines import parse_deadline
+from handlers.toolkit.field_kinds import ForOthers
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.scoring import access
 from models.scoring.actions.time_limits import end_timer, set_timer
 from models.scoring.queries.progress_board import load_board

@@ -4,7 +4,6 @@ from collections.abc import Mapping
 from functools import partial
 from typing import Any
 
-from handlers import on
 from handlers.criteria.criteria import (
     find_default_year,
     lacks_vote,
@@ -17,8 +16,9 @@ from handlers.documents.paper.letterhead import load_letterhead
 from handlers.documents.stored_editions import in_cluster_language
 from handlers.scoring.papers.criteria_paper import build_criteria_pdf
 from handlers.scoring.periods import criteria_browser_view as view
-from handlers.screen import File, Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.screen import File, Screen
+from handlers.toolkit.turn import Turn
 from models.criteria.queries import (
     find_current,
     find_previous_adopted_table,

@@ -4,21 +4,21 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from handlers.criteria.scoring_words import describe_scoring
-from handlers.formatting import (
+from handlers.scoring.buttons import make_secondary_button
+from handlers.scoring.layouts import join_with_dots
+from handlers.toolkit.formatting import (
     cite_item,
     describe_highest_points,
     format_highest_points,
     format_with_code,
     name_with_number,
 )
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status
-from handlers.navigation import make_back_row, make_home_row
-from handlers.paging import select_page
-from handlers.route import pack
-from handlers.scoring.buttons import make_secondary_button
-from handlers.scoring.layouts import join_with_dots
-from handlers.screen import Screen, button, compose, join_lines, split_into_rows
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.navigation import make_back_row, make_home_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, button, compose, join_lines, split_into_rows
 from models.criteria.queries import Outline
 from models.criteria.rules.table import CriteriaTable, Item
 from models.criteria.rules.terms import UNCAPPED

@@ -7,17 +7,17 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.arguments import PageNumber
 from handlers.criteria.criteria import list_editable_years, show_draft
-from handlers.deadlines import is_only_time, parse_deadline, parse_extension
-from handlers.field_kinds import ForOthers
-from handlers.formatting import format_table_title, period_name
 from handlers.scoring.period_state import read_period_state
 from handlers.scoring.periods import period_view as view
 from handlers.scoring.schedule import warn_of_conference_conflict
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.deadlines import is_only_time, parse_deadline, parse_extension
+from handlers.toolkit.field_kinds import ForOthers
+from handlers.toolkit.formatting import format_table_title, period_name
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.autopilot.actions.opening import keep_last_table
 from models.autopilot.queries.criteria import find_standing_table
 from models.criteria.actions import store_draft

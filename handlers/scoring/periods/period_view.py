@@ -7,22 +7,22 @@ from decimal import Decimal
 
 from markupsafe import Markup
 
-from handlers.formatting import (
+from handlers.scoring.buttons import make_secondary_button
+from handlers.scoring.layouts import join_with_dots, lay_out_news, lay_out_period, list_warnings
+from handlers.scoring.wording.method_words import name_periods
+from handlers.toolkit.formatting import (
     describe_late_cost,
     describe_time_left,
     format_deadline,
     period_name,
     period_of,
 )
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status
-from handlers.navigation import make_back_row, make_home_row
-from handlers.paging import select_page
-from handlers.route import pack
-from handlers.scoring.buttons import make_secondary_button
-from handlers.scoring.layouts import join_with_dots, lay_out_news, lay_out_period, list_warnings
-from handlers.scoring.wording.method_words import name_periods
-from handlers.screen import (
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.navigation import make_back_row, make_home_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     NO_WORDS,
     Button,
     Screen,

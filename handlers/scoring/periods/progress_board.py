@@ -5,11 +5,6 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
 
-from handlers import on
-from handlers.arguments import PageNumber
-from handlers.deadlines import parse_deadline
-from handlers.field_kinds import ForOthers
-from handlers.layout import Entry
 from handlers.people.reminder_receipt import mention_unreached, say_units_reminded
 from handlers.scoring.cross_scoring.cross_view import list_menu_rows
 from handlers.scoring.period_state import find_own_unit, read_own_status
@@ -18,9 +13,14 @@ from handlers.scoring.periods import progress_board_view as view
 from handlers.scoring.schedule import cap_deadlines_to_schedule
 from handlers.scoring.sheets.submitting import submission_view
 from handlers.scoring.sheets.submitting.receipt_view import warn_of_papers
-from handlers.screen import Rows, Screen, button, join_lines
-from handlers.turn import Turn
-from handlers.unsaved_input import describe_kept_text
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.deadlines import parse_deadline
+from handlers.toolkit.field_kinds import ForOthers
+from handlers.toolkit.layout import Entry
+from handlers.toolkit.screen import Rows, Screen, button, join_lines
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import describe_kept_text
 from models.people.queries.members import list_review_speakers
 from models.reports.queries.papers import list_papers
 from models.scoring import access

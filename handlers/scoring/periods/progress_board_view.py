@@ -5,13 +5,7 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import format_deadline, format_standard_points, period_of, quote
-from handlers.i18n import Translator
-from handlers.layout import Entry, Figure, Layout, ProgressBar, Status, Tone
-from handlers.navigation import make_back_row, make_home_row
-from handlers.paging import select_page
 from handlers.people.representatives_view import offer_unit_correction
-from handlers.route import pack
 from handlers.scoring.buttons import lead_with_primary, make_secondary_button, set_button_role
 from handlers.scoring.layouts import SHEET_PAGE, lay_out_sheet_news, name_item
 from handlers.scoring.sheets.submitting.submission_view import (
@@ -22,7 +16,13 @@ from handlers.scoring.sheets.submitting.submission_view import (
 from handlers.scoring.wording.approval_words import make_stage_status
 from handlers.scoring.wording.item_view import format_answer, format_stated_answer
 from handlers.scoring.wording.proxy_words import format_who_entered_sheet, offer_files
-from handlers.screen import (
+from handlers.toolkit.formatting import format_deadline, format_standard_points, period_of, quote
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Figure, Layout, ProgressBar, Status, Tone
+from handlers.toolkit.navigation import make_back_row, make_home_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Rows,
     Screen,

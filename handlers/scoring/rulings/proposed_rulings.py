@@ -8,16 +8,16 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
-from handlers.navigation import make_back_row
-from handlers.route import pack
 from handlers.scoring.layouts import list_warnings, name_item
 from handlers.scoring.rulings.typed_points import Subject, check_reason, load_ruling
 from handlers.scoring.rulings.typed_points_view import lay_out_proposal, store_ruling
-from handlers.screen import Screen, button, compose, to_plain_text
-from handlers.turn import Turn
-from handlers.unsaved_input import UnsavedInput, Work
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, button, compose, to_plain_text
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import UnsavedInput, Work
 from models.scoring.rules.appraiser_replies import is_only_agreement, is_only_keeping, names_points
 from models.scoring.rules.clauses import split_off_rejection
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_points

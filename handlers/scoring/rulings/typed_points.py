@@ -6,9 +6,9 @@ from dataclasses import replace
 from functools import partial
 from typing import NamedTuple
 
-from handlers.field_kinds import ForOthers
 from handlers.scoring.sheets.loading import find_meant_item
-from handlers.turn import Turn
+from handlers.toolkit.field_kinds import ForOthers
+from handlers.toolkit.turn import Turn
 from models.criteria.queries import LoadedCriteria
 from models.criteria.rules.item_names import list_rival_items
 from models.criteria.rules.numbering import spell_as_code

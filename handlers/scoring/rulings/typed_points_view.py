@@ -7,10 +7,10 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers.formatting import cite_item, format_highest_points
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status
-from handlers.screen import NoticeCue, Screen, join_lines
+from handlers.toolkit.formatting import cite_item, format_highest_points
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.screen import NoticeCue, Screen, join_lines
 from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.table import Item
 from models.scoring.rules.typed_points import Ruling

@@ -5,7 +5,6 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
-from handlers import on
 from handlers.documents.stored_editions import in_cluster_language
 from handlers.people.consent_summary import name_actor
 from handlers.scoring.rulings.typed_points import (
@@ -20,9 +19,10 @@ from handlers.scoring.score_table import correcting_view as view
 from handlers.scoring.score_table.ranking import get_numbered_item, leads_period, show_table
 from handlers.scoring.score_table.stage_changes import load_period_state, load_unit_scores
 from handlers.scoring.wording.item_view import format_answer
-from handlers.screen import Screen, to_plain_text
-from handlers.turn import Turn
-from handlers.unsaved_input import describe_kept_text
+from handlers.toolkit import on
+from handlers.toolkit.screen import Screen, to_plain_text
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import describe_kept_text
 from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.table import Item
 from models.honours.queries.proposed import load_voted_honours

@@ -7,19 +7,19 @@ from decimal import Decimal
 
 from markupsafe import Markup
 
-from handlers.correction_preview import Correction, preview_correction
-from handlers.formatting import cite_item, format_highest_points, format_standard_points
-from handlers.i18n import Translator
-from handlers.layout import Entry, Figure, Layout, Status
-from handlers.navigation import make_back_row
-from handlers.route import pack
 from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.layouts import lay_out_news, name_item
 from handlers.scoring.rulings.typed_points_view import store_ruling
 from handlers.scoring.score_table.ranking_view import name_honour_in_sentence
 from handlers.scoring.score_table.stage_changes_view import render_letter_with_table_link
 from handlers.scoring.score_table.unit_result_view import list_layers
-from handlers.screen import NO_WORDS, Button, Screen, button, compose, join_lines
+from handlers.toolkit.correction_preview import Correction, preview_correction
+from handlers.toolkit.formatting import cite_item, format_highest_points, format_standard_points
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Figure, Layout, Status
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import NO_WORDS, Button, Screen, button, compose, join_lines
 from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.table import Item
 from models.scoring.queries.period import PeriodState

@@ -4,11 +4,11 @@ from collections.abc import Sequence
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.layout import Entry
-from handlers.route import pack
-from handlers.screen import to_plain_text
-from handlers.turn import Turn
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import to_plain_text
+from handlers.toolkit.turn import Turn
 from models.honours.queries.doubtful_honours import DoubtfulHonour, list_doubtful_honours
 from models.honours.rules.honours import strip_honour_prefix
 from models.people.access import Right, may_in_review

@@ -1,11 +1,11 @@
 """The head records and lifts the grounds that bar a unit from honours or from a rank."""
 
-from handlers import on
-from handlers.field_kinds import ForOthers
 from handlers.scoring.score_table import eligibility_view as view
 from handlers.scoring.score_table.stage_changes import load_unit_scores
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import ForOthers
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.criteria.rules.settings import Ground
 from models.scoring import access
 from models.scoring.actions.score_table.review import lift_ineligibility, record_ineligibility

@@ -1,10 +1,10 @@
 """The screens on which grounds of ineligibility are recorded and lifted."""
 
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status
-from handlers.navigation import make_back_row
-from handlers.route import pack
-from handlers.screen import Screen, compose
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, compose
 from models.scoring.queries.score_table.scores import ScoreTable, TableRow
 
 

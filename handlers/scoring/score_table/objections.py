@@ -6,11 +6,7 @@ from dataclasses import replace
 from decimal import Decimal
 from typing import Any
 
-from handlers import on
-from handlers.arguments import PageNumber
 from handlers.criteria.final_score_words import label_score_layer
-from handlers.field_kinds import OwnDraft
-from handlers.layout import Entry
 from handlers.scoring.layouts import add_entries, join_with_dots, list_warnings
 from handlers.scoring.rulings.typed_points import ANSWER_FIELD, load_ruling, read_answer
 from handlers.scoring.score_table import objections_view as view
@@ -18,9 +14,13 @@ from handlers.scoring.score_table.correcting import read_proposal, weigh_change,
 from handlers.scoring.score_table.correcting_view import describe_new_result
 from handlers.scoring.score_table.ranking import get_numbered_item, leads_period, show_table
 from handlers.scoring.score_table.stage_changes import load_unit_scores
-from handlers.screen import Screen, join_lines
-from handlers.turn import Turn
-from handlers.unsaved_input import describe_kept_text
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.field_kinds import OwnDraft
+from handlers.toolkit.layout import Entry
+from handlers.toolkit.screen import Screen, join_lines
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import describe_kept_text
 from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Item

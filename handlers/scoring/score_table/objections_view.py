@@ -5,12 +5,6 @@ from decimal import Decimal
 
 from markupsafe import Markup
 
-from handlers.formatting import cite_item, format_with_code, quote
-from handlers.i18n import Translator
-from handlers.layout import Entry, Figure, Layout, Status
-from handlers.navigation import make_back_row
-from handlers.paging import select_page
-from handlers.route import pack
 from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.layouts import join_with_dots, name_item
 from handlers.scoring.rulings.typed_points_view import ask_for_points, store_ruling
@@ -23,7 +17,13 @@ from handlers.scoring.score_table.correcting_view import (
     name_change,
 )
 from handlers.scoring.score_table.unit_result_view import list_layers
-from handlers.screen import (
+from handlers.toolkit.formatting import cite_item, format_with_code, quote
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Figure, Layout, Status
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     NO_WORDS,
     Button,
     Rows,

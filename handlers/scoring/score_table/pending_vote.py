@@ -4,10 +4,10 @@ from typing import NamedTuple
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
 from handlers.scoring.wording.approval_words import summarize_approval
-from handlers.screen import Button, button, join_lines
-from handlers.turn import Turn
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import Button, button, join_lines
+from handlers.toolkit.turn import Turn
 from models.scoring.queries.score_table.unfinished_work import count_unanswered
 from models.scoring.rules.stages import Stage, TableApproval
 from models.scoring.tables import ExchangeKind, Period

@@ -6,15 +6,10 @@ from functools import partial
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.arguments import PageNumber
 from handlers.documents.file_names import build_file_name, name_period_in_file
 from handlers.documents.paper.letterhead import Letterhead, load_letterhead
 from handlers.documents.paper_content import make_deferred_template_pdf
 from handlers.documents.stored_editions import in_cluster_language
-from handlers.field_kinds import OwnValue
-from handlers.layout import Entry
-from handlers.navigation import make_back_row
 from handlers.people.representatives_view import offer_unit_correction
 from handlers.scoring.buttons import set_button_role
 from handlers.scoring.papers.score_paper import TEMPLATE, build_score_paper_data
@@ -33,8 +28,13 @@ from handlers.scoring.score_workbook.book import build_score_workbook
 from handlers.scoring.sheets.history_view import render_points_history
 from handlers.scoring.wording.item_view import format_stated_answer
 from handlers.scoring.wording.method_words import list_method_warnings
-from handlers.screen import Button, File, Rows, Screen, button, split_into_rows
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.field_kinds import OwnValue
+from handlers.toolkit.layout import Entry
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.screen import Button, File, Rows, Screen, button, split_into_rows
+from handlers.toolkit.turn import Turn
 from models.criteria.rules.items import parse_given_points
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Item

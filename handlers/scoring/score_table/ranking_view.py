@@ -7,17 +7,6 @@ from decimal import Decimal
 from markupsafe import Markup
 
 from handlers.criteria.final_score_words import label_score_layer
-from handlers.formatting import (
-    bold,
-    describe_departure,
-    explain_lower_grade,
-    period_of,
-)
-from handlers.i18n import Translator
-from handlers.layout import Details, Entry, Figure, Layout, Status
-from handlers.navigation import make_home_row
-from handlers.paging import select_page
-from handlers.route import pack
 from handlers.scoring.buttons import lead_with_primary, make_secondary_button
 from handlers.scoring.layouts import join_with_dots, list_warnings
 from handlers.scoring.papers.score_table_words import has_unchecked_floor
@@ -28,7 +17,18 @@ from handlers.scoring.wording.method_words import (
     note_missing_scores,
 )
 from handlers.scoring.wording.proxy_words import format_who_entered_sheet
-from handlers.screen import (
+from handlers.toolkit.formatting import (
+    bold,
+    describe_departure,
+    explain_lower_grade,
+    period_of,
+)
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Details, Entry, Figure, Layout, Status
+from handlers.toolkit.navigation import make_home_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     NO_WORDS,
     Rows,
     Screen,

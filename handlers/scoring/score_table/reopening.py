@@ -4,17 +4,17 @@ from collections.abc import Mapping
 from datetime import datetime
 from typing import Any
 
-from handlers import on
-from handlers.field_kinds import ForOthers
 from handlers.scoring.layouts import add_entries, list_warnings
 from handlers.scoring.score_table import reopening_view as view
 from handlers.scoring.score_table.correcting import preview_correction_effect, show_request
 from handlers.scoring.score_table.correcting_view import render_correction_request
 from handlers.scoring.score_table.ranking import show_table
 from handlers.scoring.score_table.stage_changes import list_review_deadlines, load_period_state
-from handlers.screen import Screen
-from handlers.turn import Turn
-from handlers.unsaved_input import describe_kept_text
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import ForOthers
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import describe_kept_text
 from models.people.access import Right, holds_right
 from models.people.tables import Person
 from models.scoring import access

@@ -4,15 +4,15 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import address_as_comrade, quote
-from handlers.i18n import Translator
-from handlers.layout import Status
-from handlers.navigation import back_button, make_back_row
-from handlers.route import pack
 from handlers.scoring.layouts import lay_out_news, lay_out_period
 from handlers.scoring.schedule import format_deadline_day
 from handlers.scoring.score_table.stage_changes_view import render_letter_with_table_link
-from handlers.screen import Screen, button, compose, join_lines, join_paragraphs
+from handlers.toolkit.formatting import address_as_comrade, quote
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Status
+from handlers.toolkit.navigation import back_button, make_back_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, button, compose, join_lines, join_paragraphs
 from models.scoring.queries.period import PeriodState
 
 

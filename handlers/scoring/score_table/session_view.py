@@ -7,17 +7,6 @@ from decimal import Decimal
 from markupsafe import Markup
 
 from handlers.criteria.final_score_words import label_score_layer
-from handlers.formatting import (
-    PART_SHOWN,
-    cite_item,
-    describe_departure,
-    format_standard_points,
-    period_of,
-)
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
-from handlers.paging import select_page
-from handlers.route import pack
 from handlers.scoring.layouts import join_with_dots, name_item
 from handlers.scoring.score_table.correcting_view import format_points, name_change
 from handlers.scoring.score_table.ranking_view import (
@@ -34,7 +23,26 @@ from handlers.scoring.score_table.unit_result_view import (
     make_total_figure,
 )
 from handlers.scoring.wording.proxy_words import describe_proxy
-from handlers.screen import Rows, Screen, WideRow, WideTable, compose, join_lines, to_plain_text
+from handlers.toolkit.formatting import (
+    PART_SHOWN,
+    cite_item,
+    describe_departure,
+    format_standard_points,
+    period_of,
+)
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
+    Rows,
+    Screen,
+    WideRow,
+    WideTable,
+    compose,
+    join_lines,
+    to_plain_text,
+)
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Item
 from models.scoring.queries.score_table.changes import ListedChange

@@ -6,12 +6,7 @@ from datetime import datetime
 from decimal import Decimal
 from typing import Any
 
-from handlers import on
-from handlers.deadlines import parse_deadline
-from handlers.field_kinds import ForOthers
-from handlers.i18n import Translator
 from handlers.record.record_view import describe_checkpoint
-from handlers.route import pack
 from handlers.scoring.appraising_first import offer_required_appraisal
 from handlers.scoring.layouts import add_entries, list_warnings
 from handlers.scoring.schedule import warn_of_date
@@ -30,8 +25,13 @@ from handlers.scoring.wording.method_words import (
     uses_appraisal,
 )
 from handlers.scoring.wording.missing_sheets import split_missing_sheets
-from handlers.screen import Screen, button
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.deadlines import parse_deadline
+from handlers.toolkit.field_kinds import ForOthers
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, button
+from handlers.toolkit.turn import Turn
 from models.criteria.rules.settings import Layer
 from models.people import access as people_access
 from models.people.access import Right, may_in_review

@@ -7,9 +7,6 @@ from decimal import Decimal
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.navigation import make_back_row
-from handlers.route import pack
 from handlers.scoring.appraising_first import offer_appraisal
 from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.layouts import add_entries, lay_out_news, lay_out_period, list_warnings
@@ -21,7 +18,10 @@ from handlers.scoring.score_table.time_limits_view import list_time_left, offer_
 from handlers.scoring.wording.method_words import offer_cross_scoring, say_unappraised
 from handlers.scoring.wording.missing_sheets import describe_returned_sheets, warn_of_unranked
 from handlers.scoring.wording.objection_time import announce_objection_time
-from handlers.screen import Button, Rows, Screen, button, compose, join_lines
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Rows, Screen, button, compose, join_lines
 from models.criteria.rules.settings import Layer
 from models.people.access import Actor, Right, may_in_review
 from models.scoring.queries.period import PeriodState

@@ -6,14 +6,14 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
-from handlers.navigation import home_button, make_back_row
-from handlers.route import pack
 from handlers.scoring.layouts import lay_out_news, lay_out_period, list_warnings
 from handlers.scoring.wording.missing_sheets import describe_returned_sheets
 from handlers.scoring.wording.objection_time import announce_objection_time
-from handlers.screen import (
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.navigation import home_button, make_back_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Screen,
     button,

@@ -2,9 +2,9 @@
 
 from markupsafe import Markup
 
-from handlers.formatting import office_name
-from handlers.screen import NO_WORDS
-from handlers.turn import Turn
+from handlers.toolkit.formatting import office_name
+from handlers.toolkit.screen import NO_WORDS
+from handlers.toolkit.turn import Turn
 from models.honours.rules.honours import strip_honour_prefix
 from models.scoring.tables import Period, PeriodCode
 from models.voting.queries.due_decisions import load_period_review

@@ -7,17 +7,6 @@ from decimal import Decimal
 from markupsafe import Markup
 
 from handlers.criteria.final_score_words import label_score_layer
-from handlers.formatting import (
-    format_highest_points,
-    format_standard_points,
-    format_with_code,
-    period_of,
-)
-from handlers.i18n import Translator
-from handlers.layout import Details, Entry, Figure, Layout, Status
-from handlers.navigation import make_back_row, make_home_row
-from handlers.paging import find_page_number, select_page
-from handlers.route import pack
 from handlers.scoring.buttons import lead_with_primary, make_secondary_button, set_button_role
 from handlers.scoring.layouts import join_with_dots, name_item
 from handlers.scoring.score_table.ranking_view import (
@@ -31,7 +20,18 @@ from handlers.scoring.score_table.ranking_view import (
 )
 from handlers.scoring.wording.method_words import note_missing_scores
 from handlers.scoring.wording.proxy_words import describe_proxy, format_who_entered_sheet
-from handlers.screen import Button, Rows, Screen, button, compose, join_lines, to_plain_text
+from handlers.toolkit.formatting import (
+    format_highest_points,
+    format_standard_points,
+    format_with_code,
+    period_of,
+)
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Details, Entry, Figure, Layout, Status
+from handlers.toolkit.navigation import make_back_row, make_home_row
+from handlers.toolkit.paging import find_page_number, select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Rows, Screen, button, compose, join_lines, to_plain_text
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import CriteriaTable, Item
 from models.scoring.queries.score_table.scores import PeriodGap, ScoreTable, TableItem, TableRow

@@ -15,7 +15,6 @@ from handlers.criteria.sheetbook.styles import compute_row_height
 from handlers.documents.cell_names import name_cell
 from handlers.documents.paper.letterhead import format_roman
 from handlers.documents.paper.typesetting import unescape_text
-from handlers.i18n import Translator
 from handlers.scoring.papers import score_table_words
 from handlers.scoring.score_workbook.parts import (
     FINAL,
@@ -32,6 +31,7 @@ from handlers.scoring.score_workbook.parts import (
     sum_column,
 )
 from handlers.scoring.wording.proxy_words import format_who_entered_sheet
+from handlers.toolkit.i18n import Translator
 from models.scoring.queries.score_table.scores import ScoreTable, TableRow
 from models.scoring.rules.totals_only import WHOLE
 

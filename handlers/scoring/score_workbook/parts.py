@@ -16,9 +16,9 @@ from handlers.criteria.sheetbook.layout import write_max_points
 from handlers.criteria.sheetbook.styles import compute_row_height
 from handlers.documents.cell_names import name_cell
 from handlers.documents.paper.typesetting import unescape_text
-from handlers.i18n import Translator
 from handlers.scoring.papers import score_table_words
 from handlers.scoring.papers.score_paper import walk_nodes
+from handlers.toolkit.i18n import Translator
 from models.criteria.rules.points import Sums, counts_in_full, sum_points
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Group, Item

@@ -50,10 +50,10 @@ from handlers.criteria.sheetbook.layout import (
 )
 from handlers.criteria.sheetbook.styles import BandFormats, Style, compute_row_height
 from handlers.documents.file_names import build_file_name, name_period_in_file
-from handlers.formatting import period_of
-from handlers.i18n import Translator
 from handlers.scoring.sheet_workbook.formulas import Formulas
 from handlers.scoring.wording.proxy_words import describe_proxy
+from handlers.toolkit.formatting import period_of
+from handlers.toolkit.i18n import Translator
 from models.criteria.rules.answers import NOTE_LIMIT, serialize_answer
 from models.criteria.rules.kinds.rule import Compared
 from models.scoring.queries.sheets.sheet import (

@@ -29,7 +29,7 @@ from handlers.criteria.sheetbook.layout import (
     label_pending_points,
     strip_markup,
 )
-from handlers.i18n import Translator
+from handlers.toolkit.i18n import Translator
 from models.criteria.rules.points import counts_in_full
 from models.criteria.rules.table import Group, Item
 from models.scoring.queries.sheets.evidence import find_items_lacking_evidence

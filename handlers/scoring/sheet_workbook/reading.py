@@ -35,8 +35,8 @@ from handlers.criteria.sheetbook.layout import (
     map_input_cells,
     snapshot_item,
 )
-from handlers.i18n import LOCALES, Translator, translator
 from handlers.scoring.sheet_workbook.formulas import Formulas
+from handlers.toolkit.i18n import LOCALES, Translator, translator
 from models.criteria.rules.answers import (
     NOTE_LIMIT,
     Answer,

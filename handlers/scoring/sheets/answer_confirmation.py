@@ -5,7 +5,6 @@ from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
 
-from handlers import on
 from handlers.scoring.sheets import answer_confirmation_view, follow_up_question_view
 from handlers.scoring.sheets.item import (
     find_known_target_of,
@@ -18,8 +17,9 @@ from handlers.scoring.sheets.saving import (
     save_answer,
 )
 from handlers.scoring.sheets.unsaved_answers import describe_answer
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.criteria.rules import partial_answers
 from models.criteria.rules.answers import IN_POINTS, LINE_LIMIT
 from models.criteria.rules.items import parse_answer

@@ -6,10 +6,6 @@ from dataclasses import replace
 from markupsafe import Markup
 
 from handlers.criteria.kinds import get_kind_view
-from handlers.formatting import format_standard_points, period_of
-from handlers.i18n import Translator
-from handlers.layout import Layout, Status
-from handlers.route import pack
 from handlers.scoring.buttons import make_secondary_button, set_button_role
 from handlers.scoring.sheets.question_view import describe_present_answer, offer_way_back
 from handlers.scoring.wording.item_view import (
@@ -21,7 +17,11 @@ from handlers.scoring.wording.item_view import (
     lay_out_item,
     name_file_target,
 )
-from handlers.screen import (
+from handlers.toolkit.formatting import format_standard_points, period_of
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout, Status
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Rows,
     Screen,
     button,

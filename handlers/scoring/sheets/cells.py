@@ -4,9 +4,9 @@ from collections.abc import Mapping
 from decimal import Decimal
 
 from handlers.criteria.sheetbook.layout import list_level_labels, list_met_labels
-from handlers.grid import Cell, write_number
-from handlers.i18n import Translator
-from handlers.screen import to_plain_text
+from handlers.toolkit.grid import Cell, write_number
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import to_plain_text
 from models.criteria.rules.answers import (
     IN_POINTS,
     Answer,

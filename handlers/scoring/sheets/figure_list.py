@@ -4,7 +4,6 @@ from collections.abc import Sequence
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
 from handlers.scoring.sheets.answer_confirmation_view import OR
 from handlers.scoring.sheets.loading import get_item_code, load_sheet
 from handlers.scoring.sheets.next_step import (
@@ -19,8 +18,9 @@ from handlers.scoring.sheets.proposed_answers import ProposedAnswers, propose_an
 from handlers.scoring.sheets.sheet import show_sheet
 from handlers.scoring.sheets.typed_example import write_example
 from handlers.scoring.sheets.typed_lines_view import explain_lines
-from handlers.screen import Screen, join_lines
-from handlers.turn import Turn
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import Screen, join_lines
+from handlers.toolkit.turn import Turn
 from models.criteria.rules.items import parse_answer
 from models.criteria.rules.partial_answers import is_answer
 from models.criteria.rules.readings import list_readings

@@ -1,12 +1,12 @@
 """Show the questions that complete an answer; `typed_answers.py` saves the replies."""
 
-from handlers import on
 from handlers.scoring.sheets import follow_up_question_view as view
 from handlers.scoring.sheets.item import find_known_target_of, show_item
 from handlers.scoring.sheets.loading import get_item_code, load_sheet
 from handlers.scoring.sheets.unsaved_answers import describe_answer
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.criteria.rules.partial_answers import read_lone_amount, read_lone_count
 from models.scoring.queries.sheets.sheet import ItemState, SheetDetails
 

@@ -6,15 +6,15 @@ from decimal import Decimal
 from handlers.criteria.kinds.view import format_unit_of_measure, format_unit_suffix
 from handlers.criteria.kinds.wording import name_fault
 from handlers.criteria.scoring_words import describe_violation
-from handlers.i18n import Translator
-from handlers.layout import Layout, ProgressBar
-from handlers.navigation import make_back_row
-from handlers.route import pack
 from handlers.scoring.buttons import make_secondary_button, set_button_role
 from handlers.scoring.sheets.answer_confirmation_view import TO_EDIT
 from handlers.scoring.sheets.item_hints_view import KnownTarget
 from handlers.scoring.wording.item_view import lay_out_item, name_file_target
-from handlers.screen import Button, Screen, button, compose
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout, ProgressBar
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Screen, button, compose
 from models.criteria.rules.answers import PERCENT, Answer
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.partial_answers import write_amount, write_with_counts

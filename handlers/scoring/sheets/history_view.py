@@ -4,13 +4,13 @@ from decimal import Decimal
 
 from markupsafe import Markup
 
-from handlers.formatting import address_as_comrade, format_with_code
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
-from handlers.navigation import make_back_row
-from handlers.route import pack
 from handlers.scoring.wording.item_view import format_answer
-from handlers.screen import (
+from handlers.toolkit.formatting import address_as_comrade, format_with_code
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Screen,
     compose,
     join_lines,

@@ -2,9 +2,6 @@
 
 from dataclasses import replace
 
-from handlers import on
-from handlers.field_kinds import OwnDraft
-from handlers.reply_words import Word
 from handlers.scoring.rule_repair import add_rule_repair
 from handlers.scoring.sheets import (
     history_view,
@@ -13,8 +10,11 @@ from handlers.scoring.sheets import (
 from handlers.scoring.sheets import sheet_view as view
 from handlers.scoring.sheets.item_hints_view import KnownTarget, find_known_target
 from handlers.scoring.sheets.loading import get_item_code, load_sheet
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import OwnDraft
+from handlers.toolkit.reply_words import Word
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.pledges.queries.goal_items import GoalOffer, offer_for
 from models.scoring.actions.sheets import sheet as act
 from models.scoring.queries.sheets.sheet import ItemState, SheetDetails, list_item_history

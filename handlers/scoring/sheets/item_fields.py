@@ -4,10 +4,10 @@ import re
 from collections.abc import Mapping
 
 from handlers.criteria.kinds.view import get_target
-from handlers.grid import write_number
-from handlers.i18n import Translator
 from handlers.scoring.sheets.item_hints_view import KnownTarget
-from handlers.screen import InputField, to_plain_text
+from handlers.toolkit.grid import write_number
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import InputField, to_plain_text
 from models.criteria.rules.answers import PERCENT, says_not_assigned
 from models.criteria.rules.kinds import MEASURED
 from models.criteria.rules.partial_answers import lacks_target

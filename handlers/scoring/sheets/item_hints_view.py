@@ -6,10 +6,10 @@ from typing import NamedTuple
 from markupsafe import Markup
 
 from handlers.criteria.kinds.view import format_unit_suffix
-from handlers.i18n import Translator
 from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.wording.item_view import format_answer
-from handlers.screen import NO_WORDS, Rows, button, to_plain_text
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import NO_WORDS, Rows, button, to_plain_text
 from models.criteria.rules.partial_answers import lacks_target
 from models.pledges.queries.goal_items import GoalOffer
 from models.scoring.queries.sheets.sheet import ItemState, SheetDetails

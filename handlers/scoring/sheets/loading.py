@@ -1,7 +1,7 @@
 """Load the sheet and the item that a route names."""
 
-from handlers.field_kinds import is_plain_value
-from handlers.turn import Turn
+from handlers.toolkit.field_kinds import is_plain_value
+from handlers.toolkit.turn import Turn
 from models.criteria.queries import LoadedCriteria
 from models.criteria.rules.table import Item
 from models.scoring.queries.sheets.sheet import ItemState, SheetDetails, load_own_sheet_details

@@ -10,8 +10,8 @@ or by items, because a button's payload has no room to carry the way back.
 from math import ceil
 from typing import NamedTuple
 
-from handlers.route import pack
 from handlers.scoring.wording.item_view import ITEMS_PER_PAGE
+from handlers.toolkit.route import pack
 from models.scoring.queries.sheets.claims import find_claim
 from models.scoring.queries.sheets.sheet import ItemState, SheetDetails
 

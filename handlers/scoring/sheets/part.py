@@ -5,11 +5,6 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.arguments import PageNumber
-from handlers.i18n import Translator
-from handlers.reply_words import Word
-from handlers.route import pack, unpack
 from handlers.scoring.layouts import keep_to_notice
 from handlers.scoring.sheets import part_view as view
 from handlers.scoring.sheets.item import render_item
@@ -28,9 +23,14 @@ from handlers.scoring.sheets.next_step import (
 )
 from handlers.scoring.sheets.sheet import show_sheet
 from handlers.scoring.sheets.submitting.submission import render_checklist
-from handlers.screen import Rows, Screen
-from handlers.turn import Turn
-from handlers.unsaved_input import Work
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.reply_words import Word
+from handlers.toolkit.route import pack, unpack
+from handlers.toolkit.screen import Rows, Screen
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import Work
 from models.scoring.actions.sheets import parts as act
 from models.scoring.queries.sheets.claims import identify_batch, list_claims
 from models.scoring.queries.sheets.sheet import SheetDetails

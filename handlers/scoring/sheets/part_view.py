@@ -6,21 +6,6 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import (
-    cite_item,
-    format_deadline,
-    format_highest_points,
-    format_standard_points,
-    format_with_code,
-    part_name,
-    period_of,
-)
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
-from handlers.navigation import make_back_row
-from handlers.paging import Page, list_neighbour_buttons, select_page
-from handlers.reply_words import Word, name_order
-from handlers.route import pack
 from handlers.scoring.buttons import set_button_role
 from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.sheets.attachments.unassigned_files_view import pack_file_route
@@ -43,7 +28,22 @@ from handlers.scoring.wording.item_view import (
     format_answer,
     is_in_points,
 )
-from handlers.screen import (
+from handlers.toolkit.formatting import (
+    cite_item,
+    format_deadline,
+    format_highest_points,
+    format_standard_points,
+    format_with_code,
+    part_name,
+    period_of,
+)
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.paging import Page, list_neighbour_buttons, select_page
+from handlers.toolkit.reply_words import Word, name_order
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     NAMES_SHOWN,
     NO_WORDS,
     Button,

@@ -6,16 +6,16 @@ from typing import Any, NamedTuple
 
 from markupsafe import Markup
 
-from handlers.formatting import format_standard_points, name_with_number
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status
-from handlers.route import pack, unpack
 from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.sheets.answer_confirmation_view import OR, describe_typed_answer
 from handlers.scoring.sheets.next_step import PartPage, find_page, has_one_part, list_page_items
 from handlers.scoring.wording.item_view import format_answer, is_in_points
-from handlers.screen import Screen, button, compose, shorten_names
-from handlers.turn import Turn
+from handlers.toolkit.formatting import format_standard_points, name_with_number
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.route import pack, unpack
+from handlers.toolkit.screen import Screen, button, compose, shorten_names
+from handlers.toolkit.turn import Turn
 from models.criteria.rules.answers import Answer, keep_counts
 from models.criteria.rules.items import compute_item_points, parse_answer
 from models.criteria.rules.partial_answers import is_answer

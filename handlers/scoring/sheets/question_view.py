@@ -9,17 +9,6 @@ from handlers.criteria.kinds import get_kind_view
 from handlers.criteria.kinds.view import Offers, SuggestedAnswer, format_unit_suffix, get_target
 from handlers.criteria.kinds.wording import name_fault
 from handlers.criteria.scoring_words import explain_scoring
-from handlers.formatting import (
-    address_as_comrade,
-    cite_item,
-    describe_highest_points,
-    name_with_number,
-)
-from handlers.i18n import Translator
-from handlers.layout import Details, Layout, ProgressBar
-from handlers.navigation import make_back_row
-from handlers.reply_words import Word
-from handlers.route import pack
 from handlers.scoring.buttons import set_button_role
 from handlers.scoring.sheets.importing.pasting.paste_view import offer_pasting
 from handlers.scoring.sheets.item_fields import list_item_fields
@@ -48,7 +37,18 @@ from handlers.scoring.wording.item_view import (
     name_required_evidence,
     warn_no_evidence,
 )
-from handlers.screen import (
+from handlers.toolkit.formatting import (
+    address_as_comrade,
+    cite_item,
+    describe_highest_points,
+    name_with_number,
+)
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Details, Layout, ProgressBar
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.reply_words import Word
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     NO_WORDS,
     Button,
     Rows,

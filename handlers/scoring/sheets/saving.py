@@ -6,8 +6,6 @@ carries the version of the answer that was on screen, so that a late press overw
 
 from dataclasses import replace
 
-from handlers import on
-from handlers.formatting import cite_item
 from handlers.scoring.sheets import answer_confirmation_view, follow_up_question_view
 from handlers.scoring.sheets.attachments.unassigned_files_view import pack_file_route
 from handlers.scoring.sheets.item import find_goal_offer, render_item
@@ -19,8 +17,10 @@ from handlers.scoring.sheets.next_step import (
     list_missing,
 )
 from handlers.scoring.sheets.part import add_follow_ups, omit_known_list, render_step
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.formatting import cite_item
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.criteria.rules import partial_answers
 from models.criteria.rules.plausibility import is_implausible
 from models.pledges.actions import goal_items

@@ -6,10 +6,10 @@ from dataclasses import replace
 from typing import Any
 
 from handlers.criteria.scoring_words import describe_violation
-from handlers.i18n import Translator
 from handlers.scoring.sheets.cells import combine_cells_into_answer, edit_cells, make_cells
 from handlers.scoring.wording.item_view import list_form_fields
-from handlers.screen import InputField, to_plain_text
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import InputField, to_plain_text
 from models.scoring.queries.sheets.sheet import ItemState, SheetDetails
 from models.shared.refusals import Refusal
 

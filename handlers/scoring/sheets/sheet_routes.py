@@ -1,6 +1,6 @@
 """Say whether a route belongs to the sheet of the person's own unit."""
 
-from handlers.route import get_route_name
+from handlers.toolkit.route import get_route_name
 
 _AROUND_SHEET = ("sheetfiles.", "evidence.", "filing.", "workbook.show")
 _FOR_REVIEWERS = ("evidence.of", "evidence.send", "evidence.all")

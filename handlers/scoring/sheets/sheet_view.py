@@ -6,11 +6,6 @@ from datetime import datetime, timedelta
 
 from markupsafe import Markup
 
-from handlers.formatting import format_deadline, format_standard_points, part_name, quote
-from handlers.i18n import Translator
-from handlers.layout import Details, Entry, Layout, Status
-from handlers.navigation import make_back_row, make_home_row
-from handlers.route import pack
 from handlers.scoring.buttons import (
     lead_with_primary,
     list_appraisal_buttons,
@@ -35,7 +30,12 @@ from handlers.scoring.sheets.submitting.submission_view import (
 )
 from handlers.scoring.wording.item_view import lay_out_item, list_note_lines
 from handlers.scoring.wording.proxy_words import offer_files
-from handlers.screen import (
+from handlers.toolkit.formatting import format_deadline, format_standard_points, part_name, quote
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Details, Entry, Layout, Status
+from handlers.toolkit.navigation import make_back_row, make_home_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     NO_WORDS,
     Rows,
     Screen,

@@ -2,8 +2,6 @@
 
 import re
 
-from handlers import on
-from handlers.field_kinds import OwnValue
 from handlers.scoring.sheets.answer_confirmation import (
     ask_before_saving,
     ask_for_rest,
@@ -24,8 +22,10 @@ from handlers.scoring.sheets.typed_lines import (
     MAX_TYPED_LENGTH,
     save_typed_lines,
 )
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import OwnValue
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.criteria.refusals import AnswerNotRead, TargetNeeded
 from models.criteria.rules import partial_answers
 from models.criteria.rules.kinds import MEASURED

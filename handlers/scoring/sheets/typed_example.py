@@ -5,7 +5,7 @@ from decimal import Decimal
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
+from handlers.toolkit.i18n import Translator
 from models.criteria.rules.answers import PERCENT
 from models.criteria.rules.kinds import MEASURED
 from models.criteria.rules.partial_answers import is_answer

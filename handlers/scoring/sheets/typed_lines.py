@@ -6,8 +6,6 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.i18n import Translator
 from handlers.scoring.sheets import (
     sheet_fields,
 )
@@ -30,8 +28,10 @@ from handlers.scoring.sheets.sheet import show_sheet
 from handlers.scoring.sheets.submitting.shortfall_view import names_all_shortfalls
 from handlers.scoring.sheets.typed_lines_view import ask_meaning
 from handlers.scoring.sheets.unsaved_answers import describe_lines
-from handlers.screen import Screen, join_lines, to_plain_text
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import Screen, join_lines, to_plain_text
+from handlers.toolkit.turn import Turn
 from models.criteria.refusals import TargetNeeded
 from models.criteria.rules import partial_answers
 from models.criteria.rules.answers import IN_POINTS

@@ -4,14 +4,14 @@ from collections.abc import Sequence
 
 from markupsafe import Markup
 
-from handlers.formatting import format_with_code
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status
-from handlers.navigation import make_back_row
-from handlers.route import pack
 from handlers.scoring.buttons import set_button_role
 from handlers.scoring.sheets.answer_confirmation_view import describe_typed_answer
-from handlers.screen import Screen, button, compose, join_lines, to_plain_text
+from handlers.toolkit.formatting import format_with_code
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, button, compose, join_lines, to_plain_text
 from models.criteria.refusals import CountsNeeded, TargetNeeded
 from models.criteria.rules.items import parse_answer
 from models.criteria.rules.readings import Meaning

@@ -5,9 +5,9 @@ from dataclasses import replace
 from typing import Any
 
 from handlers.scoring.sheets.loading import load_sheet
-from handlers.screen import to_plain_text
-from handlers.turn import Turn
-from handlers.unsaved_input import FILE_PART, UnsavedInput, Work
+from handlers.toolkit.screen import to_plain_text
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import FILE_PART, UnsavedInput, Work
 from models.scoring.queries.sheets.sheet import SheetDetails
 
 

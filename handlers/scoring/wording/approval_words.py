@@ -2,8 +2,8 @@
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.layout import Status
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Status
 from models.scoring.rules.stages import Stage, TableApproval
 
 

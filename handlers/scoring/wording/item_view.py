@@ -8,11 +8,11 @@ from markupsafe import Markup
 from handlers.criteria.kinds import get_kind_view
 from handlers.criteria.kinds.view import format_count, format_unit_suffix
 from handlers.criteria.scoring_words import describe_violation
-from handlers.formatting import cite_item, describe_highest_points, format_with_code
-from handlers.i18n import Translator
-from handlers.layout import Layout
 from handlers.scoring.wording.proxy_words import format_who_entered_sheet
-from handlers.screen import NO_WORDS, InputField, join_lines, to_plain_text
+from handlers.toolkit.formatting import cite_item, describe_highest_points, format_with_code
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.screen import NO_WORDS, InputField, join_lines, to_plain_text
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.items import compute_item_points
 from models.criteria.rules.kinds import RuleKind

@@ -5,11 +5,11 @@ from collections.abc import Sequence
 from markupsafe import Markup, escape
 
 from handlers.criteria.final_score_words import describe_final_score, name_method
-from handlers.formatting import period_name
-from handlers.i18n import Translator
-from handlers.layout import Entry
 from handlers.scoring.layouts import list_warnings
-from handlers.screen import NO_WORDS, Button, button, shorten_names
+from handlers.toolkit.formatting import period_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry
+from handlers.toolkit.screen import NO_WORDS, Button, button, shorten_names
 from models.criteria.rules.derived_periods import is_averaged, is_weighted
 from models.criteria.rules.settings import Layer
 from models.scoring.queries.score_table.scores import PeriodGap, ScoreTable, TableRow

@@ -4,8 +4,8 @@ from collections.abc import Sequence
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.screen import NO_WORDS, join_lines, shorten_names
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import NO_WORDS, join_lines, shorten_names
 from models.scoring.queries.progress_board import Board, BoardStatus
 
 _ROOM_FOR_NAMES = 600

@@ -4,7 +4,7 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
+from handlers.toolkit.i18n import Translator
 
 
 def announce_objection_time(until: datetime, t: Translator, *, until_count: bool = False) -> Markup:

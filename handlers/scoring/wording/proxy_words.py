@@ -2,8 +2,8 @@
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.screen import NO_WORDS, Rows, button, join_lines
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import NO_WORDS, Rows, button, join_lines
 from models.criteria.rules.table import CriteriaTable
 from models.scoring.queries.sheets.sheet import SheetDetails
 from models.scoring.rules.proxy import Proxy

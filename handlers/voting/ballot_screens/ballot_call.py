@@ -5,11 +5,19 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.layout import Layout, Status
 from handlers.scoring.layouts import join_with_dots
-from handlers.screen import Button, Rows, Screen, button, compose, join_lines, join_paragraphs
-from handlers.turn import Turn
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout, Status
+from handlers.toolkit.screen import (
+    Button,
+    Rows,
+    Screen,
+    button,
+    compose,
+    join_lines,
+    join_paragraphs,
+)
+from handlers.toolkit.turn import Turn
 from handlers.voting.ballot_screens import choice_view
 from handlers.voting.ballot_screens import vote_list_and_receipt_view as view
 from handlers.voting.ballot_screens.choice import BallotPaper, list_pick_choices

@@ -18,10 +18,10 @@ from hashlib import sha256
 from hmac import compare_digest
 from typing import Any
 
-from handlers.i18n import Translator
-from handlers.route import pack
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.ballot_screens import choice_view as view
 from handlers.voting.ballot_screens.vote_list_and_receipt_view import (
     get_ballot_topic,

@@ -9,12 +9,12 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers.formatting import bold, quote
-from handlers.i18n import Translator
-from handlers.layout import Entry
-from handlers.paging import select_page_by_route
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.formatting import bold, quote
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry
+from handlers.toolkit.paging import select_page_by_route
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Rows,
     Screen,

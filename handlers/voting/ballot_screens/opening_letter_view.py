@@ -3,10 +3,10 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status
-from handlers.route import pack
-from handlers.screen import Screen, button, compose, join_lines
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, button, compose, join_lines
 from handlers.voting.ballot_screens.vote_list_and_receipt_view import (
     PER_PAGE,
     summarize_own_votes,

@@ -1,9 +1,9 @@
 """The screen that explains what a secret ballot promises, and its limits."""
 
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Screen,
     button,
     compose,

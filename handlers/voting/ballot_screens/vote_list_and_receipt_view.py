@@ -7,13 +7,13 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.criteria.version_words import summarize_criteria_changes
-from handlers.formatting import bold, quote
-from handlers.i18n import Translator
-from handlers.layout import Details, Entry, Layout, Status
-from handlers.navigation import home_button, make_home_row
-from handlers.paging import select_page
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.formatting import bold, quote
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Details, Entry, Layout, Status
+from handlers.toolkit.navigation import home_button, make_home_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Rows,
     Screen,
@@ -24,7 +24,7 @@ from handlers.screen import (
     to_plain_text,
     to_uncut_text,
 )
-from handlers.shortening import shorten_among
+from handlers.toolkit.shortening import shorten_among
 from handlers.voting.wording.correction_words import state_reason
 from handlers.voting.wording.motion_words import (
     as_links,

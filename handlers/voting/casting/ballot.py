@@ -12,12 +12,12 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.arguments import PageNumber
-from handlers.field_kinds import ForOthers
-from handlers.reply_words import Word
-from handlers.screen import File, Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.field_kinds import ForOthers
+from handlers.toolkit.reply_words import Word
+from handlers.toolkit.screen import File, Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.ballot_screens import choice_view, secrecy_view
 from handlers.voting.ballot_screens import vote_list_and_receipt_view as view
 from handlers.voting.ballot_screens.ballot_call import (

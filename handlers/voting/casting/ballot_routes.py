@@ -1,6 +1,6 @@
 """What general code may ask about a route of a ballot, so that it need not know their names."""
 
-from handlers.route import get_route_name
+from handlers.toolkit.route import get_route_name
 
 BALLOT_SCREEN = "ballot.show"
 """A vote as its voter sees it: the call, her receipt, or that voting has ended."""

@@ -5,8 +5,8 @@ from dataclasses import dataclass, replace
 
 from markupsafe import Markup
 
-from handlers.screen import Rows, join_lines, shorten_names
-from handlers.turn import Turn
+from handlers.toolkit.screen import Rows, join_lines, shorten_names
+from handlers.toolkit.turn import Turn
 from handlers.voting.ballot_screens.choice import map_choice_labels
 from handlers.voting.ballot_screens.choice_view import NONE
 from handlers.voting.ballot_screens.vote_list_and_receipt_view import (

@@ -1,12 +1,12 @@
 """Page through what a vote on criteria changes."""
 
-from handlers import on
 from handlers.criteria.version_words import list_criteria_changes
-from handlers.layout import Entry, Layout
-from handlers.navigation import make_back_row
-from handlers.paging import select_page
-from handlers.screen import Screen, button, compose, to_plain_text
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.screen import Screen, button, compose, to_plain_text
+from handlers.toolkit.turn import Turn
 from models.shared.refusals import UnknownButton
 from models.voting.queries.criteria_changes import find_voted_changes
 from models.voting.queries.motion import load_motion

@@ -8,10 +8,10 @@ from typing import NamedTuple
 
 from markupsafe import Markup
 
-from handlers.formatting import office_name
-from handlers.i18n import Translator
-from handlers.screen import Rows, Screen, button
-from handlers.turn import Turn
+from handlers.toolkit.formatting import office_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import Rows, Screen, button
+from handlers.toolkit.turn import Turn
 from models.people.access import Right, holds_right, seat_in
 from models.people.tables import Office
 from models.scoring.tables import Period

@@ -4,15 +4,15 @@ from collections.abc import Mapping
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.i18n import Translator
-from handlers.layout import Layout
-from handlers.navigation import make_back_row
-from handlers.reply_words import Word
-from handlers.route import pack
-from handlers.screen import Button, Screen, button, compose, join_lines
-from handlers.turn import Turn
-from handlers.unsaved_input import UnsavedInput
+from handlers.toolkit import on
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.reply_words import Word
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Screen, button, compose, join_lines
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import UnsavedInput
 from handlers.voting.casting.show_of_hands_view import summarise_hands
 from handlers.voting.next_screen import follow_vote
 from handlers.voting.wording.hands_words import map_answers_to_labels

@@ -6,12 +6,12 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers.formatting import bold
-from handlers.i18n import Translator
-from handlers.layout import Layout
-from handlers.navigation import back_button, make_back_row
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.formatting import bold
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.navigation import back_button, make_back_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     LABEL_LIMIT,
     Button,
     Screen,
@@ -21,7 +21,7 @@ from handlers.screen import (
     shorten_names,
     split_into_rows,
 )
-from handlers.shortening import shorten_among
+from handlers.toolkit.shortening import shorten_among
 from handlers.voting.wording.hands_words import NO_OPTION, map_answers_to_labels
 from handlers.voting.wording.motion_words import (
     as_links,

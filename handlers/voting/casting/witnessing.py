@@ -5,10 +5,10 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
-from handlers import on
-from handlers.arguments import PageNumber
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.casting import witnessing_view as view
 from handlers.voting.chair_screen.back_to_chair import get_meeting_to_return_to
 from handlers.voting.chair_screen.chair_view import show_step

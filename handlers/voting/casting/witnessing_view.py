@@ -6,13 +6,13 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import bold
-from handlers.i18n import Translator
-from handlers.layout import Entry, Figure, Layout, ProgressBar, Status
-from handlers.navigation import back_button, make_home_row
-from handlers.paging import page_menu
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.formatting import bold
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Figure, Layout, ProgressBar, Status
+from handlers.toolkit.navigation import back_button, make_home_row
+from handlers.toolkit.paging import page_menu
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Rows,
     Screen,
     button,
@@ -23,7 +23,7 @@ from handlers.screen import (
     split_into_rows,
     to_plain_text,
 )
-from handlers.shortening import shorten_among
+from handlers.toolkit.shortening import shorten_among
 from handlers.voting.casting.show_of_hands_view import (
     describe_raised_hand_choice,
     shorten_hand_choice,

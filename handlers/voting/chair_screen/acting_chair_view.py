@@ -2,10 +2,10 @@
 
 from dataclasses import replace
 
-from handlers.formatting import office_name
 from handlers.meetings.meeting_view import offer_postponing
-from handlers.screen import Button, button, join_lines
-from handlers.turn import Turn
+from handlers.toolkit.formatting import office_name
+from handlers.toolkit.screen import Button, button, join_lines
+from handlers.toolkit.turn import Turn
 from handlers.voting.chair_screen.panel import Panel, StepContext
 from models.meetings.queries.begun_meeting import can_undo_start
 from models.meetings.queries.chair import is_chair_vacant

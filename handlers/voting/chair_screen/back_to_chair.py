@@ -6,10 +6,10 @@ keeps a meeting until the person goes home or the day ends.
 
 from dataclasses import replace
 
-from handlers.on import ROUTES
-from handlers.route import HOME, get_route_name, unpack
-from handlers.screen import Button, Role, Screen, button
-from handlers.turn import Turn
+from handlers.toolkit.on import ROUTES
+from handlers.toolkit.route import HOME, get_route_name, unpack
+from handlers.toolkit.screen import Button, Role, Screen, button
+from handlers.toolkit.turn import Turn
 from models.meetings.tables import Meeting
 
 RETURN_KEY = "chair"

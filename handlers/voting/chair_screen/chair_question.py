@@ -4,17 +4,17 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers import on
 from handlers.documents.paper.letterhead import format_job_title
-from handlers.i18n import Translator
-from handlers.layout import Layout
-from handlers.navigation import back_button
 from handlers.people.invitation_view import is_unnamed
-from handlers.route import get_route_name, pack
-from handlers.screen import Button, Screen, button, compose, join_lines
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.layout_parts import make_rows
+from handlers.toolkit.navigation import back_button
+from handlers.toolkit.route import get_route_name, pack
+from handlers.toolkit.screen import Button, Screen, button, compose, join_lines
+from handlers.toolkit.turn import Turn
 from handlers.voting.chair_screen.panel import Panel, StepContext
-from handlers.year.layout_parts import make_rows
 from models.meetings.queries.chair import Attendee
 from models.meetings.queries.meeting import load_meeting, may_in_meeting
 from models.meetings.tables import Meeting, Reply

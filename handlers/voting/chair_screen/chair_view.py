@@ -5,13 +5,13 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status, warn
 from handlers.meetings.outcome_view import offer_write_up
-from handlers.navigation import make_home_row
-from handlers.route import get_route_name, pack
-from handlers.screen import (
+from handlers.toolkit import on
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, Status, warn
+from handlers.toolkit.navigation import make_home_row
+from handlers.toolkit.route import get_route_name, pack
+from handlers.toolkit.screen import (
     NO_WORDS,
     Button,
     Role,
@@ -23,7 +23,7 @@ from handlers.screen import (
     split_into_rows,
     to_plain_text,
 )
-from handlers.turn import Turn
+from handlers.toolkit.turn import Turn
 from handlers.voting.chair_screen import spoken_panels, step_panels
 from handlers.voting.chair_screen.acting_chair_view import offer_change_of_chair
 from handlers.voting.chair_screen.back_to_chair import set_meeting_to_return_to

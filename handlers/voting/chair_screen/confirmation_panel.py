@@ -2,9 +2,9 @@
 
 from dataclasses import replace
 
-from handlers.layout import Status
-from handlers.route import get_route_name
-from handlers.screen import Button, button, join_lines
+from handlers.toolkit.layout import Status
+from handlers.toolkit.route import get_route_name
+from handlers.toolkit.screen import Button, button, join_lines
 from handlers.voting.chair_screen.panel import Panel, StepContext
 from handlers.voting.result_screens.provisional_results_view import (
     explain_confirmation,

@@ -2,15 +2,15 @@
 
 from dataclasses import replace
 
-from handlers import on
 from handlers.consultation.words import name_document
 from handlers.criteria.criteria import show_criteria_table
 from handlers.criteria.outline import show_row_list
 from handlers.criteria.version_words import summarize_criteria_changes
-from handlers.layout import Entry, Layout, Status
-from handlers.route import pack
-from handlers.screen import Button, Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.chair_screen.panel import Panel, StepContext
 from handlers.voting.chair_screen.vote_panels import offer_rules
 from handlers.voting.chair_screen.voting_method import offer_voting_methods

@@ -5,10 +5,10 @@ from dataclasses import replace
 from markupsafe import Markup
 
 from handlers.elections.record_term_button import offer_withdrawal
-from handlers.formatting import office_name
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
-from handlers.screen import Button, Rows, button, join_lines, split_into_rows
+from handlers.toolkit.formatting import office_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.screen import Button, Rows, button, join_lines, split_into_rows
 from handlers.voting.chair_screen.panel import Panel, StepContext
 from handlers.voting.chair_screen.vote_panels import offer_rules, render_next_votes_panel
 from handlers.voting.chair_screen.voting_method import offer_voting_methods

@@ -10,9 +10,9 @@ from handlers.honours.honour_plan_view import (
     list_plan_links,
     warn_of_quotas,
 )
-from handlers.layout import Layout
-from handlers.route import pack
-from handlers.screen import Button, button, join_lines
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, button, join_lines
 from handlers.voting.chair_screen.panel import Panel, StepContext
 from handlers.voting.chair_screen.vote_panels import render_next_votes_panel
 from handlers.voting.chair_screen.waiting_panel import render_waiting_panel

@@ -5,10 +5,10 @@ from functools import cached_property
 
 from markupsafe import Markup
 
-from handlers.i18n import load_cluster_translator
-from handlers.layout import Layout
-from handlers.screen import Button, Rows, WideTable, button, join_lines, split_into_rows
-from handlers.turn import Turn
+from handlers.toolkit.i18n import load_cluster_translator
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.screen import Button, Rows, WideTable, button, join_lines, split_into_rows
+from handlers.toolkit.turn import Turn
 from handlers.voting.wording.motion_words import as_links, make_cluster_wording
 from handlers.voting.wording.step_words import name_step
 from models.consultation.queries import find_consultation

@@ -5,15 +5,15 @@ Only the roll tells a vote who is absent, so that its count need not wait for th
 
 from dataclasses import replace
 
-from handlers.navigation import make_back_row
-from handlers.route import pack
-from handlers.screen import Button, Screen, compose
-from handlers.turn import Turn
+from handlers.toolkit.layout_parts import make_rows
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Screen, compose
+from handlers.toolkit.turn import Turn
 from handlers.voting.chair_screen.chair_view import load_meeting_step
 from handlers.voting.chair_screen.step_panels import render_roll_call_panel
 from handlers.voting.opening_preview.opening_plan import OpeningPlan
 from handlers.voting.opening_preview.opening_warnings import needs_roll_call
-from handlers.year.layout_parts import make_rows
 from models.voting.queries.due_decisions import (
     Decision,
     classify_decision,

@@ -3,9 +3,6 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from handlers.formatting import cite_item
-from handlers.layout import Details, Entry, Figure, Layout, ProgressBar, Status, warn
-from handlers.route import pack
 from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.score_table.correcting import weigh_proposal
 from handlers.scoring.score_table.correcting_view import (
@@ -24,7 +21,10 @@ from handlers.scoring.score_table.session_view import (
 )
 from handlers.scoring.score_table.stage_changes import load_scores
 from handlers.scoring.wording.missing_sheets import describe_missing_sheets
-from handlers.screen import Button, button, join_lines, shorten_names, to_plain_text
+from handlers.toolkit.formatting import cite_item
+from handlers.toolkit.layout import Details, Entry, Figure, Layout, ProgressBar, Status, warn
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, button, join_lines, shorten_names, to_plain_text
 from handlers.voting.chair_screen.panel import Panel, StepContext
 from handlers.voting.chair_screen.vote_panels import offer_rules
 from handlers.voting.chair_screen.voting_method import offer_voting_methods

@@ -1,8 +1,8 @@
 """The panels of the steps without a vote: report, discussion, earlier decisions and next tasks."""
 
-from handlers.layout import Entry, Layout
-from handlers.route import pack
-from handlers.screen import Button, join_lines, to_plain_text
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, join_lines, to_plain_text
 from handlers.voting.chair_screen.panel import Panel, StepContext
 from handlers.voting.papers.preparatory_decisions import list_decisions
 from models.dossier.queries.paper_details import PaperDetails, load_details

@@ -3,12 +3,12 @@
 from dataclasses import replace
 
 from handlers.elections.record_term_button import make_record_term_button
-from handlers.formatting import office_name
-from handlers.layout import Entry, Layout, Status, warn
-from handlers.route import pack
 from handlers.scoring.score_table.doubtful_honours import warn_of_doubtful_honours
 from handlers.scoring.score_table.undecided_matters import warn_of_undecided_matters
-from handlers.screen import Button, button, join_lines, shorten_names
+from handlers.toolkit.formatting import office_name
+from handlers.toolkit.layout import Entry, Layout, Status, warn
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, button, join_lines, shorten_names
 from handlers.voting.chair_screen.chair_question import require_known_chair
 from handlers.voting.chair_screen.confirmation_panel import require_confirmation
 from handlers.voting.chair_screen.election_panel import (

@@ -3,8 +3,8 @@
 from markupsafe import Markup
 from sqlmodel import Session
 
-from handlers.formatting import office_name
-from handlers.i18n import Translator
+from handlers.toolkit.formatting import office_name
+from handlers.toolkit.i18n import Translator
 from handlers.voting.wording.step_words import name_step
 from models.voting.queries.conferences.conference import Conference, find_last_vacancy
 from models.voting.rules.conference import StepKind

@@ -7,11 +7,11 @@ from itertools import chain
 
 from markupsafe import Markup
 
-from handlers.formatting import bold
-from handlers.i18n import Translator
-from handlers.layout import Figure, Layout, ProgressBar, Status
-from handlers.route import get_route_name, pack
-from handlers.screen import (
+from handlers.toolkit.formatting import bold
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Figure, Layout, ProgressBar, Status
+from handlers.toolkit.route import get_route_name, pack
+from handlers.toolkit.screen import (
     Button,
     button,
     join_lines,
@@ -19,7 +19,7 @@ from handlers.screen import (
     shorten_names,
     to_plain_text,
 )
-from handlers.turn import Turn
+from handlers.toolkit.turn import Turn
 from handlers.voting.ballot_screens.ballot_call import (
     ask_for_own_choice,
     fits_other_message,

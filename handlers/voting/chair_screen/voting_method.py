@@ -5,9 +5,9 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.layout import Details
-from handlers.screen import Button, join_lines
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Details
+from handlers.toolkit.screen import Button, join_lines
 from handlers.voting.chair_screen.panel import Panel, StepContext
 from handlers.voting.wording.motion_words import make_choice_button
 from models.people.access import Right

@@ -2,8 +2,8 @@
 
 from dataclasses import replace
 
-from handlers.layout import Layout
-from handlers.screen import join_lines
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.screen import join_lines
 from handlers.voting.chair_screen.panel import Panel, StepContext
 from handlers.voting.due_decisions.words import explain_waiting
 from models.people.access import Right

@@ -1,6 +1,6 @@
 """What general code may ask about the chair's routes, so that it need not know their names."""
 
-from handlers.route import get_route_name
+from handlers.toolkit.route import get_route_name
 
 
 def is_chair_route(route: str) -> bool:

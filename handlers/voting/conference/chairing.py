@@ -4,12 +4,12 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from handlers import on
-from handlers.field_kinds import OwnValue, is_name
-from handlers.layout import Layout
-from handlers.reply_words import Word
-from handlers.screen import Screen, button, compose, join_lines
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import OwnValue, is_name
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.reply_words import Word
+from handlers.toolkit.screen import Screen, button, compose, join_lines
+from handlers.toolkit.turn import Turn
 from handlers.voting.chair_screen.acting_chair_view import name_offices
 from handlers.voting.chair_screen.chair_question import asks_for_signer, identify_attendee
 from handlers.voting.chair_screen.chair_view import show_chair_screen

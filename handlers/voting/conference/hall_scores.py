@@ -3,11 +3,11 @@
 from contextlib import suppress
 from dataclasses import replace
 
-from handlers.i18n import Translator
-from handlers.route import get_route_name, unpack
 from handlers.scoring.score_table.session_view import tabulate_items
-from handlers.screen import Screen, WideRow, WideTable
-from handlers.turn import Turn
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.route import get_route_name, unpack
+from handlers.toolkit.screen import Screen, WideRow, WideTable
+from handlers.toolkit.turn import Turn
 from handlers.voting.chair_screen.back_to_chair import get_meeting_to_return_to
 from models.people.refusals import NotForYou, NotYourCluster
 from models.scoring.queries.score_table.scores import ScoreTable, TableRow

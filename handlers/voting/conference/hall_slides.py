@@ -9,9 +9,6 @@ from markupsafe import Markup
 from sqlmodel import Session
 
 from handlers.criteria.version_words import summarize_criteria_changes
-from handlers.formatting import bold, cite_item, describe_departure
-from handlers.i18n import Translator
-from handlers.layout import Entry, Figure, Layout, ProgressBar, Status
 from handlers.scoring.layouts import join_with_dots, name_item
 from handlers.scoring.score_table.correcting import read_proposal
 from handlers.scoring.score_table.correcting_view import format_points
@@ -20,7 +17,10 @@ from handlers.scoring.score_table.session_view import (
     tabulate_parts,
     tabulate_proposal,
 )
-from handlers.screen import WideTable, join_lines, to_plain_text
+from handlers.toolkit.formatting import bold, cite_item, describe_departure
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Figure, Layout, ProgressBar, Status
+from handlers.toolkit.screen import WideTable, join_lines, to_plain_text
 from handlers.voting.conference.hall_scores import tabulate_shown_items
 from handlers.voting.result_screens.results_view import list_votes, name_verdict
 from handlers.voting.wording import results_words

@@ -4,16 +4,16 @@ from dataclasses import replace
 from datetime import date
 from functools import partial
 
-from handlers import on
-from handlers.arguments import PageNumber
 from handlers.documents.file_names import build_file_name
 from handlers.documents.paper_content import SUFFIXES, make_deferred_paper_file
 from handlers.documents.stored_editions import in_cluster_language
 from handlers.meetings import rollcall_view as view
 from handlers.meetings.rollcall import load_roll_as_keeper
 from handlers.scoring.score_table.ranking import find_agreed_table
-from handlers.screen import File, Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.screen import File, Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.chair_screen.chair_question import offer_naming_chair
 from handlers.voting.papers.later_corrections import find_closing_table
 from handlers.voting.papers.meeting_decisions_view import render_decisions

@@ -2,9 +2,9 @@
 
 from dataclasses import replace
 
-from handlers import on
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.chair_screen.chair_view import (
     load_meeting_step,
     render_conference_step,

@@ -2,11 +2,11 @@
 
 from dataclasses import replace
 
-from handlers import on
-from handlers.correction_preview import Correction, preview_correction
-from handlers.route import pack
-from handlers.screen import Screen, button
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.correction_preview import Correction, preview_correction
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, button
+from handlers.toolkit.turn import Turn
 from handlers.voting.chair_screen.chair_view import load_meeting_step, show_chair_screen
 from handlers.voting.chair_screen.unfinished_steps import describe_unfinished_step
 from models.meetings.actions.rollcall import get_right_to_reopen, resume_meeting

@@ -1,12 +1,12 @@
 """The chair calls the roll by naming who is absent: the read-back, and the act that stores it."""
 
-from handlers import on
-from handlers.layout import Layout, Status
-from handlers.navigation import back_button
-from handlers.reply_words import Word
-from handlers.route import pack, unpack
-from handlers.screen import Screen, button, compose, join_lines, shorten_names
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.layout import Layout, Status
+from handlers.toolkit.navigation import back_button
+from handlers.toolkit.reply_words import Word
+from handlers.toolkit.route import pack, unpack
+from handlers.toolkit.screen import Screen, button, compose, join_lines, shorten_names
+from handlers.toolkit.turn import Turn
 from handlers.voting.chair_screen.back_to_chair import show_kept_route
 from handlers.voting.chair_screen.chair_view import load_meeting_step, show_chair_screen
 from handlers.voting.chair_screen.roll_first import get_route_after_roll

@@ -2,11 +2,7 @@
 
 from dataclasses import replace
 
-from handlers import on
 from handlers.documents.stored_editions import in_cluster_language
-from handlers.i18n import Translator
-from handlers.reply_words import Word
-from handlers.route import pack
 from handlers.scoring.layouts import name_item
 from handlers.scoring.score_table.correcting import (
     load_editable_item,
@@ -19,8 +15,12 @@ from handlers.scoring.score_table.correcting_view import (
     describe_new_ranks,
     format_points,
 )
-from handlers.screen import Screen, to_plain_text
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.reply_words import Word
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, to_plain_text
+from handlers.toolkit.turn import Turn
 from handlers.voting.chair_screen.chair_view import load_meeting_step, show_chair_screen
 from handlers.voting.chair_screen.roll_first import render_roll_question
 from handlers.voting.conference.chair import open_step_votes, restart_table_vote

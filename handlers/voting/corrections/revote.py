@@ -4,20 +4,20 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from handlers import on
-from handlers.arguments import PageNumber
-from handlers.correction_preview import Correction, preview_correction
-from handlers.field_kinds import ForOthers
 from handlers.honours.honour_plan_view import abbreviate_code
 from handlers.honours.honour_words import format_honour_name
-from handlers.i18n import Translator, load_cluster_translator
-from handlers.layout import Entry, Layout
-from handlers.navigation import make_back_row
-from handlers.paging import select_page
-from handlers.route import pack
-from handlers.screen import Button, Rows, Screen, button, compose, join_lines, to_plain_text
-from handlers.turn import Turn
-from handlers.unsaved_input import UnsavedInput, describe_text
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.correction_preview import Correction, preview_correction
+from handlers.toolkit.field_kinds import ForOthers
+from handlers.toolkit.i18n import Translator, load_cluster_translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Rows, Screen, button, compose, join_lines, to_plain_text
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import UnsavedInput, describe_text
 from handlers.voting.chair_screen.chair_view import load_meeting_step
 from handlers.voting.chair_screen.roll_first import ask_roll
 from handlers.voting.chair_screen.vote_panels import list_repeatable_votes

@@ -9,8 +9,8 @@ from sqlmodel import Session
 
 from handlers.honours.honour_plan_view import abbreviate_code
 from handlers.honours.honour_words import format_honour_name
-from handlers.i18n import Translator, load_cluster_translator
-from handlers.turn import Turn
+from handlers.toolkit.i18n import Translator, load_cluster_translator
+from handlers.toolkit.turn import Turn
 from handlers.voting.wording.motion_words import make_motion_wording
 from models.criteria.rules.settings import Honour
 from models.elections.queries.election import OFFICE_OF, find_term_of_vote

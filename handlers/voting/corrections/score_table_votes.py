@@ -3,12 +3,12 @@
 from collections.abc import Mapping
 from typing import Any
 
-from handlers import on
-from handlers.formatting import period_name
-from handlers.layout import Layout
 from handlers.scoring.wording.approval_words import describe_approval
-from handlers.screen import Screen, button, compose
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.formatting import period_name
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.screen import Screen, button, compose
+from handlers.toolkit.turn import Turn
 from handlers.voting.deciding.read_back import show_decision
 from handlers.voting.open_votes.opening import preview_drafts
 from handlers.voting.preparing import agenda, motion

@@ -5,13 +5,13 @@ from collections.abc import Callable, Mapping
 from dataclasses import replace
 from typing import Any
 
-from handlers import on
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
-from handlers.navigation import make_home_row
-from handlers.route import pack
-from handlers.screen import Screen, compose, to_plain_text
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.navigation import make_home_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, compose, to_plain_text
+from handlers.toolkit.turn import Turn
 from handlers.voting.due_decisions.next_step import list_own_decisions
 from handlers.voting.due_decisions.programme_entries import list_programme_entries
 from handlers.voting.due_decisions.words import explain_waiting, name_decision

@@ -8,9 +8,9 @@ from typing import Any, NamedTuple
 
 from sqlmodel import Session
 
-from handlers.route import decode_moment, encode_moment
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit.route import decode_moment, encode_moment
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.opening_preview.ordered_terms import OrderedTerms, get_ordered_terms
 from handlers.voting.wording.motion_words import format_title, make_cluster_wording
 from models.criteria.rules.settings import BallotRules

@@ -1,16 +1,16 @@
 """Publish a period's result, and record whom its review has elected."""
 
-from handlers import on
-from handlers.formatting import period_name
-from handlers.layout import Layout
-from handlers.navigation import make_back_row
-from handlers.route import pack
 from handlers.scoring.score_table.ranking import show_table
 from handlers.scoring.score_table.undecided_matters import warn_of_undecided_matters
-from handlers.screen import Screen, button, compose, join_lines
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.formatting import period_name
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.layout_parts import make_rows
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, button, compose, join_lines
+from handlers.toolkit.turn import Turn
 from handlers.voting.chair_screen.election_panel import describe_term
-from handlers.year.layout_parts import make_rows
 from models.elections.queries.election import Election, load_election
 from models.scoring import access
 from models.scoring.rules.stages import Stage

@@ -4,17 +4,17 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from datetime import datetime
 
-from handlers import on
-from handlers.deadlines import parse_deadline
-from handlers.field_kinds import OwnDraft
 from handlers.honours import honour_plan_view
 from handlers.honours.unvoted_proposals import read_back_proposals
-from handlers.i18n import load_cluster_translator
 from handlers.people.consent import request_consent
-from handlers.reply_words import Word
-from handlers.route import encode_moment, pack
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.deadlines import parse_deadline
+from handlers.toolkit.field_kinds import OwnDraft
+from handlers.toolkit.i18n import load_cluster_translator
+from handlers.toolkit.reply_words import Word
+from handlers.toolkit.route import encode_moment, pack
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.chair_screen.back_to_chair import set_vote_to_return_to
 from handlers.voting.chair_screen.roll_first import ask_roll
 from handlers.voting.deciding import read_back_view as view

@@ -6,14 +6,15 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers.formatting import office_name
 from handlers.honours import honour_plan_view
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
-from handlers.navigation import make_back_row
-from handlers.route import pack
 from handlers.scoring.score_table.stage_changes import load_scores
-from handlers.screen import (
+from handlers.toolkit.formatting import office_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.layout_parts import make_rows
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     NO_WORDS,
     Button,
     Rows,
@@ -46,7 +47,6 @@ from handlers.voting.wording.motion_words import (
 )
 from handlers.voting.wording.result_sentence import describe_sequel
 from handlers.voting.wording.round_words import describe_last_round
-from handlers.year.layout_parts import make_rows
 from models.elections.queries.election import OFFICE_OF
 from models.honours.queries.honour_plan import load_plan
 from models.scoring.tables import Period

@@ -2,12 +2,6 @@
 
 from dataclasses import replace
 
-from handlers import on
-from handlers.arguments import PageNumber
-from handlers.layout import Entry, Layout
-from handlers.navigation import make_back_row
-from handlers.reply_words import Word
-from handlers.route import pack
 from handlers.scoring.score_table.correcting import preview_ruling
 from handlers.scoring.score_table.session_view import render_items
 from handlers.scoring.score_table.stage_changes import (
@@ -15,13 +9,19 @@ from handlers.scoring.score_table.stage_changes import (
     load_scores,
     load_unit_scores,
 )
-from handlers.screen import Screen, button, compose
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.layout_parts import make_rows
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.reply_words import Word
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, button, compose
+from handlers.toolkit.turn import Turn
 from handlers.voting.deciding.planned_vote import hash_table_state
 from handlers.voting.due_decisions.table_view import explain_presenting, offer_appraising_first
 from handlers.voting.due_decisions.words import say_changed_meanwhile
 from handlers.voting.opening_preview.ordered_terms import OrderedChange, get_ordered_terms
-from handlers.year.layout_parts import make_rows
 from models.scoring import access
 from models.scoring.actions.stage_changes import close_and_open_table
 from models.scoring.rules.typed_points import Ruling

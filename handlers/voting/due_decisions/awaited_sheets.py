@@ -6,10 +6,10 @@ from typing import NamedTuple
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
 from handlers.scoring.score_table.time_limits_view import offer_timer
-from handlers.screen import Button, button
-from handlers.turn import Turn
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import Button, button
+from handlers.toolkit.turn import Turn
 from handlers.voting.wording.motion_words import join_short_names
 from models.people.access import list_own_unit_ids
 from models.scoring.queries.progress_board import list_sheets, load_board

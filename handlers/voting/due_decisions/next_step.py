@@ -7,8 +7,8 @@ from handlers.scoring.score_table.pending_vote import (
     describe_table_after_vote,
     find_pending_vote,
 )
-from handlers.screen import Button, Screen, button
-from handlers.turn import Turn
+from handlers.toolkit.screen import Button, Screen, button
+from handlers.toolkit.turn import Turn
 from handlers.voting.due_decisions.programme_entries import list_programme_entries
 from handlers.voting.due_decisions.words import offer_decision
 from handlers.voting.wording.motion_words import extend_letter

@@ -3,9 +3,9 @@
 Each leads to the screen that puts its matter to the vote.
 """
 
-from handlers.layout import Entry
-from handlers.route import pack
-from handlers.turn import Turn
+from handlers.toolkit.layout import Entry
+from handlers.toolkit.route import pack
+from handlers.toolkit.turn import Turn
 from handlers.voting.wording.step_words import name_step
 from models.criteria.queries import find_current, find_newest_version
 from models.meetings.queries.meeting import may_in_meeting

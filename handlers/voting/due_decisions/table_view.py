@@ -2,7 +2,6 @@
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
 from handlers.scoring.appraising_first import offer_appraisal
 from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.score_table.stage_changes import list_unappraised
@@ -13,13 +12,14 @@ from handlers.scoring.wording.method_words import (
     say_unappraised,
 )
 from handlers.scoring.wording.missing_sheets import describe_missing_sheets
-from handlers.screen import (
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import (
     NO_WORDS,
     Button,
     join_lines,
     shorten_names,
 )
-from handlers.turn import Turn
+from handlers.toolkit.turn import Turn
 from handlers.voting.wording.motion_words import join_short_names
 from models.scoring.queries.progress_board import load_board
 from models.scoring.queries.score_table.scores import ScoreTable

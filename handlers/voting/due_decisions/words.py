@@ -5,11 +5,11 @@ from typing import NamedTuple
 
 from markupsafe import Markup
 
-from handlers.formatting import office_name, period_name
-from handlers.i18n import Translator, load_cluster_translator
 from handlers.scoring.appraising_first import offer_required_appraisal
-from handlers.screen import Button, button
-from handlers.turn import Turn
+from handlers.toolkit.formatting import office_name, period_name
+from handlers.toolkit.i18n import Translator, load_cluster_translator
+from handlers.toolkit.screen import Button, button
+from handlers.toolkit.turn import Turn
 from handlers.voting.due_decisions.awaited_sheets import (
     list_ways_to_sheets,
     name_awaited_sheets,

@@ -2,14 +2,14 @@
 
 from dataclasses import replace
 
-from handlers import on
-from handlers.correction_preview import Correction, preview_correction
 from handlers.documents.stored_editions import in_cluster_language
-from handlers.field_kinds import ForOthers
-from handlers.route import pack
-from handlers.screen import Screen, button
-from handlers.turn import Turn
-from handlers.unsaved_input import describe_kept_text
+from handlers.toolkit import on
+from handlers.toolkit.correction_preview import Correction, preview_correction
+from handlers.toolkit.field_kinds import ForOthers
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, button
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import describe_kept_text
 from handlers.voting.next_screen import follow_vote
 from handlers.voting.open_votes.opening import preview_drafts
 from handlers.voting.progress import extend_or_end_view

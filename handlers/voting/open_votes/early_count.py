@@ -2,12 +2,13 @@
 
 from dataclasses import replace
 
-from handlers import on
-from handlers.layout import Layout
-from handlers.navigation import make_back_row
-from handlers.route import pack
-from handlers.screen import Button, Screen, button, compose, join_lines
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.layout_parts import make_rows
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Screen, button, compose, join_lines
+from handlers.toolkit.turn import Turn
 from handlers.voting.next_screen import follow_vote
 from handlers.voting.progress.progress_view import (
     list_hand_steps,
@@ -16,7 +17,6 @@ from handlers.voting.progress.progress_view import (
 )
 from handlers.voting.wording.majority_words import describe_passing
 from handlers.voting.wording.motion_words import as_links, format_title, join_unit_names
-from handlers.year.layout_parts import make_rows
 from models.shared.dates import get_local_date
 from models.shared.topic_names import make_turnout_topic
 from models.voting.actions.open_votes import is_reminded_lately

@@ -3,10 +3,10 @@
 from collections.abc import Mapping
 from typing import Any
 
-from handlers import on
-from handlers.layout import Layout
-from handlers.screen import Screen, button, compose
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.screen import Screen, button, compose
+from handlers.toolkit.turn import Turn
 from handlers.voting.ballot_screens.opening_letter_view import render_ended_letter
 from handlers.voting.open_votes.opening import confirm_end, end_vote
 from handlers.voting.progress.extend_or_end_view import list_turnouts

@@ -4,11 +4,11 @@ from collections.abc import Mapping
 from datetime import datetime
 from typing import Any
 
-from handlers import on
 from handlers.documents.stored_editions import in_cluster_language
-from handlers.route import encode_moment
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.route import encode_moment
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.next_screen import ask_about_interrupted_votes, follow_vote
 from handlers.voting.open_votes.opening import preview_drafts
 from models.people.access import Right

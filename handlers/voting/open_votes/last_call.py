@@ -1,8 +1,8 @@
 """The chair announces the last five minutes of a vote."""
 
-from handlers import on
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.next_screen import follow_vote
 from models.voting.actions.last_call import announce_last_call
 from models.voting.queries.open_votes import load_vote_board

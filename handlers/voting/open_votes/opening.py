@@ -7,14 +7,14 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.arguments import PageNumber
-from handlers.deadlines import is_only_time, parse_deadline, parse_extension
-from handlers.field_kinds import ForOthers, OwnDraft
 from handlers.people.consent import request_consent
-from handlers.route import decode_moment
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.deadlines import is_only_time, parse_deadline, parse_extension
+from handlers.toolkit.field_kinds import ForOthers, OwnDraft
+from handlers.toolkit.route import decode_moment
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.ballot_screens.ballot_call import render_call
 from handlers.voting.chair_screen.roll_first import ask_roll_for_agenda
 from handlers.voting.next_screen import follow_session, follow_vote, show_session, show_vote

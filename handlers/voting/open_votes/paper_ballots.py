@@ -5,17 +5,17 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from handlers import on
 from handlers.documents.stored_editions import in_cluster_language
-from handlers.layout import Layout
-from handlers.screen import File, Screen, button, compose, join_lines
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.layout_parts import make_rows
+from handlers.toolkit.screen import File, Screen, button, compose, join_lines
+from handlers.toolkit.turn import Turn
 from handlers.voting.next_screen import follow_session
 from handlers.voting.open_votes import opening
 from handlers.voting.opening_preview.opening_plan import get_vote_opening_plan
 from handlers.voting.papers.printed_ballots import print_ballots
 from handlers.voting.wording.motion_words import format_title
-from handlers.year.layout_parts import make_rows
 from models.people.access import Right
 from models.shared.refusals import UnknownButton
 from models.voting.actions.voters.missing_voters import move_drafts_to_paper

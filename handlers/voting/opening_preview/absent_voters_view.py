@@ -5,10 +5,10 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status
-from handlers.route import pack
-from handlers.screen import Button, Screen, button, compose, split_into_rows, to_plain_text
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Screen, button, compose, split_into_rows, to_plain_text
 from handlers.voting.opening_preview.stand_ins_view import hash_person_name
 from models.meetings.rules import list_guest_names
 from models.voting.queries.conferences.absent_voters import AbsentVoter

@@ -1,10 +1,10 @@
 """The question that stands before a draft about something that the units have decided."""
 
-from handlers.layout import Layout
-from handlers.navigation import make_back_row
-from handlers.route import pack
-from handlers.screen import Screen, button, compose, join_lines
-from handlers.turn import Turn
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, button, compose, join_lines
+from handlers.toolkit.turn import Turn
 from handlers.voting.wording.results_words import describe_outcome
 from models.people.access import Right
 from models.voting.queries.decisions import list_challenged_votes

@@ -5,9 +5,9 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.layout import Entry, warn
-from handlers.route import pack
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, warn
+from handlers.toolkit.route import pack
 from models.voting.queries.latecomers import Latecomer
 
 _ROWS = 3

@@ -6,10 +6,10 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.layout import Entry
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     to_plain_text,
 )
 from handlers.voting.opening_preview.absent_voters_view import (

@@ -6,8 +6,8 @@ from typing import Any, NamedTuple
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.turn import Turn
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.turn import Turn
 
 _KEY = "ordered_terms"
 

@@ -6,13 +6,13 @@ from zlib import crc32
 
 from markupsafe import Markup, escape
 
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
-from handlers.navigation import back_button, make_back_row
-from handlers.paging import select_page
-from handlers.route import pack
-from handlers.screen import Button, Screen, button, compose, join_lines, split_into_rows
-from handlers.year.layout_parts import make_rows
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.layout_parts import make_rows
+from handlers.toolkit.navigation import back_button, make_back_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Screen, button, compose, join_lines, split_into_rows
 from models.meetings.queries.rollcall import Roll, RollUnit
 from models.people.queries.members import Speaker
 

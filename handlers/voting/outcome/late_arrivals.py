@@ -4,17 +4,17 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from handlers import on
-from handlers.layout import Layout
-from handlers.navigation import back_button
-from handlers.route import pack
-from handlers.screen import Screen, button, compose
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.layout_parts import make_rows
+from handlers.toolkit.navigation import back_button
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, button, compose
+from handlers.toolkit.turn import Turn
 from handlers.voting.next_screen import find_chair_screen
 from handlers.voting.outcome.slip_count import show_slip_count
 from handlers.voting.outcome.tellers import ask_next_count_number, show_tellers
 from handlers.voting.progress.surplus_view import describe_surplus, offer_roll
-from handlers.year.layout_parts import make_rows
 from models.meetings.actions.start_now import mark_units_present
 from models.meetings.refusals import NotKeepingRoll
 from models.voting.queries.tellers import PaperCounts, PaperRoll, load_paper_counts

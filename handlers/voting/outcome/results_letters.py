@@ -5,12 +5,12 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.layout import Layout
 from handlers.record.record_view import describe_checkpoint
-from handlers.route import get_route_name
-from handlers.screen import Screen, compose, join_lines
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.route import get_route_name
+from handlers.toolkit.screen import Screen, compose, join_lines
+from handlers.toolkit.turn import Turn
 from handlers.voting.due_decisions.next_step import add_consequences
 from handlers.voting.result_screens import results_letters_view
 from handlers.voting.wording.motion_words import extend_letter

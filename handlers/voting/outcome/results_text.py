@@ -1,10 +1,10 @@
 """Results as a text to paste into the cluster's own group, with a checkpoint of the record."""
 
-from handlers import on
-from handlers.layout import Layout
 from handlers.record.record_view import describe_checkpoint
-from handlers.screen import Screen, button, compose, join_paragraphs
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.screen import Screen, button, compose, join_paragraphs
+from handlers.toolkit.turn import Turn
 from handlers.voting.result_screens import results_letters_view
 from models.record.queries import find_chain_head
 from models.shared.refusals import UnknownButton

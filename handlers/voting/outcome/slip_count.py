@@ -2,11 +2,11 @@
 
 from collections.abc import Sequence
 
-from handlers import on
-from handlers.field_kinds import OwnDraft
-from handlers.screen import Screen
-from handlers.turn import Turn
-from handlers.unsaved_input import UnsavedInput
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import OwnDraft
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import UnsavedInput
 from handlers.voting.outcome.slip_count_view import Lines, render_slip_count
 from handlers.voting.outcome.tellers import (
     describe_count,

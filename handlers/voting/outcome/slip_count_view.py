@@ -4,10 +4,10 @@ from collections.abc import Mapping, Sequence
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
-from handlers.route import pack
-from handlers.screen import Button, Screen, button, compose, shorten_names
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Screen, button, compose, shorten_names
 from handlers.voting.outcome.tellers_view import name_count_line
 from handlers.voting.progress.surplus_view import offer_roll, warn_of_surplus
 from handlers.voting.wording.motion_words import list_agenda_and_home_links

@@ -7,12 +7,13 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers import layout as parts
-from handlers.i18n import Translator
-from handlers.layout import Details, Layout, Status
-from handlers.navigation import list_ways_back
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit import layout as parts
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Details, Layout, Status
+from handlers.toolkit.layout_parts import make_rows
+from handlers.toolkit.navigation import list_ways_back
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Rows,
     Screen,
@@ -21,7 +22,7 @@ from handlers.screen import (
     join_lines,
     join_paragraphs,
 )
-from handlers.shortening import shorten_among
+from handlers.toolkit.shortening import shorten_among
 from handlers.voting.progress.surplus_view import offer_roll, warn_of_surplus
 from handlers.voting.wording.majority_words import describe_required_turnout
 from handlers.voting.wording.motion_words import (
@@ -29,7 +30,6 @@ from handlers.voting.wording.motion_words import (
     format_title,
     list_agenda_and_home_links,
 )
-from handlers.year.layout_parts import make_rows
 from models.shared.topic_names import make_turnout_topic
 from models.voting.queries.tellers import TELLERS, PaperCounts
 from models.voting.refusals import CountsDoNotAddUp

@@ -3,10 +3,10 @@
 from collections.abc import Mapping
 from typing import Any
 
-from handlers import on
-from handlers.field_kinds import ForOthers
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import ForOthers
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.result_screens import results_letters_view, tie_break_lots_view
 from models.people.access import Right
 from models.voting.actions import tie_break_lots as act

@@ -2,12 +2,12 @@
 
 from dataclasses import replace
 
-from handlers import on
-from handlers.arguments import PageNumber
-from handlers.field_kinds import OwnDraft
-from handlers.screen import Screen
-from handlers.turn import Turn
-from handlers.unsaved_input import UnsavedInput
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.field_kinds import OwnDraft
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import UnsavedInput
 from handlers.voting.outcome import written_opinions_view as view
 from handlers.voting.outcome.written_opinions_view import OpinionDraft
 from models.scoring.actions.sheets.evidence import NewEvidence

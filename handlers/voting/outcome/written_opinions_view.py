@@ -6,14 +6,14 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers import layout as parts
-from handlers.formatting import quote
-from handlers.i18n import Translator
-from handlers.layout import Layout, Status
-from handlers.navigation import list_ways_back
-from handlers.paging import select_page
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit import layout as parts
+from handlers.toolkit.formatting import quote
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout, Status
+from handlers.toolkit.navigation import list_ways_back
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     File,
     Rows,
@@ -25,7 +25,7 @@ from handlers.screen import (
     to_plain_text,
     to_uncut_text,
 )
-from handlers.shortening import shorten_among
+from handlers.toolkit.shortening import shorten_among
 from handlers.voting.wording.motion_words import as_links, format_title
 from models.shared.topic_names import make_turnout_topic
 from models.voting.queries.open_votes import OnRoll

@@ -6,7 +6,7 @@ from dataclasses import replace
 from handlers.documents.list_workbook.layout import NUMBER, ListColumn, Listing
 from handlers.documents.list_workbook.writing import Entry, Writer
 from handlers.honours.honour_words import describe_state
-from handlers.i18n import Translator
+from handlers.toolkit.i18n import Translator
 from models.admin.queries.results import ClusterResult
 from models.honours.queries.honours import DECIDED, ProposedHonour
 from models.shared.years import find_common_kind

@@ -11,10 +11,10 @@ from handlers.documents.paper_content import (
     Official,
     to_paper_text,
 )
-from handlers.formatting import capitalise, office_name
-from handlers.i18n import Translator
 from handlers.meetings.rollcall_view import format_hour
 from handlers.people.invitation_view import is_unnamed
+from handlers.toolkit.formatting import capitalise, office_name
+from handlers.toolkit.i18n import Translator
 from handlers.voting.papers.signers import describe_member
 from models.meetings.queries.rollcall import Roll, RollUnit
 from models.meetings.rules import Span, count_peak_attendance, find_quorate_spans, split_guest_names

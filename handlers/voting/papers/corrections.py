@@ -1,8 +1,8 @@
 """The paragraphs by which papers mention a corrected vote or table, or a reopened meeting."""
 
 from handlers.documents.paper_content import Official, to_paper_text
-from handlers.i18n import Translator
 from handlers.meetings.rollcall_view import format_hour
+from handlers.toolkit.i18n import Translator
 from handlers.voting.wording.correction_words import describe_corrections, state_reason
 from models.honours.queries.honours import Vote
 from models.voting.queries.minutes import Minutes

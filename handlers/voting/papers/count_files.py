@@ -10,8 +10,8 @@ from handlers.documents.blanks import count_dotted_blanks
 from handlers.documents.file_names import build_file_name
 from handlers.documents.paper_content import SUFFIXES, make_deferred_paper_file
 from handlers.documents.stored_editions import in_cluster_language, load_edition, store_edition
-from handlers.screen import File
-from handlers.turn import Turn
+from handlers.toolkit.screen import File
+from handlers.toolkit.turn import Turn
 from handlers.voting.papers.count_minutes import build_count_minutes_paper
 from models.dossier.queries.dossier import list_sent_dossiers
 from models.people.queries.unit_spelling import find_corrected_names

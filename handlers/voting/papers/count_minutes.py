@@ -15,8 +15,8 @@ from handlers.documents.paper_content import (
     add_audit_annex,
     to_paper_text,
 )
-from handlers.formatting import office_name
-from handlers.i18n import Translator
+from handlers.toolkit.formatting import office_name
+from handlers.toolkit.i18n import Translator
 from handlers.voting.papers.corrections import add_corrections, add_table_corrections
 from handlers.voting.papers.resolution import (
     NO_NAMES,

@@ -8,10 +8,10 @@ from itertools import groupby
 from sqlmodel import Session
 
 from handlers.documents.paper_content import to_paper_text
-from handlers.i18n import Translator
 from handlers.scoring.papers.correction_words import describe_corrections
 from handlers.scoring.papers.score_table_words import format_plain_points, format_rank
 from handlers.scoring.wording.approval_words import summarize_approval
+from handlers.toolkit.i18n import Translator
 from handlers.voting.papers.resolution import describe_votes
 from handlers.voting.wording import correction_words
 from handlers.voting.wording.results_words import format_result_title

@@ -2,12 +2,12 @@
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.layout import Layout
 from handlers.meetings.rollcall_view import get_meeting_day
-from handlers.navigation import make_home_row
-from handlers.paging import select_page
-from handlers.screen import Button, Screen, button, compose, join_lines, join_paragraphs
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.navigation import make_home_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.screen import Button, Screen, button, compose, join_lines, join_paragraphs
 from handlers.voting.papers.attendance import describe_days_of_entry
 from handlers.voting.papers.resolution import introduce_prior_vote
 from handlers.voting.wording.result_sentence import state_result

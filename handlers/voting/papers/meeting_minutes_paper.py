@@ -18,11 +18,11 @@ from handlers.documents.paper_content import (
     add_audit_annex,
     to_paper_text,
 )
-from handlers.formatting import office_name
-from handlers.i18n import Translator
 from handlers.meetings.rollcall_view import format_hour, get_meeting_day
 from handlers.scoring.papers import score_table_words
 from handlers.scoring.papers.correction_words import describe_corrections
+from handlers.toolkit.formatting import office_name
+from handlers.toolkit.i18n import Translator
 from handlers.voting.papers.attendance import (
     add_attendance,
     describe_days_of_entry,

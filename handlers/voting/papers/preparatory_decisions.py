@@ -1,9 +1,9 @@
 """What a preparatory meeting has decided, as the conference announces and minutes it."""
 
 from handlers.documents.paper_content import Official, to_paper_text
-from handlers.formatting import cite_item
-from handlers.i18n import Translator
 from handlers.scoring.papers.score_table_words import format_plain_points
+from handlers.toolkit.formatting import cite_item
+from handlers.toolkit.i18n import Translator
 from handlers.voting.papers.corrections import add_corrections
 from handlers.voting.papers.resolution import (
     add_criteria_changes,

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import datetime
 
 from handlers.documents.paper.typesetting import Data, typeset_pdf
-from handlers.i18n import Translator
+from handlers.toolkit.i18n import Translator
 from handlers.voting.wording.motion_words import format_title
 from handlers.voting.wording.round_words import describe_last_round
 from models.voting.queries.agenda import Agenda, MotionItem

@@ -9,8 +9,8 @@ from markupsafe import Markup
 
 from handlers.criteria.version_words import introduce_changes_in_minutes, list_criteria_changes
 from handlers.documents.paper_content import Official, to_paper_text
-from handlers.formatting import explain_extension
-from handlers.i18n import Translator
+from handlers.toolkit.formatting import explain_extension
+from handlers.toolkit.i18n import Translator
 from handlers.voting.papers.corrections import add_corrections
 from handlers.voting.wording import results_words
 from handlers.voting.wording.hands_words import describe_who_witnessed, list_reservations

@@ -5,10 +5,10 @@ from collections.abc import Sequence
 from markupsafe import Markup
 
 from handlers.documents.paper_content import Column, Official, to_paper_text
-from handlers.i18n import Translator
 from handlers.scoring.papers.score_table_words import format_plain_points
 from handlers.scoring.score_table.session_view import get_change_reason
-from handlers.screen import to_plain_text
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import to_plain_text
 from handlers.voting.wording.hands_words import describe_entered_vote_count
 from handlers.voting.wording.results_words import get_base_size
 from models.scoring.queries.score_table.changes import ListedChange

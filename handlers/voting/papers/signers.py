@@ -2,8 +2,8 @@
 
 from handlers.documents.paper.letterhead import format_job_title, format_signer_name
 from handlers.documents.paper_content import to_paper_text
-from handlers.i18n import Translator
 from handlers.people.invitation_view import is_unnamed
+from handlers.toolkit.i18n import Translator
 from models.voting.queries.minutes import Issuing
 from models.voting.queries.signers import Signatory
 

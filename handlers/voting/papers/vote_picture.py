@@ -3,7 +3,7 @@
 from datetime import datetime
 
 from handlers.documents.paper.typesetting import Data, typeset_png, unescape_text
-from handlers.i18n import Translator
+from handlers.toolkit.i18n import Translator
 from handlers.voting.wording import results_words
 from handlers.voting.wording.motion_words import format_vote_number
 from models.voting.queries.results import Result, SessionResults

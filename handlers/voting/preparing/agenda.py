@@ -4,11 +4,11 @@ from collections.abc import Mapping
 from functools import partial
 from typing import Any
 
-from handlers import on
-from handlers.arguments import PageNumber
-from handlers.field_kinds import OwnDraft
-from handlers.screen import Screen, join_lines
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.field_kinds import OwnDraft
+from handlers.toolkit.screen import Screen, join_lines
+from handlers.toolkit.turn import Turn
 from handlers.voting.due_decisions.next_step import has_own_decisions
 from handlers.voting.preparing import agenda_view as view
 from handlers.voting.preparing.motion import add_motion, load_standing_session

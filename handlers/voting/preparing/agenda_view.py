@@ -6,15 +6,16 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers.formatting import address_as_comrade, role_name
 from handlers.honours.honour_words import format_honour_name
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status, Tone, warn
 from handlers.meetings.meeting_view import make_session_button
-from handlers.navigation import back_button, list_ways_back, make_home_row
-from handlers.paging import select_page
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.formatting import address_as_comrade, role_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, Status, Tone, warn
+from handlers.toolkit.layout_parts import list_warnings, make_rows
+from handlers.toolkit.navigation import back_button, list_ways_back, make_home_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Rows,
     Screen,
@@ -33,7 +34,6 @@ from handlers.voting.wording.motion_words import (
     name_motion_state,
     name_voting_form,
 )
-from handlers.year.layout_parts import list_warnings, make_rows
 from models.elections.queries.election import OFFICE_OF
 from models.honours.rules.honour_plan import LEVELS
 from models.people.tables import Role

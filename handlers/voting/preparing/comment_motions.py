@@ -1,11 +1,11 @@
 """Put comments on a draft to the units' vote; one press of the head adds them to the agenda."""
 
-from handlers import on
 from handlers.consultation import commenting
 from handlers.consultation.words import name_commented_article, name_document
-from handlers.i18n import Translator, load_cluster_translator
-from handlers.screen import Screen, to_plain_text
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.i18n import Translator, load_cluster_translator
+from handlers.toolkit.screen import Screen, to_plain_text
+from handlers.toolkit.turn import Turn
 from handlers.voting.preparing.agenda import show_agenda
 from handlers.voting.wording.motion_words import make_motion_wording, make_session_title
 from models.consultation.queries import CommentState, ConsultationState

@@ -1,10 +1,10 @@
 """Put a year's criteria to the vote, at any meeting or outside one."""
 
-from handlers import on
 from handlers.criteria.criteria import list_editable_years, show_criteria_table
 from handlers.criteria.version_words import summarize_criteria_changes
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.open_votes.opening import preview_drafts
 from handlers.voting.preparing.motion import show_motion
 from handlers.voting.wording.motion_words import make_motion_wording, make_session_title

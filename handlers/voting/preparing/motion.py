@@ -3,11 +3,11 @@
 import re
 from collections.abc import Sequence
 
-from handlers import on
 from handlers.criteria.criteria import list_editable_years
-from handlers.field_kinds import OwnDraft, is_plain_value
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import OwnDraft, is_plain_value
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.preparing import motion_view as view
 from handlers.voting.preparing.motion_rules_view import PARTS
 from handlers.voting.wording.motion_words import Wording, make_motion_wording

@@ -6,12 +6,13 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status
-from handlers.navigation import list_ways_back
-from handlers.paging import select_page
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.layout_parts import list_warnings
+from handlers.toolkit.navigation import list_ways_back
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Rows,
     Screen,
@@ -39,7 +40,6 @@ from handlers.voting.wording.motion_words import (
 )
 from handlers.voting.wording.results_words import name_honour
 from handlers.voting.wording.round_words import describe_tie_rules
-from handlers.year.layout_parts import list_warnings
 from models.criteria.rules.settings import Honour
 from models.people.queries.members import MemberUnit
 from models.people.tables import ClusterKind

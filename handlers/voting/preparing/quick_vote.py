@@ -5,14 +5,14 @@ from datetime import datetime, timedelta
 
 from markupsafe import Markup
 
-from handlers import on
 from handlers.documents.stored_editions import in_cluster_language
-from handlers.field_kinds import OwnDraft
-from handlers.i18n import Translator
-from handlers.route import encode_moment
-from handlers.screen import Screen, to_plain_text
-from handlers.turn import Turn
-from handlers.unsaved_input import UnsavedInput
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import OwnDraft
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.route import encode_moment
+from handlers.toolkit.screen import Screen, to_plain_text
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import UnsavedInput
 from handlers.voting.next_screen import follow_opened_vote
 from handlers.voting.open_votes.opening import open_or_warn
 from handlers.voting.opening_preview.opening_warnings import list_voter_warnings

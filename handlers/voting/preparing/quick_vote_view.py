@@ -7,12 +7,12 @@ from typing import NamedTuple
 
 from markupsafe import Markup
 
-from handlers.formatting import quote
-from handlers.i18n import Translator
-from handlers.layout import Details, Entry, Layout
-from handlers.navigation import back_button, make_home_row
-from handlers.route import decode_moment, pack
-from handlers.screen import (
+from handlers.toolkit.formatting import quote
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Details, Entry, Layout
+from handlers.toolkit.navigation import back_button, make_home_row
+from handlers.toolkit.route import decode_moment, pack
+from handlers.toolkit.screen import (
     Button,
     Rows,
     Screen,

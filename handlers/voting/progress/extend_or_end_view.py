@@ -4,11 +4,12 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
-from handlers.navigation import list_ways_back
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.layout_parts import list_warnings
+from handlers.toolkit.navigation import list_ways_back
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     NO_WORDS,
     Button,
     Screen,
@@ -27,7 +28,6 @@ from handlers.voting.wording.motion_words import (
     format_numbered_title,
     join_unit_names,
 )
-from handlers.year.layout_parts import list_warnings
 from models.shared.dates import round_up_to_minute
 from models.shared.topic_names import make_turnout_topic
 from models.voting.queries.open_votes import OnRoll, VoteBoard, VoteProgress

@@ -5,11 +5,11 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.layout import Layout
-from handlers.navigation import home_button
-from handlers.route import pack
-from handlers.screen import Button, Screen, button, compose, join_lines, join_paragraphs
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.navigation import home_button
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Screen, button, compose, join_lines, join_paragraphs
 from handlers.voting.wording.motion_words import (
     explain_missing_ballots,
     explain_restored_vote,

@@ -6,13 +6,14 @@ from datetime import datetime, timedelta
 
 from markupsafe import Markup
 
-from handlers import layout as parts
-from handlers.i18n import Translator
-from handlers.layout import Details, Entry, Figure, Layout, Status
-from handlers.navigation import list_ways_back, make_back_row, make_home_row
-from handlers.paging import select_page
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit import layout as parts
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Details, Entry, Figure, Layout, Status
+from handlers.toolkit.layout_parts import list_warnings, make_rows
+from handlers.toolkit.navigation import list_ways_back, make_back_row, make_home_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     NO_WORDS,
     Button,
     Rows,
@@ -38,7 +39,6 @@ from handlers.voting.wording.motion_words import (
     name_voting_form,
 )
 from handlers.voting.wording.result_sentence import state_result
-from handlers.year.layout_parts import list_warnings, make_rows
 from models.shared.topic_names import make_group_topic, make_turnout_topic
 from models.voting.queries.open_votes import OnRoll, VoteBoard, VoteProgress
 from models.voting.queries.results import Result

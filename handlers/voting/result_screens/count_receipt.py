@@ -2,10 +2,10 @@
 
 from dataclasses import replace
 
-from handlers.layout import Layout
 from handlers.record.record_view import describe_checkpoint
-from handlers.screen import Rows, Screen, join_lines, join_paragraphs
-from handlers.turn import Turn
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.screen import Rows, Screen, join_lines, join_paragraphs
+from handlers.toolkit.turn import Turn
 from handlers.voting.result_screens.results_letters_view import describe_participation
 from handlers.voting.result_screens.results_view import make_share_button
 from handlers.voting.wording.motion_words import extend_letter

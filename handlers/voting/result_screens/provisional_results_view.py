@@ -5,8 +5,8 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.screen import Button, button, join_lines
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import Button, button, join_lines
 from models.shared.dates import round_up_to_minute
 from models.voting.queries.witnessing import HandList, find_asked_last
 

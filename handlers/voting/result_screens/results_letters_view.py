@@ -5,10 +5,10 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers.formatting import bot_button
-from handlers.i18n import Translator, translator
-from handlers.layout import Entry, Layout
-from handlers.screen import (
+from handlers.toolkit.formatting import bot_button
+from handlers.toolkit.i18n import Translator, translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.screen import (
     Screen,
     button,
     compose,

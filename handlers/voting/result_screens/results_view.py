@@ -6,13 +6,14 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers.formatting import bold
-from handlers.i18n import Translator
-from handlers.layout import Details, Entry, Layout, ProgressBar, Status
-from handlers.navigation import list_ways_back
-from handlers.paging import Page, select_page
-from handlers.route import pack
-from handlers.screen import (
+from handlers.toolkit.formatting import bold
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Details, Entry, Layout, ProgressBar, Status
+from handlers.toolkit.layout_parts import make_rows
+from handlers.toolkit.navigation import list_ways_back
+from handlers.toolkit.paging import Page, select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Rows,
     Screen,
@@ -24,7 +25,7 @@ from handlers.screen import (
     join_paragraphs,
     to_plain_text,
 )
-from handlers.shortening import shorten_among
+from handlers.toolkit.shortening import shorten_among
 from handlers.voting.wording import results_words
 from handlers.voting.wording.correction_words import describe_corrections
 from handlers.voting.wording.hands_words import (
@@ -43,7 +44,6 @@ from handlers.voting.wording.motion_words import (
     shorten_title,
 )
 from handlers.voting.wording.result_sentence import state_result_and_sequel
-from handlers.year.layout_parts import make_rows
 from models.elections.queries.election import OFFICE_OF
 from models.shared.topic_names import make_ballot_topic
 from models.voting.queries.minutes import NumberedPaper

@@ -2,9 +2,9 @@
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.screen import Button, button
-from handlers.turn import Turn
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import Button, button
+from handlers.toolkit.turn import Turn
 from models.elections.queries.election import OFFICE_OF
 from models.meetings.actions.rollcall import get_right_to_reopen
 from models.meetings.tables import Meeting, can_reopen

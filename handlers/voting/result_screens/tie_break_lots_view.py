@@ -6,12 +6,12 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import bold
-from handlers.i18n import Translator
-from handlers.layout import Details, Layout, Status
-from handlers.navigation import list_ways_back
-from handlers.route import pack
-from handlers.screen import Button, Screen, button, compose, join_lines, join_paragraphs
+from handlers.toolkit.formatting import bold
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Details, Layout, Status
+from handlers.toolkit.navigation import list_ways_back
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Screen, button, compose, join_lines, join_paragraphs
 from handlers.voting.result_screens.provisional_results_view import (
     explain_confirmation,
     offer_confirmation,

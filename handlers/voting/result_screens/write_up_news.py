@@ -6,22 +6,22 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.layout import Layout, Status
 from handlers.meetings.outcome_view import offer_write_up
-from handlers.navigation import make_home_row
 from handlers.record.record_view import describe_checkpoint
-from handlers.route import pack
 from handlers.scoring.score_table.session_view import list_change_lines
-from handlers.screen import Button, Screen, button, compose, join_lines, join_paragraphs
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.layout import Layout, Status
+from handlers.toolkit.layout_parts import make_rows
+from handlers.toolkit.navigation import make_home_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Screen, button, compose, join_lines, join_paragraphs
+from handlers.toolkit.turn import Turn
 from handlers.voting.wording.step_words import describe_attendance
 from handlers.voting.wording.write_up_words import (
     describe_decisions,
     describe_signatures,
     list_own_ranks,
 )
-from handlers.year.layout_parts import make_rows
 from models.meetings.queries.meeting import load_meeting, may_in_meeting
 from models.meetings.queries.past_meeting import identify_occasion
 from models.meetings.tables import is_written_up

@@ -2,11 +2,11 @@
 
 from dataclasses import replace
 
-from handlers import on
-from handlers.navigation import back_button
 from handlers.people.consent_summary import name_approvers
-from handlers.screen import Button, Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.navigation import back_button
+from handlers.toolkit.screen import Button, Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.chair_screen.chair_view import show_chair_screen
 from handlers.voting.open_votes.opening import preview_motions_to_open
 from handlers.voting.opening_preview import absent_voters_view as view

@@ -3,10 +3,10 @@
 from collections.abc import Mapping
 from typing import Any
 
-from handlers import on
-from handlers.layout import Layout
-from handlers.screen import Screen, button, compose
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.screen import Screen, button, compose
+from handlers.toolkit.turn import Turn
 from models.people.queries.members import map_unit_names
 from models.voting.queries.ballot import load_ballot
 

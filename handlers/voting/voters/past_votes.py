@@ -3,12 +3,12 @@
 from collections.abc import Mapping
 from typing import Any
 
-from handlers import on
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
-from handlers.route import pack
-from handlers.screen import Screen, compose, join_lines
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, compose, join_lines
+from handlers.toolkit.turn import Turn
 from handlers.voting.wording.motion_words import format_title, shorten_title
 from models.people.access import speaks_for
 from models.people.queries.members import map_unit_names

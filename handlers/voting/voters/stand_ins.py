@@ -3,14 +3,14 @@
 from dataclasses import replace
 from functools import partial
 
-from handlers import on
-from handlers.arguments import PageNumber
-from handlers.field_kinds import OwnValue, is_name
 from handlers.meetings.rollcall import get_invited_unit, load_roll_as_keeper
 from handlers.people.invitation_files import find_ways_in
 from handlers.people.invitation_slips import render_qr_picture
-from handlers.screen import File, Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.field_kinds import OwnValue, is_name
+from handlers.toolkit.screen import File, Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.opening_preview import stand_ins_view as view
 from handlers.voting.voters.absent_voters import make_back_button, show_absent_voter
 from models.meetings.queries.meeting import load_meeting

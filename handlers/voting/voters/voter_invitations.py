@@ -5,15 +5,15 @@ from functools import partial
 
 from markupsafe import escape
 
-from handlers import on
-from handlers.layout import Layout
-from handlers.paging import select_page
 from handlers.people.invitation_files import find_ways_in, format_plain_invitation
 from handlers.people.invitation_slips import build_invitation_slips, render_qr_picture
 from handlers.people.representatives_view import make_placeholder_name
-from handlers.route import pack
-from handlers.screen import File, Screen, button, compose, split_into_rows
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import File, Screen, button, compose, split_into_rows
+from handlers.toolkit.turn import Turn
 from handlers.voting.open_votes import opening
 from handlers.voting.opening_preview.opening_plan import get_vote_opening_plan
 from models.shared.topic_names import make_cluster_topic

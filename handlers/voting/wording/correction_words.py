@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from markupsafe import Markup
 
 from handlers.honours.honour_words import format_honour_name
-from handlers.i18n import Translator
+from handlers.toolkit.i18n import Translator
 from models.elections.queries.election import OFFICE_OF
 from models.shared.text import lower_article
 from models.voting.queries.agenda import MotionItem

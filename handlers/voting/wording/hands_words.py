@@ -4,8 +4,8 @@ from collections.abc import Sequence
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.screen import join_lines, to_plain_text
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import join_lines, to_plain_text
 from handlers.voting.wording.results_words import name_choice
 from models.voting.queries.results import Result
 from models.voting.rules.motion import ABSTAIN, NO, YES, Method, Option

@@ -2,8 +2,8 @@
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.screen import (
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import (
     join_lines,
 )
 from models.voting.queries.agenda import MotionItem

@@ -2,8 +2,8 @@
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.screen import join_lines, shorten_names
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import join_lines, shorten_names
 from handlers.voting.wording.results_words import explain_void, name_choice
 from models.voting.queries.results import MissedQuorum, Result
 from models.voting.rules.motion import ABSTAIN, NO, YES, Method, QuorumOn

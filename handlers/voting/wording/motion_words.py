@@ -7,11 +7,11 @@ from typing import Protocol
 
 from markupsafe import Markup
 
-from handlers.formatting import bold, office_name
-from handlers.i18n import Translator, translator
-from handlers.layout import Layout
-from handlers.navigation import list_ways_back
-from handlers.screen import (
+from handlers.toolkit.formatting import bold, office_name
+from handlers.toolkit.i18n import Translator, translator
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.navigation import list_ways_back
+from handlers.toolkit.screen import (
     Button,
     Rows,
     Screen,
@@ -21,7 +21,7 @@ from handlers.screen import (
     split_into_rows,
     to_uncut_text,
 )
-from handlers.shortening import cut_middle
+from handlers.toolkit.shortening import cut_middle
 from models.people.tables import Cluster, ClusterKind, Office
 from models.shared.dates import get_local_date
 from models.shared.refusals import Refusal

@@ -2,9 +2,9 @@
 
 from markupsafe import Markup
 
-from handlers.formatting import bold
-from handlers.i18n import Translator
-from handlers.screen import join_lines, shorten_names, to_plain_text
+from handlers.toolkit.formatting import bold
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import join_lines, shorten_names, to_plain_text
 from handlers.voting.wording import results_words
 from handlers.voting.wording.missed_quorum_words import (
     state_missed_quorum,

@@ -5,8 +5,8 @@ from decimal import Decimal
 
 from markupsafe import Markup
 
-from handlers.formatting import office_name
-from handlers.i18n import Translator
+from handlers.toolkit.formatting import office_name
+from handlers.toolkit.i18n import Translator
 from handlers.voting.wording.correction_words import name_standing_correction
 from handlers.voting.wording.majority_words import format_share, name_plurality
 from handlers.voting.wording.motion_words import (

@@ -4,8 +4,8 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.screen import NO_WORDS, join_lines
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import NO_WORDS, join_lines
 from handlers.voting.wording.motion_words import describe_tie_steps
 from models.voting.rules.further_round import can_winners_tie, has_default_majority, is_last_round
 from models.voting.rules.motion import Method, MotionTerms, TieStep

@@ -4,10 +4,10 @@ from collections.abc import Sequence
 
 from markupsafe import Markup
 
-from handlers.formatting import office_name
-from handlers.i18n import Translator
-from handlers.layout import Figure, Layout, ProgressBar
-from handlers.screen import shorten_names
+from handlers.toolkit.formatting import office_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Figure, Layout, ProgressBar
+from handlers.toolkit.screen import shorten_names
 from models.meetings.queries.rollcall import RollUnit
 from models.people.queries.members import MemberUnit
 from models.people.tables import ClusterKind, Office

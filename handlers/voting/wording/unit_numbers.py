@@ -4,9 +4,9 @@ from collections.abc import Iterable, Mapping
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.screen import join_lines, shorten_names
-from handlers.turn import Turn
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import join_lines, shorten_names
+from handlers.toolkit.turn import Turn
 from models.meetings.queries.rollcall import RollUnit
 from models.people.queries.members import list_member_units
 from models.shared.refusals import UnknownButton

@@ -6,8 +6,8 @@ from datetime import date
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.screen import Screen, join_lines, to_plain_text
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import Screen, join_lines, to_plain_text
 from handlers.voting.wording.motion_words import extend_letter
 from models.voting.rules.voters import VoterNote
 

@@ -7,12 +7,12 @@ from decimal import Decimal
 
 from markupsafe import Markup
 
-from handlers.formatting import office_name
 from handlers.honours.honour_words import format_honour_name
-from handlers.i18n import Translator
 from handlers.scoring.score_table.stage_changes import load_scores
-from handlers.screen import join_lines, shorten_names
-from handlers.turn import Turn
+from handlers.toolkit.formatting import office_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import join_lines, shorten_names
+from handlers.toolkit.turn import Turn
 from handlers.voting.wording.hands_words import NO_OPTION, map_answers_to_labels
 from handlers.voting.wording.result_sentence import state_result
 from models.elections.queries.election import OFFICE_OF
@@ -21,7 +21,7 @@ from models.honours.queries.honours import list_proposals
 from models.honours.rules.honours import strip_honour_prefix
 from models.honours.tables import HonourState
 from models.meetings.tables import REVIEWED
-from models.people.queries.members import member_units, unit_names
+from models.people.queries.members import list_member_units, map_unit_names
 from models.people.tables import Cluster
 from models.scoring.queries.score_table.published import list_open_standings
 from models.scoring.tables import PeriodCode
@@ -202,7 +202,7 @@ def list_own_ranks(turn: Turn, conference: Conference, unit_ids: Collection[int]
     period = conference.period
     if period is None or not period.stage.is_open or not unit_ids:
         return Markup()
-    names = unit_names(turn.session, [*unit_ids], turn.today)
+    names = map_unit_names(turn.session, [*unit_ids], turn.today)
     places = [
         (names[standing.unit_id][1], standing.final, standing.rank)
         for standing in list_open_standings(turn.session, period)

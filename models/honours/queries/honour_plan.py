@@ -23,7 +23,7 @@ from models.honours.tables import HonourChoice, HonourProposal
 from models.meetings.tables import REVIEWED, Meeting, MeetingKind
 from models.people.queries.members import map_unit_names
 from models.people.tables import Cluster
-from models.scoring.queries.period import agreed_version, parse_agreed_table
+from models.scoring.queries.period import find_agreed_version, parse_agreed_table
 from models.scoring.queries.score_table.departures import map_departures
 from models.scoring.tables import PeriodCode, TableVersion
 from models.shared.dates import get_local_date
@@ -199,7 +199,9 @@ def load_plan(
         replace(row, left_on=departures.get(row.unit_id))
         for row in _list_rows(session, ground, version, stands, proposals)
     )
-    is_blank = not (stands or choices or any(map(chosen_ground.quota, chosen_ground.table.honours)))
+    is_blank = not (
+        stands or choices or any(map(chosen_ground.compute_quota, chosen_ground.table.honours))
+    )
     lacks_level = suggests and is_blank and ground.source is HonourSource.USUAL
     plan = HonourPlan(
         cluster_id=cluster_id,

@@ -29,7 +29,7 @@ from models.people.access import Actor, Right, has_right
 from models.people.queries.members import map_unit_names
 from models.people.refusals import NotYourCluster
 from models.people.tables import Cluster, Membership
-from models.scoring.queries.period import agreed_version, find_period, parse_agreed_table
+from models.scoring.queries.period import find_agreed_version, find_period, parse_agreed_table
 from models.scoring.tables import PeriodCode, TableVersion
 from models.shared.dates import end_of_day, get_local_date
 from models.shared.refusals import UnknownButton
@@ -143,7 +143,7 @@ def load_proposal_basis(
 
 def list_contenders(version: TableVersion) -> tuple[Contender, ...]:
     """List the units of an agreed score table."""
-    return tuple(_contender(unit) for unit in parse_agreed_table(version.content)["units"])
+    return tuple(_read_contender(unit) for unit in parse_agreed_table(version.content)["units"])
 
 
 def _read_contender(stored: Mapping[str, Any]) -> Contender:

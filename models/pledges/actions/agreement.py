@@ -152,7 +152,7 @@ def record_paper_signature(
     """
     agreement = load_agreement(session, me, agreement_id, get_local_date(now))
     require_signing_leader(me, agreement.cluster_id, agreement.year)
-    joint = () if unit_id else list_joint_signers(session, agreement, local_date(now))
+    joint = () if unit_id else list_joint_signers(session, agreement, get_local_date(now))
     for signer_id in [unit_id] if unit_id else [unit.unit_id for unit in joint]:
         _store_word(
             session, me, agreement, signer_id, now, signed=True, sha256=sha256, file_name=file_name

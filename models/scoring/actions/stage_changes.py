@@ -135,7 +135,7 @@ def record_step(
     further facts of the entry.
     """
     agreed = session.get(TableVersion, (period.id, version or period.version))
-    facts = _about(period, parse_agreed_table(agreed.content)) if agreed else {}
+    facts = _describe_version(period, parse_agreed_table(agreed.content)) if agreed else {}
     if facts and _is_recorded(session, period, facts):
         append_entry(
             session, period.cluster_id, period.year, kind, {**facts, **(more or {})}, now, me

@@ -23,7 +23,7 @@ from models.record.rules import hash_value
 from models.shared import audit_verbs
 from models.shared.audit import Audit
 from models.shared.common_facts import common_fact
-from models.shared.dates import end_of_working_day, local_date
+from models.shared.dates import end_of_working_day, get_local_date
 from models.shared.messaging_tables import Card
 from models.shared.tables import CLUSTERS, copy_fields, fetch_prepared, select_columns
 from models.voting.queries.conferences.presence import map_stays_of_others

@@ -5,7 +5,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from bot.admin.unit_grid import UnitForm
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.admin.rules.unit_list import describe_cluster, make_slug, read_list, split_pasted
 from models.people.rules.unit_change import read_unit_names, restore_cut_name
 from models.shared.text import has_hidden

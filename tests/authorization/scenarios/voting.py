@@ -7,7 +7,7 @@ from random import SystemRandom
 import pytest
 from sqlmodel import select
 
-from handlers.route import pack
+from handlers.toolkit.route import pack
 from models.dossier.tables import Dossier
 from models.people.access import find_actor, load_person_as_actor
 from models.people.actions.outside_bodies import insert_unit

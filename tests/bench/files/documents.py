@@ -39,7 +39,7 @@ def _alone(kind, times):
 def _makers():
     from dataclasses import replace
 
-    from handlers.i18n import translator
+    from handlers.toolkit.i18n import translator
     from tests.scoring.score_tables import NOW, score_table, sheet_view
 
     t, table, view = translator("vi"), score_table(UNITS, ITEMS), sheet_view()

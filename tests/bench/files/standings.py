@@ -53,9 +53,9 @@ def table(times):
 
 def _filled(folder):
     """A cluster of thirty, submitted, cross-scored by two and appraised, by rows and actions."""
-    from bot.clock import system_clock
     from bot.database import Database
     from bot.files.import_export import import_cluster, import_criteria
+    from bot.timing.clock import system_clock
     from models.scoring.actions import period
     from models.scoring.tables import PeriodCode
     from models.shared.dates import end_of_day, get_local_date
@@ -86,7 +86,7 @@ def _filled(folder):
 def sample_document(items):
     """The sample criteria as a document; part II grows until there are `items` items."""
     from bot.files.import_export import SAMPLES, read_criteria
-    from handlers.i18n import translator
+    from handlers.toolkit.i18n import translator
     from models.criteria.rules.table import read_table
 
     document = read_criteria(SAMPLES / "criteria" / "co-quan-trung-uong.yaml", translator("vi"))
@@ -169,7 +169,7 @@ def _rows(session, period_id, now):
 
 
 def _open(session, period_id):
-    from bot.clock import system_clock
+    from bot.timing.clock import system_clock
     from models.scoring.queries.score_table.ranking import load_score_table
     from models.scoring.tables import Period
     from models.scoring.visibility import build_reader

@@ -8,8 +8,8 @@ from functools import partial
 
 from sqlalchemy import update
 
-from bot.clock import system_clock
 from bot.database import Database
+from bot.timing.clock import system_clock
 from models.people.tables import Account
 from models.reminders.actions.due_reminders import set_alarms
 from models.shared.messaging_tables import Alarm

@@ -15,13 +15,13 @@ from bot import verify
 from bot.backups.create import back_up
 from bot.backups.database_copy import move_into
 from bot.backups.restore import restore_backup
-from bot.ballot_key_store import KeyStore
 from bot.database import Database
 from bot.files.store import Store
 from bot.jobs.vote_counting import VoteCounter
-from bot.refusals import DatabaseInUse, NotABackup
-from handlers.i18n import translator
+from bot.key_places.ballot_key_store import KeyStore
+from bot.system.refusals import DatabaseInUse, NotABackup
 from handlers.record.record import serialize_export
+from handlers.toolkit.i18n import translator
 from models.people.actions.roster import assign_target
 from models.people.tables import Cluster, Unit
 from models.shared.messaging_tables import HEARTBEAT, Lease

@@ -16,7 +16,7 @@ from bot.backups.create import back_up, verify_backup
 from bot.backups.restore import restore_backup
 from bot.commands.cli import app
 from bot.files.store import Store
-from bot.refusals import (
+from bot.system.refusals import (
     DamagedBackup,
     DamagedDatabase,
     IncompleteBackup,

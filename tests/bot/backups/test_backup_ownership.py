@@ -9,10 +9,10 @@ import pytest
 
 from bot.backups.nightly import list_backups
 from bot.backups.schedule import back_up_if_due
-from bot.clock import system_clock
 from bot.config import load_config
 from bot.database import Database
-from bot.installation_folder import HOME
+from bot.settings.installation_folder import HOME
+from bot.timing.clock import system_clock
 from models.shared.dates import convert_to_local
 from tests.bot.backups.backup_helpers import unheard
 from tests.bot.backups.test_backup import empty_postgresql  # noqa: F401 - a fixture

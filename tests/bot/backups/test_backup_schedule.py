@@ -15,8 +15,8 @@ from bot.backups.nightly import list_backups
 from bot.backups.ownership import find_mark
 from bot.backups.schedule import back_up_if_due, schedule_backups
 from bot.database import Database
-from bot.disk_space import LOW_BELOW, measure_folder
-from bot.refusals import NoRoomForBackup
+from bot.storage.disk_space import LOW_BELOW, measure_folder
+from bot.system.refusals import NoRoomForBackup
 from models.shared.dates import ZONE
 from tests.bot.backups.backup_damage_helpers import attach_papers
 from tests.bot.backups.backup_helpers import config_of, unheard

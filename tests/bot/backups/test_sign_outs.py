@@ -288,7 +288,7 @@ def test_the_seats_of_a_unit_that_has_left_return_with_the_unit(office):
 
 
 def test_a_command_notes_whom_it_has_erased(office, tmp_path, monkeypatch):
-    monkeypatch.setattr("bot.service_clock.system_clock", office.stage.clock)
+    monkeypatch.setattr("bot.timing.service_clock.system_clock", office.stage.clock)
     monkeypatch.setenv("THIDUA_HOME", str(tmp_path))
     for name in ("database_url", "files_dir"):
         monkeypatch.setenv(name.upper(), str(getattr(office.config, name)))

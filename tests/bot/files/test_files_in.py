@@ -10,18 +10,18 @@ from markupsafe import Markup
 from sqlmodel import select
 from telegram.error import TimedOut
 
-from bot.channel import LARGEST_FILE
 from bot.files.store import Store
 from bot.playground.bot_api.params import Upload
 from bot.playground.telegram.user_actions import new_group, send_file, send_user_text
+from bot.sending.channel import LARGEST_FILE
 from bot.telegram.channel import Telegram
 from bot.turns import inbox, uploads
 from bot.turns.events import parse_event
-from handlers.i18n import translator
 from handlers.routing_tables import on
 from handlers.scoring.sheets.importing import workbook
-from handlers.screen import Screen, button
-from handlers.turn import Turn
+from handlers.toolkit.i18n import translator
+from handlers.toolkit.screen import Screen, button
+from handlers.toolkit.turn import Turn
 from models.people.tables import Mandate, Role
 from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Inbox

@@ -17,7 +17,7 @@ from bot.telegram.channel import Telegram, make_bot
 from bot.telegram.request import AiohttpRequest, AnswerTooLargeError
 from bot.turns import inbox
 from handlers.routing_tables import on
-from handlers.screen import File, Screen, button
+from handlers.toolkit.screen import File, Screen, button
 from models.people.tables import Account
 from models.shared.messaging_tables import Inbox
 from models.shared.refusals import FileLost

@@ -12,7 +12,7 @@ from bot.commands.disk_report import disk_report
 from bot.config import Config
 from bot.files import store as module
 from bot.files.store import Store
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.people.tables import Person
 from models.scoring.tables import Evidence, EvidenceKind, Sheet
 from models.shared.refusals import FileLost, StoreFull

@@ -6,7 +6,7 @@ from markupsafe import Markup
 
 from bot.turns.dispatch import Dispatcher
 from handlers.routing_tables import on
-from handlers.screen import Screen
+from handlers.toolkit.screen import Screen
 from models.shared.messaging_tables import Inbox
 
 

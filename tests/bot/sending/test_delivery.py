@@ -6,11 +6,11 @@ from itertools import pairwise
 
 import pytest
 
-from bot import logs
 from bot.playground.telegram.user_actions import delete_user_message
 from bot.sending.cards import claim_card
 from bot.sending.outbox import SENDING, take_lease
 from bot.sending.outbox_sender import GROUP_PER_MINUTE, RateLimiter
+from bot.system import logs
 from bot.turns import inbox
 from handlers.routing_tables import on
 from models.people.outbox import enqueue_letters

@@ -11,8 +11,8 @@ from sqlalchemy.exc import DBAPIError, OperationalError
 from sqlalchemy.exc import TimeoutError as PoolTimeout
 from sqlmodel import select
 
-from bot import group_commit
 from bot.database import Database
+from bot.storage import group_commit
 from models.shared.messaging_tables import Lease
 
 NOW = datetime(2026, 11, 9, 1, 30, tzinfo=UTC)

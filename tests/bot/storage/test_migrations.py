@@ -11,8 +11,8 @@ from sqlalchemy import Engine, event, inspect, text
 from sqlmodel import col, select
 
 from bot.database import Database, alembic_config
-from bot.refusals import NewerDatabase
-from handlers.i18n import translator
+from bot.system.refusals import NewerDatabase
+from handlers.toolkit.i18n import translator
 from models.dossier.tables import Dossier, DossierDraft
 from models.elections.tables import Handover
 from models.people.actions.outside_bodies import insert_unit

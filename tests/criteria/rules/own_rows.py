@@ -4,7 +4,7 @@ import re
 from dataclasses import replace
 
 from handlers.criteria.transcript_grid import build_grid
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.criteria.rules.transcript.document import build_document
 from models.criteria.rules.transcript.draft import build_draft
 from models.criteria.rules.transcript.structure.tables import FileRow, find_criteria_tables

@@ -1,6 +1,6 @@
 """Helpers and values that `test_count_minutes.py` shares with other tests."""
 
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.voting.actions import counting
 from models.voting.queries.minutes import count_minutes
 from tests.documents.minutes.minutes_helpers import words

@@ -12,7 +12,7 @@ from docx import Document
 from docx.oxml.ns import qn
 from pypdf import PdfReader
 
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from handlers.voting.papers.attendance import describe_meeting_quorum
 from handlers.voting.papers.meeting_minutes_paper import split_programme
 from models.meetings.actions import rollcall

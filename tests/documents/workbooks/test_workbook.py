@@ -18,9 +18,9 @@ from handlers.criteria.sheetbook.layout import (
     compute_sheet_stamp,
     lay_out_sheet,
 )
-from handlers.i18n import translator
 from handlers.scoring.sheet_workbook.book import build_sheet_workbook, name_sheet_workbook
 from handlers.scoring.sheet_workbook.reading import Filled, compare_workbook
+from handlers.toolkit.i18n import translator
 from models.criteria.refusals import (
     LevelOrPoints,
     NotAssignable,

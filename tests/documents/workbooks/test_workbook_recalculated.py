@@ -8,8 +8,8 @@ import pytest
 from openpyxl import load_workbook
 
 from handlers.criteria.sheetbook.layout import BEGUN, lay_out_sheet
-from handlers.i18n import translator
 from handlers.scoring.sheet_workbook.book import build_sheet_workbook
+from handlers.toolkit.i18n import translator
 from models.criteria.rules.answers import Answer
 from models.scoring.queries.sheets.sheet import has_lateness_deduction
 from models.scoring.tables import PeriodCode

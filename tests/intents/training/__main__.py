@@ -9,8 +9,6 @@ from random import Random
 
 import pycrfsuite
 
-from handlers.grammar.language import LANGUAGE_MODEL
-from handlers.grammar.sentence import BREAKS
 from handlers.intents.classifier.features import (
     FIELDS,
     describe_halves,
@@ -19,6 +17,8 @@ from handlers.intents.classifier.features import (
     list_words,
 )
 from handlers.intents.classifier.models import PAIR, FreeTextKind, locate_model
+from handlers.toolkit.grammar.language import LANGUAGE_MODEL
+from handlers.toolkit.grammar.sentence import BREAKS
 from tests.intents.training import english
 from tests.intents.training.examples import (
     Example,

@@ -11,10 +11,10 @@ import tomllib
 from collections import Counter
 from functools import cache
 
-from handlers.grammar.language import is_english, list_telling_words
 from handlers.intents.classifier.english_features import describe_sentence, describe_words
 from handlers.intents.classifier.features import FIELDS
 from handlers.intents.classifier.models import FreeTextKind
+from handlers.toolkit.grammar.language import is_english, list_telling_words
 from models.shared.text import fold_text, is_syllable
 from tests.intents.training.examples import (
     FOLDER,

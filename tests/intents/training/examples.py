@@ -19,10 +19,10 @@ from unicodedata import normalize
 import yaml
 
 from bot.files.import_export import SAMPLES
-from handlers.grammar.examples import ITEM, UNIT
 from handlers.intents.classifier.models import PAIR
 from handlers.intents.definitions import load_intents
 from handlers.intents.parsing.slots import mark_names_and_times
+from handlers.toolkit.grammar.examples import ITEM, UNIT
 from models.people.queries.members import MemberUnit
 from models.shared.text import fold_text
 

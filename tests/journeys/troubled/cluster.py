@@ -6,7 +6,7 @@ import yaml
 
 from bot.files import import_export
 from bot.playground.telegram.state import DEFAULT_TOKEN
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.people.tables import Role
 from tests.journeys.installation_helpers import install
 from tests.journeys.people_helpers import PageUser, TelegramUser, ZaloUser

@@ -10,7 +10,7 @@ from PIL import Image, ImageDraw
 from bot.page.assets import STATIC
 from bot.page.rendering import chat_html
 from bot.page.rendering.tab_view import View
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from tests.browser import open_browser
 from tests.page.look_helpers import MEASURE
 from tests.page.tour import PHONE

@@ -8,21 +8,21 @@ from random import Random
 
 from sqlmodel import select
 
-from bot.ballot_key_store import KeyStore
-from bot.clock import MovableClock
 from bot.database import Database
 from bot.demo.free_exploration import BEGINS, prepare_demo
 from bot.files.store import Store
+from bot.key_places.ballot_key_store import KeyStore
 from bot.page.read_only_requests import roll_back_afterwards
 from bot.playground.telegram.state import World
 from bot.sending.outbox import claim_due_letters
 from bot.sending.screen_json import serialize_screen
+from bot.timing.clock import MovableClock
 from bot.turns.events import Event
 from bot.turns.routing import handle_event
-from handlers.i18n import translator
-from handlers.route import get_route_name
 from handlers.routing_tables import on
-from handlers.turn import Turn
+from handlers.toolkit.i18n import translator
+from handlers.toolkit.route import get_route_name
+from handlers.toolkit.turn import Turn
 from models.people import access
 from models.people.tables import PAGE_NUMBERS
 from models.shared.dates import get_local_date

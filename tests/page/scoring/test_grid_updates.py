@@ -9,7 +9,7 @@ from sqlalchemy import update
 from bot.files.import_export import SAMPLES, import_cluster, read_cluster
 from bot.page import long_polling
 from bot.page.worksheets import grid_updates
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.criteria.rules.points import compute_end_of_grace
 from models.people.actions.mandates import end_mandate
 from models.people.outbox import invalidate_screens

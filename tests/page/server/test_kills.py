@@ -2,7 +2,7 @@
 
 import asyncio
 
-from bot.clock import system_clock
+from bot.timing.clock import system_clock
 from models.shared.audit import Audit
 from tests.bench import programs
 from tests.kills.nursery import Forked

@@ -9,9 +9,9 @@ from types import SimpleNamespace
 import pytest
 from sqlmodel import select
 
-from bot.clock import system_clock
 from bot.database import Database
 from bot.playground.mail_server import LocalMailServer
+from bot.timing.clock import system_clock
 from models.people.actions import mandates
 from models.people.queries.members import list_representatives
 from models.people.tables import Cluster

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from handlers.i18n import choose_translator, set_default_language
+from handlers.toolkit.i18n import choose_translator, set_default_language
 from models.people.tables import Account, Cluster, Person
 from tests.page.visitor import Visitor, served
 

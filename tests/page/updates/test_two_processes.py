@@ -4,8 +4,8 @@ import asyncio
 from contextlib import AsyncExitStack
 from types import SimpleNamespace
 
-from bot.clock import system_clock
 from bot.page.signing_in.visitor_cookies import name_plain_http_cookie
+from bot.timing.clock import system_clock
 from tests.bench import programs
 from tests.page.scoring.worksheet import Worksheet
 from tests.page.server.kills_helpers import seated

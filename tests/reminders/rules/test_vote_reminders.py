@@ -6,8 +6,8 @@ from random import Random
 
 import pytest
 
-from handlers.i18n import translator
 from handlers.reminders.duty_view import name_shared_duty
+from handlers.toolkit.i18n import translator
 from models.reminders.rules.schedule import TIME_TO_VOTE, USUAL, change_hour
 from models.shared.dates import ZONE, convert_to_local
 from models.shared.duties import Duty, DutyKind

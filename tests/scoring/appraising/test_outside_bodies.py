@@ -6,9 +6,9 @@ from decimal import Decimal
 
 import pytest
 
-from handlers.i18n import translator
 from handlers.routing_tables import on
-from handlers.turn import Turn
+from handlers.toolkit.i18n import translator
+from handlers.toolkit.turn import Turn
 from models.criteria.actions import add_version, adopt_version
 from models.criteria.queries import load_current_criteria, read_table_document
 from models.criteria.rules.answers import Answer

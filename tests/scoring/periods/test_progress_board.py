@@ -5,8 +5,8 @@ from datetime import timedelta
 import pytest
 from sqlmodel import select
 
-from handlers.i18n import translator
 from handlers.scoring.periods.progress_board_view import tabulate_board
+from handlers.toolkit.i18n import translator
 from models.people import access
 from models.people.tables import Membership, Unit, UnitName
 from models.scoring.actions import period as period_act

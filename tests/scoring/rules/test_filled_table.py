@@ -8,8 +8,8 @@ from unicodedata import normalize
 import pytest
 
 from handlers.documents.readers.rows import read_rows
-from handlers.i18n import choose_translator
 from handlers.scoring.sheets.on_behalf.proxy_draft import split_typed_points
+from handlers.toolkit.i18n import choose_translator
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.table import read_table
 from models.criteria.rules.transcript.structure.tables import FileRow

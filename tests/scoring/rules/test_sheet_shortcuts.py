@@ -6,7 +6,7 @@ from random import Random
 import pytest
 
 from bot.files.import_export import SAMPLES, read_criteria
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.criteria.rules.items import compute_item_points
 from models.criteria.rules.kinds import COUNTING, MEASURED
 from models.criteria.rules.table import read_table

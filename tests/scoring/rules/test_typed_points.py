@@ -7,7 +7,7 @@ from random import Random
 import pytest
 
 from bot.files.import_export import SAMPLES, read_criteria
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.criteria.rules.table import read_table
 from models.scoring.refusals import PointsNeeded
 from models.scoring.rules.appraiser_replies import Order, parse_appraisal_command, split_off_address

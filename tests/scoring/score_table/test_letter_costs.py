@@ -6,9 +6,9 @@ from functools import partial
 from unittest.mock import Mock
 
 from bot.sending.outbox import claim_due_letters
-from handlers.i18n import translator
 from handlers.scoring.papers import score_table_words
 from handlers.scoring.papers.score_paper import _describe_steps
+from handlers.toolkit.i18n import translator
 from models.scoring.queries.period import parse_agreed_table
 from models.scoring.queries.score_table.published import list_open_standings
 from models.scoring.tables import Period

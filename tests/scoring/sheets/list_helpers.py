@@ -3,7 +3,7 @@
 from decimal import Decimal
 
 from bot.files.import_export import import_criteria, read_criteria
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.scoring.tables import Entry
 from models.shared.dates import get_local_date
 from tests.databases import CLUSTER

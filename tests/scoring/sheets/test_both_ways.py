@@ -9,8 +9,8 @@ import pytest
 from pypdf import PdfReader
 from sqlmodel import select
 
-from handlers.i18n import translator
 from handlers.scoring.papers.sheet_paper import build_sheet_pdf
+from handlers.toolkit.i18n import translator
 from models.criteria.rules.partial_answers import write_answer
 from models.people.access import load_actor
 from models.people.queries.members import list_representatives

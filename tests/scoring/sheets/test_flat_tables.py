@@ -4,8 +4,8 @@ import re
 
 import pytest
 
-from handlers.on import ROUTES
-from handlers.route import get_route_name
+from handlers.toolkit.on import ROUTES
+from handlers.toolkit.route import get_route_name
 from models.criteria.rules.table import read_table
 from models.criteria.tables import CriteriaSet
 from models.people.tables import Charge

@@ -6,7 +6,7 @@ from random import Random
 import pytest
 
 from bot.files.import_export import SAMPLES, read_criteria
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.items import parse_answer
 from models.criteria.rules.partial_answers import read_lone_amount, write_with_counts

@@ -8,8 +8,8 @@ import pytest
 
 from bot.files.import_export import SAMPLES, read_criteria
 from handlers.criteria.scoring_words import explain_scoring
-from handlers.i18n import translator
 from handlers.scoring.wording.item_view import format_answer
+from handlers.toolkit.i18n import translator
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.table import read_table
 

@@ -6,7 +6,7 @@ import pytest
 from sqlmodel import select
 
 from bot.files.import_export import SAMPLES, import_criteria, read_criteria
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.criteria.tables import CriteriaSet, SetState
 from models.people.tables import Role
 from models.scoring.queries.progress_board import load_period_criteria

@@ -9,7 +9,7 @@ import pytest
 from openpyxl import load_workbook
 
 from handlers.criteria.sheetbook.layout import KEY, NOTE, POINTS
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.criteria.rules.answers import Answer
 from models.people.tables import Role
 from models.scoring import access

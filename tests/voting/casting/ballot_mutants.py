@@ -13,7 +13,7 @@ from pathlib import Path
 from random import Random
 from unittest.mock import patch
 
-from bot.ballot_key_store import KeyStore
+from bot.key_places.ballot_key_store import KeyStore
 from models.record import actions as record
 from models.record.rules import FIRST, hash_entry
 from models.shared.tables import insert_new

@@ -5,7 +5,7 @@ from datetime import timedelta
 
 import pytest
 
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.people.tables import Role
 from models.shared.audit import Audit
 from models.shared.messaging_tables import Card, Inbox, Letter, Mark

@@ -3,7 +3,7 @@
 import pytest
 from markupsafe import Markup
 
-from handlers.screen import Screen
+from handlers.toolkit.screen import Screen
 from handlers.voting.ballot_screens.choice import Uncast
 from models.shared.messaging_tables import Card
 from models.voting.ballot_sealing import read_ballot

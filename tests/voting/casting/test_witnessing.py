@@ -5,7 +5,7 @@ from functools import partial
 
 import pytest
 
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from handlers.voting.conference.hall_slides import render_hall_slide
 from models.meetings.actions import rollcall
 from models.meetings.tables import Meeting, Presence

@@ -1,6 +1,6 @@
 """A conference that agrees on everything takes few taps, and its screens name what it decided."""
 
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from handlers.voting.conference.hall_slides import render_hall_slide
 from models.meetings.tables import Meeting
 from models.people.tables import OfficeTerm

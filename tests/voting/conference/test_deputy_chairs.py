@@ -5,7 +5,7 @@ from decimal import Decimal
 
 import pytest
 
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.criteria.rules.answers import Answer
 from models.dossier.actions.dossier import record_sent
 from models.dossier.actions.paper_details import set_missing_place

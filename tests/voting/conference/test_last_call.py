@@ -5,7 +5,7 @@ from datetime import timedelta
 
 import pytest
 
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.meetings.actions.meeting import change_meeting
 from models.meetings.actions.rollcall import end_meeting
 from models.meetings.actions.start_now import mark_units_present

@@ -6,7 +6,7 @@ import pytest
 
 from handlers.documents.blanks import count_dotted_blanks
 from handlers.documents.paper_content import make_deferred_paper_file
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from handlers.voting.papers.meeting_minutes_paper import build_minutes_paper
 from models.meetings.actions import rollcall
 from models.meetings.queries.rollcall import load_roll_call

@@ -12,7 +12,7 @@ from sqlalchemy import update
 from bot.page.rendering.richtext import sanitize_html
 from handlers.home.groups import vote_posts_view as posts
 from handlers.home.groups.telegram_group_view import render_voting_status
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from handlers.voting.conference.hall_slides import render_hall_slide
 from models.criteria.rules.kinds.rule import Compared
 from models.meetings.actions.rollcall import end_meeting

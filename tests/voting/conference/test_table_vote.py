@@ -2,7 +2,7 @@
 
 import pytest
 
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from handlers.voting.conference.hall_slides import RESULT_STAYS, render_hall_slide
 from models.meetings.tables import Meeting
 from models.scoring.actions.score_table import review

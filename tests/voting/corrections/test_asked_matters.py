@@ -2,7 +2,7 @@
 
 import pytest
 
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.criteria.actions import add_version
 from models.criteria.tables import CriteriaSet, SetState
 from models.people.refusals import RequestOutdated

@@ -8,9 +8,9 @@ import pytest
 
 from bot.commands.seat_consent import confirm_or_list
 from bot.jobs.unattended_votes import settle_unattended_votes
-from handlers import on
-from handlers.i18n import translator
 from handlers.people import second_office
+from handlers.toolkit import on
+from handlers.toolkit.i18n import translator
 from models.criteria.actions import add_version, adopt_version, copy_last_adopted_table
 from models.elections.actions.election import record_elected_term
 from models.people.actions.consent import record_consent

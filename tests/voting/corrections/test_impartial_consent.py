@@ -6,8 +6,8 @@ from decimal import Decimal
 import pytest
 
 from bot.playground.telegram.user_actions import set_blocked
-from handlers.i18n import translator
 from handlers.people.consent_summary import describe_change
+from handlers.toolkit.i18n import translator
 from models.criteria.rules.answers import Answer
 from models.honours.actions.honour_plan import choose_honour
 from models.honours.tables import HonourProposal

@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 
 from handlers.intents.commands.vote_terms import read_ordered_terms
 from handlers.intents.facts import Facts
-from handlers.route import decode_moment
+from handlers.toolkit.route import decode_moment
 from models.shared.dates import ZONE
 from models.voting.queries.motion import list_unit_ids_on_ballot
 from tests.intents.turns import with_turn

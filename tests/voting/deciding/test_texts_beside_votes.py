@@ -1,7 +1,7 @@
 """What the units read and type while the scores are voted on, and afterwards."""
 
-from handlers.grammar.sentence import Sentence
 from handlers.intents.disambiguation import STATES_CHOICE
+from handlers.toolkit.grammar.sentence import Sentence
 from models.people.tables import AddressKind
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Exchange

@@ -2,7 +2,7 @@
 
 import pytest
 
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from handlers.voting.papers.resolution import describe_votes
 from handlers.voting.wording.result_sentence import state_result
 from models.elections.actions.election import record_elected_term

@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import delete
 
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from handlers.voting.wording.voters_view import describe_voter_exceptions
 from models.people.tables import Account, Mandate, Role
 from models.record.tables import RecordEntry

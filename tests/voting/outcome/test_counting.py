@@ -314,7 +314,7 @@ async def test_a_key_that_could_not_be_destroyed_is_destroyed_later(town, monkey
         raise OSError(5, "no")
 
     with monkeypatch.context() as patched:
-        patched.setattr("bot.ballot_key_store.shred", fails)
+        patched.setattr("bot.key_places.ballot_key_store.shred", fails)
         assert await town.tick() == 1
     assert town.keys.seals() == [town.motion(motion_id).seal]
     await town.tick()

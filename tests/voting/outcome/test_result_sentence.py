@@ -3,7 +3,7 @@
 from dataclasses import replace
 from functools import partial
 
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from handlers.voting.wording.result_sentence import state_result
 from handlers.voting.wording.results_words import abbreviate_outcome
 from models.voting.queries.results import load_group_result

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from handlers.voting.papers import vote_picture as picture_maker
 from handlers.voting.papers.vote_picture import (
     build_vote_picture_data,

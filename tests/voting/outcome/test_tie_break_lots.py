@@ -8,7 +8,7 @@ from datetime import timedelta
 import pytest
 
 from bot import verify
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from handlers.voting.papers.resolution import describe_votes
 from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import Cluster, Role

@@ -5,7 +5,7 @@ from decimal import Decimal
 
 import pytest
 
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.criteria.rules.answers import Answer
 from models.elections.refusals import SameUnitTwice
 from models.people.refusals import NotForYou, NotYourCluster

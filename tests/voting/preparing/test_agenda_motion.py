@@ -2,7 +2,7 @@
 
 import pytest
 
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from handlers.voting.preparing import motion_view as options_view
 from models.people.queries.members import MemberUnit
 from models.people.refusals import NotForYou, NotYourCluster

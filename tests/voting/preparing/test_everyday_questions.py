@@ -6,11 +6,11 @@ from random import Random
 
 import pytest
 
-from handlers.grammar.sentence import Sentence
 from handlers.intents.classifier.models import FreeTextKind
 from handlers.intents.commands.free_text import Wording
 from handlers.intents.commands.vote_question import quote_question, widen_question
 from handlers.intents.parsing.splitting import read_vote_order
+from handlers.toolkit.grammar.sentence import Sentence
 from models.shared.dates import ZONE
 from models.voting.refusals import ShareNeeded
 from models.voting.rules.corrections import can_be_foreseen

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from handlers.voting.wording.round_words import describe_tie_rules
 from models.criteria.rules.settings import read_ballot
 from models.voting.rules.further_round import (

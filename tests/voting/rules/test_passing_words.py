@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from handlers.voting.wording.majority_words import describe_passing
 from models.voting.rules.motion import Base, Method, MotionTerms, Op, QuorumOn, Threshold
 

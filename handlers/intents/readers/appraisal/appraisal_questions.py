@@ -5,14 +5,14 @@ The appraiser may put a question, or ask whether it has been answered. The unit 
 
 import re
 
-from handlers.grammar.examples import ITEM, UNIT
-from handlers.grammar.sentence import Sentence
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.facts import Facts
 from handlers.intents.parsing import grammar
 from handlers.intents.replies import ScreenOpening, pass_on_dictated
 from handlers.intents.rulebook.subjects import find_item_subject
-from handlers.screen import button, join_lines, to_plain_text
+from handlers.toolkit.grammar.examples import ITEM, UNIT
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.screen import button, join_lines, to_plain_text
 from models.scoring.queries.appraisal import load_appraisal, load_own_appraisal
 from models.scoring.rules.clauses import read_clauses
 from models.scoring.tables import ExchangeKind

@@ -6,8 +6,6 @@ An example is “Hải quan mục I.4 cho 5 vì …” (Customs, item I.4, give 
 import re
 from dataclasses import replace
 
-from handlers.grammar.examples import UNIT
-from handlers.grammar.sentence import Sentence
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.facts import Facts
@@ -19,10 +17,12 @@ from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.replies import ScreenOpening, pass_on_dictated
 from handlers.intents.request import LONGEST, extract_meaningful_words
 from handlers.intents.rulebook.subjects import find_item_subject
-from handlers.route import pack
 from handlers.scoring.rulings.proposed_rulings import load_rulings
-from handlers.screen import Screen, button
-from handlers.turn import Turn
+from handlers.toolkit.grammar.examples import UNIT
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, button
+from handlers.toolkit.turn import Turn
 from models.scoring.queries.appraisal_overview import UnitAppraisal
 from models.scoring.rules.appraiser_replies import (
     Order,

@@ -6,10 +6,10 @@ from handlers.intents.facts import Facts
 from handlers.intents.parsing.grammar import is_plain_yes
 from handlers.intents.replies import ScreenOpening
 from handlers.intents.typed_confirmations import TypedPress
-from handlers.route import pack
 from handlers.scoring.appraising.explanations_view import is_item_open_for_explanation
-from handlers.screen import button
-from handlers.turn import Turn
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import button
+from handlers.toolkit.turn import Turn
 from models.scoring.queries.appraisal import load_own_appraisal
 
 

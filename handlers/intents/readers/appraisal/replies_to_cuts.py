@@ -2,8 +2,6 @@
 
 from collections.abc import Mapping
 
-from handlers.grammar.examples import ITEM, UNIT
-from handlers.grammar.sentence import Sentence
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import OWN_UNIT
@@ -12,7 +10,9 @@ from handlers.intents.replies import ScreenOpening, pass_on_dictated
 from handlers.intents.request import extract_meaningful_words
 from handlers.intents.rulebook.subjects import find_item_subject, list_subjects
 from handlers.intents.typed_confirmations import point_to_button
-from handlers.screen import button
+from handlers.toolkit.grammar.examples import ITEM, UNIT
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.screen import button
 from models.criteria.queries import LoadedCriteria
 from models.criteria.rules.item_names import MENTIONED, find_item_names
 from models.scoring.queries.appraisal import load_own_appraisal

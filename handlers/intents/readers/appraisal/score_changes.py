@@ -2,19 +2,19 @@
 
 from dataclasses import replace
 
-from handlers.grammar.sentence import Sentence
 from handlers.intents.current_screen import TypingPlace
 from handlers.intents.facts import Facts
 from handlers.intents.fields.item_answers import is_supposed
 from handlers.intents.parsing import grammar
 from handlers.intents.request import LONGEST
 from handlers.intents.score_sentence import ScoreSentence, read_score_sentence
-from handlers.route import get_route_name, unpack
 from handlers.scoring.score_table.correcting import preview_ruling
 from handlers.scoring.score_table.objections import confirm_objection
 from handlers.scoring.score_table.ranking import leads_period, show_unit
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.route import get_route_name, unpack
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.conference.hall_scores import follow_chair
 from handlers.voting.deciding.unit_points import ask_item
 from models.scoring import access

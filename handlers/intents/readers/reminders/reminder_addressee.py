@@ -1,13 +1,13 @@
 """Ask for whom a reminder is, if its request names neither the writer nor a unit."""
 
-from handlers.formatting import office_name
-from handlers.grammar.sentence import Sentence
 from handlers.intents.commands.command import name_units
 from handlers.intents.facts import Facts
 from handlers.intents.parsing.names import STRANGER, list_namesakes, mark_units
-from handlers.layout import Layout
-from handlers.screen import Rows, button
-from handlers.turn import Turn
+from handlers.toolkit.formatting import office_name
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.screen import Rows, button
+from handlers.toolkit.turn import Turn
 from models.people import access
 from models.reminders.requested import get_needed_right
 from models.shared.text import fold_text

@@ -7,14 +7,14 @@ import re
 from dataclasses import replace
 from datetime import time
 
-from handlers.deadlines import read_part_of_day, read_time_of_day
-from handlers.grammar.sentence import Sentence
 from handlers.intents.current_screen import TypingPlace
 from handlers.reminders.overview import get_selected_cluster
 from handlers.reminders.schedule_change import PROPOSAL_ROUTE, ScheduleChange, propose_change
-from handlers.route import is_home, unpack
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit.deadlines import read_part_of_day, read_time_of_day
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.route import is_home, unpack
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.people import access
 from models.people.access import Right
 from models.reminders.rules.schedule import read_days, require_reminder_hour, write_days_in_figures

@@ -1,14 +1,14 @@
 """Lead on after “xong” (done) or “ok”, below evidence or in the editor of the criteria."""
 
-from handlers.grammar.sentence import Sentence
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import TypingPlace
 from handlers.intents.parsing import grammar
 from handlers.intents.request import LONGEST
-from handlers.route import pack, unpack
 from handlers.scoring.sheets.sheet_routes import is_sheet_step
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.route import pack, unpack
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.shared.vocabulary import POLITE, Grade
 
 

@@ -6,9 +6,6 @@ item would put another question before her, which her next message would answer 
 
 from dataclasses import replace
 
-from handlers.formatting import cite_item
-from handlers.grammar.sentence import Sentence
-from handlers.i18n import Translator
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.facts import Facts
@@ -19,13 +16,16 @@ from handlers.intents.replies import ScreenOpening
 from handlers.intents.reply_view import add_reply, render_reply
 from handlers.intents.request import LONGEST
 from handlers.intents.rulebook.subjects import find_item_subject
-from handlers.route import get_route_name, pack, unpack
 from handlers.scoring.sheets.answer_confirmation_view import TO_EDIT
 from handlers.scoring.sheets.attachments.evidence import offer_moving_to
 from handlers.scoring.sheets.attachments.last_sent import FOLLOWING_HANDLER, list_last_sent
 from handlers.scoring.sheets.loading import load_sheet
-from handlers.screen import Button, Screen, button, to_plain_text
-from handlers.turn import Turn
+from handlers.toolkit.formatting import cite_item
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.route import get_route_name, pack, unpack
+from handlers.toolkit.screen import Button, Screen, button, to_plain_text
+from handlers.toolkit.turn import Turn
 from models.criteria.queries import LoadedCriteria
 from models.criteria.rules.item_codes import find_item_code
 from models.criteria.rules.table import Item

@@ -8,9 +8,6 @@ from dataclasses import replace
 from decimal import Decimal
 from functools import partial
 
-from handlers.formatting import name_with_number
-from handlers.grammar.examples import UNIT
-from handlers.grammar.sentence import Sentence
 from handlers.intents.commands.command import name_units
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import Reply, TypingPlace
@@ -25,7 +22,6 @@ from handlers.intents.reply_view import add_reply
 from handlers.intents.request import LONGEST
 from handlers.intents.typed_confirmations import TypedPress
 from handlers.intents.withdrawals import TAKES_BACK
-from handlers.route import get_route_name, pack, unpack
 from handlers.scoring.sheets.answer_confirmation import propose_answer
 from handlers.scoring.sheets.answer_confirmation_view import OR, TO_EDIT, make_remark_key
 from handlers.scoring.sheets.loading import get_item_code, load_sheet
@@ -36,8 +32,12 @@ from handlers.scoring.sheets.proposed_answers import (
     propose_answers,
 )
 from handlers.scoring.sheets.sheet_routes import is_sheet_step
-from handlers.screen import Button, button, to_plain_text
-from handlers.turn import Turn
+from handlers.toolkit.formatting import name_with_number
+from handlers.toolkit.grammar.examples import UNIT
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.route import get_route_name, pack, unpack
+from handlers.toolkit.screen import Button, button, to_plain_text
+from handlers.toolkit.turn import Turn
 from models.criteria.rules.answers import IN_POINTS
 from models.criteria.rules.item_names import (
     find_item_names,

@@ -1,12 +1,12 @@
 """Read a new deadline that the head types at the preview of a period, such as “hạn 25/11”."""
 
-from handlers.deadlines import parse_deadline
-from handlers.grammar.dates_and_times import TIMES, mark_times
-from handlers.grammar.sentence import Sentence
 from handlers.intents.current_screen import TypingPlace
 from handlers.intents.request import LONGEST
-from handlers.route import get_route_name, pack, unpack
-from handlers.turn import Turn
+from handlers.toolkit.deadlines import parse_deadline
+from handlers.toolkit.grammar.dates_and_times import TIMES, mark_times
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.route import get_route_name, pack, unpack
+from handlers.toolkit.turn import Turn
 from models.shared.refusals import NotADate
 from models.shared.vocabulary import POLITE
 

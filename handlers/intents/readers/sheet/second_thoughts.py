@@ -6,7 +6,6 @@ for nothing else. Where its figure may as well be meant for another item, neithe
 
 from dataclasses import replace
 
-from handlers.grammar.examples import ITEM, UNIT
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.facts import Facts
 from handlers.intents.fields.item_answers import PROPOSING, is_supposed, read_figures
@@ -16,13 +15,14 @@ from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.parsing.splitting import read_message
 from handlers.intents.replies import ScreenOpening
 from handlers.intents.reply_view import add_reply
-from handlers.route import get_route_name, unpack
 from handlers.scoring.appraising.appraised_item_view import JUST_SAVED
 from handlers.scoring.rulings.typed_points import ANSWER_FIELD, SCORING_FIELD, load_ruling
 from handlers.scoring.sheets.loading import get_item_code, load_sheet
 from handlers.scoring.sheets.proposed_answers import ProposedAnswers, propose_answers
-from handlers.screen import Button, Screen, button
-from handlers.turn import Turn
+from handlers.toolkit.grammar.examples import ITEM, UNIT
+from handlers.toolkit.route import get_route_name, unpack
+from handlers.toolkit.screen import Button, Screen, button
+from handlers.toolkit.turn import Turn
 from models.criteria.rules.item_names import find_item_names
 from models.criteria.rules.partial_answers import is_answer
 from models.scoring.queries.sheets.sheet import ItemState, SheetDetails

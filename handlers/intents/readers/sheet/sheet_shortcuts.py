@@ -5,15 +5,15 @@ These are “đạt hết” (all met), “không có” (none), “như sơ k�
 shown.
 """
 
-from handlers.grammar.sentence import Sentence
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.parsing import grammar
 from handlers.intents.replies import ScreenOpening
 from handlers.intents.typed_confirmations import TypedPress, point_to_button
-from handlers.route import get_route_name, pack, unpack
 from handlers.scoring.sheets.next_step import find_page, pack_step
-from handlers.screen import Button
-from handlers.turn import Turn
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.route import get_route_name, pack, unpack
+from handlers.toolkit.screen import Button
+from handlers.toolkit.turn import Turn
 from models.scoring.queries.sheets.claims import list_claims
 from models.scoring.queries.sheets.sheet import SheetDetails, load_own_sheet_details
 from models.scoring.refusals import ItemByItemRequired

@@ -3,14 +3,14 @@
 Examples are “bắt đầu họp” (start the meeting) and “giơ tay” (by show of hands).
 """
 
-from handlers.grammar.sentence import Sentence
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.facts import Facts
 from handlers.intents.parsing.unit_lists import NAMES_ONLY, parse_unit_list
 from handlers.intents.request import LONGEST
 from handlers.intents.typed_confirmations import TypedPress
-from handlers.route import pack, unpack
-from handlers.turn import Turn
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.route import pack, unpack
+from handlers.toolkit.turn import Turn
 from handlers.voting.chair_screen.chair_view import load_meeting_step
 from models.autopilot.queries.ended_reviews import ASKED_WITHIN
 from models.meetings.queries.meeting_year import choose_meeting_year

@@ -2,12 +2,12 @@
 
 from datetime import timedelta
 
-from handlers.grammar.sentence import Sentence
 from handlers.intents.current_screen import TypingPlace
 from handlers.intents.facts import Facts
 from handlers.intents.request import LONGEST
-from handlers.route import pack, unpack
-from handlers.turn import Turn
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.route import pack, unpack
+from handlers.toolkit.turn import Turn
 from models.shared.vocabulary import APPROVING
 from models.voting.queries.group_votes import find_last_ended_motion
 from models.voting.queries.motion import load_motion

@@ -4,7 +4,7 @@ from handlers.intents.commands.command import Verb
 from handlers.intents.facts import Facts
 from handlers.intents.interpretation import Request
 from handlers.intents.open_command import may_replace_confirmation
-from handlers.turn import Turn
+from handlers.toolkit.turn import Turn
 from models.voting.rules.motion import VotingForm
 from models.voting.rules.typed_choice import find_mentioned_opinion, states_condition
 

@@ -20,9 +20,9 @@ from handlers.intents.parsing.unit_lists import (
     resembles_unit_list,
 )
 from handlers.intents.request import LONGEST
-from handlers.route import get_route_name, pack, unpack
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit.route import get_route_name, pack, unpack
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.casting.divided_hands import (
     complete_hands,
     decode_hands,

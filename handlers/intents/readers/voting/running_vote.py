@@ -5,9 +5,6 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers.deadlines import read_extension
-from handlers.grammar.examples import UNIT
-from handlers.grammar.sentence import Sentence
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.facts import Facts
@@ -26,11 +23,14 @@ from handlers.intents.readers.voting.vote_steps import (
 )
 from handlers.intents.replies import serve_requests
 from handlers.intents.request import LONGEST, extract_meaningful_words
-from handlers.layout import Entry, Layout
-from handlers.navigation import make_home_row
-from handlers.route import get_route_name, pack, unpack
-from handlers.screen import Screen, compose, to_plain_text
-from handlers.turn import Turn
+from handlers.toolkit.deadlines import read_extension
+from handlers.toolkit.grammar.examples import UNIT
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.navigation import make_home_row
+from handlers.toolkit.route import get_route_name, pack, unpack
+from handlers.toolkit.screen import Screen, compose, to_plain_text
+from handlers.toolkit.turn import Turn
 from handlers.voting.casting.ballot_routes import opens_blank_ballot
 from handlers.voting.conference.chair_routes import is_chair_step
 from models.voting.queries.open_votes import VoteProgress, list_finished_votes, load_vote_board

@@ -2,8 +2,6 @@
 
 from dataclasses import replace
 
-from handlers import advertised, on
-from handlers.grammar.sentence import Sentence
 from handlers.intents.answering.small_talk import Remark
 from handlers.intents.commands.command import Verb
 from handlers.intents.commands.vote_terms import read_ordered_terms
@@ -14,9 +12,11 @@ from handlers.intents.parsing import grammar
 from handlers.intents.parsing.splitting import read_message
 from handlers.intents.repair_requests import find_repair
 from handlers.intents.request import LONGEST, extract_meaningful_words
-from handlers.route import get_route_name
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import advertised, on
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.route import get_route_name
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.casting.ballot import show_ballot
 from handlers.voting.deciding.decision_list import list_decisions, put_decisions_first
 from handlers.voting.due_decisions.next_step import has_own_decisions

@@ -2,8 +2,6 @@
 
 from dataclasses import replace
 
-from handlers.formatting import capitalise
-from handlers.grammar.sentence import Sentence
 from handlers.intents.commands import confirmation
 from handlers.intents.commands.vote_question import VOTE_VERB
 from handlers.intents.commands.vote_terms import read_ordered_terms
@@ -16,9 +14,11 @@ from handlers.intents.parsing.splitting import read_message, read_vote_order
 from handlers.intents.parsing.unit_lists import NAMES_ONLY, parse_unit_list
 from handlers.intents.repair_requests import find_repair
 from handlers.intents.request import LONGEST, extract_meaningful_words
-from handlers.route import pack, unpack
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit.formatting import capitalise
+from handlers.toolkit.grammar.sentence import Sentence
+from handlers.toolkit.route import pack, unpack
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from handlers.voting.deciding.decision_list import list_decisions
 from handlers.voting.deciding.planned_vote import plan_vote
 from handlers.voting.deciding.read_back import nominate_units

@@ -2,22 +2,22 @@
 
 from dataclasses import replace
 
-from handlers import on
-from handlers.field_kinds import OwnDraft
-from handlers.formatting import quote
 from handlers.home.concerned_seat import select_seat
 from handlers.intents.commands.confirmation import render_command
 from handlers.intents.commands.slot_filling import draft_objection
 from handlers.intents.conversation_keys import hash_typed_text
 from handlers.intents.facts import Facts
 from handlers.intents.question_to_head import say_if_deputy_reads
-from handlers.layout import Layout
-from handlers.navigation import make_back_row
-from handlers.route import pack
 from handlers.scoring.score_table.ranking import show_own_result
-from handlers.screen import Screen, button, compose, join_lines, to_plain_text
-from handlers.turn import Turn
-from handlers.unsaved_input import UnsavedInput, describe_text
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import OwnDraft
+from handlers.toolkit.formatting import quote
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, button, compose, join_lines, to_plain_text
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import UnsavedInput, describe_text
 from handlers.voting.ballot_screens.vote_list_and_receipt_view import format_ballot_choice
 from handlers.voting.casting.ballot import show_ballot
 from handlers.voting.casting.dissent import (

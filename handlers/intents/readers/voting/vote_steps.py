@@ -8,13 +8,13 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from enum import Enum, auto
 
-from handlers.grammar.dates_and_times import DAY, HOUR, MINUTES, SPAN, TIMES, VAGUE
-from handlers.grammar.examples import UNIT
-from handlers.grammar.sentence import Sentence
 from handlers.intents.commands.free_text import COUNTED_UNITS, EVERYBODY
 from handlers.intents.disambiguation import STATES_CHOICE, list_concepts
 from handlers.intents.parsing import grammar
 from handlers.intents.request import extract_meaningful_words
+from handlers.toolkit.grammar.dates_and_times import DAY, HOUR, MINUTES, SPAN, TIMES, VAGUE
+from handlers.toolkit.grammar.examples import UNIT
+from handlers.toolkit.grammar.sentence import Sentence
 from models.shared.vocabulary import POLITE
 from models.voting.queries.open_votes import VoteProgress
 

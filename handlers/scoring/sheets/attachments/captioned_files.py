@@ -1,7 +1,5 @@
 """File a photo under the item that its caption names, and let its album follow it."""
 
-from handlers import on
-from handlers.formatting import cite_item
 from handlers.scoring.sheets.attachments import evidence, unassigned_files
 from handlers.scoring.sheets.attachments.file_targets import list_wanted_papers
 from handlers.scoring.sheets.attachments.last_sent import (
@@ -11,8 +9,10 @@ from handlers.scoring.sheets.attachments.last_sent import (
     list_last_sent,
 )
 from handlers.scoring.sheets.loading import get_item_code, load_sheet
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.formatting import cite_item
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.reports.queries.papers import PaperPlace
 from models.scoring.actions.sheets import evidence as act
 from models.scoring.queries.sheets.evidence import Piece

@@ -2,11 +2,6 @@
 
 from dataclasses import replace
 
-from handlers import on
-from handlers.arguments import PageNumber
-from handlers.field_kinds import OwnValue
-from handlers.reply_words import Word
-from handlers.route import get_route_name, pack, unpack
 from handlers.scoring.layouts import SHEET_PAGE
 from handlers.scoring.sheets import answer_confirmation_view
 from handlers.scoring.sheets.answer_confirmation import confirm_doubtful_answer
@@ -27,8 +22,13 @@ from handlers.scoring.sheets.loading import (
     only_names_item,
 )
 from handlers.scoring.sheets.saving import confirm_and_advance
-from handlers.screen import Button, NoticeCue, Screen, button, join_lines
-from handlers.turn import Turn, Upload
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.field_kinds import OwnValue
+from handlers.toolkit.reply_words import Word
+from handlers.toolkit.route import get_route_name, pack, unpack
+from handlers.toolkit.screen import Button, NoticeCue, Screen, button, join_lines
+from handlers.toolkit.turn import Turn, Upload
 from models.criteria.queries import get_cached_table
 from models.criteria.rules.partial_answers import is_answer, read_lone_amount
 from models.criteria.rules.readings import list_readings

@@ -6,13 +6,6 @@ from typing import Literal
 
 from markupsafe import Markup
 
-from handlers.formatting import cite_item, format_with_code
-from handlers.i18n import Translator
-from handlers.layout import Attachment, Details, Entry, Layout, Status
-from handlers.navigation import make_back_row
-from handlers.paging import select_page
-from handlers.reply_words import Word
-from handlers.route import pack
 from handlers.scoring.buttons import set_button_role
 from handlers.scoring.sheets.attachments.evidence_words import (
     MAX_NAME_LENGTH,
@@ -31,7 +24,14 @@ from handlers.scoring.wording.item_view import (
     name_required_evidence,
     warn_no_evidence,
 )
-from handlers.screen import (
+from handlers.toolkit.formatting import cite_item, format_with_code
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Attachment, Details, Entry, Layout, Status
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.reply_words import Word
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     NO_WORDS,
     Button,
     File,

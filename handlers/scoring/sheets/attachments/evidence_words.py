@@ -5,10 +5,10 @@ from decimal import Decimal
 
 from markupsafe import Markup
 
-from handlers.formatting import cite_item, period_name
-from handlers.i18n import Translator
 from handlers.scoring.layouts import name_author
-from handlers.screen import (
+from handlers.toolkit.formatting import cite_item, period_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import (
     join_lines,
     to_plain_text,
 )

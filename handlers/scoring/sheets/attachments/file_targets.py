@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from handlers.scoring.appraising.explanations_view import is_item_open_for_explanation
 from handlers.scoring.sheets.loading import load_sheet
-from handlers.turn import Turn
+from handlers.toolkit.turn import Turn
 from models.reports.queries.papers import SheetPaper, list_papers, select_missing_papers
 from models.scoring.queries.appraisal import load_own_appraisal
 from models.scoring.queries.progress_board import find_latest_period, find_sheet_id

@@ -3,9 +3,9 @@
 from dataclasses import replace
 from datetime import timedelta
 
-from handlers.route import get_route_name, pack, unpack
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit.route import get_route_name, pack, unpack
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.scoring.queries.sheets.evidence import (
     Piece,
     find_recent_albums,

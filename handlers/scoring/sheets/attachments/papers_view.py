@@ -5,14 +5,14 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers.formatting import name_report
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status
-from handlers.navigation import make_back_row
-from handlers.route import pack
 from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.layouts import join_with_dots, lay_out_sheet_news
-from handlers.screen import Button, Screen, button, compose, join_lines, to_plain_text
+from handlers.toolkit.formatting import name_report
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Button, Screen, button, compose, join_lines, to_plain_text
 from models.reports.queries.papers import PaperPlace, PaperState, SheetPaper
 from models.scoring.queries.sheets.sheet import SheetDetails, SheetStatus
 from models.scoring.rules.sheet_papers import ORIGINAL, SIGNED, is_outdated

@@ -1,10 +1,10 @@
 """The files of a whole sheet: the unit attaches its papers, and readers fetch them."""
 
-from handlers import on
-from handlers.route import pack
 from handlers.scoring.sheets.attachments import papers_view as view
-from handlers.screen import File, Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import File, Screen
+from handlers.toolkit.turn import Turn
 from models.people.refusals import NotForYou
 from models.reports.queries.papers import PaperPlace, PaperState, SheetPaper, list_papers
 from models.scoring import access

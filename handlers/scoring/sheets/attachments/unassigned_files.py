@@ -5,10 +5,6 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import asdict, replace
 from typing import Any
 
-from handlers import on
-from handlers.arguments import PageNumber
-from handlers.field_kinds import OwnValue
-from handlers.route import get_route_name
 from handlers.scoring.appraising import explanations
 from handlers.scoring.sheets.attachments import evidence, sheet_files, unassigned_files_view
 from handlers.scoring.sheets.attachments.file_targets import (
@@ -31,9 +27,13 @@ from handlers.scoring.sheets.loading import find_named_item, load_sheet, only_na
 from handlers.scoring.sheets.sheet import show_sheet
 from handlers.scoring.sheets.submitting.submission import show_checklist
 from handlers.scoring.sheets.unsaved_answers import name_file_part
-from handlers.screen import NoticeCue, Screen
-from handlers.turn import Turn, Upload
-from handlers.unsaved_input import UnsavedInput, Work
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.field_kinds import OwnValue
+from handlers.toolkit.route import get_route_name
+from handlers.toolkit.screen import NoticeCue, Screen
+from handlers.toolkit.turn import Turn, Upload
+from handlers.toolkit.unsaved_input import UnsavedInput, Work
 from models.criteria.rules.item_codes import list_item_codes
 from models.criteria.rules.item_names import find_item_names
 from models.criteria.rules.transcript.model import FileRow

@@ -6,15 +6,15 @@ from typing import Any, NamedTuple
 
 from markupsafe import Markup
 
-from handlers.formatting import format_with_code
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status
-from handlers.navigation import make_back_row
-from handlers.paging import select_page
-from handlers.route import pack
 from handlers.scoring.buttons import set_button_role
 from handlers.scoring.sheets.attachments.papers_view import name_paper
-from handlers.screen import Rows, Screen, button, compose, to_plain_text
+from handlers.toolkit.formatting import format_with_code
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Rows, Screen, button, compose, to_plain_text
 from models.reports.queries.papers import PaperPlace, SheetPaper
 from models.scoring.queries.sheets.sheet import ItemState, SheetDetails
 from models.shared.topic_names import make_sheet_topic

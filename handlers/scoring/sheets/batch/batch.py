@@ -3,8 +3,6 @@
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 
-from handlers import on
-from handlers.arguments import PageNumber
 from handlers.scoring.sheets.attachments.unassigned_files import get_held_files
 from handlers.scoring.sheets.batch import batch_view as view
 from handlers.scoring.sheets.batch.files import (
@@ -21,9 +19,11 @@ from handlers.scoring.sheets.on_behalf.proxy import show_units
 from handlers.scoring.sheets.submitting.last_sheet import say_entry_was_last
 from handlers.scoring.sheets.submitting.submission import show_checklist
 from handlers.scoring.sheets.unsaved_answers import name_file_part, name_table_part
-from handlers.screen import Screen, join_lines
-from handlers.turn import Turn
-from handlers.unsaved_input import UnsavedInput, Work
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.screen import Screen, join_lines
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import UnsavedInput, Work
 from models.people.refusals import NotForYou
 from models.scoring.queries.progress_board import find_latest_period
 from models.scoring.queries.sheets.sheet import load_sheet_status

@@ -5,12 +5,6 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers.formatting import period_of
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status
-from handlers.navigation import make_back_row
-from handlers.paging import select_page
-from handlers.route import pack
 from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.sheets.batch.files import BatchFile, Outcome, compute_checksum
 from handlers.scoring.sheets.importing.filled_table_view import (
@@ -19,7 +13,13 @@ from handlers.scoring.sheets.importing.filled_table_view import (
     say_what_is_left_out,
 )
 from handlers.scoring.sheets.on_behalf.proxy_draft import ProxyDraft
-from handlers.screen import Rows, Screen, button, compose, to_plain_text
+from handlers.toolkit.formatting import period_of
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, Status
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Rows, Screen, button, compose, to_plain_text
 from models.scoring.queries.period import PeriodState
 
 LINES_PER_PAGE = 10

@@ -22,7 +22,7 @@ from handlers.scoring.sheets.loading import load_sheet
 from handlers.scoring.sheets.on_behalf import proxy
 from handlers.scoring.sheets.on_behalf.proxy_draft import ProxyDraft
 from handlers.scoring.sheets.submitting.submission_view import describe_lateness
-from handlers.turn import Turn
+from handlers.toolkit.turn import Turn
 from models.people.access import Right, list_own_unit_ids, may_in_review
 from models.people.queries.members import map_unit_names
 from models.scoring import access

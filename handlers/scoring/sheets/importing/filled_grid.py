@@ -10,7 +10,12 @@ from typing import Any
 
 from handlers.criteria.transcript_grid import describe_use
 from handlers.criteria.transcript_view import offer_grid_link
-from handlers.file_grid import (
+from handlers.scoring.sheets.importing.filled_table import sum_points
+from handlers.scoring.sheets.importing.filled_table_view import (
+    HEADING_SHOWN,
+    describe_mismatched_totals,
+)
+from handlers.toolkit.file_grid import (
     GLIMPSE,
     FileCell,
     FileGrid,
@@ -22,17 +27,12 @@ from handlers.file_grid import (
     offer_choice,
     shorten_cell,
 )
-from handlers.formatting import name_with_number
-from handlers.i18n import Translator
-from handlers.layout import Layout, Status
-from handlers.route import pack
-from handlers.scoring.sheets.importing.filled_table import sum_points
-from handlers.scoring.sheets.importing.filled_table_view import (
-    HEADING_SHOWN,
-    describe_mismatched_totals,
-)
-from handlers.screen import Screen, button, compose, to_plain_text
-from handlers.turn import Turn
+from handlers.toolkit.formatting import name_with_number
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout, Status
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, button, compose, to_plain_text
+from handlers.toolkit.turn import Turn
 from models.criteria.rules.table import CriteriaTable
 from models.criteria.rules.transcript.model import FileRow, restore_rows
 from models.criteria.rules.transcript.structure.columns import get_cell

@@ -7,7 +7,6 @@ from markupsafe import Markup
 
 from handlers.criteria.sheetbook.file import OpenedWorkbook, open_workbook
 from handlers.documents.readers.rows import read_rows
-from handlers.i18n import Translator
 from handlers.scoring.sheet_workbook.reading import WorkbookChange
 from handlers.scoring.sheets.importing.filled_table_view import (
     describe_refused_cells,
@@ -15,7 +14,8 @@ from handlers.scoring.sheets.importing.filled_table_view import (
     name_total,
 )
 from handlers.scoring.sheets.importing.written_totals import check_totals, keep_totals
-from handlers.turn import Turn, Upload
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.turn import Turn, Upload
 from models.criteria.refusals import ResultNeeded
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.items import compute_item_points

@@ -5,8 +5,8 @@ from decimal import Decimal
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
-from handlers.screen import join_lines, to_plain_text
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import join_lines, to_plain_text
 from models.criteria.rules.answers import NOTE_LIMIT, Answer
 from models.criteria.rules.points import Sums, sum_sheet
 from models.criteria.rules.table import CriteriaTable

@@ -2,7 +2,6 @@
 
 from contextlib import suppress
 
-from handlers import on
 from handlers.criteria import transcript
 from handlers.criteria.table_file_reader import is_in_senders_layout, read_criteria_rows
 from handlers.scoring.sheets.attachments.unassigned_files import (
@@ -12,8 +11,9 @@ from handlers.scoring.sheets.attachments.unassigned_files import (
 from handlers.scoring.sheets.attachments.unassigned_files_view import CRITERIA_ROWS, may_be_criteria
 from handlers.scoring.sheets.importing.filled_table import read_filled_table
 from handlers.scoring.sheets.loading import load_sheet
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.criteria.refusals import NoTableFound
 from models.criteria.rules.transcript.model import restore_rows
 from models.people.access import Right, has_right

@@ -8,7 +8,6 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers import on
 from handlers.criteria.sheetbook.layout import compute_sheet_stamp
 from handlers.scoring.sheet_workbook.book import build_sheet_workbook, name_sheet_workbook
 from handlers.scoring.sheet_workbook.reading import Filled, WorkbookChange, compare_workbook
@@ -42,9 +41,10 @@ from handlers.scoring.sheets.sheet import show_sheet
 from handlers.scoring.sheets.sheet_fields import MAX_REASON_LENGTH
 from handlers.scoring.sheets.submitting.submission import show_checklist
 from handlers.scoring.sheets.unsaved_answers import name_table_part
-from handlers.screen import File, Screen, join_lines, to_plain_text
-from handlers.turn import Turn, Upload
-from handlers.unsaved_input import UnsavedInput, Work
+from handlers.toolkit import on
+from handlers.toolkit.screen import File, Screen, join_lines, to_plain_text
+from handlers.toolkit.turn import Turn, Upload
+from handlers.toolkit.unsaved_input import UnsavedInput, Work
 from models.criteria.rules.answers import Answer, deserialize_answer, serialize_answer
 from models.scoring.actions.sheets import sheet as act
 from models.scoring.actions.sheets.sheet import lock_sheet_for_editing

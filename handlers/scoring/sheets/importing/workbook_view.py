@@ -5,12 +5,6 @@ from dataclasses import dataclass, replace
 
 from markupsafe import Markup
 
-from handlers.formatting import cite_item, format_standard_points
-from handlers.i18n import Translator
-from handlers.layout import Entry, Figure, Layout, Status
-from handlers.navigation import make_back_row
-from handlers.paging import select_page
-from handlers.route import pack
 from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.sheet_workbook.reading import WorkbookChange
 from handlers.scoring.sheets.importing.filled_table_view import (
@@ -31,7 +25,13 @@ from handlers.scoring.wording.item_view import (
     format_answer,
     format_resulting_points,
 )
-from handlers.screen import (
+from handlers.toolkit.formatting import cite_item, format_standard_points
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Figure, Layout, Status
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     Rows,
     Screen,

@@ -6,9 +6,9 @@ from typing import Any, NamedTuple
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
 from handlers.scoring.sheet_workbook.reading import WorkbookChange
 from handlers.scoring.sheets.importing.filled_table_view import compare_totals
+from handlers.toolkit.i18n import Translator
 from models.criteria.rules.answers import deserialize_answer, serialize_answer
 from models.criteria.rules.points import sum_sheet
 from models.scoring.queries.sheets.sheet import SheetDetails

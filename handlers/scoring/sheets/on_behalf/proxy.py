@@ -5,10 +5,8 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from handlers import on
 from handlers.criteria.sheetbook.file import OpenedWorkbook
 from handlers.criteria.sheetbook.layout import compute_sheet_stamp
-from handlers.field_kinds import OwnDraft
 from handlers.scoring.sheet_workbook.book import build_sheet_workbook, name_sheet_workbook
 from handlers.scoring.sheet_workbook.reading import compare_workbook
 from handlers.scoring.sheets import sheet
@@ -29,8 +27,10 @@ from handlers.scoring.sheets.on_behalf import proxy_view as view
 from handlers.scoring.sheets.on_behalf.proxy_draft import ProxyDraft, split_typed_points
 from handlers.scoring.sheets.on_behalf.proxy_paste import read_paste_for_unit
 from handlers.scoring.sheets.submitting.last_sheet import say_entry_was_last
-from handlers.screen import File, Screen, join_lines
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import OwnDraft
+from handlers.toolkit.screen import File, Screen, join_lines
+from handlers.toolkit.turn import Turn
 from models.criteria.rules.table import CriteriaTable
 from models.people.access import Right, seat_in
 from models.scoring import access

@@ -9,12 +9,12 @@ from unicodedata import normalize
 
 from pydantic import BaseModel
 
-from handlers.i18n import Translator
 from handlers.scoring.sheets.importing.filled_table_view import (
     describe_refused_cells,
     describe_unmatched,
 )
-from handlers.screen import to_plain_text
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import to_plain_text
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.readings import parse_points_or_result
 from models.criteria.rules.table import CriteriaTable

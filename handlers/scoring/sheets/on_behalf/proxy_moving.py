@@ -2,15 +2,15 @@
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.correction_preview import Correction, preview_correction
-from handlers.layout import Entry, Layout
-from handlers.navigation import make_back_row
-from handlers.paging import select_page
-from handlers.route import pack
 from handlers.scoring.sheets.on_behalf.proxy import show_units
-from handlers.screen import Screen, button, compose
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.correction_preview import Correction, preview_correction
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, button, compose
+from handlers.toolkit.turn import Turn
 from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions.sheets.proxy import move_entry

@@ -2,8 +2,8 @@
 
 from dataclasses import replace
 
-from handlers.screen import Screen, button
-from handlers.turn import Turn
+from handlers.toolkit.screen import Screen, button
+from handlers.toolkit.turn import Turn
 from models.scoring.queries.progress_board import load_board
 from models.scoring.tables import Period
 

@@ -4,7 +4,7 @@ from handlers.scoring.sheets.importing.pasting.column import read_pasted_column
 from handlers.scoring.sheets.importing.pasting.reading import read_piece
 from handlers.scoring.sheets.importing.pasting.recognition import is_column, is_table
 from handlers.scoring.sheets.on_behalf.proxy_draft import split_typed_points
-from handlers.turn import Turn
+from handlers.toolkit.turn import Turn
 from models.criteria.rules.table import CriteriaTable
 from models.scoring.refusals import ColumnNeeded, NotTypedPoints
 from models.scoring.rules.filled_table import FilledTable

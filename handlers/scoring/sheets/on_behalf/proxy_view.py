@@ -6,12 +6,6 @@ from datetime import date, timedelta
 
 from markupsafe import Markup
 
-from handlers.formatting import format_highest_points, format_with_code, period_of
-from handlers.i18n import Translator
-from handlers.layout import Details, Entry, Figure, Layout, Status
-from handlers.navigation import make_back_row
-from handlers.paging import select_page
-from handlers.route import pack
 from handlers.scoring.buttons import set_button_role
 from handlers.scoring.sheets.importing.filled_table_view import (
     count_notes,
@@ -29,7 +23,13 @@ from handlers.scoring.sheets.submitting.submission_view import (
     name_sheet,
 )
 from handlers.scoring.wording.item_view import format_answer, format_scored_answer
-from handlers.screen import (
+from handlers.toolkit.formatting import format_highest_points, format_with_code, period_of
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Details, Entry, Figure, Layout, Status
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     Button,
     InputField,
     Screen,

@@ -3,17 +3,17 @@
 from collections.abc import Mapping
 from typing import Any
 
-from handlers import on
 from handlers.criteria.sheetbook.layout import compute_sheet_stamp
-from handlers.field_kinds import ForOthers
 from handlers.people import representatives
 from handlers.scoring.sheets import sheet
 from handlers.scoring.sheets.loading import load_sheet
 from handlers.scoring.sheets.submitting import approval_view as view
 from handlers.scoring.sheets.submitting.submission import show_checklist
-from handlers.screen import Screen
-from handlers.turn import Turn
-from handlers.unsaved_input import Work
+from handlers.toolkit import on
+from handlers.toolkit.field_kinds import ForOthers
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import Work
 from models.reports.actions.papers import submit_with_report
 from models.reports.queries.papers import list_papers
 from models.scoring.actions.sheets import approval as act

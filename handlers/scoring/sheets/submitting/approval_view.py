@@ -5,11 +5,6 @@ from dataclasses import replace
 from datetime import datetime
 
 from handlers.criteria.sheetbook.layout import compute_sheet_stamp
-from handlers.formatting import format_deadline, quote
-from handlers.i18n import Translator
-from handlers.layout import Layout
-from handlers.navigation import make_back_row
-from handlers.route import pack
 from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.sheets.attachments.papers_view import list_paper_rows
 from handlers.scoring.sheets.sheet_view import render_collapsed_part_points
@@ -22,7 +17,12 @@ from handlers.scoring.sheets.submitting.submission_view import (
     make_total_figure,
     name_sheet,
 )
-from handlers.screen import Screen, button, compose, join_lines
+from handlers.toolkit.formatting import format_deadline, quote
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, button, compose, join_lines
 from models.reports.queries.papers import SheetPaper
 from models.scoring.queries.sheets.sheet import SheetDetails, SheetStatus
 from models.shared.topic_names import make_sheet_topic

@@ -6,13 +6,13 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers import on
-from handlers.formatting import period_name
-from handlers.i18n import Translator
-from handlers.layout import Layout
 from handlers.scoring.appraising_first import offer_appraisal
-from handlers.screen import Rows, Screen, button, compose
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.formatting import period_name
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Layout
+from handlers.toolkit.screen import Rows, Screen, button, compose
+from handlers.toolkit.turn import Turn
 from models.people.access import Right, holds_right
 from models.scoring.queries.last_sheet import find_last_submission
 from models.scoring.queries.progress_board import list_sheets

@@ -5,10 +5,6 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers.formatting import address_as_comrade, cite_item
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status, warn
-from handlers.route import pack
 from handlers.scoring.buttons import set_button_role
 from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.sheets.attachments.papers_view import name_paper, offer_paper
@@ -19,7 +15,11 @@ from handlers.scoring.sheets.submitting.submission_view import (
     name_sheet,
 )
 from handlers.scoring.wording.proxy_words import describe_entry_on_behalf
-from handlers.screen import Rows, Screen, button, compose, join_lines, split_into_rows
+from handlers.toolkit.formatting import address_as_comrade, cite_item
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout, Status, warn
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Rows, Screen, button, compose, join_lines, split_into_rows
 from models.reports.queries.papers import PaperState, SheetPaper, select_missing_papers
 from models.scoring.queries.sheets.sheet import SheetDetails, SheetStatus
 from models.scoring.rules.stages import Stage

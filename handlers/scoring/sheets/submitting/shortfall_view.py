@@ -1,16 +1,16 @@
 """The items that are scored below their maximum: a row of the check, and their list."""
 
-from handlers.formatting import format_standard_points, period_of
-from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
-from handlers.navigation import make_back_row
-from handlers.paging import select_page
-from handlers.route import pack
 from handlers.scoring.layouts import name_item, name_row
 from handlers.scoring.sheets.answer_confirmation_view import TO_EDIT
 from handlers.scoring.sheets.next_step import has_one_part
 from handlers.scoring.wording.item_view import ITEMS_PER_PAGE, format_answer, is_in_points
-from handlers.screen import Screen, compose, to_plain_text
+from handlers.toolkit.formatting import format_standard_points, period_of
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.paging import select_page
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import Screen, compose, to_plain_text
 from models.scoring.queries.sheets.sheet import ItemState, SheetDetails
 from models.shared.points import ZERO
 from models.shared.topic_names import make_sheet_topic

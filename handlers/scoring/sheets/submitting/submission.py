@@ -4,18 +4,18 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from handlers import on
-from handlers.arguments import PageNumber
-from handlers.reply_words import Word
 from handlers.scoring.sheets.loading import load_sheet
 from handlers.scoring.sheets.part_view import name_confirmation
 from handlers.scoring.sheets.sheet import show_sheet
 from handlers.scoring.sheets.submitting import submission_view
 from handlers.scoring.sheets.submitting.receipt_view import render_receipt
 from handlers.scoring.sheets.submitting.shortfall_view import render_shortfalls
-from handlers.screen import Screen, button
-from handlers.turn import Turn
-from handlers.unsaved_input import Work
+from handlers.toolkit import on
+from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.reply_words import Word
+from handlers.toolkit.screen import Screen, button
+from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import Work
 from models.reports.actions.papers import submit_with_report
 from models.reports.queries.papers import list_papers
 from models.scoring import access

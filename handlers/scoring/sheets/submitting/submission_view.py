@@ -6,11 +6,6 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.formatting import address_as_comrade, cite_item, format_deadline, period_of, quote
-from handlers.i18n import Translator
-from handlers.layout import Entry, Figure, Layout, Status, warn
-from handlers.navigation import make_back_row
-from handlers.route import pack
 from handlers.scoring.buttons import make_secondary_button, set_button_role
 from handlers.scoring.layouts import list_warnings
 from handlers.scoring.schedule import format_deadline_day
@@ -28,7 +23,18 @@ from handlers.scoring.sheets.submitting.shortfall_view import (
 )
 from handlers.scoring.wording.item_view import format_answer
 from handlers.scoring.wording.proxy_words import describe_entry_on_behalf
-from handlers.screen import (
+from handlers.toolkit.formatting import (
+    address_as_comrade,
+    cite_item,
+    format_deadline,
+    period_of,
+    quote,
+)
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.layout import Entry, Figure, Layout, Status, warn
+from handlers.toolkit.navigation import make_back_row
+from handlers.toolkit.route import pack
+from handlers.toolkit.screen import (
     NO_WORDS,
     Button,
     Rows,

@@ -7,9 +7,9 @@ from decimal import Decimal
 
 from sqlmodel import Session, col, select
 
-from models.people.queries.members import unit_names
+from models.people.queries.members import map_unit_names
 from models.scoring.queries.period import load_agreed_units
-from models.scoring.queries.progress_board import table_for
+from models.scoring.queries.progress_board import load_period_criteria
 from models.scoring.queries.score_table.ranking import compute_unfiltered_score_table, is_ranked
 from models.scoring.queries.score_table.reopening import was_published_again
 from models.scoring.rules.ranking import Standing
@@ -80,7 +80,7 @@ def find_agreed_result(
     entry = next((unit for unit in units if unit["unit"] == unit_id), None)
     if entry is None or entry["final"] is None:
         return None, None
-    has_ranks = is_ranked(table_for(session, period).table, period)
+    has_ranks = is_ranked(load_period_criteria(session, period).table, period)
     return Decimal(entry["final"]), entry["rank"] if has_ranks else None
 
 

@@ -15,7 +15,7 @@ from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import CriteriaTable
 from models.people.queries.members import map_unit_names
 from models.people.tables import Cluster, Person
-from models.scoring.queries.period import is_of_periods, parse_agreed_table, period_state
+from models.scoring.queries.period import build_period_state, is_of_periods, parse_agreed_table
 from models.scoring.queries.progress_board import find_item_label
 from models.scoring.queries.score_table.departures import map_departures
 from models.scoring.queries.score_table.scores import (

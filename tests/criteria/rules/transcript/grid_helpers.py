@@ -1,8 +1,8 @@
 """An owner who answers the import grid's questions, and what her table then scores."""
 
 from handlers.criteria.transcript_grid import build_grid
-from handlers.file_grid import Fix
-from handlers.i18n import translator
+from handlers.toolkit.file_grid import Fix
+from handlers.toolkit.i18n import translator
 from models.criteria.rules.items import parse_answer
 from models.criteria.rules.points import sum_sheet
 from models.criteria.rules.table import read_table

@@ -7,7 +7,7 @@ import pytest
 from bot.files.criteria_conversion import report_import
 from handlers.criteria.transcript_grid import build_grid
 from handlers.documents.readers.rows import read_rows
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.criteria.refusals import NoTableFound
 from models.criteria.rules.transcript.corrections import (
     CHOSEN_KINDS,

@@ -6,7 +6,7 @@ from random import Random
 import pytest
 
 from handlers.criteria.transcript_grid import build_grid
-from handlers.file_grid import list_changes
+from handlers.toolkit.file_grid import list_changes
 from models.criteria.rules.editing.lines import read_lines
 from models.criteria.rules.editing.rows import RowEdit, edit_row
 from models.criteria.rules.table import read_table

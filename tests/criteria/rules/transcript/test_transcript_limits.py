@@ -6,7 +6,7 @@ from itertools import permutations
 import pytest
 
 from handlers.criteria.transcript_grid import describe_numbers
-from handlers.formatting import describe_highest_points
+from handlers.toolkit.formatting import describe_highest_points
 from models.criteria.rules.table import read_table
 from models.criteria.rules.transcript.issues import IssueCause, note_open_rows
 from models.criteria.rules.validation import check_table

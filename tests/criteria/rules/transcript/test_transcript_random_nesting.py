@@ -7,7 +7,7 @@ from random import Random
 import pytest
 
 from handlers.criteria.transcript_grid import describe_status
-from handlers.i18n import translator
+from handlers.toolkit.i18n import translator
 from models.criteria.rules.items import parse_answer
 from models.criteria.rules.points import sum_sheet
 from models.criteria.rules.table import read_table

@@ -2,7 +2,6 @@
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
 from handlers.scoring.sheets.answer_confirmation_view import OR
 from handlers.scoring.sheets.importing.filled_table_view import (
     describe_refused_cells,
@@ -13,8 +12,9 @@ from handlers.scoring.sheets.item import find_known_target_of
 from handlers.scoring.sheets.proposed_answers import ProposedAnswers, propose_answers
 from handlers.scoring.sheets.sheet import show_sheet
 from handlers.scoring.sheets.typed_lines import ERRORS_SHOWN
-from handlers.screen import Screen, join_lines, to_plain_text
-from handlers.turn import Turn
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import Screen, join_lines, to_plain_text
+from handlers.toolkit.turn import Turn
 from models.criteria.rules.answers import append_target
 from models.criteria.rules.items import parse_answer
 from models.criteria.rules.partial_answers import is_answer, read_lone_amount, write_amount

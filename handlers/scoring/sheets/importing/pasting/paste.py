@@ -2,7 +2,6 @@
 
 from datetime import timedelta
 
-from handlers import on
 from handlers.scoring.sheets.importing import workbook
 from handlers.scoring.sheets.importing.pasting.coded_answers import propose_coded_answers
 from handlers.scoring.sheets.importing.pasting.coded_rows import find_coded_answers
@@ -11,8 +10,9 @@ from handlers.scoring.sheets.importing.pasting.kept_paste import KeptPaste
 from handlers.scoring.sheets.importing.pasting.reading import read_piece
 from handlers.scoring.sheets.importing.pasting.recognition import is_column
 from handlers.scoring.sheets.loading import load_sheet
-from handlers.screen import Screen
-from handlers.turn import Turn
+from handlers.toolkit import on
+from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import Turn
 from models.scoring.actions.sheets.sheet import lock_sheet_for_editing
 from models.scoring.refusals import PasteTooLong
 from models.shared.text import FULL_MESSAGE

@@ -5,10 +5,10 @@ from itertools import groupby
 
 from markupsafe import Markup
 
-from handlers.formatting import cite_item
-from handlers.i18n import Translator
 from handlers.scoring.sheets.importing.pasting.kept_paste import KeptPaste
-from handlers.screen import to_plain_text
+from handlers.toolkit.formatting import cite_item
+from handlers.toolkit.i18n import Translator
+from handlers.toolkit.screen import to_plain_text
 from models.criteria.rules.table import CriteriaTable
 from models.scoring.queries.sheets.sheet import SheetDetails
 from models.scoring.refusals import ColumnNeeded

@@ -1,0 +1,1 @@
+"""The running server: it starts the channels, and reports its health."""

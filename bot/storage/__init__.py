@@ -1,0 +1,1 @@
+"""What `bot.database` is built from, and the space on the disk."""

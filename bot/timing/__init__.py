@@ -1,0 +1,1 @@
+"""The clocks, and the scheduler of background jobs."""

@@ -1,0 +1,1 @@
+"""Puts the inbox, the senders, the jobs and the notifiers together."""

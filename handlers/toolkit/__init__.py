@@ -1,0 +1,1 @@
+"""What all features are built from: routes, screens, forms and dates. It knows no feature."""

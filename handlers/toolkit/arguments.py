@@ -1,0 +1,67 @@
+"""Pass a button's positional arguments to a handler as named, typed parameters."""
+
+from collections.abc import Callable
+from datetime import datetime
+from enum import StrEnum
+from functools import partial, wraps
+from inspect import signature
+from types import NoneType
+from typing import Annotated, Any, Concatenate, TypeVar, get_args
+
+from handlers.toolkit.subject_cluster import follow_subject
+from handlers.toolkit.turn import Turn
+from models.shared.refusals import UnknownButton
+
+PageNumber = Annotated[int, "never negative"]
+"""The page of a list, counted from 0; a negative one is read as the first."""
+
+_Result = TypeVar("_Result")
+_Reader = Callable[[Turn, int], object]
+_READERS: dict[object, _Reader] = {
+    int: Turn.number,
+    str: Turn.word,
+    datetime: Turn.moment,
+    bool: lambda turn, position: turn.number(position) == 1,
+    PageNumber: Turn.page_at,
+}
+
+
+def with_args(handler: Callable[Concatenate[Turn, ...], _Result]) -> Callable[[Turn], _Result]:
+    """Fill the handler's parameters after `turn` from the payload, in order.
+
+    A parameter is an `int`, `str`, `datetime`, `bool` (sent as 0 or 1), `PageNumber` or `StrEnum`,
+    and may default to None. `*rest` takes what remains; keyword-only parameters are left alone.
+    A malformed argument, or a missing one without a default, raises UnknownButton.
+    """
+    parameters = list(signature(handler, eval_str=True).parameters.values())[1:]
+    named = [x for x in parameters if x.kind is x.POSITIONAL_OR_KEYWORD]
+    names = [x.name for x in named]
+    readers = [_choose_reader(x.annotation) for x in named]
+    rest = [_choose_reader(x.annotation) for x in parameters if x.kind is x.VAR_POSITIONAL]
+    required = sum(x.default is x.empty for x in named)
+
+    @wraps(handler)
+    def call(turn: Turn) -> _Result:
+        count = max(required, len(turn.args))
+        given = (readers + rest * count)[:count]
+        values = [read(turn, position) for position, read in enumerate(given)]
+        by_name = dict(zip(names, values, strict=False))
+        turn = follow_subject(turn, by_name.items())
+        return handler(turn, *values)
+
+    return call
+
+
+def _choose_reader(annotation: Any) -> _Reader:
+    if NoneType in get_args(annotation):
+        (annotation,) = set(get_args(annotation)) - {NoneType}
+    if isinstance(annotation, type) and issubclass(annotation, StrEnum):
+        return partial(_read_member, annotation)
+    return _READERS[annotation]
+
+
+def _read_member(choices: type[StrEnum], turn: Turn, position: int) -> StrEnum:
+    try:
+        return choices(turn.word(position))
+    except ValueError:
+        raise UnknownButton from None
