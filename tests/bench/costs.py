@@ -24,7 +24,7 @@ from bot.zalo.quota import Quota
 from models.people.tables import Cluster
 from tests.bench.counted import CONTROL
 from tests.bench.played_year import PlayedYear
-from tests.bench.programs import Program
+from tests.bench.programs import Program, free_port
 from tests.databases import SqliteTemplate
 from tests.journeys.installation_helpers import install
 from tests.zalo.platforms import TOKEN
@@ -130,27 +130,31 @@ async def play_year(meter, folder, units, items):
 def measure_commands(meter, folder, url, code):
     """Run each command in a process of its own, on the year that was played."""
     tally = folder / "statements"
+    settings = {
+        "DATABASE_URL": url,
+        "STATEMENTS_FILE": str(tally),
+        "WEB_LISTEN": f"127.0.0.1:{free_port()}",
+    }
     for command in (
         "status",
         "doctor",
         "admin",
         "files report",
         "backup backup.zip",
-        "person An --data person.xlsx",
+        "person Nguyễn",
         f"invite {code}",
         f"cluster export {code}",
-        f"criteria export {code}",
+        f"criteria export --cluster {code}",
         f"record export {code} 2026",
     ):
         tally.write_text("")
         began = measure_children()
         arguments = ("-m", "tests.bench.counted", *command.split())
-        program = Program(
-            folder, "command", *arguments, DATABASE_URL=url, STATEMENTS_FILE=str(tally)
-        )
+        program = Program(folder, "command", *arguments, **settings)
         with program.log:
             status = program.process.wait()
-        assert status == 0, (folder / "command.log").read_text()
+        expected = 1 if command == "doctor" else 0  # it finds no chat and no public address
+        assert status == expected, (folder / "command.log").read_text()
         cost = Cost(measure_children() - began, tally.stat().st_size)
         meter.costs[COMMANDS][command].append(cost)
 
