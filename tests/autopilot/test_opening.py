@@ -220,3 +220,19 @@ async def test_asking_for_the_opening_in_words_leads_to_postponing_it_too(stage)
     await head.tap("Mở sau, hoặc không chấm")
 
     assert "Lùi ngày mở đến 14/12" in head.buttons
+
+
+@pytest.mark.parametrize(("due", "is_missed"), [("26/11", True), ("8/12", False)])
+async def test_the_head_is_asked_at_once_to_open_what_the_clock_cannot(stage, due, is_missed):
+    head = await stage.head()
+    await run_on(stage, 2026, 11, 24)
+    assert "chưa có ngày" in head.text
+    await head.send(f"nộp 11h {due}, họp 25/12")
+    await head.tap("Dùng các thời hạn này")
+    await run_on(stage, 2026, 11, 25)
+    await run_on(stage, 2026, 11, 26)
+    await head.send("/tasks")
+
+    assert count_texts(head, "Chưa mở tự chấm") == is_missed
+    assert len(stage.rows(Period)) == (not is_missed)
+    assert ("Mở đợt" in head.card) == is_missed

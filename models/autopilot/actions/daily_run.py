@@ -114,7 +114,15 @@ def _pause_after_unused_period(review: Review) -> bool:
 
 
 def _ask_next_question(review: Review) -> None:
-    """Put the first question that is new or due again, but not more than one in a week."""
+    """Put the first question that is new or due again, but not more than one in a week.
+
+    That the clock cannot open the scoring is said at once: its deadline may be days away.
+    """
+    questions = list(review.list_questions())
+    is_urgent = Question.DEADLINE in questions and review.is_too_late_to_open
+    if is_urgent and _ask_once(review, Question.DEADLINE):
+        return
+
     session = review.session
     cluster_id = review.calendar.cluster_id
     last_asked = select(func.max(CalendarNotice.at)).where(
@@ -124,7 +132,7 @@ def _ask_next_question(review: Review) -> None:
     if asked_at and 0 <= count_days_between(asked_at, review.now) < NOTICE.days:
         return
 
-    for question in review.list_questions():
+    for question in questions:
         if _ask_once(review, question) or _ask_again(review, question):
             return
 

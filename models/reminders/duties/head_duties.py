@@ -13,6 +13,7 @@ from typing import Any
 from sqlalchemy import Row, case, func
 from sqlmodel import Session, col
 
+from models.autopilot.queries.reviews import Review
 from models.autopilot.rules import UNITS_SCORE
 from models.people.tables import Office, OpeningMode
 from models.reminders.duties.active_subjects import Survey
@@ -219,17 +220,19 @@ def _list_openings(
 
     for step, code in PERIOD_OF.items():
         state = calendar.state(step)
-        is_awaited = code in scored and state.link is None and state.at > row.planned_at
-        if is_awaited and _is_left_to_head(survey.session, records, calendar, state):
-            due_at = _count_back(calendar, state, UNITS_SCORE)
-            duties = address(
-                StageToBegin.PERIOD,
-                step.value,
-                due_at,
-                state.at + ASKED_AFTER,
-                is_suggested=state.is_suggested,
-            )
-            yield from _wait_for_parts(duties, code, derived)
+        if code not in scored or state.link is not None or state.at <= row.planned_at:
+            continue
+        due_at = _count_back(calendar, state, UNITS_SCORE)
+        duties = address(
+            StageToBegin.PERIOD,
+            step.value,
+            due_at,
+            state.at + ASKED_AFTER,
+            is_suggested=state.is_suggested,
+        )
+        if not _is_left_to_head(survey.session, records, calendar, state):
+            duties = _keep_if_missed(duties, Review(survey.session, calendar, code, survey.now))
+        yield from _wait_for_parts(duties, code, derived)
 
     for code, due_at, at in _list_missing_periods(row, scored, opened):
         duties = address(
@@ -260,6 +263,18 @@ def _is_left_to_head(
         return False
     is_automatic = calendar.opening_mode is OpeningMode.AUTOMATIC
     return not (is_automatic and is_self_scored(table, PERIOD_OF[sheets.step]))
+
+
+def _keep_if_missed(duties: Iterable[Duty], review: Review) -> Iterator[Duty]:
+    """Yield the duties to open a review only if the clock cannot do so for a chosen deadline.
+
+    They have no reminders, because the calendar's own question is one.
+    """
+    sheets = review.sheets
+    is_due = review.now >= sheets.at - UNITS_SCORE
+    if is_due and not sheets.is_suggested and review.is_too_late_to_open:
+        for duty in duties:
+            yield replace(duty, due_at=sheets.at, is_suggested=True, reminder_days=())
 
 
 def _count_back(calendar: YearCalendar, state: StepState, needed: timedelta) -> datetime:
