@@ -15,7 +15,7 @@ from models.people.actions.person_names import read_name
 from models.people.actions.signing_in.start_codes import find_answers
 from models.people.rules.beginning import list_beginnings, read_beginning
 from models.people.rules.unit_change import NAME_LIMIT
-from models.shared.text import make_spelling_key
+from models.shared.text import fold_text, make_spelling_key
 
 NO_DEPUTY = "-"
 
@@ -72,10 +72,18 @@ def map_choices(name: str, draft: ClusterDraft, today: date, t: Translator) -> d
 
 
 def read_choice(text: str, choices: dict[str, str]) -> str:
-    """Return the offered answer whose name or label was typed. Raises NoSuchOption."""
-    for answer, label in choices.items():
-        if make_spelling_key(text) in map(make_spelling_key, (answer, label)):
-            return answer
+    """Return the offered answer whose name or label was typed. Raises NoSuchOption.
+
+    Without diacritics, the text must fit only one.
+    """
+    for make_key in (make_spelling_key, fold_text):
+        fitting = [
+            answer
+            for answer, label in choices.items()
+            if make_key(text) in (make_key(answer), make_key(label))
+        ]
+        if len(fitting) == 1:
+            return fitting[0]
     raise NoSuchOption
 
 
