@@ -2,6 +2,9 @@
 
 from dataclasses import replace
 
+from handlers.intents.conversation_keys import Conversation
+from handlers.intents.facts import Facts
+from handlers.scoring.sheets.attachments.file_targets import find_open_sheet
 from handlers.scoring.sheets.figure_list import find_listed_page
 from handlers.scoring.sheets.importing.pasting.coded_rows import find_coded_answers
 from handlers.scoring.sheets.importing.pasting.recognition import is_column
@@ -17,7 +20,8 @@ from handlers.sheet_messages.message import (
     is_sheet_field,
 )
 from handlers.sheet_messages.texts import find_text_destination
-from handlers.toolkit.route import unpack
+from handlers.toolkit import on
+from handlers.toolkit.route import is_reply_route, unpack
 from handlers.toolkit.turn import Turn
 from models.scoring.queries.sheets.sheet import SheetDetails
 from models.scoring.rules.typed_figures import rewrite_colon_pairs, split_figure_list
@@ -50,9 +54,11 @@ def _direct_colon_pairs(turn: Turn, shown: ShownScreen, text: str) -> Destinatio
 def _direct_bare_list(turn: Turn, shown: ShownScreen, text: str) -> Destination | None:
     """Have a bare list read back for the items on screen."""
     figures = split_figure_list(text)
-    listed = _find_listed_item(shown) if figures else None
-    if listed is None:
+    if not figures:
         return None
+    listed = _find_listed_item(shown)
+    if listed is None:
+        return _direct_whole_sheet(turn, shown, text)
 
     sheet = load_sheet(turn, int(unpack(shown.route)[1][0]))
     if find_coded_answers(text, sheet.loaded.table):
@@ -62,6 +68,25 @@ def _direct_bare_list(turn: Turn, shown: ShownScreen, text: str) -> Destination 
     field_arguments = ("", 0, 0, "", 0, listed)
     sheet_id = sheet.status.sheet_id
     return Destination(Handling.PREVIEW, SHEET_FIELD, text, sheet_id, options=field_arguments)
+
+
+def _direct_whole_sheet(turn: Turn, shown: ShownScreen, text: str) -> Destination | None:
+    """Away from the sheet, have a list read back if it has one figure for each item.
+
+    While a vote is open, the figures may be a choice or a count of hands.
+    """
+    is_idle = on.get_traits(shown.route).overview or is_reply_route(shown.route)
+    if not is_idle or shown.asks or Conversation.load(shown.kept).command or Facts(turn).votes:
+        return None
+    sheet_id = find_open_sheet(turn, shown.topic)
+    if not sheet_id:
+        return None
+
+    sheet = load_sheet(turn, sheet_id)
+    page = find_listed_page(sheet, 0)
+    if page is None or len(split_figure_list(text)) != len(list_page_items(sheet, page)):
+        return None
+    return Destination(Handling.PREVIEW, SHEET_FIELD, text, sheet_id)
 
 
 def _find_listed_item(shown: ShownScreen) -> int | None:

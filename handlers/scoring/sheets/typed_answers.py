@@ -125,8 +125,7 @@ def _read_text_at_list(turn: Turn, sheet_id: int, listed: int) -> Screen:
             )
 
     item = find_meant_item(sheet.loaded, key, listed)
-    has_several = " " in turn.text.strip() or turn.text.count(",") > 1
-    if item is None and _FIGURES.fullmatch(turn.text) and has_several:
+    if item is None and _FIGURES.fullmatch(turn.text):
         return explain_naming_items(turn, sheet, listed)
     if item is None:
         raise UnknownItem(turn.text)

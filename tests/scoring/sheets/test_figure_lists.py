@@ -267,3 +267,39 @@ async def test_score_opens_the_check_once_nothing_is_left(stage, tmp_path):
 )
 def test_an_item_offers_the_points_just_below_its_maximum(most, offers):
     assert _list_quick_points(Decimal(most)) == [*map(Decimal, offers.split())]
+
+
+@pytest.mark.parametrize("route", ["home.show", "board.show:1"])
+async def test_a_list_for_the_whole_sheet_is_read_back_away_from_it(stage, tmp_path, route):
+    phone = await at_list(stage, tmp_path)
+    await phone.tap_data(route)
+    await phone.send("46 30")
+    assert "không cần nhập chữ" in phone.card
+
+    await phone.send("46 30 18")
+    assert read_points(stage) == {}
+    await phone.tap("lưu")
+    assert read_points(stage) == SAVED
+
+
+async def test_a_lone_figure_after_a_refused_line_is_shown_how_to_name_its_item(stage, tmp_path):
+    phone = await at_list(stage, tmp_path)
+    await phone.send("1=44 2=32 3=18")
+    await phone.send("28")
+
+    assert "ví dụ 2=29" in phone.card
+    assert read_points(stage) == {"I.1": 44, "I.3": 18}
+
+
+@pytest.mark.parametrize(
+    ("text", "is_declined"), [("chết, mục 1 là 47 chứ không phải 46", True), ("xem mục 1", False)]
+)
+async def test_a_figure_for_a_submitted_sheet_is_declined(stage, tmp_path, text, is_declined):
+    phone = await at_list(stage, tmp_path)
+    await phone.send("1=46 2=30 3=18")
+    await phone.tap("Nộp, tổng 94 điểm")
+    await phone.send(text)
+
+    assert ("Bot chưa lưu gì" in phone.card) == is_declined
+    assert "↩️ Rút lại để chỉnh sửa" in phone.buttons
+    assert read_points(stage) == SAVED

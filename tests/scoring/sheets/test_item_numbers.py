@@ -133,7 +133,7 @@ async def test_a_number_that_the_list_does_not_show_is_refused(stage, text):
     phone = await at_second_part(stage)
     await phone.send(text)
 
-    assert "Không có nội dung “" in phone.card
+    assert ("Không có nội dung “" if "=" in text else "ghi rõ từng mục") in phone.card
     assert read_shortfalls(stage) == {}
 
 

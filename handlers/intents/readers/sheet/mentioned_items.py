@@ -12,7 +12,7 @@ from handlers.intents.facts import Facts
 from handlers.intents.fields.unconfirmed_text import render_question
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.splitting import read_message
-from handlers.intents.replies import ScreenOpening
+from handlers.intents.replies import ScreenOpening, render_route
 from handlers.intents.reply_view import add_reply, render_reply
 from handlers.intents.request import LONGEST
 from handlers.intents.rulebook.subjects import find_item_subject
@@ -24,12 +24,14 @@ from handlers.toolkit.formatting import cite_item
 from handlers.toolkit.grammar.sentence import Sentence
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.route import get_route_name, pack, unpack
-from handlers.toolkit.screen import Button, Screen, button, to_plain_text
+from handlers.toolkit.screen import Button, Screen, button, join_lines, to_plain_text
 from handlers.toolkit.turn import Turn
 from models.criteria.queries import LoadedCriteria
 from models.criteria.rules.item_codes import find_item_code
 from models.criteria.rules.table import Item
 from models.scoring.queries.sheets.sheet import SheetDetails
+from models.scoring.refusals import SheetHandedIn
+from models.scoring.rules.clauses import read_clauses
 from models.scoring.rules.item_mentions import (
     asks_for_evidence,
     asks_to_open_item,
@@ -100,14 +102,28 @@ def offer_instead_of_opening(
 
     sheet = load_sheet(turn, int(args[0]))
     item = sheet.loaded.find_item_by_number(int(args[1]))
-    if item is None or not sheet.status.editable or not _mentions(turn, item):
+    if item is None or not _mentions(turn, item):
         return None
+    if not sheet.status.editable:
+        return None if opening.is_question else _decline_figure(turn, sheet, opening.link)
     is_asked_for = asks_for_evidence if is_evidence else asks_to_open_item
     if is_asked_for(turn.text, item):
         return None
 
     link = opening.link if is_evidence else _link_question(item, opening.link.to, turn.t)
     return _offer(turn, place, sheet, item, [link])
+
+
+def _decline_figure(turn: Turn, sheet: SheetDetails, link: Button) -> Screen | None:
+    """Show a closed sheet's item, and say that the typed figure was not saved; None without one."""
+    clauses = read_clauses(turn.text[:LONGEST], sheet.loaded)
+    if not any(char.isdigit() for clause in clauses for char in clause.words):
+        return None
+
+    screen = render_route(turn, link.to)
+    can_withdraw = any(x.to.startswith("sheet.recall") for x in screen.buttons)
+    advice = can_withdraw and SheetHandedIn().describe(turn.t)
+    return screen.with_notice(join_lines(turn.t("Nothing was saved from that message."), advice))
 
 
 def _mentions(turn: Turn, item: Item) -> bool:
