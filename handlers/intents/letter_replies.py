@@ -8,13 +8,16 @@ from collections.abc import Sequence
 from typing import assert_never
 
 from handlers.home.typed_codes import is_meant_as_code
+from handlers.intents.commands.command import Verb
 from handlers.intents.follow_ups import LastQuestion
 from handlers.intents.parsing import grammar
 from handlers.intents.parsing.splitting import read_message
-from handlers.intents.request import extract_meaningful_words
+from handlers.intents.request import LONGEST, extract_meaningful_words
 from handlers.scoring.sheets.typed_lines import MAX_TYPED_LENGTH
 from handlers.toolkit import on
 from handlers.toolkit.deadlines import parse_deadline
+from handlers.toolkit.grammar.dates_and_times import DAY, mark_times
+from handlers.toolkit.grammar.sentence import Sentence
 from handlers.toolkit.route import is_ballot_route, pack, unpack
 from handlers.toolkit.turn import Turn
 from models.scoring.rules.typed_figures import rewrite_colon_pairs, split_figure_list
@@ -48,7 +51,7 @@ def _fits(turn: Turn, route: str, *, is_quoted: bool) -> bool:
         case "points":
             return _states_points(turn)
         case "date":
-            return _states_date(turn)
+            return _states_date(turn) or _gives_day_among_words(turn)
         case "text":
             return is_quoted or _has_no_other_use(turn)
         case None:  # the letter was sent by an earlier release
@@ -69,6 +72,20 @@ def _states_date(turn: Turn) -> bool:
     except Refusal as refusal:  # the field says what is wrong with a day such as 31/11
         return not isinstance(refusal, NotADate)
     return True
+
+
+def _gives_day_among_words(turn: Turn) -> bool:
+    """Say whether a text names a day and orders nothing; the field then asks for the date alone.
+
+    The classifier takes any day with a venue for a new meeting, but she must ask for that.
+    """
+    sentence = mark_times(Sentence.read(turn.text[:LONGEST]))
+    if not sentence.find(DAY):
+        return False
+    command = read_message(turn, turn.text, LastQuestion())[0].command
+    if command and command.verb is Verb.CALL_MEETING:
+        return not (command.name or command.text or sentence.find("mời|triệu tập|invite|call"))
+    return _has_no_other_use(turn)
 
 
 def _has_no_other_use(turn: Turn) -> bool:

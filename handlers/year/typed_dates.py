@@ -66,6 +66,11 @@ def names_deadline(text: str) -> bool:
     return _DUE.search(text) is not None
 
 
+def names_only_deadline(text: str) -> bool:
+    """Say whether a text has a word for the sheets' deadline, and none for the meeting."""
+    return names_deadline(text) and _MEETING.search(text) is None
+
+
 def gives_only_dates(text: str) -> bool:
     """Say whether a text holds nothing but one or both dates, with their names."""
     return all(is_only_time(words) for words in split_dates(text) if words is not None)

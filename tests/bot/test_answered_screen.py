@@ -2,6 +2,8 @@
 
 import pytest
 
+from models.meetings.actions.meeting import remind_units
+from models.meetings.tables import Reply
 from models.people.actions.questions_to_head import ask_head
 from models.people.tables import Inquiry
 from models.scoring.tables import Entry, Exchange
@@ -10,6 +12,7 @@ from models.voting.rules.motion import VotingForm
 from models.voting.tables import OpenVote
 from tests.autopilot.calendar_helpers import run_on
 from tests.bot.test_quotes import call_to_vote, reply
+from tests.meetings.meetings import Gathering
 from tests.scoring.appraising.appraisal_helpers import UNIT, closed, to_item
 from tests.scoring.score_table.agreeing_helpers import under_review
 from tests.scoring.score_table.test_stage_changes import objects
@@ -323,3 +326,55 @@ async def test_a_stray_yes_or_no_brings_the_awaited_ballot_in_zalo(stage, text):
     assert PLAN in voter.last
     assert "P2" in voter.last
     assert stage.rows(OpenVote) == []
+
+
+async def test_a_date_among_other_words_below_the_request_brings_its_question(stage):
+    head = await stage.head()
+    await run_on(stage, 2026, 11, 10)
+    await head.send("ngày 12/1 nhé, 8h sáng ở Sở Nội vụ")
+    assert head.card.startswith("⚠️")
+
+    await head.send("8h 12/1")
+    assert "08:00 thứ Ba 12/01/2027" in head.card
+    assert head.find_caption(DATED)
+
+
+async def test_an_order_to_invite_below_the_request_for_a_date_stays_one(stage):
+    head = await stage.head()
+    await run_on(stage, 2026, 11, 10)
+    await head.send("mời họp 8h 20/11 ở Sở Nội vụ")
+
+    assert head.card.startswith("Mời họp?")
+
+
+async def remind_of_invitation(stage):
+    meeting = Gathering(stage)
+    await notified(stage)
+    await stage.later(days=1)
+    meeting.by(remind_units, meeting.id)
+    await notified(stage)
+    return meeting
+
+
+@pytest.mark.parametrize("text", ["có", "đồng ý"])
+async def test_a_yes_below_the_reminder_of_an_invitation_leads_to_accepting_it(stage, text):
+    member = await stage.joins("Hải quan")
+    meeting = await remind_of_invitation(stage)
+    await member.send(text)
+    assert "Bot chưa làm gì" in member.card
+    assert meeting.invitee("Hải quan").reply is None
+
+    await member.tap("Dự họp")
+    assert meeting.invitee("Hải quan").reply is Reply.COMES
+
+
+@pytest.mark.parametrize("text", ["có", "đồng ý"])
+async def test_a_yes_below_the_reminder_of_an_invitation_in_zalo(stage, text):
+    [member] = await join_without_page(stage, "Hải quan")
+    meeting = await remind_of_invitation(stage)
+    await member.send(text)
+    assert "A. ✅ Dự họp" in member.last
+    assert meeting.invitee("Hải quan").reply is None
+
+    await member.send("a")
+    assert meeting.invitee("Hải quan").reply is Reply.COMES

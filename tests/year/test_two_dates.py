@@ -251,3 +251,33 @@ async def test_a_member_plans_nothing(stage):
 
     assert ADOPT not in " ".join(member.buttons)
     assert read_days(stage) == "08/12 10/12 23/12 25/12"
+
+
+@pytest.mark.parametrize("state", ["read back", "planned", "called"])
+async def test_a_deadline_beside_a_venue_never_moves_the_meeting(stage, state):
+    head = await (type_dates if state == "read back" else plan)(stage, BOTH)
+    if state == "called":
+        Gathering(stage, starts_at=at("25/12 08:00"))
+        await stage.later(minutes=1)
+    await head.send("hạn nộp lùi sang 15/12, họp ở Sở Nội vụ")
+
+    assert "chưa rõ ý “hạn nộp lùi sang 15/12”" in head.card
+    assert "thứ Ba 15/12" not in head.card
+
+
+@pytest.mark.parametrize(
+    ("text", "title", "start"),
+    [
+        ("mời họp ở hội trường Sở Nội vụ", "Hội nghị tổng kết", "08:00 thứ Sáu 18/12"),
+        ("mời họp tổng kết ở hội trường Sở Nội vụ", "Hội nghị tổng kết", "08:00 thứ Sáu 18/12"),
+        ("mời họp 14h 18/12 ở hội trường Sở Nội vụ", "Hội nghị tổng kết", "14:00 thứ Sáu 18/12"),
+        ("mời họp 14h 1/12 ở hội trường Sở Nội vụ", "Hội nghị chuyên đề", "14:00 thứ Ba 01/12"),
+        ("mời họp giao ban ở hội trường Sở Nội vụ", "Họp giao ban", "Ngày nào?"),
+    ],
+)
+async def test_an_invitation_takes_what_is_not_said_from_the_calendar(stage, text, title, start):
+    head = await plan(stage, "nộp 4/12, họp 18/12")
+    await head.send(text)
+
+    assert title in head.card
+    assert start in head.card

@@ -23,6 +23,7 @@ from handlers.meetings.meeting_view import warn_of_lost_roll
 from handlers.people.reminder_receipt import say_units_reminded
 from handlers.toolkit.formatting import bold
 from handlers.toolkit.screen import Button, button, join_lines
+from models.autopilot.queries.reviews import list_running_calendars
 from models.meetings.actions import invitation_reply, meeting
 from models.meetings.queries.meeting import (
     find_start_time,
@@ -39,7 +40,12 @@ from models.meetings.tables import Meeting, MeetingKind, Reply
 from models.shared.dates import get_local_date
 from models.shared.text import fold_text
 from models.voting.actions.voters.substitutes import answer_invitation
+from models.year.queries.coming_meetings import list_meetings_to_call
+from models.year.queries.named_reviews import find_meeting_step
 from models.year.rules.steps import make_moment_at_hour
+
+_INVITED_AHEAD = timedelta(weeks=4)
+"""How long before a planned conference an invitation without a day is taken to be for it."""
 
 
 def _describe_place(facts: Facts, place: str) -> Markup | str:
@@ -53,6 +59,31 @@ def _find_end(command: Command) -> datetime | None:
 
 def _link_meeting(facts: Facts, meeting_id: int) -> Button:
     return button(facts.turn.t("Open the invitation"), "meeting.show", meeting_id)
+
+
+def _fill_from_calendar(facts: Facts, command: Command) -> Command:
+    """Give an invitation the kind and the start that the head has planned and does not repeat.
+
+    A meeting without a name or a subject is the conference of its day, or else the near one.
+    """
+    is_unnamed = command.title == MeetingKind.THEMATIC
+    if is_unnamed and (command.name or command.text or command.units):
+        return command
+
+    now = facts.turn.now
+    kinds = {find_meeting_step(kind): kind.value for kind in MeetingKind}
+    planned = (
+        state
+        for calendar in list_running_calendars(facts.session, facts.cluster, now)
+        for state in list_meetings_to_call(calendar, now)
+        if not state.is_suggested and (is_unnamed or kinds[state.step] == command.title)
+    )
+    for state in sorted(planned, key=lambda state: state.starts_at):
+        if command.at and get_local_date(command.moment) == get_local_date(state.starts_at):
+            return replace(command, title=kinds[state.step])
+        if not command.at and now < state.starts_at <= now + _INVITED_AHEAD:
+            return replace(command, title=kinds[state.step], at=state.starts_at.isoformat())
+    return command
 
 
 class CallMeeting(CommandKind):
@@ -76,7 +107,8 @@ class CallMeeting(CommandKind):
             start = make_moment_at_hour(facts.turn.today + timedelta(days=command.days))
             command = replace(command, at=start.isoformat(), days=0)
         place = command.place and clean_meeting_text(MeetingField.PLACE, command.place)
-        return replace(command, place=place, title=command.title or MeetingKind.THEMATIC.value)
+        command = replace(command, place=place, title=command.title or MeetingKind.THEMATIC.value)
+        return _fill_from_calendar(facts, command)
 
     def _make_title(self, facts: Facts, command: Command) -> str:
         if command.name:

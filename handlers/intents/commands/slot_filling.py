@@ -40,6 +40,7 @@ from handlers.toolkit.grammar.dates_and_times import (
 )
 from handlers.toolkit.grammar.examples import ITEM, UNIT, load_matcher
 from handlers.toolkit.grammar.sentence import Sentence
+from handlers.year.typed_dates import names_only_deadline
 from models.meetings.queries.meeting import load_meeting
 from models.meetings.rules import choose_start
 from models.shared.dates import convert_to_local, get_local_date
@@ -174,12 +175,25 @@ def _list_leftovers(facts: Facts, command: Command, frame: Sentence) -> list[str
     return find_leftovers(rest.drop(used).drop(_SALUTATION).list_runs(), recognised)
 
 
+def _list_deadline_clauses(frame: Sentence) -> list[str]:
+    """List the clauses that date the sheets' deadline, which is never a meeting's day."""
+    clauses = frame.split(",|;|và|còn|and")
+    return [
+        clause.typed
+        for clause in clauses
+        if clause.find(f"{DAY}|{SPAN}") and names_only_deadline(clause.typed)
+    ]
+
+
 def _list_unused_times(facts: Facts, command: Command, frame: Sentence) -> list[str]:
     if command.verb in (Verb.ATTEND, Verb.SUBSTITUTE, Verb.EXCUSE):
         named = fill_time(facts, command, frame.drop(HOUR))
         meeting = facts.find_coming(free_text.find_meeting_kind(frame)) or facts.coming
         day = meeting and get_local_date(meeting.starts_at)
         return frame.list_typed(DAY) if named.at and get_local_date(named.moment) != day else []
+    is_of_meeting = command.verb in (Verb.CALL_MEETING, Verb.MOVE_MEETING)
+    if is_of_meeting and (deadlines := _list_deadline_clauses(frame)):
+        return deadlines
     if command.at or command.days or command.minutes:
         hours = frame.list_typed(HOUR)[2 if command.minutes else 1 :]  # “từ 8h đến 11h”
         return [*frame.list_typed(DAY, SPAN, VAGUE, MINUTES)[1:], *hours]

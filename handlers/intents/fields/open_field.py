@@ -49,6 +49,7 @@ from handlers.toolkit.turn import Turn
 from models.criteria.rules.item_codes import list_item_codes
 from models.criteria.rules.sentence_answers.answers import says_unknown, states_points_in_words
 from models.criteria.rules.sentence_answers.sentences import is_remark
+from models.shared.leftovers import refuse_leftovers
 from models.shared.vocabulary import POLITE
 
 _LONGEST_ANSWER = 5
@@ -252,11 +253,12 @@ def _reply_instead(turn: Turn, place: TypingPlace, requests: list[Request]) -> R
         return handle_control_word(turn, place, ControlWord.SKIP)
     may_leave = not (place.holds_input or Conversation.load(turn.kept).proposal)
     if first.command and find_unmet_precondition(Facts(turn), first.command):
-        is_plain = may_leave and len(requests) <= 1 and not first.unused
         if answered := _take_deadline(turn, place, requests):
             return answered
-        if is_plain and (link := link_conference_day(Facts(turn), first.command)):
-            return ScreenOpening(link)
+        if link := link_conference_day(Facts(turn), first.command):
+            refuse_leftovers((), first.unused)
+            if may_leave and len(requests) <= 1:
+                return ScreenOpening(link)
         return reply_aside(turn, place, requests)
 
     goes_elsewhere = first.command or (first.is_sure and not first.is_answered)
