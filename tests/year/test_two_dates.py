@@ -161,6 +161,15 @@ async def test_a_derived_deadline_follows_the_meeting_until_it_is_told(stage, is
     assert read_days(stage) == f"{days} 28/12 30/12"
 
 
+async def test_the_deadline_is_not_offered_to_move_to_its_own_day(stage):
+    head = await plan(stage, "nộp 8/12, họp 25/12")
+
+    await head.send("lùi hội nghị tổng kết sang 30/12")
+
+    assert ADOPT in " ".join(head.buttons)
+    assert "Đổi hạn nộp" not in " ".join(head.buttons)
+
+
 async def test_a_told_deadline_that_no_longer_fits_is_named_before_it_moves(stage):
     head = await plan(stage, BOTH)
     await head.send("dời hội nghị tổng kết sang 7/12")

@@ -235,7 +235,8 @@ def _plan_sheets(
     if until <= now < wanted:  # late days that are running do not end in the past
         until = min(wanted, shared[Milestone.SCORING])
 
-    may_recount = due_at == kept and not due.typed and now < due_at != shared[Milestone.SCORING]
+    is_other_day = get_local_date(due_at) != get_local_date(shared[Milestone.SCORING])
+    may_recount = due_at == kept and not due.typed and now < due_at and is_other_day
     sheets_dates = {Milestone.SCORING: due_at, Milestone.LATE: until}
     return _Plan(
         sheets_dates | share_later_stages(meeting_at, max(until, now)),
