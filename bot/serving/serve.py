@@ -247,6 +247,7 @@ async def _serve(
         reading=timedelta(seconds=config.reading_seconds),
         page=page,
         address=address,
+        local_address=config.page_url,
         notifiers=chats.notifiers,
         zalo=chats,
         pusher=pusher,

@@ -130,6 +130,7 @@ class App:
         pusher: Pusher | None = None,
         *,
         notifiers: Mapping[AddressKind, Notifier],
+        local_address: str = "",
     ) -> None:
         self.database = database
         self.clock = clock
@@ -187,6 +188,7 @@ class App:
             page=address,
             notifier_contacts=places,
         )
+        self.dispatcher.local_page = local_address
         self._page = page
         self._token_is_valid = True
         if page is not None:

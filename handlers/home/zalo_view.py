@@ -145,14 +145,19 @@ def point_to_page(
         return t("📄 %(what)s: in the web app, at %(page)s", what=what, page=url)
     if is_due:
         return join_lines(f"📄 {what}", _explain_detour(seat, t))
-    if seat and has_right(seat, Right.PREPARE):
+    if uses_bots_computer(seat):
         return t("📄 On the computer that runs the bot: %(what)s", what=what)
     return Markup()
 
 
+def uses_bots_computer(seat: Seat | None) -> bool:
+    """Say whether somebody is sent to the computer that runs the bot; an outgoing head still is."""
+    return seat is not None and (has_right(seat, Right.PREPARE) or bool(seat.was_head))
+
+
 def _explain_detour(seat: Seat | None, t: Translator) -> Markup:
     """Say how to get at a page that opens only on the computer that runs the program."""
-    if seat and has_right(seat, Right.PREPARE):
+    if uses_bots_computer(seat):
         return t(
             "Please open the web app on the computer that runs the bot. If it asks for a code, "
             "send <b>sign in</b> here."

@@ -1,7 +1,7 @@
 """Read a sentence that changes a unit's points against the unit's sheet."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from handlers.intents.commands.command import name_units
@@ -54,6 +54,12 @@ class ScoreSentence:
         target = self.opened.targets.get(item.code)
         ruling = read_ruling(self.clause, judged, target, scores.layers.get(Layer.SELF))
         return ItemChange(list(row.items).index(item.code) + 1, judged, ruling)
+
+    def is_difference(self, change: ItemChange) -> bool:
+        """Say whether a change that was read counts from the present points: “cộng 1 điểm”."""
+        judged = replace(change.judged, points=None)
+        target = self.opened.targets.get(judged.item.code)
+        return read_ruling(self.clause, judged, target, None).value != change.ruling.value
 
     def refuse_further_changes(self) -> None:
         """Raise WordsLeftOver if the sentence is also about another unit or item."""

@@ -36,7 +36,7 @@ from models.meetings.tables import Meeting, Reply, is_after_last_day
 from models.people.access import Right, holds_right
 from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.tables import EvidenceKind
-from models.shared.name_parsing import strip_name_courtesies
+from models.shared.name_parsing import split_name_and_title
 from models.shared.refusals import UnknownButton
 from models.voting.actions.agenda import is_unit_leader
 from models.voting.actions.voters import substitutes
@@ -239,10 +239,10 @@ def read_substitute_name(
     turn: Turn, meeting_id: int, _version: int = 0, unit_id: int | None = None
 ) -> Screen:
     """Read the typed name, and ask for the title unless it follows (“Lê An, Phó Giám đốc”)."""
-    name, _, title = strip_name_courtesies(turn.text).partition(",")
+    name, title = split_name_and_title(turn.text)
     draft = ANSWER.answered(AnswerDraft(), "name", name, turn.now)
     state, own = _load_answerable(turn, meeting_id, unit_id)
-    if not title.strip():
+    if not title:
         return view.ask_field(state, own, "title", draft, turn.t)
     return view.confirm_invitation_answer(
         state, own, ANSWER.answered(draft, "title", title, turn.now), turn.t

@@ -16,6 +16,7 @@ from handlers.toolkit.screen import Screen
 from handlers.toolkit.turn import Turn
 from handlers.toolkit.unsaved_input import describe_kept_text
 from handlers.year.review_deadlines_view import make_replan_button, warn_of_overrun
+from models.autopilot.queries.ended_reviews import ASKED_WITHIN
 from models.meetings.actions import meeting as act
 from models.meetings.actions.invitation_reply import InvitationAnswer, answer_invitation
 from models.meetings.queries.meeting import (
@@ -32,6 +33,11 @@ from models.meetings.queries.meeting import (
     may_in_meeting,
 )
 from models.meetings.queries.meeting_year import choose_meeting_year
+from models.meetings.queries.past_meeting import (
+    Occasion,
+    find_passed_conference,
+    find_planned_start,
+)
 from models.meetings.queries.rollcall import count_attending_units
 from models.meetings.refusals import MeetingCancelled
 from models.meetings.rules import MeetingField, clean_reason
@@ -64,9 +70,26 @@ def list_meetings(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
         }
         like = find_next_repeatable_meeting(turn.session, cluster_id, years, turn.now)
     dated = _find_next_dated_meeting(turn, cluster_id) if is_head else None
+    passed = _find_passed_plan(turn, cluster_id) if is_head else None
     return view.render_list(
-        cluster_id, name, meetings, page, turn.now, turn.t, runs=is_head, like=like, dated=dated
+        cluster_id,
+        name,
+        meetings,
+        page,
+        turn.now,
+        turn.t,
+        runs=is_head,
+        like=like,
+        dated=dated,
+        passed=passed,
     )
+
+
+def _find_passed_plan(turn: Turn, cluster_id: int) -> tuple[datetime, Occasion] | None:
+    """Find the conference that only the calendar has, and whose chosen day has come."""
+    occasion = find_passed_conference(turn.session, cluster_id, turn.now, ASKED_WITHIN)
+    starts_at = find_planned_start(turn.session, occasion, turn.now) if occasion else None
+    return (starts_at, occasion) if occasion and starts_at else None
 
 
 def _find_next_dated_meeting(turn: Turn, cluster_id: int) -> tuple[datetime, MeetingKind] | None:

@@ -85,18 +85,29 @@ def render_list(
     runs: bool,
     like: Repeated | None = None,
     dated: tuple[datetime, MeetingKind] | None = None,
+    passed: tuple[datetime, Occasion] | None = None,
 ) -> Screen:
-    """Render the meetings, upcoming ones first; offer the next `dated` one or a repetition."""
+    """Render the meetings, upcoming ones first; offer the next `dated` one or a repetition.
+
+    A conference that has `passed` without being called is offered for a write-up.
+    """
     current = select_page(meetings, page, MEETINGS_PER_PAGE, "meeting.list", cluster_id)
     empty = (
         t("No meeting has been prepared yet.")
         if runs
         else t("No meeting has been called yet. An invitation will be sent as a message.")
     )
+    body = "" if meetings else empty
+    if passed:
+        body = t(
+            "In the calendar: %(meeting)s, %(day)s. Has it been held?",
+            meeting=format_meeting_kind(passed[1].kind, t),
+            day=t.date(passed[0]),
+        )
     layout = Layout(
         t("Meetings"),
         context=cluster_name,
-        body="" if meetings else empty,
+        body=body,
         entries=tuple(
             Entry(
                 meeting.title,
@@ -121,7 +132,8 @@ def render_list(
     new = button(
         t("Prepare a meeting"), "meeting.new", cluster_id, style="" if coming else "primary"
     )
-    rows = make_rows(coming, runs and new, *current.turning, home_button(t))
+    held = offer_write_up(passed[1], t) if passed else None
+    rows = make_rows(held, coming, runs and new, *current.turning, home_button(t))
     return compose(layout, rows, route=current.route, topic=make_cluster_topic(cluster_id))
 
 

@@ -99,14 +99,13 @@ def format_stay_span(stay: Stay, state: Roll, t: Translator) -> Markup:
 def describe_unit_attendance(unit: RollUnit, state: Roll, t: Translator) -> Entry:
     """Return a unit's row: since when and by whom it is present, or its answer."""
     if not unit.stays:
-        return Entry(
-            unit.short_name,
-            status=Status(t("Not here yet"), "waiting"),
-            note=format_invitation_answer(unit, t),
-        )
+        is_over = state.has_minutes or state.is_written_up
+        status = Status(t("Was absent")) if is_over else Status(t("Not here yet"), "waiting")
+        return Entry(unit.short_name, status=status, note=format_invitation_answer(unit, t))
     stays = [unit.here] if unit.here else unit.stays
     notes = (
-        t.joined([format_stay_span(stay, state, t) for stay in stays]),
+        # A write-up's stays carry the time of entry.
+        "" if state.is_written_up else t.joined([format_stay_span(x, state, t) for x in stays]),
         t.n("%(count)s minute late", "%(count)s minutes late", unit.late) if unit.late else "",
         unit.here.name if unit.here else "",
     )

@@ -93,6 +93,8 @@ def ask_another_attendee(
 def _format_stay(stay: Stay, state: Roll, t: Translator) -> Markup:
     who = "; ".join(stay.people) or t("no name given")
     how = t("reported on their own phone") if stay.own else t("ticked in")
+    if state.is_written_up:  # its stays carry the time of entry
+        return Markup("{} ({})").format(who, how)
     return t(
         "%(span)s: %(who)s (%(how)s)",
         span=format_stay_span(stay, state, t),

@@ -37,10 +37,7 @@ def build_agreement_paper(
     paper.basis(basis, t)
     paper.say(_write_preamble(agreement, head, venue, t))
     for number, content in enumerate(agreement.contents, start=1):
-        text = (
-            f"{content.text.rstrip('.:')}: {content.planned}." if content.planned else content.text
-        )
-        paper.say(f"{number}. {text}")
+        paper.say(f"{number}. {content.sentence}")
     for note in notes:
         paper.say(note, italic=True)
     units = (*agreement.units, *agreement.left)

@@ -155,9 +155,11 @@ def _make_answer_entry(unit: UnitWord, t: Translator) -> Entry:
         return Entry(unit.short_name, status=Status(t("Has not signed"), "waiting"))
     if not unit.signed:
         return Entry(unit.short_name, status=Status(t("Does not sign"), "bad"), note=unit.said)
-    signer = t("on paper") if unit.sha256 else address_as_comrade(unit.by, t)
+    when = t.moment(unit.at) if unit.at else ""
     note = join_parts(
-        t("%(who)s, %(when)s", who=signer, when=t.moment(unit.at) if unit.at else ""),
+        t("on paper, noted at %(when)s", when=when)
+        if unit.sha256
+        else t("%(who)s, %(when)s", who=address_as_comrade(unit.by, t), when=when),
         bool(unit.said) and t("With a reservation: %(said)s", said=unit.said),
     )
     return Entry(unit.short_name, status=Status(t("Has signed"), "good"), note=note)

@@ -80,6 +80,8 @@ class Turn:
     """The keys of open secret ballots."""
     page: str = ""
     """The page's address; empty if other people cannot open it."""
+    local_page: str = ""
+    """Its address on the computer that runs the bot; empty if there is no page."""
     notifier_contacts: Mapping[str, str] = field(default_factory=dict)
     """The configured kinds of notification, each with the contact at which people subscribe."""
     read: dict[tuple[int, ...], Any] = field(default_factory=dict, repr=False)

@@ -19,12 +19,18 @@ from models.people.tables import Role
 from models.pledges.queries.agreement import load_first_draft
 from models.pledges.rules.agreement import read_contents
 from models.shared.dates import get_local_date, parse_past_day, read_hour
-from models.shared.name_parsing import strip_name_courtesies
+from models.shared.name_parsing import split_name_and_title
 from models.shared.refusals import DateInFuture, UnknownButton
 from models.shared.text import clean_line, require_reason
 from models.voting.actions.write_up.recorder import rehearse_changes
 from models.voting.actions.write_up.recording import present_table
-from models.voting.refusals import ChoiceNotRead, ContentsNeeded, HonoursNotRead, PointsNotRead
+from models.voting.refusals import (
+    ChoiceNotRead,
+    ContentsNeeded,
+    FinalPointsNeeded,
+    HonoursNotRead,
+    PointsNotRead,
+)
 from models.voting.rules.write_up import ELECTIONS, HallMatter, PointChange, Way, WriteUp, name_vote
 from models.year.rules.steps import USUAL_HOUR, make_moment_at_hour
 
@@ -66,6 +72,11 @@ def _read_start(text: str, _draft: WriteUp, now: datetime) -> datetime:
     return start
 
 
+def _read_chair(text: str, _draft: WriteUp, _now: datetime) -> str:
+    name, title = split_name_and_title(text)
+    return clean_line(f"{name}, {title}" if title else name, NAME_LIMIT)
+
+
 def _read_agreement(text: str, _draft: WriteUp, _now: datetime) -> str:
     if readers.read_whether_signed(text) is not None:
         raise ContentsNeeded
@@ -79,7 +90,7 @@ DETAILS = Form[WriteUp](
     Field(
         Topic.CHAIR,
         N_("Who chaired, and signs the papers? For example: Nguyễn Văn An, Giám đốc"),
-        lambda text, _draft, _now: clean_line(strip_name_courtesies(text), NAME_LIMIT),
+        _read_chair,
         N_("Chaired by"),
     ),
     Field(
@@ -322,6 +333,9 @@ def change_points(meeting: PastMeeting, text: str) -> PastMeeting:
                 raise PointsNotRead
             sentence.refuse_further_changes()
             key = (sentence.opened.sheet.id, change.judged.item.code)
+            # It may correct the earlier change, or add to it.
+            if key in changes and sentence.is_difference(change):
+                raise FinalPointsNeeded
             changes[key] = PointChange(
                 *key, change.ruling.value, require_reason(change.ruling.reason)
             )

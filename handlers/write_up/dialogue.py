@@ -28,6 +28,7 @@ from models.meetings.queries.past_meeting import Occasion
 from models.meetings.tables import MeetingKind, is_written_up
 from models.pledges.queries.agreement import find_current_agreement_id
 from models.scoring.access import forget_sheets
+from models.shared.name_parsing import has_title_in_name
 from models.shared.refusals import Refusal
 from models.shared.savepoint import open_savepoint
 from models.voting.actions.write_up.closing import awaits_entry
@@ -154,11 +155,16 @@ def _doubt_answer(
     """Ask whether a text is the answer, at the questions that would take any text."""
     if topic is Topic.PLACE and not resembles_venue(turn.text):
         return turn.t("Is this the venue?")
-    if topic is Topic.CHAIR and not is_name(replace(turn, text=turn.text.partition(",")[0])):
+    if topic is Topic.CHAIR and not _is_answer_on_chair(turn):
         return turn.t("Is this who chaired?")
     if topic is Topic.CONTENTS and not _is_answer_on_agreement(turn.text):
         return turn.t("Is this the whole text of the agreement?")
     return NO_WORDS
+
+
+def _is_answer_on_chair(turn: Turn) -> bool:
+    name = turn.text.partition(",")[0]
+    return is_name(replace(turn, text=name)) or has_title_in_name(name)
 
 
 def _is_answer_on_agreement(text: str) -> bool:
@@ -177,7 +183,7 @@ def _is_answer(
     """Say whether a text reads as the answer, so that it is not taken for a request."""
     if _doubt_answer(turn, cluster_id, kind, year, meeting_id, topic):
         return False
-    if topic is Topic.CONTENTS:
+    if topic is Topic.CONTENTS or (topic is Topic.CHAIR and has_title_in_name(turn.text)):
         return True
     try:
         past = load_past_meeting(turn, Occasion(cluster_id, kind, year, meeting_id))

@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import datetime
 from functools import cached_property
 from typing import Any, NamedTuple
 
@@ -16,7 +15,11 @@ from handlers.toolkit.turn import Turn
 from handlers.voting.wording.motion_words import make_cluster_wording
 from models.honours.queries.honour_plan import HonourPlan
 from models.meetings.queries.meeting import list_invited_ids
-from models.meetings.queries.past_meeting import Occasion, find_meeting_to_write_up
+from models.meetings.queries.past_meeting import (
+    Occasion,
+    find_meeting_to_write_up,
+    find_planned_start,
+)
 from models.meetings.tables import REVIEWED, Meeting, MeetingKind, has_current_roll, is_written_up
 from models.people.access import Right, holds_right
 from models.people.queries.members import MemberUnit, list_member_units
@@ -43,9 +46,6 @@ from models.voting.queries.due_decisions import (
 from models.voting.queries.signers import find_signer
 from models.voting.queries.write_up import DECISIONS
 from models.voting.rules.write_up import ELECTIONS, HallMatter, PointChange, Way, WriteUp
-from models.year.queries.calendar import load_year_calendar
-from models.year.queries.conferences import CONFERENCE_OF
-from models.year.rules.steps import DateSource
 
 KEY = "write_up"
 _JSON = TypeAdapter(WriteUp)
@@ -277,7 +277,7 @@ def load_past_meeting(turn: Turn, occasion: Occasion) -> PastMeeting:
     if KEY in turn.kept and turn.kept.get("occasion") == list(occasion):
         return PastMeeting(turn, occasion, stored, _JSON.validate_python(turn.kept[KEY]))
 
-    held_at = stored.starts_at if stored else _find_planned_start(turn, occasion)
+    held_at = stored.starts_at if stored else find_planned_start(turn.session, occasion, turn.now)
     has_begun = stored is not None and has_current_roll(stored)
     draft = WriteUp(
         draft_id=turn.draft_id,
@@ -291,14 +291,3 @@ def load_past_meeting(turn: Turn, occasion: Occasion) -> PastMeeting:
     # She is not asked again about what an earlier entry has left for later.
     left = [matter for matter in meeting.due if DECISIONS[matter] in stored.skipped_steps]
     return meeting.set_way(left, Way.LATER).amend(is_signing_left=True)
-
-
-def _find_planned_start(turn: Turn, occasion: Occasion) -> datetime | None:
-    """Find the day that the cluster's own calendar has for a meeting that was never prepared."""
-    step = next((step for step, kind in CONFERENCE_OF.items() if kind is occasion.kind), None)
-    if step is None:
-        return None
-    calendar = load_year_calendar(turn.session, occasion.cluster_id, occasion.year, turn.now)
-    conference = calendar.get_conference(step)
-    is_chosen = conference.source is DateSource.CALENDAR and not conference.is_suggested
-    return conference.starts_at if is_chosen and not conference.is_void else None

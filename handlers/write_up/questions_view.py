@@ -282,7 +282,7 @@ def _ask_signing(meeting: PastMeeting, question: Question) -> Wording:
         body=body,
         file_buttons="photo",
     )
-    return layout, [_offer(meeting, question, t("Not signed yet"), Way.LATER)]
+    return layout, [_offer(meeting, question, t("Photo later, or not signed yet"), Way.LATER)]
 
 
 _WRITERS = {

@@ -19,7 +19,13 @@ from handlers.toolkit.grammar.sentence import Sentence
 from models.criteria.rules.settings import Honour
 from models.people.queries.members import MemberUnit
 from models.shared.text import fold_text
-from models.voting.refusals import HandsNotRead, HonoursNotRead, SlipsNotRead, UnitsNotRead
+from models.voting.refusals import (
+    HandsNotRead,
+    HonoursNotRead,
+    SignedPageNeeded,
+    SlipsNotRead,
+    UnitsNotRead,
+)
 from models.voting.rules.motion import ABSTAIN, NO, YES
 from models.voting.rules.paper_count_and_lots import BLANK, INVALID
 from models.voting.rules.usual_motions import make_unit_option
@@ -90,8 +96,11 @@ def read_absent_units(text: str, members: Members, invited: Listed) -> tuple[int
 
 
 def read_unsigned_units(text: str, members: Members, signers: Listed) -> tuple[int, ...]:
-    """Read which of the attending units did not sign. Raises UnitsNotRead."""
-    return tuple(_read_states(text, _UNSIGNED, members, signers))
+    """Read which of the attending units did not sign. Raises SignedPageNeeded."""
+    try:
+        return tuple(_read_states(text, _UNSIGNED, members, signers))
+    except UnitsNotRead as refusal:
+        raise SignedPageNeeded from refusal
 
 
 def read_nominees(

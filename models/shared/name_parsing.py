@@ -7,9 +7,15 @@ or its small letter show that it is none.
 import re
 from unicodedata import normalize
 
+from models.shared.refusals import TitleInName
 from models.shared.text import match_any
 from models.shared.vocabulary import ENDING, OPENING, THANKS
 
+JOB_TITLE = re.compile(
+    r"(?:(?:phó|quyền|tổng) )*(?:giám đốc|chủ tịch|bí thư|chánh (?:văn phòng|thanh tra|án)"
+    r"|(?:hiệu|chi cục|cục|viện|thủ|chỉ huy) trưởng|trưởng (?:phòng|ban)|chuyên viên)\b ?",
+    re.IGNORECASE,
+)
 _YES = match_any(f"{OPENING}|thưa|xin chào|chào bạn|chào")
 _SELF = match_any("tôi|em|mình|tui|cháu|anh|chị|tớ")
 _OTHER = match_any("đồng chí ấy|đồng chí đó|anh ấy|chị ấy|người đó|người thay|người dự thay|đó")
@@ -49,3 +55,16 @@ def strip_name_courtesies(typed: str) -> str:
     if shorter.istitle() and len(shorter.split()) >= _WORDS_OF_A_FULL_NAME:
         name = shorter
     return name if name == text else name.rstrip(".! ")
+
+
+def has_title_in_name(typed: str) -> bool:
+    """Say whether a job title stands before the first comma, where the name belongs."""
+    return JOB_TITLE.search(normalize("NFC", typed).partition(",")[0]) is not None
+
+
+def split_name_and_title(typed: str) -> tuple[str, str]:
+    """Split “Lê An, Giám đốc” at its comma; the title may be missing. Raises TitleInName."""
+    if has_title_in_name(typed):
+        raise TitleInName
+    name, _, title = strip_name_courtesies(typed).partition(",")
+    return name.strip(), title.strip()

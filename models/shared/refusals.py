@@ -106,6 +106,10 @@ class RemindedToday(Refusal):
 # -- texts -----------------------------------------------------------------------------------------
 
 
+class TitleInName(Refusal):
+    words = "Please send the name first, then a comma and the title: Nguyễn Văn An, Giám đốc"
+
+
 class NothingTyped(Refusal):
     words = "The answer is empty. Please enter it again."
 

@@ -776,6 +776,20 @@ class HonoursNotRead(Refusal):
     words = "That was not noted. Please send a unit with its honour, or with “none”."
 
 
+class FinalPointsNeeded(Refusal):
+    words = (
+        "That was not noted, as this item has been changed already. Please send its final points: "
+        "the unit, item 3 to 9 because …"
+    )
+
+
+class SignedPageNeeded(Refusal):
+    words = (
+        "Signatures are noted only with a photo of the page. Please send it, or the units that did "
+        "not sign. It can also be sent later."
+    )
+
+
 class PointsNotRead(Refusal):
     words = (
         "That was not noted. To change points, send the unit, the item, its points and the reason."

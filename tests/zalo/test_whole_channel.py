@@ -192,7 +192,7 @@ async def test_the_chair_gives_a_code_cancels_a_vote_and_closes(stage):
     await stage.later(minutes=10)
 
     assert "Kết luận: " in await chair.send("cho tôi xin biên bản")
-    assert "Tại máy tính chạy chương trình: Tải biên bản" in chair.last
+    assert "Tải biên bản\nĐồng chí mở trang tại máy tính chạy chương trình" in chair.last
 
 
 async def test_naming_a_substitute_leads_to_her_code(stage):

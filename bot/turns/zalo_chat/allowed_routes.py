@@ -14,12 +14,11 @@ from sqlmodel import Session
 from handlers.home import zalo_view as view
 from handlers.home.home import show_home
 from handlers.home.papers.mailing import ask_address, can_mail
-from handlers.home.papers.substitutes import map_substitutes, say_who_has_files
+from handlers.home.papers.substitutes import lacks_paper, map_substitutes, say_who_has_files
 from handlers.routing_tables import on
 from handlers.toolkit.route import HOME, get_route_name, is_home, unpack
 from handlers.toolkit.screen import Screen, join_lines, join_paragraphs
 from handlers.toolkit.turn import Turn
-from models.people.access import Right, has_right
 from models.people.tables import MailedPaper
 from models.shared.refusals import Refusal
 from models.voting.queries.ballot import load_ballot
@@ -89,7 +88,13 @@ def refer_to_page(turn: Turn, title: str, route: str, origin: str) -> Screen:
     back = origin if is_offered(turn.session, origin) else HOME
     url = view.build_screen_url(turn.page, route)
     screen = view.refer_to_page(title, url, back, turn.t, turn.me.seat)
-    return replace(screen, kept=turn.kept)
+    text = join_lines(screen.text, _find_local_address(turn))
+    return replace(screen, text=text, kept=turn.kept)
+
+
+def _find_local_address(turn: Turn) -> str:
+    """Return the page's address for somebody who is sent to the computer that runs the bot."""
+    return turn.local_page if not turn.page and view.uses_bots_computer(turn.me.seat) else ""
 
 
 def drop_page_buttons(turn: Turn, screen: Screen) -> Screen:
@@ -100,7 +105,7 @@ def drop_page_buttons(turn: Turn, screen: Screen) -> Screen:
     dropped = [button for button in screen.buttons if not is_offered(turn.session, button.to)]
     rows = [tuple(button for button in row if button not in dropped) for row in screen.rows]
     substitutes = map_substitutes(turn, screen)
-    opens_page = turn.page or (turn.me.seat and has_right(turn.me.seat, Right.PREPARE))
+    opens_page = turn.page or view.uses_bots_computer(turn.me.seat)
     if not opens_page:
         dropped = [button for button in dropped if button.to not in substitutes]
 
@@ -109,11 +114,13 @@ def drop_page_buttons(turn: Turn, screen: Screen) -> Screen:
     labels = [button.label for button in named if button.to not in secret]
     has_documents = any(file.kind == "document" for file in screen.files)
     is_due = has_documents or any(b.style == "primary" and b.to not in secret for b in named)
+    is_due = is_due or lacks_paper(screen, named)
     is_question = screen.layout is not None and screen.layout.kind == "question"
     url = view.build_screen_url(turn.page, screen.route)
     pointer = Markup() if opens_page else say_who_has_files(turn, screen, named)
     if not pointer and (is_due or (labels and not is_question)):
         pointer = view.point_to_page(labels, url, turn.me.seat, turn.t, is_due=is_due)
+        pointer = join_lines(pointer, _find_local_address(turn))
 
     ballot = secret and view.refer_secret_ballot(turn.page, secret[0], turn.t).text
     text = join_paragraphs(screen.text, join_lines(ballot, pointer))

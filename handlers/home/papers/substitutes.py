@@ -50,16 +50,22 @@ def _find_substitute(turn: Turn, screen: Screen, route: str) -> Button | None:
     return offer_mail(kind, int(args[0]), turn.t) if kind and can_mail(turn) else None
 
 
+def lacks_paper(screen: Screen, downloads: Sequence[Button]) -> bool:
+    """Say whether one of these downloads is the paper for which a reader comes to the screen."""
+    paper = _PAPER_OF_SCREEN.get(get_route_name(screen.route))
+    return any(get_route_name(download.to) == paper for download in downloads)
+
+
 def say_who_has_files(turn: Turn, screen: Screen, downloads: Sequence[Button]) -> Markup:
     """Name the unit that has a file without which a screen is incomplete; else return nothing."""
     routes = {get_route_name(download.to) for download in downloads}
-    lacks_paper = _PAPER_OF_SCREEN.get(get_route_name(screen.route)) in routes
+    is_for_paper = lacks_paper(screen, downloads)
     seat = turn.me.seat or turn.me.body
-    if seat is None or (routes.isdisjoint(_ATTACHMENTS) and not lacks_paper):
+    if seat is None or (routes.isdisjoint(_ATTACHMENTS) and not is_for_paper):
         return Markup()
 
     holder = name_head_unit(turn.session, seat.cluster_id, turn.today)
-    if lacks_paper:
+    if is_for_paper:
         return turn.t(
             "📄 The bot cannot send files in Zalo. Ask %(unit)s for the copy to print.", unit=holder
         )

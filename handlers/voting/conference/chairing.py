@@ -16,7 +16,7 @@ from handlers.voting.chair_screen.chair_view import show_chair_screen
 from handlers.voting.conference.chair import show_closing_step
 from models.meetings.queries.meeting import load_meeting
 from models.people.access import Right, reload_rights
-from models.shared.name_parsing import strip_name_courtesies
+from models.shared.name_parsing import split_name_and_title
 from models.shared.refusals import UnknownButton
 from models.voting.actions.conferences.acting_chair import take_chair, take_chair_back
 from models.voting.actions.conferences.signer import name_listed_chair, name_signer
@@ -49,7 +49,7 @@ def _begins_with_name(turn: Turn) -> bool:
 @on.text("chair.signer", kind=OwnValue(_begins_with_name))
 def record_signer(turn: Turn, meeting_id: int, is_ending: bool) -> Screen:
     """Note who chairs and signs by a typed name and title, and go back to where that was asked."""
-    name, _, title = map(str.strip, strip_name_courtesies(turn.text).partition(","))
+    name, title = split_name_and_title(turn.text)
     name_signer(turn.session, turn.me, meeting_id, name, title, turn.now)
     receipt = turn.t("✅ %(name)s chairs, and signs the papers.", name=name)
     show = show_closing_step if is_ending else show_chair_screen

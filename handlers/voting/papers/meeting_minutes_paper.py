@@ -5,6 +5,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import count
 
+from markupsafe import Markup
+
 from handlers.documents.paper.letterhead import (
     BLANK,
     build_letterhead,
@@ -237,17 +239,10 @@ def _add_conclusions(paper: Official, state: Minutes, part: str, t: Translator) 
 def _list_conclusions(state: Minutes, t: Translator) -> list[str]:
     """List what came of the agreement, the offices without a vote, and the chair's own words."""
     held = state.proceedings
-    conclusions = []
+    conclusions: list[str] = []
     kinds = {step.kind for step in held.steps}
-    if StepKind.AGREEMENT in kinds:
-        conclusions.append(_describe_signing(held, t))
-        if held.absent_signers:
-            units = "; ".join(held.absent_signers)
-            conclusions.append(t("Signed remotely, without attending: %(units)s.", units=units))
-        if held.sign_by:
-            conclusions.append(
-                t("The other units can sign until %(day)s.", day=t.date(held.sign_by))
-            )
+    if StepKind.AGREEMENT in kinds or held.page_entered_at:
+        conclusions += _describe_agreement(held, t)
     conclusions += [_describe_naming(state, office, unit, t) for office, unit in held.named]
     for office in held.skipped_offices if StepKind.ELECTION in kinds else ():
         name = office_name(office, state.issuing.kind, t)
@@ -277,10 +272,30 @@ def _describe_naming(state: Minutes, office: Office, unit: str, t: Translator) -
     )
 
 
+def _describe_agreement(held: Proceedings, t: Translator) -> Iterator[str]:
+    """Give the agreement's contents, who has signed it, and until when the others can."""
+    if held.contents:
+        yield t("Contents of the emulation agreement for %(year)s:", year=held.agreement_year)
+    for content in held.contents:
+        yield Markup("- {}").format(content.sentence)
+    yield _describe_signing(held, t)
+    if held.page_entered_at:
+        yield t("The signed page was noted on %(day)s.", day=t.date(held.page_entered_at))
+    if held.absent_signers:
+        units = "; ".join(held.absent_signers)
+        yield t("Signed remotely, without attending: %(units)s.", units=units)
+    if held.sign_by and held.signed:
+        yield t("The other units can sign until %(day)s.", day=t.date(held.sign_by))
+    elif held.sign_by:
+        yield t("The units can sign until %(day)s.", day=t.date(held.sign_by))
+
+
 def _describe_signing(held: Proceedings, t: Translator) -> str:
     """Count the units that signed the agreement, and name them unless all did."""
     figures = {"signed": held.signed, "all": held.signers, "year": held.agreement_year}
-    if held.signed in (0, held.signers):
+    if not held.signed:
+        return t("No signature of the emulation agreement has been noted yet.")
+    if held.signed == held.signers:
         return t("%(signed)s/%(all)s units signed the emulation agreement for %(year)s.", **figures)
     return t(
         "%(signed)s/%(all)s units signed the emulation agreement for %(year)s: %(units)s.",

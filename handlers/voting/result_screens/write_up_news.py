@@ -26,6 +26,7 @@ from models.meetings.queries.meeting import load_meeting, may_in_meeting
 from models.meetings.queries.past_meeting import identify_occasion
 from models.meetings.tables import is_written_up
 from models.people.access import Right, list_own_unit_ids
+from models.pledges.queries.agreement import may_lead_signing
 from models.record.queries import ChainHead, find_chain_head, read_checkpoint
 from models.scoring.queries.score_table.reopening import find_waiting_reopening
 from models.shared.refusals import UnknownButton
@@ -47,6 +48,7 @@ from models.voting.queries.write_up import (
     map_waiting_slips,
 )
 from models.voting.refusals import HandsChanged
+from models.voting.rules.conference import StepKind
 from models.voting.tables import MotionState, is_denied
 
 
@@ -219,9 +221,24 @@ def _render_state(turn: Turn, conference: Conference, checkpoint: ChainHead | No
         status = Status(t("Waiting for confirmation"), "waiting")
         body, action = _explain_waiting(turn, conference)
 
+    links.append(_offer_sending_page(turn, conference))
     footnote = describe_checkpoint(checkpoint, turn.today, t)
     layout = Layout(meeting.title, status=status, body=body, footnote=footnote)
     return compose(layout, make_rows(action and replace(action, style="primary"), *links))
+
+
+def _offer_sending_page(turn: Turn, conference: Conference) -> Button | None:
+    """Offer to send the photo of the signed agreement, if the write-up has come without one."""
+    agreement = conference.agreement
+    if agreement is None or conference.find_step(StepKind.AGREEMENT) is None:
+        return None
+    if agreement.complete or any(unit.sha256 for unit in agreement.units):
+        return None
+    if not may_lead_signing(turn.me, agreement.cluster_id, agreement.year):
+        return None
+    return button(
+        turn.t("Photo of the signed agreement"), "agreement.unit", agreement.agreement_id, 0
+    )
 
 
 def _name_denied_votes(turn: Turn, conference: Conference) -> Markup:

@@ -225,12 +225,14 @@ def describe_signatures(conference: Conference, t: Translator) -> Markup:
     agreement = conference.agreement
     if agreement is None or conference.find_step(StepKind.AGREEMENT) is None:
         return Markup()
+    if not agreement.signed:  # the page from the hall may still come
+        return t("No signature has been noted yet.")
     unsigned = shorten_names([unit.short_name for unit in agreement.units if not unit.signed])
     count = t(
         "%(signed)s of %(all)s units have signed.",
         signed=agreement.signed,
         all=len(agreement.units),
     )
-    if not (unsigned and agreement.signed):
+    if not unsigned:
         return count
     return Markup("{} {}").format(count, t("Still to sign: %(units)s", units=t.joined(unsigned)))

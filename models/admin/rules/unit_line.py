@@ -7,6 +7,7 @@ the pieces that are clearly something else are taken out of the unit's name.
 import re
 from itertools import dropwhile, takewhile
 
+from models.shared.name_parsing import JOB_TITLE
 from models.shared.text import fold_text
 
 OFFICES = {
@@ -17,11 +18,6 @@ OFFICES = {
 _ROLE = re.compile(
     rf"(?:là |làm )?(?:các )?(?:đơn vị )?(?:{'|'.join(OFFICES.values())}|thành viên|thư ký)"
     r"(?: thi đua)?(?: (?:năm )?[0-9]{4})?(?: gồm(?: có)?)?|(?:người )?đại diện",
-    re.IGNORECASE,
-)
-_JOB = re.compile(
-    r"(?:(?:phó|quyền|tổng) )*(?:giám đốc|chủ tịch|bí thư|chánh (?:văn phòng|thanh tra|án)"
-    r"|(?:hiệu|chi cục|cục|viện|thủ|chỉ huy) trưởng|trưởng (?:phòng|ban)|chuyên viên)\b ?",
     re.IGNORECASE,
 )
 _ADDRESS = re.compile(r"(?:(?:người )?đại diện )?(?:ông|bà|đồng chí|đ/c|đc)\.? ", re.IGNORECASE)
@@ -65,13 +61,13 @@ def split_line(line: str) -> tuple[str, str]:
         unit = line[name[0].start() : name[-1].end()]
         return unit + ")" * (unit.count("(") > unit.count(")")), person
     # “Vũ Thị Lan, Giám đốc Sở Tài chính”
-    posts = (_drop_prefix(_JOB, piece[0]) for piece in pieces if _JOB.match(piece[0]))
+    posts = (_drop_prefix(JOB_TITLE, piece[0]) for piece in pieces if JOB_TITLE.match(piece[0]))
     return next((post for post in posts if " " in post and post != person), ""), person
 
 
 def read_personal_name(text: str) -> str:
     """Return the text without “ông” or “đ/c” if it has the shape of a person's name."""
-    name = _drop_prefix(_ADDRESS, _drop_prefix(_JOB, text))
+    name = _drop_prefix(_ADDRESS, _drop_prefix(JOB_TITLE, text))
     words = name.split()
     is_capitalised = all(word.isalpha() and word[0].isupper() for word in words)
     is_name = len(words) in _WORDS_OF_A_NAME and is_capitalised and not find_office(name)
@@ -90,7 +86,7 @@ def _read_certain_name(text: str) -> str:
 
 def _is_unit_piece(piece: re.Match[str]) -> bool:
     text = piece[0]
-    return not (_ROLE.fullmatch(text) or _JOB.match(text) or _read_certain_name(text))
+    return not (_ROLE.fullmatch(text) or JOB_TITLE.match(text) or _read_certain_name(text))
 
 
 def _drop_prefix(prefix: re.Pattern[str], text: str) -> str:

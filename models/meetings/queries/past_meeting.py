@@ -6,10 +6,15 @@ from typing import NamedTuple
 from sqlmodel import Session, col, select
 
 from models.meetings.queries.meeting import load_meeting
+from models.meetings.queries.meeting_year import choose_meeting_year
 from models.meetings.refusals import MeetingCancelled
 from models.meetings.tables import REVIEWED, Meeting, MeetingKind
 from models.people.access import Actor, Right, require_right
 from models.shared.refusals import UnknownButton
+from models.year.queries.calendar import load_year_calendar
+from models.year.queries.calendar_state import MEETING_OF
+from models.year.queries.conferences import CONFERENCE_OF
+from models.year.rules.steps import DateSource
 
 
 class Occasion(NamedTuple):
@@ -58,3 +63,26 @@ def find_unclosed_meeting(
     query = query.where(col(Meeting.called_at).is_not(None))
     query = query.where(col(Meeting.starts_at).between(now - within, now))
     return session.exec(query.order_by(col(Meeting.starts_at).desc())).first()
+
+
+def find_planned_start(session: Session, occasion: Occasion, now: datetime) -> datetime | None:
+    """Find the day that the cluster's own calendar has for a meeting that was never prepared."""
+    step = next((step for step, kind in CONFERENCE_OF.items() if kind is occasion.kind), None)
+    if step is None:
+        return None
+    calendar = load_year_calendar(session, occasion.cluster_id, occasion.year, now)
+    conference = calendar.get_conference(step)
+    is_chosen = conference.source is DateSource.CALENDAR and not conference.is_suggested
+    return conference.starts_at if is_chosen and not conference.is_void else None
+
+
+def find_passed_conference(
+    session: Session, cluster_id: int, now: datetime, within: timedelta
+) -> Occasion | None:
+    """Find the conference whose day in the calendar has lately come, and that is not done."""
+    for step, kind in reversed([*MEETING_OF.items()]):
+        year = choose_meeting_year(session, cluster_id, kind, now)
+        state = load_year_calendar(session, cluster_id, year, now).state(step)
+        if not state.done and now - within <= state.starts_at <= now:
+            return Occasion(cluster_id, kind, year, 0)
+    return None

@@ -30,7 +30,7 @@ class Ceremony:
 
 def load_ceremony(session: Session, agreement: AgreementState, today: date) -> Ceremony:
     """Load the day, venue and head of an agreement's signing."""
-    meeting = _find_signing_meeting(session, agreement, today)
+    meeting = find_signing_meeting(session, agreement, today)
     day = get_local_date(find_start_time(meeting) if meeting else agreement.at)
     # Until a meeting is called, its details are the head's draft.
     venue = meeting.place if meeting and meeting.called_at else ""
@@ -39,7 +39,7 @@ def load_ceremony(session: Session, agreement: AgreementState, today: date) -> C
     return Ceremony(day, venue, office_day)
 
 
-def _find_signing_meeting(
+def find_signing_meeting(
     session: Session, agreement: AgreementState, today: date
 ) -> Meeting | None:
     """Find the meeting at which the units sign, if they sign at one."""

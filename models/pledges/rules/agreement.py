@@ -43,6 +43,11 @@ class AgreementItem:
         cells[numbers[-1] if numbers else -1] += f"{between}{self.measure}"
         return "; ".join(cells).strip()
 
+    @property
+    def sentence(self) -> str:
+        """The text with its plan, as papers print it."""
+        return f"{self.text.rstrip('.:')}: {self.planned}." if self.planned else self.text
+
 
 def read_contents(typed: str) -> tuple[AgreementItem, ...]:
     """Parse one content per line; a target is `text: plan unit`, or cells of text, unit, plan.

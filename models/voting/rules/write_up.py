@@ -81,7 +81,7 @@ class WriteUp:
     """The units that attended, and did not sign."""
     page: SignedPage | None = None
     is_signing_left: bool = False
-    """Nobody signed at the meeting."""
+    """Nobody signed at the meeting, or the photo is sent later."""
     is_form_filled: bool = False
     """The web app has had its form, and asks anything further one question at a time."""
 

@@ -19,7 +19,8 @@ from tests.documents.papers import VI
 from tests.documents.rendering_helpers import render_count_minutes_docx
 from tests.meetings.meetings import STARTS
 from tests.scoring.score_table.correcting_helpers import show
-from tests.voting.write_up.write_up_helpers import PAGE, PastConference
+from tests.voting.deciding.deciding_helpers import order_vote
+from tests.voting.write_up.write_up_helpers import ENTERED, PAGE, PastConference
 
 AFTERNOON = STARTS + timedelta(hours=7)
 BEGUN = "Thời gian bắt đầu: 08:00, ngày 15 tháng 12 năm 2026."
@@ -113,3 +114,49 @@ def test_a_page_that_is_sent_after_the_write_up_signs_only_for_those_present(fla
     conference.by(record_paper_signature, flat.rows(Agreement)[0].id, 0, *PAGE)
 
     assert {word.unit_id for word in flat.rows(AgreementWord)} == {*conference.units[:7]}
+
+
+async def test_the_minutes_count_a_page_that_came_after_the_closing(stage):
+    head = await stage.head()
+    conference = PastConference(stage)
+    conference.record(conference.draft(page=None))
+    conference.confirm()
+    before = await read_minutes(head, conference.id)
+    stage.clock.advance(timedelta(days=1))
+
+    conference.by(record_paper_signature, stage.rows(Agreement)[0].id, 0, *PAGE)
+    conference.by(record_paper_signature, stage.rows(Agreement)[0].id, conference.units[7], *PAGE)
+
+    minutes = await read_minutes(head, conference.id)
+    assert "Chưa ghi nhận chữ ký nào" in before
+    assert "- Hoàn thành nhiệm vụ được giao\n- Giữ gìn đoàn kết\n7/8 đơn vị đã ký" in minutes
+    assert "Trang chữ ký được ghi nhận ngày 19/12/2026." in minutes
+
+
+async def test_a_unit_that_did_not_sign_the_halls_page_is_not_counted_later(stage):
+    head = await stage.head()
+    conference = PastConference(stage)
+    conference.record(conference.draft(unsigned=(conference.units[6],)))
+    conference.confirm()
+    stage.clock.advance(timedelta(days=1))
+
+    conference.by(record_paper_signature, stage.rows(Agreement)[0].id, conference.units[6], *PAGE)
+
+    assert "6/8 đơn vị đã ký" in await read_minutes(head, conference.id)
+
+
+async def test_a_remote_vote_between_the_meeting_and_its_write_up_is_a_dated_note(stage):
+    head = await stage.head()
+    conference = PastConference(stage, at=ENTERED - timedelta(days=1))
+    await order_vote(head, "Thông qua", "Mở biểu quyết")
+    [motion] = stage.rows(Motion)
+    conference.votes.cast_all(motion.id, *["yes"] * 8)
+    conference.votes.close_early(motion.id, who=conference.head)
+    stage.clock.set(ENTERED)
+    conference.record(conference.draft(ways={HallMatter.HEAD: Way.AGREED}))
+
+    meeting, _, note = (await read_minutes(head, conference.id)).partition("GHI CHÚ SAU CUỘC HỌP")
+
+    assert "8/8 đơn vị đồng ý" not in meeting
+    assert note.count("8/8 đơn vị đồng ý") == 1
+    assert "17/12/2026" in note

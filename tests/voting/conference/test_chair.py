@@ -437,7 +437,8 @@ async def test_an_agreement_that_is_being_signed_is_not_called_skipped(election)
     assert "0/8 đã ký, còn lại ký sau" in election.text + "".join(election.phone.buttons)
     await election.tap("Bế mạc ")
     minutes = next(read_word(x) for name, x in election.phone.files if name.endswith(".docx"))
-    assert "Các đơn vị còn lại tiếp tục ký đến ngày" in minutes
+    assert "Hưởng ứng các phong trào thi đua" in minutes
+    assert "Hạn ký giao ước là ngày" in minutes
 
 
 async def test_the_sum_of_many_results_leaves_out_a_poll(election):

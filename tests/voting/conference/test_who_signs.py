@@ -53,6 +53,16 @@ async def test_the_typed_director_chairs_and_signs(either_stage):
     assert stage.do(lambda session: map_signers(session, 1, DAY, None))[Office.HEAD] == signer
 
 
+async def test_a_title_is_not_stored_as_part_of_the_name(stage):
+    hall = await open_unasked_hall(stage)
+    await hold_vote(hall)
+
+    await hall.phone.send("Giám Đốc Nguyễn Văn An")
+
+    assert "họ tên trước" in hall.phone.text
+    assert read_signer(stage) is None
+
+
 async def test_a_leader_who_signs_herself_says_so_by_her_button(stage):
     hall = await open_unasked_hall(stage)
     await hold_vote(hall)

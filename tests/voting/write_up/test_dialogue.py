@@ -19,7 +19,13 @@ from tests.meetings.meetings import STARTS, Gathering
 from tests.one_person.decided_states import reject_table_without_a_meeting
 from tests.page.visitor import Visitor, served
 from tests.scoring.way import PeriodDriver
-from tests.voting.write_up.write_up_helpers import CONTENTS, ENTERED, PHOTO, PastConference
+from tests.voting.write_up.write_up_helpers import (
+    CONTENTS,
+    ENTERED,
+    PHOTO,
+    PastConference,
+    ZaloConference,
+)
 from tests.zalo.zalo_chat_helpers import join_without_page
 
 VENUE = "Hội trường tầng 2"
@@ -273,3 +279,92 @@ async def test_the_web_app_has_one_form_that_preselects_no_decision(stage):
     past.confirm()
     assert stage.rows(Period)[0].stage is Stage.PUBLISHED
     assert [len(stage.rows(x)) for x in (Motion, HonourProposal, AgreementWord)] == [7, 4, 7]
+
+
+async def test_a_second_difference_is_not_added_to_the_first(stage):
+    head, _ = await reach_ranking(stage)
+    await head.send("Dự trữ mục I.1.3 còn 5 vì báo cáo chậm")
+
+    await head.send("nhầm, Dự trữ mục I.1.3 chỉ trừ 1 điểm vì báo cáo chậm")
+    assert "số điểm cuối cùng" in head.text
+    assert "thành 4 (" not in head.text
+
+    await head.send("Dự trữ mục I.1.3 còn 7 vì báo cáo chậm")
+    assert "thành 7 (" in head.text
+
+    await head.send("Kho bạc mục I.1.3 trừ 1 điểm vì báo cáo chậm")
+    assert head.text.count("Sửa điểm: ") == 2
+
+
+@pytest.mark.parametrize("text", ["giám đốc Trần Văn Bình", "Trần Văn Bình Giám Đốc"])
+async def test_a_title_does_not_become_part_of_the_chairs_name(stage, text):
+    head = await stage.head()
+    past = PastConference(stage)
+    past.forget_signer()
+    await past.wait()
+    for answer in ("đã họp rồi", VENUE, text):
+        await head.send(answer)
+    assert "họ tên trước" in head.text
+
+    await head.send("Trần Văn Bình, Giám đốc")
+    assert "Đơn vị nào vắng?" in head.card
+
+
+async def test_the_signed_page_can_be_sent_after_the_write_up(stage):
+    head, _ = await reach_agreement(stage)
+    await head.send(CONTENTS)
+    for text in ("có", "đã ký cả rồi, ảnh gửi sau"):
+        await head.send(text)
+        assert "Có thể gửi ảnh sau" in head.text
+
+    await head.tap("Để ảnh gửi sau")
+    assert "Chưa ghi nhận chữ ký nào" in head.card
+
+    await head.tap("Ghi cuộc họp")
+    await head.tap("Gửi ảnh ký giao ước")
+    await head.send_photo(PHOTO)
+
+    assert len(stage.rows(AgreementWord)) == 7
+    assert "ký bản giấy, ghi nhận lúc" in head.card
+
+
+async def test_the_attendance_list_gives_no_time_of_entry(stage):
+    head = await stage.head()
+    past = PastConference(stage)
+    past.record()
+
+    await head.tap_data(f"rollcall.show:{past.id}")
+
+    assert "Bảo hiểm xã hội" in head.card
+    assert "từ 09:00" not in head.card
+    assert "Chưa có mặt" not in head.card
+
+
+async def test_an_outgoing_head_is_not_sent_to_her_successor_for_the_minutes(stage):
+    past = await ZaloConference.prepare(stage)
+    head, member, *_ = past.chats
+    past.record()
+    past.confirm()
+    await stage.later(days=20)
+    stage.app.dispatcher.local_page = "http://127.0.0.1:8080"
+
+    assert "máy tính chạy chương trình" in await head.send("biên bản")
+    assert "nhắn đăng nhập" in head.last
+    assert "http://127.0.0.1:8080" in head.last
+    assert "gửi giúp" in await member.send("biên bản")
+    assert "http" not in member.last
+
+
+async def test_the_list_of_meetings_offers_a_conference_that_only_the_calendar_has(stage):
+    head = await stage.head()
+    await head.send("hạn nộp bảng điểm tổng kết là 1/12, hội nghị ngày 15/12")
+    await head.tap("Dùng các thời hạn này")
+    await head.tap_data("meeting.list:1")
+    assert "Đã họp rồi" not in head.buttons
+    stage.clock.set(ENTERED)
+
+    await head.tap_data("meeting.list:1")
+    assert "Theo lịch năm: Hội nghị tổng kết, 15/12/2026" in head.card
+
+    await head.tap("Đã họp rồi")
+    assert "Ghi lại: " in head.text

@@ -13,8 +13,11 @@ from handlers.toolkit.route import pack, unpack
 from handlers.toolkit.turn import Turn
 from handlers.voting.chair_screen.chair_view import load_meeting_step
 from models.autopilot.queries.ended_reviews import ASKED_WITHIN
-from models.meetings.queries.meeting_year import choose_meeting_year
-from models.meetings.queries.past_meeting import find_unclosed_meeting, identify_occasion
+from models.meetings.queries.past_meeting import (
+    find_passed_conference,
+    find_unclosed_meeting,
+    identify_occasion,
+)
 from models.people.queries.members import list_member_units
 from models.shared.dates import get_local_date
 from models.shared.vocabulary import OPENING, POLITE
@@ -76,12 +79,8 @@ def _find_past_meeting(facts: Facts) -> str | None:
         return None
     if meeting := find_unclosed_meeting(turn.session, facts.cluster, turn.now, ASKED_WITHIN):
         return pack("writeup.show", *identify_occasion(meeting))
-
-    for step, kind in reversed([*MEETING_OF.items()]):
-        year = choose_meeting_year(turn.session, facts.cluster, kind, turn.now)
-        state = load_year_calendar(turn.session, facts.cluster, year, turn.now).state(step)
-        if not state.done and turn.now - ASKED_WITHIN <= state.starts_at <= turn.now:
-            return pack("writeup.show", facts.cluster, kind, year, 0)
+    if occasion := find_passed_conference(turn.session, facts.cluster, turn.now, ASKED_WITHIN):
+        return pack("writeup.show", *occasion)
     return pack("meeting.new", facts.cluster)
 
 

@@ -17,6 +17,9 @@ from models.meetings.queries.rollcall import list_reopenings
 from models.meetings.tables import Meeting, find_day_outside_meeting
 from models.people.queries.members import map_unit_names
 from models.people.tables import Office
+from models.pledges.queries.agreement import UnitWord
+from models.pledges.queries.ceremony import find_signing_meeting
+from models.pledges.rules.agreement import AgreementItem
 from models.scoring.tables import TableVersion
 from models.shared.dates import get_local_date
 from models.voting.queries.conferences.conference import (
@@ -64,24 +67,31 @@ class Proceedings:
     """The units that had signed the agreement."""
     absent_signers: tuple[str, ...] = ()
     """Those of them that did not attend, and signed in the bot."""
+    page_entered_at: datetime | None = None
+    """When the page that was signed in the hall was entered, if that was after the closing."""
+    contents: tuple[AgreementItem, ...] = ()
+    """The agreement's text."""
     named: tuple[tuple[Office, str], ...] = ()
     """The offices that were filled without an election, each with its unit's name."""
     named_on: date | None = None
     """The day on which that was recorded, unless it was a day of the meeting."""
 
 
-def read_proceedings(session: Session, meeting_id: int, until: datetime) -> Proceedings:
-    """Read what happened from the roll call to the closing, or to `until` if that is earlier."""
+def read_proceedings(session: Session, meeting_id: int, as_of: datetime) -> Proceedings:
+    """Read what happened from the roll call to the closing, or to `as_of` if that is earlier."""
     meeting = session.get_one(Meeting, meeting_id)
-    since, until = meeting.roll_opened_at, min(until, meeting.closed_at or until)
+    since, until = meeting.roll_opened_at, min(as_of, meeting.closed_at or as_of)
     if since is None:
         return Proceedings()
     conference = load_conference(session, meeting, until)
     locks = [at for at in _list_locks(session, conference) if since <= at <= until]
     events = [HeldStep(StepKind.ROLL, since), *_list_events(session, conference, locks, until)]
     held = sorted((event for event in events if since <= event.at <= until), key=lambda x: x.at)
-    units = conference.agreement.units if conference.agreement else ()
-    signed = [unit for unit in units if unit.signed and unit.at and unit.at <= until]
+    agreement = conference.agreement
+    units = agreement.units if agreement else ()
+    on_page = _list_signers_of_late_page(session, conference, until, as_of)
+    signed = [x for x in units if x in on_page or (x.signed and x.at and x.at <= until)]
+    is_awaited = len(signed) < len(units)
     absent = {unit.unit_id for unit in conference.units if not unit.stays}
     voted_offices, skipped_offices = _divide_offices(session, conference, until)
     named = _list_named(session, conference, until)
@@ -95,12 +105,33 @@ def read_proceedings(session: Session, meeting_id: int, until: datetime) -> Proc
         voted_offices=voted_offices,
         skipped_offices=tuple(office for office in skipped_offices if office not in dict(named)),
         reopenings=list_reopenings(session, meeting_id, until),
-        sign_by=conference.agreement.find_open_deadline(until) if conference.agreement else None,
+        sign_by=agreement.find_open_deadline(until) if agreement and is_awaited else None,
         signed_names=tuple(unit.name for unit in signed),
         absent_signers=tuple(x.name for x in signed if x.unit_id in absent and not x.sha256),
+        page_entered_at=max((unit.at for unit in on_page if unit.at), default=None),
+        contents=agreement.contents if agreement and agreement.at <= until else (),
         named=named,
         named_on=find_day_outside_meeting(meeting, named_at) if named_at else None,
     )
+
+
+def _list_signers_of_late_page(
+    session: Session, conference: Conference, until: datetime, as_of: datetime
+) -> list[UnitWord]:
+    """List the attending units whose signatures on paper were entered only after `until`.
+
+    If the meeting had its signed page by then, any further page is of a later day.
+    """
+    agreement = conference.agreement
+    if agreement is None or agreement.at > until:
+        return []
+    entered = {unit: unit.at for unit in agreement.units if unit.sha256 and unit.at}
+    if not entered or min(entered.values()) <= until:
+        return []
+    if find_signing_meeting(session, agreement, get_local_date(as_of)) != conference.meeting:
+        return []
+    present = {unit.unit_id for unit in conference.units if unit.stays}
+    return [unit for unit, at in entered.items() if unit.unit_id in present and at <= as_of]
 
 
 def _list_named(

@@ -6,6 +6,7 @@ from sqlmodel import Session, col, select
 
 from models.meetings.tables import REVIEWED, Meeting
 from models.voting.queries.conferences.programme import find_review
+from models.voting.queries.conferences.scoring_session import compute_meeting_end
 from models.voting.queries.due_decisions import find_review_of_vote
 from models.voting.queries.shortened_votes import list_shortened_votes
 from models.voting.rules.score_motion import CHANGE
@@ -30,6 +31,19 @@ def list_votes_counted_before(session: Session, meeting: Meeting, since: datetim
         for motion in _list_review_votes(session, meeting, since)
         if motion.state is MotionState.CLOSED and CHANGE not in motion.subject
         if motion.closed_at and motion.closed_at < since
+    ]
+
+
+def list_votes_before_write_up(session: Session, meeting: Meeting, until: datetime) -> list[Motion]:
+    """List the remote votes on a meeting's review that came between it and its write-up."""
+    until = min(until, meeting.closed_at or until)
+    end = compute_meeting_end(meeting)
+    return [
+        motion
+        for motion in _list_review_votes(session, meeting, until)
+        if motion.state is MotionState.CLOSED and motion.opened_at and motion.closed_at
+        if motion.closed_at <= until
+        if motion.opened_at >= meeting.starts_at or motion.closed_at > end
     ]
 
 
