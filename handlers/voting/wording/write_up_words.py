@@ -23,7 +23,7 @@ from models.honours.tables import HonourState
 from models.meetings.tables import REVIEWED
 from models.people.queries.members import list_member_units, map_unit_names
 from models.people.tables import Cluster
-from models.scoring.queries.score_table.published import list_open_standings
+from models.scoring.queries.score_table.published import list_open_places
 from models.scoring.tables import PeriodCode
 from models.voting.queries.conferences.conference import Conference
 from models.voting.queries.conferences.programme import list_motions
@@ -204,9 +204,9 @@ def list_own_ranks(turn: Turn, conference: Conference, unit_ids: Collection[int]
         return Markup()
     names = map_unit_names(turn.session, [*unit_ids], turn.today)
     places = [
-        (names[standing.unit_id][1], standing.final, standing.rank)
-        for standing in list_open_standings(turn.session, period)
-        if standing.unit_id in unit_ids
+        (names[unit_id][1], total, rank)
+        for unit_id, total, rank in list_open_places(turn.session, period)
+        if unit_id in unit_ids
     ]
     return _join_ranks(turn, places)
 

@@ -10,7 +10,7 @@ from handlers.scoring.papers import score_table_words
 from handlers.scoring.papers.score_paper import _describe_steps
 from handlers.toolkit.i18n import translator
 from models.scoring.queries.period import parse_agreed_table
-from models.scoring.queries.score_table.published import list_open_standings
+from models.scoring.queries.score_table.published import list_open_places
 from models.scoring.tables import Period
 from models.shared.common_facts import sharing_common_facts
 from models.shared.messaging_tables import Letter
@@ -43,7 +43,7 @@ async def test_the_letters_of_the_closing_load_no_answers_and_alert_who_missed_i
     assert list_reads(statements, "entry") == []
 
 
-async def test_the_letters_of_the_publication_parse_the_agreed_table_once(stage):
+async def test_the_letters_of_the_publication_read_the_agreed_table_once(stage):
     phones = [await stage.joins(unit) for unit in UNITS]
     way = await under_review(stage)
     await stage.later(days=5)
@@ -55,7 +55,7 @@ async def test_the_letters_of_the_publication_parse_the_agreed_table_once(stage)
 
     assert ["990" in phone.text for phone in phones] == [False, True, False]
     assert list_reads(statements, "entry") == []
-    assert len(list_reads(statements, "tableversion")) == len(UNITS)
+    assert len(list_reads(statements, "tableversion")) == 1
     assert parse_agreed_table.cache_info().misses == 1
 
 
@@ -70,7 +70,7 @@ def test_a_paper_lists_no_steps_of_an_item_without_a_reason(monkeypatch):
     assert item.why in _describe_steps(table, item, translator("vi"))
 
 
-async def test_the_letters_of_a_write_up_share_one_score_table(stage):
+async def test_the_letters_of_a_write_up_compute_no_ranking(stage):
     conference = PastConference(stage)
     await conference.wait()
     conference.record()
@@ -79,14 +79,39 @@ async def test_the_letters_of_a_write_up_share_one_score_table(stage):
 
     notices = {letter.id for letter in stage.rows(Letter, kind="written-up")}
     assert sum(letter.letter_id in notices for letter in batch) >= 7
-    assert len(list_reads(statements, "entry")) == 1
+    assert list_reads(statements, "entry") == []
+
+
+async def test_a_locked_table_gives_the_places_that_were_computed_before(stage):
+    way = await under_review(stage)
+
+    def list_places(session):
+        return list_open_places(session, session.get_one(Period, way.period_id))
+
+    computed = stage.do(list_places)
+    await stage.later(days=5)
+    way.agree()
+    with record_statements(stage.database.engine) as statements:
+        stored = stage.do(list_places)
+
+    assert stored == computed
+    assert len({rank for _, _, rank in stored}) > 1
+    assert list_reads(statements, "entry") == []
+
+
+async def test_a_write_up_does_not_gather_the_scores_for_each_vote(stage):
+    conference = PastConference(stage)
+    with record_statements(stage.database.engine) as statements:
+        conference.record()
+
+    assert 1 <= len(list_reads(statements, "entry JOIN sheet")) <= 3
 
 
 async def test_a_common_fact_is_shared_only_inside_its_block(stage):
     way = await under_review(stage)
 
     def work(session):
-        load = partial(list_open_standings, session, session.get_one(Period, way.period_id))
+        load = partial(list_open_places, session, session.get_one(Period, way.period_id))
         with sharing_common_facts(session):
             first, second = load(), load()
         return first is second, first is load(), first == load()

@@ -1,9 +1,10 @@
 """What everybody may know of a period's table: its stage, and its totals once published."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
 from decimal import Decimal
+from typing import Any
 
 from sqlmodel import Session, col, select
 
@@ -12,7 +13,6 @@ from models.scoring.queries.period import load_agreed_units
 from models.scoring.queries.progress_board import load_period_criteria
 from models.scoring.queries.score_table.ranking import compute_unfiltered_score_table, is_ranked
 from models.scoring.queries.score_table.reopening import was_published_again
-from models.scoring.rules.ranking import Standing
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
 from models.shared.common_facts import common_fact
@@ -85,10 +85,18 @@ def find_agreed_result(
 
 
 @common_fact
-def list_open_standings(session: Session, period: Period) -> Sequence[Standing]:
-    """List the standings in a table that is open to the units, the best first."""
+def list_open_places(
+    session: Session, period: Period
+) -> Sequence[tuple[int, Decimal | None, int | None]]:
+    """List the unit ids, totals and ranks in a table that is open to the units, the best first."""
+    if period.stage.is_fixed and (units := load_agreed_units(session, period.id)):
+        return [(unit["unit"], _read_total(unit), unit["rank"]) for unit in units]
     _, _, ranking = compute_unfiltered_score_table(session, period)
-    return ranking.standings
+    return [(standing.unit_id, standing.final, standing.rank) for standing in ranking.standings]
+
+
+def _read_total(unit: Mapping[str, Any]) -> Decimal | None:
+    return None if unit["final"] is None else Decimal(unit["final"])
 
 
 def _list_places(session: Session, period: Period, today: date) -> tuple[PublishedPlace, ...]:
