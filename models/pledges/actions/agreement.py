@@ -14,9 +14,9 @@ from models.people.queries.year_kind import load_year_kind
 from models.people.tables import Cluster, Role
 from models.pledges.queries.agreement import (
     AgreementState,
-    build_agreement_state,
     find_agreement_by_key,
     find_current_agreement_id,
+    is_signed_by_all,
     load_agreement,
     require_signing_leader,
 )
@@ -153,9 +153,24 @@ def record_paper_signature(
     agreement = load_agreement(session, me, agreement_id, get_local_date(now))
     require_signing_leader(me, agreement.cluster_id, agreement.year)
     joint = () if unit_id else list_joint_signers(session, agreement, get_local_date(now))
-    for signer_id in [unit_id] if unit_id else [unit.unit_id for unit in joint]:
+    signer_ids = [unit_id] if unit_id else [unit.unit_id for unit in joint]
+    record_signed_page(session, me, agreement, signer_ids, sha256, file_name, now)
+
+
+def record_signed_page(
+    session: Session,
+    me: Actor,
+    agreement: AgreementState,
+    unit_ids: Sequence[int],
+    sha256: str,
+    file_name: str,
+    now: datetime,
+) -> None:
+    """Record that these units have signed one page; otherwise like `record_paper_signature`."""
+    require_signing_leader(me, agreement.cluster_id, agreement.year)
+    for unit_id in unit_ids:
         _store_word(
-            session, me, agreement, signer_id, now, signed=True, sha256=sha256, file_name=file_name
+            session, me, agreement, unit_id, now, signed=True, sha256=sha256, file_name=file_name
         )
 
 
@@ -229,7 +244,7 @@ def _store_word(
     word.file_name = file_name
     session.add(word)
     session.flush()  # the query below must see this answer
-    if build_agreement_state(session, row, get_local_date(now)).complete:
+    if is_signed_by_all(session, row, get_local_date(now)):
         _complete_signing(session, me, agreement, unit_id, now)
     verb = "signed" if signed else "declined"
     log_duty_change(session, me, row.cluster_id, f"agreement:{row.id}", verb, now, unit_id=unit_id)

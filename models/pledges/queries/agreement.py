@@ -95,7 +95,6 @@ def load_agreement(session: Session, me: Actor, agreement_id: int, today: date) 
 def build_agreement_state(session: Session, row: Agreement, today: date) -> AgreementState:
     """Build an agreement's state with today's members, or those at the end of a past year."""
     cluster = session.get_one(Cluster, row.cluster_id)
-    day = min(today, cluster.year_kind.get_last_day(row.year))
     words = {
         word.unit_id: (word, name)
         for word, name in session.exec(
@@ -104,7 +103,7 @@ def build_agreement_state(session: Session, row: Agreement, today: date) -> Agre
             .where(AgreementWord.agreement_id == row.id)
         )
     }
-    members = [unit.unit_id for unit in list_member_units(session, row.cluster_id, day)]
+    members = _list_asked_units(session, row, today)
     gone = [unit for unit, (word, _) in words.items() if word.signed and unit not in members]
     names = map_unit_names(session, [*members, *gone], today)
     signed_on = {unit: get_local_date(word.at) for unit, (word, _) in words.items() if word.signed}
@@ -144,6 +143,19 @@ def build_agreement_state(session: Session, row: Agreement, today: date) -> Agre
         units=tuple(map(said, members)),
         left=tuple(map(said, gone)),
     )
+
+
+def _list_asked_units(session: Session, row: Agreement, today: date) -> list[int]:
+    cluster = session.get_one(Cluster, row.cluster_id)
+    day = min(today, cluster.year_kind.get_last_day(row.year))
+    return [unit.unit_id for unit in list_member_units(session, row.cluster_id, day)]
+
+
+def is_signed_by_all(session: Session, row: Agreement, today: date) -> bool:
+    """Say whether an agreement's state is `complete`, without building that state."""
+    signers = select_columns(AgreementWord.unit_id).filter_by(agreement_id=row.id, signed=True)
+    members = set(_list_asked_units(session, row, today))
+    return bool(members) and members.issubset(session.scalars(signers).all())
 
 
 _PRESENT = (

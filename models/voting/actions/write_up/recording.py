@@ -17,7 +17,7 @@ from models.meetings.queries.past_meeting import Occasion
 from models.meetings.tables import REVIEWED, Meeting
 from models.people.access import draft_key
 from models.people.outbox import silence_letters
-from models.pledges.actions.agreement import publish_agreement, record_paper_signature
+from models.pledges.actions.agreement import publish_agreement, record_signed_page
 from models.pledges.rules.agreement import read_contents
 from models.record.actions import append_entry
 from models.scoring.access import forget_sheets
@@ -294,10 +294,9 @@ def _enter_signatures(recorder: Recorder, meeting: Meeting, draft: WriteUp) -> N
         return
 
     present = {unit.unit_id for unit in conference.units if unit.stays} - {*draft.unsigned}
-    for unit in conference.agreement.units:
-        if unit.unit_id in present and unit.signed is None:
-            agreement_id = conference.agreement.agreement_id
-            record_paper_signature(session, me, agreement_id, unit.unit_id, *draft.page, now)
+    unanswered = [unit.unit_id for unit in conference.agreement.units if unit.signed is None]
+    if signer_ids := [unit_id for unit_id in unanswered if unit_id in present]:
+        record_signed_page(session, me, conference.agreement, signer_ids, *draft.page, now)
 
 
 def _leave_rest_due(recorder: Recorder, meeting: Meeting) -> None:
