@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 
 from handlers.documents.blanks import count_dotted_blanks
@@ -104,6 +104,8 @@ class DossierSnapshot:
     """Where the edition that was sent last is no longer true."""
     corrected_names: int = 0
     """How often a name was corrected since the year began."""
+    score_papers: list[File] = field(default_factory=list, init=False, compare=False)
+    """The table's paper, once it has been drafted: it has every unit's every item."""
 
     def head(self, code: str = "") -> Letterhead:
         """Return the letterhead for a paper of that type, with the number that the head gave."""
@@ -380,7 +382,9 @@ def draft_paper(turn: Turn, snapshot: DossierSnapshot, paper: DossierPaperState)
         case PaperKind.REPORT:
             return [_draft_cluster_report(turn, snapshot)]
         case PaperKind.SCORES:
-            return [make_table_file(then, table, snapshot.head())] if table else []
+            if table and not snapshot.score_papers:
+                snapshot.score_papers.append(make_table_file(then, table, snapshot.head()))
+            return tuple(snapshot.score_papers)
         case PaperKind.MINUTES:
             minutes, *earlier = (_draft_minutes(then, snapshot, ref) for ref in paper.refs)
             # Both meetings may be on one day, which is all that their names differ by.
