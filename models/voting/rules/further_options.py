@@ -23,6 +23,8 @@ _SPOKEN = re.compile(
     re.IGNORECASE,
 )
 """So may a line with one of these words of conversation."""
+_NAMES_OPTION = re.compile(r"\w (?:phuong an|option) (?:so )?[0-9]{1,2}\b")
+"""And so may one that speaks of an option by its number: “bỏ phương án 1” (drop option 1)."""
 
 
 def split_draft(draft: str) -> tuple[str, list[str]]:
@@ -52,7 +54,8 @@ def read_further_options(draft: str, text: str) -> list[str]:
     is_reply = is_confirmation(text) or is_acknowledgement(text) or _SPOKEN.search(text)
     is_correction = not (amend_question(draft, text) or "").endswith(text)
     is_long = any(len(option.split()) > _LONGEST_OPTION for option in options)
-    if is_reply or is_correction or is_long or _is_new_wording(draft, lines):
+    names_option = len(lines) == 1 and _NAMES_OPTION.search(fold_text(options[0]))
+    if is_reply or is_correction or is_long or names_option or _is_new_wording(draft, lines):
         return []
 
     is_list = options[0] != lines[0] or all(x.istitle() and " " in x for x in options)

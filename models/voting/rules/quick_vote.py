@@ -229,19 +229,26 @@ def _lists_options_of(question: str, text: str) -> bool:
 
 def add_alternatives(text: str) -> str:
     """Put the alternatives of “Họp ở Huế hay Vinh?” below it."""
-    match = _ALTERNATIVES.fullmatch(text.strip())
+    asked = text.strip().partition("?")[0]
+    match = _ALTERNATIVES.fullmatch(asked) or _ALTERNATIVES.fullmatch(text.strip())
     if match is None or len(split_vote_lines(text)) > 1 or _has_doubtful_commas(match["options"]):
         return text
     lead, *options = re.split(r",? (?:hay|hoặc)(?: là)?(?: ở| tại| vào)? |, ", match["options"])
-    if SENTENCE_BREAK.search(options[-1]):
+    if SENTENCE_BREAK.search(options[-1]) or "?" in options[-1]:
         return text
+    if len(options) > 1 and re.search(f"(?:{_QUESTION_WORD})$", fold_text(lead)):
+        return _list_below(text, options)  # “Họp ở đâu, Huế hay Vinh?” offers no “đâu” (where)
 
     # The first one is as long as the next, unless a name or a word such as “ở” shows its start.
     beginnings = [rf"(?!Đi |Chọn )(?:{NAME}|(?<= )[A-ZĐ]\w+)$"] * options[0].istitle()
     beginnings += [r"(?<=\bở ).+|(?<=tại |vào |chọn).+|(?<=\bđi |.: ).+"]
     beginnings += [rf"(?:\S+ ){{{options[0].count(' ')}}}\S+$"]
     first = next(filter(None, (re.search(pattern, lead) for pattern in beginnings)), None)
-    names = (name.strip() for name in (first[0] if first else lead, *options))
+    return _list_below(text, [first[0] if first else lead, *options])
+
+
+def _list_below(text: str, options: Sequence[str]) -> str:
+    names = (option.strip() for option in options)
     return "\n".join([text.strip(), *(name[:1].upper() + name[1:] for name in names)])
 
 
