@@ -47,6 +47,17 @@ class OrderedTerms(NamedTuple):
         """The terms as the card stores them; nothing if there are none."""
         return {_KEY: list(self)} if any(self) else {}
 
+    def fall_back_on(self, earlier: "OrderedTerms") -> "OrderedTerms":
+        """Take from an earlier order the secrecy, majority and deadline that these terms lack."""
+        timed = self if self.deadline else earlier
+        return self._replace(
+            secrecy=self.secrecy or earlier.secrecy,
+            majority=self.majority or earlier.majority,
+            deadline=timed.deadline,
+            minutes=timed.minutes,
+            until=timed.until,
+        )
+
     def list_nominees(self, election: str) -> Sequence[int]:
         """List the named units, unless some of them may be meant for another office."""
         return self.units if set(self.elections) <= {election} else ()

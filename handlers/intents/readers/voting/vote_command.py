@@ -5,7 +5,7 @@ from dataclasses import replace
 from handlers.intents.answering.small_talk import Remark
 from handlers.intents.commands.command import Verb
 from handlers.intents.commands.vote_terms import read_ordered_terms
-from handlers.intents.current_screen import TypingPlace
+from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import LastQuestion
 from handlers.intents.parsing import grammar
@@ -20,6 +20,7 @@ from handlers.toolkit.turn import Turn
 from handlers.voting.casting.ballot import show_ballot
 from handlers.voting.deciding.decision_list import list_decisions, put_decisions_first
 from handlers.voting.due_decisions.next_step import has_own_decisions
+from handlers.voting.opening_preview.ordered_terms import OrderedTerms, get_ordered_terms
 from handlers.voting.preparing.quick_vote import (
     may_ask_question,
     preview_typed_question,
@@ -39,8 +40,12 @@ _LONGEST_NAME = 4
 @on.slash_command(*advertised.VOTE.names)
 def serve_vote_command(turn: Turn) -> Screen:
     """Show a ballot that waits, the decisions that are due, or a preview of the typed question."""
+    return _offer_vote(replace(turn, kept={}), OrderedTerms())
+
+
+def _offer_vote(turn: Turn, earlier: OrderedTerms) -> Screen:
+    """Serve `/vote` with its text, which adds to the terms of an `earlier` order."""
     cluster_id = turn.seat.cluster_id
-    turn = replace(turn, kept={})
     may_open = may_ask_question(turn, cluster_id) or has_own_decisions(turn, cluster_id)
     if not turn.text and (motion_id := _find_own_ballot(turn, also_cast=not may_open)):
         return show_ballot(turn, motion_id)
@@ -50,7 +55,7 @@ def serve_vote_command(turn: Turn) -> Screen:
 
     if not turn.text:
         return list_decisions(turn, cluster_id)
-    terms = read_ordered_terms(Facts(turn))
+    terms = read_ordered_terms(Facts(turn)).fall_back_on(earlier)
     return put_decisions_first(
         turn, cluster_id, terms, lambda: preview_typed_question(turn, cluster_id)
     )
@@ -64,11 +69,33 @@ def _find_own_ballot(turn: Turn, *, also_cast: bool) -> int | None:
     return next((state.motion_id for state, line in votes if also_cast or not line.voted), None)
 
 
-def serve_text_at_list(turn: Turn, place: TypingPlace) -> Screen | None:
+def serve_text_at_list(turn: Turn, place: TypingPlace) -> Reply | None:
     """Treat a text at the list of decisions as if it followed `/vote`; None for another request."""
     if get_route_name(place.route) != "decide.list" or not any(map(str.isalpha, turn.text)):
         return None
-    return None if place.is_notification or _is_other_request(turn) else serve_vote_command(turn)
+    if place.is_notification:
+        return None
+    if decision := _find_named_decision(turn, place):
+        return decision
+    if _is_other_request(turn):
+        return None
+
+    screen = _offer_vote(replace(turn, kept={}), get_ordered_terms(turn))
+    if screen.route != place.route:
+        return screen
+    return screen.with_notice(turn.t("Nothing is chosen yet. Please choose below."))
+
+
+def _find_named_decision(turn: Turn, place: TypingPlace) -> str:
+    """Return the route of the only decision whose name begins with the text; else an empty one."""
+    words = extract_meaningful_words(turn.text)
+    routes = [
+        link.to
+        for link in place.buttons
+        if link.to.startswith("decide.show:")
+        and extract_meaningful_words(link.label)[: len(words)] == words
+    ]
+    return routes[0] if len(routes) == 1 and len(words) > 1 else ""
 
 
 def _is_other_request(turn: Turn) -> bool:
