@@ -33,6 +33,7 @@ from handlers.toolkit.screen import Screen, compose, to_plain_text
 from handlers.toolkit.turn import Turn
 from handlers.voting.casting.ballot_routes import opens_blank_ballot
 from handlers.voting.conference.chair_routes import is_chair_step
+from models.shared.vocabulary import Grade
 from models.voting.queries.open_votes import VoteProgress, list_finished_votes, load_vote_board
 from models.voting.rules.coded_choice import find_named_title
 from models.voting.rules.motion import VotingForm
@@ -64,7 +65,7 @@ def serve_order_for_open_vote(turn: Turn, place: TypingPlace) -> Reply | None:
     if not fitting:
         routes = [_make_route(turn, order, vote) for vote in facts.votes]
         question = turn.t("I found no open vote by that name. Do you mean one of these?")
-        return _ask_which_vote(turn, question, facts.votes, routes)
+        return _ask_which_vote(turn, question, _list_entries(facts.votes, routes))
 
     votes = [vote for vote in _list_meant_votes(facts, place.route) if vote in fitting] or fitting
     if order.step is VoteStep.REMIND:
@@ -142,18 +143,33 @@ def _lead_to_step(turn: Turn, votes: Sequence[VoteProgress], routes: Sequence[st
     """Return the only vote's route, or ask which vote is meant."""
     if len(routes) == 1:
         return routes[0]
-    return _ask_which_vote(turn, turn.t("Which vote do you mean?"), votes, routes)
+    return _ask_which_vote(turn, turn.t("Which vote do you mean?"), _list_entries(votes, routes))
 
 
-def _ask_which_vote(
-    turn: Turn, question: Markup, votes: Sequence[VoteProgress], routes: Sequence[str]
-) -> Screen:
-    entries = tuple(
+def _list_entries(votes: Sequence[VoteProgress], routes: Sequence[str]) -> tuple[Entry, ...]:
+    return tuple(
         Entry(to_plain_text(vote.title, _TITLE_LENGTH), to=route)
         for vote, route in zip(votes, routes, strict=True)
     )
+
+
+def _ask_which_vote(turn: Turn, question: Markup, entries: tuple[Entry, ...]) -> Screen:
     layout = Layout(question, entries=entries)
     return compose(layout, (make_home_row(turn.t),), route="ask.offer")
+
+
+def accept_offered_vote(turn: Turn, place: TypingPlace) -> Reply | None:
+    """Take a yes to “Do you mean …?” for the only vote on offer; of several, ask which."""
+    offers = [x for x in place.buttons if x.role == "entry" and x.to.startswith("voting.")]
+    if place.route != "ask.offer" or place.is_covered or not offers:
+        return None
+    if not grammar.grade_reply(turn.text).is_only(Grade.CONFIRMING):
+        return None
+
+    if len(offers) == 1:
+        return offers[0].to
+    entries = tuple(Entry(offer.label, to=offer.to) for offer in offers)
+    return _ask_which_vote(turn, turn.t("Which vote do you mean?"), entries)
 
 
 def _make_route(turn: Turn, order: StepOrder, vote: VoteProgress) -> str:

@@ -48,6 +48,7 @@ _VOTE = (
     "(?:(?:cuộc|lượt|đợt) )?(?:biểu quyết|bỏ phiếu|bình chọn|bình bầu|bầu|lấy ý kiến|thăm dò)"
     "|(?<=kiểm )phiếu|(?<=đếm )phiếu|(?<=chốt )phiếu|vote[sd]?|voting|voters|poll|ballots"
 )
+_NOT_VOTED = f"voted|(?<=chưa )(?:{_VOTE})"
 _BEFORE_VOTE = f"(?=(?: (?:luôn|ngay|sớm|lại|cái|the|this|that))* (?:{_VOTE})(?!\\S))"
 _DURATION = f"(?:{SPAN}|{MINUTES}|{HOUR}|{VAGUE})"
 _VERBS = {
@@ -162,7 +163,11 @@ def _list_subject_words(step: VoteStep, clauses: Sequence[Sentence]) -> tuple[st
     """List what the clauses that name a vote say of it, beside its step, voters and time."""
     words: list[str] = []
     for clause in clauses:
-        if clause.find(_VOTE) and (first := clause.find(f"{_ANY_VERB}|{_VOTE}")):
+        vote = clause.find(_VOTE)
+        if vote and (first := clause.find(f"{_ANY_VERB}|{_VOTE}")):
+            missing = clause.find(_NOT_VOTED)
+            if step is VoteStep.REMIND and missing and missing.start() == vote.start():
+                first = missing  # the words before it say whom to remind
             named = clause.cut(clause.locate(first)[0]).drop(f"{_PLAIN}|{MISTAKE}|{_LINKS}")
             if step is VoteStep.REMIND:  # its units are those to remind
                 named = named.drop(UNIT)
