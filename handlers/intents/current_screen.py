@@ -115,6 +115,11 @@ class TypingPlace:
         return self.asks.startswith("sheet.typed")
 
     @property
+    def is_at_announcement(self) -> bool:
+        """Whether the screen takes the text of a new announcement."""
+        return self.asks.startswith("announce.typed")
+
+    @property
     def is_at_item(self) -> bool:
         """Whether an item of the own sheet waits for its answer."""
         return self.is_at_sheet and any(unpack(self.asks)[1][1:2])

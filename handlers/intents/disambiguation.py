@@ -20,7 +20,7 @@ from handlers.voting.due_decisions.next_step import has_own_decisions
 from models.meetings.tables import MeetingKind
 from models.people.queries.questions_to_head import list_inquiries
 from models.scoring.rules.appraiser_replies import BECAUSE, restores_points, returns_points
-from models.shared.vocabulary import APPROVING
+from models.shared.vocabulary import APPROVING, POLITE
 from models.voting.rules.motion import VotingForm
 
 _OF_SCORES = frozenset({"points", "sheet", "table", "rank", "self_score", "period", "appraise"})
@@ -70,7 +70,9 @@ _RESULTS = (
     "|results?|scores?|points|rankings?|standings|(?:score )?table"
 )
 _WHOSE_RESULTS = f"{PERIOD}|{VOTE_VERB}|thi đua|sơ kết|tổng kết|của|về|the|our|final|review|of"
-_ANNOUNCING = f"(?:thông )?báo|gửi|đến|tới|cho|announce|send|tell|to|units|now|please|{EVERYBODY}"
+_ANNOUNCING = (
+    f"(?:thông )?báo|gửi|đến|tới|biết|announce|send|tell|to|units|now|{EVERYBODY}|{POLITE}"
+)
 _WHY = r"^(?:\S+ ){0,2}(?<!làm )(?<!thì )sao \w+ \w+"
 
 

@@ -31,12 +31,14 @@ from handlers.intents.readers.voting.unchanged_screens import (
     is_question_after_vote,
     lead_to_objection,
     warn_of_no_vote,
+    warn_of_unused_opinion,
 )
 from handlers.intents.readers.voting.vote_orders import serve_likely_vote_order
 from handlers.intents.repair_requests import find_named_repairs, find_repair
 from handlers.intents.replies import compose_reply, serve_requests
 from handlers.intents.request import LONGEST, extract_meaningful_words
 from handlers.intents.rulebook.questions import complete_item_code
+from handlers.intents.withdrawals import is_giving_up
 from handlers.toolkit.grammar.examples import UNIT
 from handlers.toolkit.grammar.normalization import Words
 from handlers.toolkit.grammar.sentence import Sentence
@@ -50,6 +52,8 @@ from models.voting.rules.typed_choice import read_yes_or_no
 def serve_control_word(turn: Turn, place: TypingPlace) -> Reply | None:
     """Obey a word such as “back” or “help”; None for any other text, or if it is an answer here."""
     control = _match_control_word(turn.text)
+    if control is None and place.is_at_announcement and is_giving_up(turn.text):
+        control = grammar.ControlWord.CANCEL
     return handle_control_word(turn, place, control) if control else None
 
 
@@ -116,10 +120,15 @@ def _serve_request(turn: Turn, place: TypingPlace, words: Words, *, is_control: 
     if _may_answer_call(turn, place, requests[0]):
         raise NotUnderstood  # any other reply would sound as if the vote had been taken
     reply = _serve_read_message(turn, place, requests)
-    if turn.by_zalo:  # which adds the ballot's codes
-        return reply
+    # Zalo adds the ballot's codes instead.
+    return reply if turn.by_zalo else _warn_if_meant_as_vote(turn, place, requests[0], reply)
+
+
+def _warn_if_meant_as_vote(turn: Turn, place: TypingPlace, request: Request, reply: Reply) -> Reply:
     may_be_vote = place.awaits_vote and not grammar.is_question(Sentence.read(turn.text[:LONGEST]))
-    return warn_of_no_vote(turn, reply) if may_be_vote and isinstance(reply, Screen) else reply
+    if may_be_vote and isinstance(reply, Screen):
+        return warn_of_no_vote(turn, reply)
+    return warn_of_unused_opinion(turn, request, reply)
 
 
 def _may_answer_call(turn: Turn, place: TypingPlace, request: Request) -> bool:

@@ -9,7 +9,7 @@ from models.scoring.rules.clauses import split_off_rejection
 
 TAKES_BACK = "^không|^sai|nhầm"
 PADDING = f"để|thôi|đi|luôn|này|{FILLERS}"
-_GIVING_UP = "^(?:(?:bỏ|hủy|xóa) ?)+(?:câu hỏi)?$|^(?:không|khỏi) (?:cần|hỏi|mở|biểu quyết)$"
+_GIVING_UP = "^(?:(?:bỏ|hủy|xóa) ?)+(?:câu hỏi)?$|^(?:không|khỏi) (?:cần|gửi|hỏi|mở|biểu quyết)$"
 
 
 def is_giving_up(text: str) -> bool:

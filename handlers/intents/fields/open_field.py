@@ -43,6 +43,7 @@ from handlers.intents.rulebook.subjects import find_item_subject
 from handlers.toolkit.field_kinds import ForOthers, OwnDraft, OwnValue
 from handlers.toolkit.grammar.dates_and_times import DAY, TIMES, mark_times
 from handlers.toolkit.grammar.english_times import NUMBER_WORDS
+from handlers.toolkit.grammar.examples import load_matcher
 from handlers.toolkit.grammar.sentence import Sentence
 from handlers.toolkit.screen import Button, Screen, button, join_lines, to_plain_text
 from handlers.toolkit.turn import Turn
@@ -205,7 +206,8 @@ def _is_for_bot(
     """Say whether a text that the field could take is rather a question, a request or a pause."""
     kind = get_kind(place.asks)
     is_clear = request.is_clear
-    if is_clear and (request.is_refusal or request.is_skip or _is_pause(turn, place, request)):
+    is_declining = request.is_refusal or request.is_skip
+    if (is_clear and (is_declining or _is_pause(turn, place, request))) or _is_step(turn, place):
         return True
     words = extract_meaningful_words(turn.text)
     is_addressed = is_asked or grammar.is_question_or_command(turn.text, words)
@@ -231,6 +233,12 @@ def _is_for_bot(
     is_small_talk = is_clear and request.remark not in (None, Remark.CHAT)
     is_announcement = request.command is not None and request.command.verb is Verb.ANNOUNCE
     return is_asked or is_request or (is_stored and (is_order or is_small_talk or is_announcement))
+
+
+def _is_step(turn: Turn, place: TypingPlace) -> bool:
+    """Say whether an announcement's text only orders a step of the table: “công bố kết quả”."""
+    words = extract_meaningful_words(turn.text)
+    return place.is_at_announcement and load_matcher().find_exact(words) == "next_stage"
 
 
 def _is_pause(turn: Turn, place: TypingPlace, request: Request) -> bool:

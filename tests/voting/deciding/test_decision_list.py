@@ -17,7 +17,7 @@ from tests.zalo.zalo_chat_helpers import join_without_page, notified
 OPEN = "Mở biểu quyết"
 QUESTIONS = (
     "Góp quỹ mỗi đơn vị 1 triệu",
-    "thông qua bảng điểm",
+    "nhất trí với bảng điểm",
     "tặng cờ cho Kho bạc",
     "Họp tổng kết vào 8h ngày 20/12",
     "Có đồng ý lùi hạn nộp báo cáo đến 30/11 không?",
@@ -31,6 +31,7 @@ QUESTIONS = (
     "approve the score table",
 )
 REQUESTS = (
+    "thông qua bảng điểm",
     "ai chưa nộp?",
     "xem bảng điểm",
     "nhắc các đơn vị chưa nộp",
@@ -163,7 +164,7 @@ async def test_the_results_are_those_of_the_latest_count(either_stage):
 
 @pytest.mark.parametrize(
     ("missing", "text", "is_listed"),
-    [(8, QUESTIONS[0], False), (8, "bầu cụm trưởng", True), (0, "thông qua bảng điểm", True)],
+    [(8, QUESTIONS[0], False), (8, "bầu cụm trưởng", True), (0, "nhất trí với bảng điểm", True)],
 )
 async def test_after_a_review_on_paper_a_question_skips_the_list(stage, missing, text, is_listed):
     head = await stage.head()

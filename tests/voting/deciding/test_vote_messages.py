@@ -166,6 +166,20 @@ async def test_the_groups_reminder_of_a_cancelled_vote_loses_its_buttons(stage):
     assert list_buttons(reminder) == []
 
 
+async def test_the_groups_reminder_follows_an_extension(stage):
+    vote = await InTelegram(stage).begin()
+    await vote.open_vote()
+    await vote.wait_for_reminder()
+    reminder = vote.group.posts[-1]
+    later = vote.motion.closes_at + timedelta(days=1)
+
+    vote.review.by(extend_vote, vote.motion.id, later)
+    await vote.wait(minutes=1)
+
+    text = vote.group.chat.posts[reminder.id].data["text"]
+    assert f"{convert_to_local(later):%H:%M ngày %d/%m/%Y}" in text
+
+
 async def test_a_reminder_is_not_posted_again_once_it_is_deleted(stage):
     vote = await InTelegram(stage).begin()
     await vote.open_other_vote(VotingForm.OPEN)
