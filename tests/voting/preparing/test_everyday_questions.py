@@ -205,6 +205,7 @@ async def test_an_option_is_added_and_removed_and_outlives_a_new_wording(stage):
 
 async def test_english_words_bind_or_are_asked_about(stage):
     head = await stage.head()
+    SessionDriver(stage)  # so that no warning names units without a voter
     for question, shown, first_button in (
         ("Which is best? Water Board, Library or Parks Office", "3. Parks Office", "công khai"),
         ("Approve the budget? Deadline 17:00 13/11", "17:00 thứ Sáu 13/11", "công khai"),
