@@ -119,7 +119,11 @@ async def test_a_reminder_and_its_postponement_are_short(stage):
     await notified(stage)
 
     assert member.last.splitlines()[0].endswith("Hạn nộp: 23:59 ngày 23/11/2026 · còn 14 ngày.")
-    assert "Nộp muộn" not in member.last
+    late_terms = (
+        "Nhận bảng nộp muộn đến 23:59 ngày 03/12/2026. Nộp muộn: trừ 1,5 điểm/ngày, tối đa trừ "
+        "12 điểm. Đơn vị không nộp bảng sẽ không được xếp hạng."
+    )
+    assert member.last.splitlines()[1:] == [late_terms, "Nhắn CHẤM để bắt đầu."]
 
     await until(stage, 20, 9)
     await notified(stage)

@@ -375,13 +375,13 @@ async def test_her_own_secret_ballot_leads_back_to_those_who_are_missing(electio
 
 async def test_a_result_is_announced_while_another_vote_runs(stage, election):
     await election.open_free_election()
-    assert "đủ phiếu thì chủ trì kiểm sớm" in election.text
+    assert "0/8 đã bỏ phiếu" in election.text
     await stage.later(seconds=5)
     question = election.votes.add(form=VotingForm.OPEN, title="Nghỉ giải lao?")
     election.votes.open(question)
     election.votes.cast_all(question, *["yes"] * 8)
     await election.show()
-    assert "đủ phiếu thì chủ trì kiểm sớm" not in election.text
+    assert "8/8 đã bỏ phiếu" in election.text
 
     await election.follow("Kiểm phiếu")
     await election.show()
@@ -390,7 +390,7 @@ async def test_a_result_is_announced_while_another_vote_runs(stage, election):
     stage.clock.advance(timedelta(minutes=2))
     await election.show()
     assert election.text.startswith("Bầu")
-    await election.tap("chi tiết")
+    await election.tap("chi tiết", "Thêm")
     assert "đủ phiếu thì chủ trì kiểm sớm" in election.text
 
 

@@ -133,12 +133,12 @@ async def test_a_conference_with_substitutes_and_zalo(stage):
         "Thống kê": 9,
         "Ngân hàng": 11,
         "Dự trữ": 10,
-        "deputy": 9 + count_new_cards(phones["deputy"]),
-        "named substitute": 8 + count_new_cards(phones["named substitute"]),
-        "his leader": 6,
-        "unannounced substitute": 9 + count_new_cards(phones["unannounced substitute"]),
-        "her leader": 8,
-        "absent leader": 7,
+        "deputy": 10 + count_new_cards(phones["deputy"]),
+        "named substitute": 9 + count_new_cards(phones["named substitute"]),
+        "his leader": 7,
+        "unannounced substitute": 10 + count_new_cards(phones["unannounced substitute"]),
+        "her leader": 9,
+        "absent leader": 8,
     }
     assert chair.taps == 25
     assert chair.waits == {"roll call": 1, "ballots": 1, "witness": 1}

@@ -124,7 +124,7 @@ async def test_a_vote_on_phones_days_later_follows_as_a_note(stage):
     hall = await reach_honours(stage, percents=DISTINCT)
     stage.clock.set(DAYS_LATER)
     await hall.show()
-    await hall.follow("Mở bình xét")
+    await hall.tap("Mở bình xét")  # the main button leads to the write-up
     await hall.vote(*YES)
 
     minutes, _ = await close(hall)

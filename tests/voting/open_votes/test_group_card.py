@@ -78,7 +78,7 @@ async def test_ten_units_decide_in_thirteen_acts_and_two_posts(stage):
 
     assert stage.offset - first_update == 13
     assert f"{QUESTION}\nThông qua: 9/10 đồng ý, 1 không đồng ý." in result.data["text"]
-    assert "Nhận phiếu đến 16:00 ngày 10/11/2026.\n\nĐã kết thúc\n\n" in call.data["text"]
+    assert call.data["text"].endswith("Nhận phiếu đến 16:00 ngày 10/11/2026.\n\nĐã kết thúc")
     assert list_buttons(call) == []
 
 
@@ -268,9 +268,9 @@ async def test_the_bot_answers_commands_and_typed_choices_and_keeps_out_of_other
     assert group.last == f"📊 {QUESTION}\nThông qua: 8/8 đồng ý."
 
 
-async def test_a_card_under_way_is_edited_later_and_a_released_notice_never(stage):
+async def test_a_card_under_way_is_edited_later(stage):
     await linked(stage)
-    sitting, motion = await open_named_vote(stage)
+    _, motion = await open_named_vote(stage)
     topic, (call,) = make_turnout_topic(motion), stage.rows(Letter, kind="ballot-opened")
 
     def requeue(**values):
@@ -278,8 +278,8 @@ async def test_a_card_under_way_is_edited_later_and_a_released_notice_never(stag
         return stage.do(lambda session: requeue_vote_cards(session, [topic], stage.clock()))
 
     assert requeue(state=LetterState.WAITING, held_until=stage.clock()) == {topic}
-    assert requeue(state=LetterState.SENT, params={"agenda": sitting.id, "opening": 1}) == set()
-    assert stage.rows(Letter, id=call.id)[0].state is LetterState.SENT
+    assert requeue(state=LetterState.SENT, held_until=None) == set()
+    assert stage.rows(Letter, id=call.id)[0].state is LetterState.WAITING
 
 
 @pytest.mark.in_ci
