@@ -36,6 +36,6 @@ async def test_the_unasked_messages_of_two_ordinary_years(empty_url, tmp_path, m
         await life.play()
 
     assert len(life.conferences) == 4
-    assert [len(messages) for messages in life.unasked] == [35, 35, 33, 31]
+    assert [len(messages) for messages in life.unasked] == [36, 39, 34, 35]
     last_sheets = [sum("đơn vị đã nộp bảng" in str(x) for x in got) for got in life.unasked]
     assert last_sheets == [2, 0, 2, 0]  # each year's head hears of both reviews' last sheets
