@@ -144,7 +144,7 @@ def measure_commands(meter, folder, url, code):
         "person Nguyễn",
         f"invite {code}",
         f"cluster export {code}",
-        f"criteria export --cluster {code}",
+        f"criteria export --cluster {code} --year 2026",
         f"record export {code} 2026",
     ):
         tally.write_text("")
