@@ -16,7 +16,7 @@ from handlers.voting.chair_screen.chair_view import show_chair_screen
 from handlers.voting.conference.chair import show_closing_step
 from models.meetings.queries.meeting import load_meeting
 from models.people.access import Right, reload_rights
-from models.shared.name_parsing import split_name_and_title
+from models.shared.name_parsing import JOB_TITLE, split_name_and_title, strip_name_courtesies
 from models.shared.refusals import UnknownButton
 from models.voting.actions.conferences.acting_chair import take_chair, take_chair_back
 from models.voting.actions.conferences.signer import name_listed_chair, name_signer
@@ -42,11 +42,14 @@ def record_chair(turn: Turn, meeting_id: int, key: str, is_ending: bool = False)
     return show(turn, meeting_id).with_notice(receipt)
 
 
-def _begins_with_name(turn: Turn) -> bool:
-    return is_name(replace(turn, text=turn.text.partition(",")[0]))
+def _is_name_and_title(turn: Turn) -> bool:
+    """Say whether the text is a name with at most a usual job title. Papers print both as typed."""
+    name, _, title = strip_name_courtesies(turn.text).partition(",")
+    is_usual_title = not title or JOB_TITLE.fullmatch(title.strip()) is not None
+    return is_name(replace(turn, text=name)) and is_usual_title
 
 
-@on.text("chair.signer", kind=OwnValue(_begins_with_name))
+@on.text("chair.signer", kind=OwnValue(_is_name_and_title))
 def record_signer(turn: Turn, meeting_id: int, is_ending: bool) -> Screen:
     """Note who chairs and signs by a typed name and title, and go back to where that was asked."""
     name, title = split_name_and_title(turn.text)

@@ -63,6 +63,19 @@ async def test_a_title_is_not_stored_as_part_of_the_name(stage):
     assert read_signer(stage) is None
 
 
+async def test_more_than_a_usual_title_is_stored_only_when_confirmed(stage):
+    hall = await open_unasked_hall(stage)
+    await hold_vote(hall)
+
+    await hall.phone.send(f"{DIRECTOR}, để tôi xem lại đã")
+    assert read_signer(stage) is None
+    await hall.phone.send(f"{DIRECTOR} phụ trách")
+    assert read_signer(stage) is None
+    await hall.phone.tap("Đúng, lưu lại")
+
+    assert read_signer(stage).title == "Giám đốc phụ trách"
+
+
 async def test_a_leader_who_signs_herself_says_so_by_her_button(stage):
     hall = await open_unasked_hall(stage)
     await hold_vote(hall)
