@@ -109,7 +109,6 @@ CI = {
         "scoring/attachments": "file_targets received_files",
         "scoring/period_changes": "early_end lapsed_returns",
         "scoring/rules": "cross_aggregate",
-        "scoring/score_table": "reused_scores",
         "scoring/sheets": "both_ways figure_lists sheet",
         "voting/deciding": "awaited_sheets",
         "zalo": "counted_faults zalo_sheet",

@@ -50,7 +50,6 @@ from models.scoring.tables import (
 from models.scoring.visibility import Reader
 from models.shared.dates import get_local_date
 from models.shared.points import round_half_up
-from models.shared.reused_queries import reuse_until_written
 from models.shared.tables import copy_fields, select_columns
 
 Changed = Mapping[tuple[int, str], Decimal]
@@ -130,7 +129,6 @@ def load_score_table(
     return made if whole else _remove_places(made, scores, seen)
 
 
-@reuse_until_written
 def compute_unfiltered_score_table(
     session: Session, period: Period, results: Results | None = None
 ) -> tuple[PeriodScores, list[UnitScores], Ranking]:
@@ -286,7 +284,7 @@ def _compute_total_of_layer(table: CriteriaTable, unit: UnitScores, layer: Layer
     return compute_layer_total(table, replace(unit, layers=together), Layer.SELF)
 
 
-class _RowItems(Mapping[str, TableItem]):  # noqa: PLW1641
+class _RowItems(Mapping[str, TableItem]):
     """A row's items, built at their first use: most screens show only the totals.
 
     It holds no database row, because a paper reads it after the transaction has ended.
@@ -323,14 +321,6 @@ class _RowItems(Mapping[str, TableItem]):  # noqa: PLW1641
             reasons=self._layer_reasons.get((self._sheet_id, code), {}),
             gap=self._gaps.get(code),
         )
-
-    def __eq__(self, other: object) -> bool:
-        """Compare two rows' items, without building them if they would be built from the same."""
-        is_alike = isinstance(other, _RowItems) and self._get_sources() == other._get_sources()
-        return is_alike or super().__eq__(other)
-
-    def _get_sources(self) -> dict[str, object]:
-        return {name: value for name, value in vars(self).items() if name != "_items"}
 
     def __getitem__(self, code: str) -> TableItem:
         return self._items[code]

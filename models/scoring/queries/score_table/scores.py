@@ -36,7 +36,6 @@ from models.scoring.tables import (
     Sheet,
 )
 from models.shared.points import ZERO
-from models.shared.reused_queries import reuse_until_written
 from models.shared.tables import fetch_prepared, select_columns
 
 Points = dict[str, Decimal]
@@ -84,7 +83,6 @@ class PeriodScores:
         return self.not_assigned.get(sheet.id, frozenset()).union(*parts)
 
 
-@reuse_until_written
 def gather_scores(session: Session, period: Period, results: Results | None = None) -> PeriodScores:
     """Gather every layer of a period.
 
