@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.facts import Facts
+from handlers.routing_tables import on
 from handlers.scoring.sheets.attachments.file_targets import find_open_sheet
 from handlers.scoring.sheets.figure_list import find_listed_page
 from handlers.scoring.sheets.importing.pasting.coded_rows import find_coded_answers
@@ -20,7 +21,6 @@ from handlers.sheet_messages.message import (
     is_sheet_field,
 )
 from handlers.sheet_messages.texts import find_text_destination
-from handlers.toolkit import on
 from handlers.toolkit.route import is_reply_route, unpack
 from handlers.toolkit.turn import Turn
 from models.scoring.queries.sheets.sheet import SheetDetails

@@ -86,6 +86,9 @@ class Honours(SessionDriver):
         picks = [(unit, code or usual) for unit, usual in self.picks(*names)]
         return self.by(act.propose_units, self.cluster_id, 2026, picks, who=who)
 
+    def load_card(self, code):
+        return next(card for card in self.year().honours if card.code == code)
+
     def year(self, who=None):
         today = date(2026, 11, 9)
         return self.stage.do(
@@ -99,7 +102,7 @@ class Honours(SessionDriver):
 
     def why(self, code):
         """Unit name -> why it is left out of that honour."""
-        return {unit.unit_name: unit.why for unit in self.year().get_honour(code).left_out}
+        return {unit.unit_name: unit.why for unit in self.load_card(code).left_out}
 
 
 TWO = {"Cục Thuế": (1, FLAG), "Kho bạc": (2, PROVINCE), "Ngân hàng": (3, MERIT)}

@@ -123,7 +123,7 @@ async def test_the_head_sets_a_quota_and_the_suggestion_follows(stage):
     await head.send("3")
 
     assert head.card.count("Bằng khen") == 3
-    assert honours.year().get_honour(MERIT).quota == 3
+    assert honours.load_card(MERIT).quota == 3
 
 
 async def test_a_proposal_ends_with_a_reason(stage):
@@ -444,14 +444,14 @@ def test_a_secret_ballot_among_few_shows_no_numbers(flat):
     honours = Honours(flat, TWO)
     motion = honours.votes("Cục Thuế", FLAG, 6, form=VotingForm.SECRET, cast=8)
     honours.close_early(motion)
-    assert honours.year().get_honour(FLAG).proposals[0].vote.votes == 6
+    assert honours.load_card(FLAG).proposals[0].vote.votes == 6
 
     def few(session):
         row = session.get_one(Motion, motion)
         row.result = {**row.result, "valid": 4}
 
     flat.do(few)
-    assert honours.year().get_honour(FLAG).proposals[0].vote.votes is None
+    assert honours.load_card(FLAG).proposals[0].vote.votes is None
 
 
 # -- presses ----------------------------------------------------------------------------------
@@ -620,7 +620,7 @@ async def test_a_proposal_that_the_table_bears_out_no_longer_is_pointed_at(stage
         facts = row.model_dump(exclude={"version", "content"})
         session.add(TableVersion(**facts, version=2, content=json.dumps(content)))
 
-    assert not honours.year().get_honour(FLAG).changed
+    assert not honours.load_card(FLAG).changed
     stage.do(anew)
     head, member = await stage.head(), await stage.joins("Bảo hiểm")
     await presses(head, f"honours.show:{honours.cluster_id}:2026")

@@ -32,7 +32,6 @@ from models.people.tables import Cluster, Membership
 from models.scoring.queries.period import find_agreed_version, find_period, parse_agreed_table
 from models.scoring.tables import PeriodCode, TableVersion
 from models.shared.dates import end_of_day, get_local_date
-from models.shared.refusals import UnknownButton
 from models.shared.tables import copy_fields, select_columns
 from models.shared.text import fold_text
 from models.voting.refusals import NoAgreedTable
@@ -300,13 +299,6 @@ class YearHonours:
     """Whether the reader may see why units are left out."""
     other_years: tuple[int, ...] = ()
     """The previous and the next year, if they have anything to show."""
-
-    def get_honour(self, code: str) -> HonourCard:
-        """Return the honour with this code. Raises UnknownButton."""
-        for card in self.honours:
-            if card.code == code:
-                return card
-        raise UnknownButton
 
     def voted(self, card: HonourCard) -> tuple[UnproposedUnit, ...]:
         """List the units that won their vote and can be proposed, except withdrawn ones."""
