@@ -95,8 +95,9 @@ async def test_a_lot_is_announced_drawn_confirmed_and_told(either_stage):
     assert "12 345" not in member.text
     assert "Đồng chí xác nhận số bốc thăm" in deputy.text
     letter = deputy.card_id
-    await deputy.tap("Xác nhận đúng", message_id=letter)
-    await deputy.tap("Xác nhận đúng", message_id=letter)
+    confirmation = deputy.data("Xác nhận đúng")
+    await deputy.tap_data(confirmation, letter)
+    await deputy.tap_data(confirmation, letter)
 
     order = sorted([b, c], key=lambda key: hashlib.sha256(f"{mark}\n12345\n{key}".encode())
                    .hexdigest())  # fmt: skip
@@ -117,9 +118,12 @@ async def test_a_lot_is_announced_drawn_confirmed_and_told(either_stage):
     assert "ai cũng có thể tính lại" in living(member)
 
     result = stage.do(lambda s: load_result(s, sitting.actor(s, "Cục Thuế"), motion))
+    stood = "Kho bạc Nhà nước tỉnh; Ngân hàng Nhà nước Chi nhánh Thanh Hóa; Cục Hải quan Thanh Hóa"
     for withholds_figures in (False, True):
         minutes = describe_votes(replace(result, few=withholds_figures), (), VI)
-        assert minutes.endswith("được phân định bằng bốc thăm công khai.")
+        outcome, _, nominees = minutes.partition(" Danh sách: ")
+        assert outcome.endswith("được phân định bằng bốc thăm công khai.")
+        assert nominees == (f"{stood}." if withholds_figures else "")
 
 
 async def test_the_group_is_told_before_and_after(stage):

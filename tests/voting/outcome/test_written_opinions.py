@@ -79,7 +79,7 @@ async def test_a_witness_sees_the_opinion_by_name_and_confirms_it(stage):
     await stage.later(seconds=2)
 
     assert "1/8 phiếu là ý kiến bằng văn bản" in living(witness)
-    assert "Đơn vị mình được tính theo ý kiến bằng văn bản: Đồng ý.\n" in absent.text
+    assert absent.text.endswith("Đơn vị mình được tính theo ý kiến bằng văn bản: Đồng ý.")
     assert "CHÚ Ý" not in checked(stage)
     minutes = said_in(room, numbered(room))
     assert "Tính theo ý kiến bằng văn bản: Cục Hải quan" in minutes
