@@ -5,7 +5,7 @@ from handlers.intents.request import LONGEST
 from handlers.toolkit.deadlines import parse_deadline
 from handlers.toolkit.grammar.dates_and_times import TIMES, mark_times
 from handlers.toolkit.grammar.sentence import Sentence
-from handlers.toolkit.route import pack, unpack
+from handlers.toolkit.route import get_route_name, pack, unpack
 from handlers.toolkit.turn import Turn
 from models.shared.refusals import NotADate
 from models.shared.vocabulary import POLITE
@@ -20,7 +20,7 @@ def change_previewed_deadline(turn: Turn, place: TypingPlace) -> str | None:
 
     Raises NoSuchDay, DateInPast, DateTooFar.
     """
-    route, args = unpack(place.route)
+    route = get_route_name(place.route)
     is_vote = route == "decide.show" and any(x.to.startswith("decide.when:") for x in place.buttons)
     if not (is_vote or route == "period.preview") or len(turn.text) > LONGEST:
         return None
@@ -33,6 +33,8 @@ def change_previewed_deadline(turn: Turn, place: TypingPlace) -> str | None:
         due_at = parse_deadline(" ".join(sentence.list_typed(*TIMES)), turn.written)
     except NotADate:
         return None
+
+    _, args = unpack(place.route)
     if is_vote:
         return pack("decide.until", *args, due_at)
     cluster_id, year, code, _, *grace_days = args
