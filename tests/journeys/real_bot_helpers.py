@@ -100,5 +100,5 @@ async def run_real_bot(folder, now, settings):
     async with serve(bot.world, 0, [Mount("/zalo", bot.zalo.app)]) as bot.url:
         addresses = {"TELEGRAM_API_URL": bot.url, "ZALO_API_URL": f"{bot.url}/zalo"}
         async with run_program(folder, now, **addresses) as bot.server:
-            bot.timing.clock.server = bot.server
+            bot.clock.server = bot.server
             yield bot
