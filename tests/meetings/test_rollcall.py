@@ -84,16 +84,15 @@ async def test_units_report_themselves_and_everybody_sees_it_live(either_stage):
     assert "Chưa đủ số đơn vị dự họp · tối thiểu 2/3 = 6\n0/8 đơn vị có mặt" in card(head)
     assert any(f"Điểm danh · {TITLE}" in text and "đến 08:40" in text for text in tax.texts)
 
-    letter = next(
-        post.id for post in reversed(tax.posts) if "Điểm danh ·" in post.data.get("text", "")
-    )
+    old_press = tax.prepare_press("✅ Có mặt")
+    second_press = officer.prepare_press("✅ Có mặt")
     await tax.tap("✅ Có mặt")
 
     assert "Đã ghi nhận Cục Hải quan Thanh Hóa có mặt lúc 07:40" in card(tax)
     assert "1/8 đơn vị có mặt" in card(tax)
     assert "Kho bạc" not in card(tax), "a member sees how many, not who"
 
-    await officer.tap("✅ Có mặt")
+    await officer.send_press(second_press)
 
     assert "đã được ghi nhận có mặt từ 07:40" in card(officer)
     assert len(meeting.stays()) == 1
@@ -118,7 +117,7 @@ async def test_units_report_themselves_and_everybody_sees_it_live(either_stage):
     assert "Đã ra về · 07:40–08:12" in card(tax)
     assert "Đã ra về" in line(head, "Cục Hải quan")
 
-    await tax.tap("✅ Có mặt", message_id=letter)
+    await tax.send_press(old_press)
 
     assert "Nếu đã quay lại" in card(tax)
     assert len(meeting.stays()) == 2, "an old button brings nobody back"
@@ -174,6 +173,7 @@ async def test_the_head_ticks_names_corrects_and_ends(stage):
 
     assert "ra về lúc 08:05" in card(head)
 
+    late_press = member.prepare_press("✅ Có mặt")
     await head.tap("🏁 Kết thúc họp")
 
     assert "chốt danh sách" in card(head)
@@ -187,7 +187,7 @@ async def test_the_head_ticks_names_corrects_and_ends(stage):
     assert not any("Điểm danh hộ" in label for label in buttons(head))
     assert [label for label in buttons(head) if "Mở" in label] == ["Mở lại cuộc họp"]
 
-    await member.tap("✅ Có mặt")
+    await member.send_press(late_press)
 
     assert "danh sách có mặt đã chốt lúc 08:05" in card(member)
     assert [row.is_chair for row in meeting.stays()] == [False, True]
