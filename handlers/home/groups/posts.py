@@ -113,7 +113,7 @@ def write_ranking(turn: Turn, params: Params) -> Screen | None:
     return Screen(text, link_to_table(table.period_id, turn.bot_name, turn.t), silent=is_night)
 
 
-@on.group_letter("written-up")
+@on.group_letter("meeting-summary")
 def write_meeting_summary(turn: Turn, params: Params) -> Screen:
     """Post what a written-up meeting has decided; only the checkpoint if results are muted."""
     checkpoint = format_queued_checkpoint(turn, params)

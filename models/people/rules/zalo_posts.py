@@ -71,7 +71,7 @@ POST_RULES = {
     "lot-result": PostRule(PostTopic.RESULTS, _A_WHILE, Batch.RESULTS),
     "table": PostRule(PostTopic.RESULTS, _A_WHILE),
     "ranking": PostRule(PostTopic.RESULTS, _BRIEFLY, Batch.RESULTS),
-    "written-up": PostRule(PostTopic.RESULTS, _BRIEFLY, Batch.RESULTS),
+    "meeting-summary": PostRule(PostTopic.RESULTS, _BRIEFLY, Batch.RESULTS),
     "meeting-checkpoint": PostRule(PostTopic.CHECKPOINTS, _BRIEFLY, Batch.RESULTS),
 }
 

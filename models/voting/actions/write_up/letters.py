@@ -45,7 +45,9 @@ def announce_closing(session: Session, me: Actor, conference: Conference, now: d
     """Queue the group's one post, and the letters to the units that the meeting has elected."""
     meeting = conference.meeting
     params = _make_params(session, meeting)
-    enqueue_group_letter(session, now, "written-up", str(meeting.id), meeting.cluster_id, **params)
+    enqueue_group_letter(
+        session, now, "meeting-summary", str(meeting.id), meeting.cluster_id, **params
+    )
     for motion in find_won_elections(session, meeting).values():
         if motion in conference.motions and find_term_of_vote(session, motion.id):
             units = frozenset({find_elected_unit(motion)})
