@@ -44,7 +44,7 @@ MAY_READ_DATES = {
 """Modules and functions that take a date apart for another purpose than finding its year."""
 
 _A_DATE = re.compile(
-    r"(\b|_)(today|now|day|date|moment|on|at|starts)$|^(local_date|to_local_time)\("
+    r"(\b|_)(today|now|day|date|moment|on|at|starts)$|^(get_local_date|convert_to_local)\("
 )
 
 
@@ -64,7 +64,8 @@ def is_guess(node):
     ("code", "expected"),
     [
         ("turn.today.year", True),
-        ("local_date(now).year", True),
+        ("get_local_date(now).year", True),
+        ("convert_to_local(now).year", True),
         ("term.to_on.year", True),
         ("day.month", True),
         ("date(year + 1, 3, 31)", True),
