@@ -116,8 +116,8 @@ async def test_a_table_without_a_rule_for_ties_says_so(stage):
     assert "không quy định cách xếp các đơn vị bằng điểm" in phone.card
 
 
-@pytest.mark.parametrize("has_own_table", [False, True])
-async def test_the_example_of_naming_an_item_works_in_zalo(stage, has_own_table):
+@pytest.mark.parametrize(("has_own_table", "code"), [(False, "I.1.1"), (True, "1")])
+async def test_an_unclear_item_is_named_by_its_code_in_zalo(stage, has_own_table, code):
     if has_own_table:
         adopt_short_table(stage)
     chat = await (await start(stage)).join("Kho bạc")
@@ -125,11 +125,12 @@ async def test_the_example_of_naming_an_item_works_in_zalo(stage, has_own_table)
     stage.open_period()
     await chat.send("menu")
     await chat.send("tiêu chí nuôi ong tính điểm thế nào")
-    example, code = re.search("“(mục (.+?))”", chat.last).groups()
 
-    await chat.send(example)
+    assert "gõ đủ mã mục" in chat.last
 
-    assert re.search(f"{code} .*tối đa", chat.last), chat.last
+    await chat.send(f"mục {code}")
+
+    assert re.search(rf"\n{code}\.? .*tối đa", chat.last), chat.last
 
 
 @pytest.mark.parametrize(("role", "may_vote"), [(Role.LEADER, True), (Role.OFFICER, False)])

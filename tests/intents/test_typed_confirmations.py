@@ -161,7 +161,7 @@ async def test_giving_up_is_not_taken_for_the_announcement(stage):
     for typed in ("gửi thông báo", "thôi không gửi nữa"):
         await head.send(typed)
 
-    assert "Chưa lưu" in head.card
+    assert head.card.endswith("Chưa có thông báo.")
     assert not stage.rows(Announcement)
 
 

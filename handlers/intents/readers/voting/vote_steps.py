@@ -11,6 +11,8 @@ from enum import Enum, auto
 from handlers.intents.commands.free_text import COUNTED_UNITS, EVERYBODY
 from handlers.intents.disambiguation import STATES_CHOICE, list_concepts
 from handlers.intents.parsing import grammar
+from handlers.intents.parsing.names import STRANGER
+from handlers.intents.parsing.unknown_names import mark_unknown_name
 from handlers.intents.request import extract_meaningful_words
 from handlers.toolkit.grammar.dates_and_times import DAY, HOUR, MINUTES, SPAN, TIMES, VAGUE
 from handlers.toolkit.grammar.examples import UNIT
@@ -169,8 +171,8 @@ def _list_subject_words(step: VoteStep, clauses: Sequence[Sentence]) -> tuple[st
             if step is VoteStep.REMIND and missing and missing.start() == vote.start():
                 first = missing  # the words before it say whom to remind
             named = clause.cut(clause.locate(first)[0]).drop(f"{_PLAIN}|{MISTAKE}|{_LINKS}")
-            if step is VoteStep.REMIND:  # its units are those to remind
-                named = named.drop(UNIT)
+            if step is VoteStep.REMIND:  # its names, known or not, are of those to remind
+                named = mark_unknown_name(named).drop(f"{UNIT}|{STRANGER}")
             words += (named.text[token.start : token.end] for token in named.tokens)
     return tuple(words)
 
