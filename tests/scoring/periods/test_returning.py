@@ -151,7 +151,7 @@ async def test_the_main_button_leads_through_the_correction_of_a_returned_sheet(
     await unit.tap("Sửa bảng")
     await unit.tap("I.1.2")
     await unit.send("115")
-    await unit.tap("Đúng, lưu")
+    await unit.tap("100%")
     await unit.send("/tucham")
 
     assert unit.buttons[0].endswith("Kiểm tra và nộp")

@@ -10,7 +10,7 @@ from handlers.toolkit.i18n import translator
 from models.criteria.tables import CriteriaSet, SetState
 from models.people.tables import Role
 from models.scoring.queries.progress_board import load_period_criteria
-from models.scoring.tables import Sheet, SheetState
+from models.scoring.tables import Sheet, SheetState, Submission
 from models.shared.messaging_tables import Letter
 from tests.databases import CLUSTER
 from tests.scoring.sheets.sheet_helpers import at_item, entries, go_to, sheet_of
@@ -319,16 +319,15 @@ async def test_after_the_grace_nothing_is_accepted(stage):
     phone = await at_item(stage, 1)
     await phone.tap("95%")
     await to_check(phone)
-    data = phone.data(SUBMIT)
+    data, sheet_id = phone.data(SUBMIT), sheet_of(phone)
     await stage.later(days=25)
     await presses(phone, data)
 
     assert "Đã ngừng tiếp nhận" in phone.card
     assert "23:59 ngày 03/12/2026" in phone.card
-    assert not submissions(stage, phone)
+    assert not stage.rows(Submission, sheet_id=sheet_id)
 
-    await phone.send("/start")
-    await phone.tap("tự chấm điểm")
+    await phone.send("/tucham")
 
     assert "Đã hết thời gian nộp" in phone.card
     assert "📤" not in " ".join(phone.buttons)
