@@ -2,7 +2,7 @@
 
 from tests.page.scoring.worksheet import Worksheet
 from tests.page.visitor import Visitor, served
-from tests.scoring.short_table_helpers import COMPUTED, start_appraisal
+from tests.scoring.short_table_helpers import start_appraisal
 from tests.zalo.zalo_chat_helpers import join_without_page, notified
 
 
@@ -26,9 +26,9 @@ async def test_the_worksheet_gives_a_result_with_its_unit_and_its_points(stage):
     async with served(stage) as url:
         head = await Visitor(stage, url).joins("Cục Thuế")
         grid = await Worksheet(head, f"grid.appraisal:{way.sheet_of('Hải quan')}").load()
-        await grid.save(COMPUTED, points="120", note="theo số liệu quyết toán")
+        await grid.save("2", points="120", note="theo số liệu quyết toán")
         await grid.load()
 
     # 120% is half of the leader's excess: 30 + 15 points, beside the other item's 40.
-    assert "đạt 120% chỉ tiêu, được 45 điểm" in grid.row(COMPUTED).text_content()
+    assert "đạt 120% chỉ tiêu, được 45 điểm" in grid.row("2").text_content()
     assert grid.total == "85"

@@ -172,10 +172,10 @@ async def test_a_long_filled_table_is_previewed_on_one_page(stage):
     await head.tap_data(f"proxy.show:{sheet_id}")
     await head.send_file("a.docx", content)
 
-    for phone in (unit, head):
+    for phone, line in ((unit, "\n7: chưa chấm → 0 điểm"), (head, "\n7. Thực hiện chủ trương")):
         assert phone.points == "39"
         assert "39 mục đạt điểm tối đa" in phone.card
-        assert "P1.7" in phone.card
+        assert line in phone.card
         assert "▶️" not in phone.buttons
 
 

@@ -134,7 +134,7 @@ async def test_a_unit_and_the_head_type_that_letter_in_a_pair(stage):
     await head.send("I.1.đ=25")
 
     assert [entry.code for entry in stage.rows(Entry)] == ["I.1.dd"]
-    assert "I.1.dd: chưa lấy “25”" in head.card
+    assert "⚠️ 1.dd: chưa lấy “25”" in head.card
 
 
 @pytest.mark.in_ci

@@ -95,7 +95,7 @@ async def paste(way, texts):
     async with served(way.stage) as url:
         visitor = await Visitor(way.stage, url).joins(UNIT)
         grid = await Worksheet(visitor, f"grid.sheet:{way.sheet_of(UNIT)}").load()
-        assert await grid.paste("I.1", "\n".join(texts.values())) == ""
+        assert await grid.paste("1", "\n".join(texts.values())) == ""
         await grid.save_preview()
 
 
@@ -144,7 +144,7 @@ async def test_every_way_gives_the_points_that_were_meant(way, enter, seed):
 
 @pytest.mark.parametrize(
     ("choice", "receipt"),
-    [(AS_POINTS, "I.3: 6/10 điểm"), (AS_RESULTS, "I.3: 6 sáng kiến → 10/10 điểm")],
+    [(AS_POINTS, "✓ 3: 6/10 điểm"), (AS_RESULTS, "✓ 3: 6 sáng kiến → 10/10 điểm")],
 )
 async def test_ambiguous_lines_are_asked_about_once(way, choice, receipt):
     phone = await open_sheet(way)
@@ -155,7 +155,7 @@ async def test_ambiguous_lines_are_asked_about_once(way, choice, receipt):
 
     await phone.tap(choice)
 
-    assert "I.1: Giải nhất → 3/3 điểm" in phone.card
+    assert "✓ 1: Giải nhất → 3/3 điểm" in phone.card
     assert receipt in phone.card
 
 
@@ -173,20 +173,20 @@ async def test_an_item_asks_about_a_number_that_looks_like_its_points_and_gives_
 
     await phone.send("I.6=1 lần")
 
-    assert "✓ I.6: Vắng họp × 1 → 4/6 điểm\n" in phone.card
+    assert "✓ 6: Vắng họp × 1 → 4/6 điểm\n" in phone.card
 
 
 async def test_a_cell_offers_its_number_as_points_and_a_count_replaces_them(way):
     async with served(way.stage) as url:
         visitor = await Visitor(way.stage, url).joins(UNIT)
         grid = await Worksheet(visitor, f"grid.sheet:{way.sheet_of(UNIT)}").load()
-        offer = (await grid.save("I.4", result="8,5"))["correction"]
-        await grid.save("I.4", result=offer["value"])
-        await grid.save("I.7", count0="5 điểm")
+        offer = (await grid.save("4", result="8,5"))["correction"]
+        await grid.save("4", result=offer["value"])
+        await grid.save("7", count0="5 điểm")
         await grid.load()
 
         assert (offer["label"], grid.total) == ("Lưu 8,5 điểm", "13,5")
-        assert await grid.save("I.7", count1="1") is None
+        assert await grid.save("7", count1="1") is None
         assert read_points(way)["I.7"] == 4
 
 
