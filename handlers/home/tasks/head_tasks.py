@@ -62,7 +62,8 @@ def list_head_tasks(here: Situation) -> Iterator[Task]:
     if review := find_upcoming_review(here):
         yield from _list_review_tasks(here, *review, ready)
     else:
-        yield from _list_reminding(here)
+        if not any(_closes_latest_period(here, duty) for duty in ready):
+            yield from _list_reminding(here)
         yield from (_make_head_task(here, duty) for duty in ready)
 
 
@@ -147,11 +148,17 @@ def _list_review_tasks(
         )
 
 
+def _closes_latest_period(situation: Situation, duty: Duty) -> bool:
+    """Say whether the duty is to close the latest period, which then awaits no more sheets."""
+    glance = situation.glance
+    is_latest = glance is not None and duty.ref == str(glance.period.id)
+    return is_latest and duty.to_begin == StageToBegin.CLOSE
+
+
 def _make_head_task(situation: Situation, duty: Duty) -> Task:
     task = make_duty_task(situation, duty)
     glance = situation.glance
-    closing = glance and duty.to_begin == StageToBegin.CLOSE and duty.ref == str(glance.period.id)
-    if glance and closing and glance.submitted < glance.units:
+    if glance and _closes_latest_period(situation, duty) and glance.submitted < glance.units:
         return replace(
             task, links=(button(situation.t("✍️ Enter for a unit"), "proxy.units", duty.ref),)
         )
