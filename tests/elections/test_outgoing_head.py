@@ -34,7 +34,7 @@ from tests.meetings.meetings import STARTS, Gathering
 from tests.scoring.sheets.proxy_helpers import UNIT, Absent
 from tests.scoring.way import PeriodDriver
 from tests.voting.conference.chairing import Hall
-from tests.voting.corrections.repair_helpers import begin_election, close, elect
+from tests.voting.corrections.repair_helpers import begin_election, close, elect, skip_to_closing
 from tests.voting.corrections.table_votes_helpers import WHY, Review
 from tests.voting.sessions import SessionDriver
 from tests.year.calendar_helpers import store_issued_calendar
@@ -199,6 +199,9 @@ async def test_either_head_runs_the_conference_and_its_minutes_name_her(stage, c
     await hall.phone.tap_data(f"chair.show:{hall.meeting.id}:election", hall.card.message_id)
     assert ("Nhiệm kỳ mới đã bắt đầu" in hall.text) == (chair == "Cục Thuế")
 
+    await skip_to_closing(hall)
+    if chair == "Thống kê":  # the new head has not yet said who signs for her unit
+        await hall.tap(hall.meeting.person(chair))
     minutes, _ = await close(hall)
 
     assert hall.meeting.person(chair) in minutes.partition("Chủ trì")[2][:60]

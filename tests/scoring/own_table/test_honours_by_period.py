@@ -33,7 +33,7 @@ async def publishes_mid_year(stage):
 async def test_the_mid_year_table_ranks_and_suggests_no_honour(stage):
     head, way = await publishes_mid_year(stage)
 
-    assert head.buttons[:2] == ["1. Kho bạc Nhà nước: 100", "2. Ngân hàng Nhà nước: 98"]
+    assert "1. Kho bạc Nhà nước: 100\n2. Ngân hàng Nhà nước: 98\n" in head.card
     assert FLAG not in head.card
     assert FLAG not in await reads_pdf(head, way)
     assert read_agreed(stage, way, "rank") == [5, 4, 1, 2, 3, 8, 7, 6]

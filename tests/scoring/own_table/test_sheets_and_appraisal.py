@@ -134,6 +134,7 @@ async def test_the_head_an_appointed_unit_and_an_outside_body_appraise(stage):
 
 async def test_the_table_is_graded_objected_to_locked_and_published(stage):
     head, unit = await imports_table(stage), await stage.joins(UNIT)
+    await head.tap("Bảng tiêu chí")
     await head.tap("Xếp loại, khen thưởng")
     await head.tap("Xếp loại")
     await head.enter("Xuất sắc = 90\nHoàn thành = 0")

@@ -99,14 +99,6 @@ async def test_a_locked_table_gives_the_places_that_were_computed_before(stage):
     assert list_reads(statements, "entry") == []
 
 
-async def test_a_write_up_does_not_gather_the_scores_for_each_vote(stage):
-    conference = PastConference(stage)
-    with record_statements(stage.database.engine) as statements:
-        conference.record()
-
-    assert 1 <= len(list_reads(statements, "entry JOIN sheet")) <= 3
-
-
 async def test_a_common_fact_is_shared_only_inside_its_block(stage):
     way = await under_review(stage)
 

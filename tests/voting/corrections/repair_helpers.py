@@ -110,11 +110,15 @@ def elect_on_paper(sitting, unit):
     return motion
 
 
-async def close(hall):
-    """Skip what is left, close, and return the papers as `read_papers` does."""
+async def skip_to_closing(hall):
     await hall.show()
     while any("Bỏ qua bước" in label for label in hall.phone.buttons):
         await hall.tap("Bỏ qua bước")
+
+
+async def close(hall):
+    """Skip what is left, close, and return the papers as `read_papers` does."""
+    await skip_to_closing(hall)
     return await _take_papers(hall, "Bế mạc ")
 
 
