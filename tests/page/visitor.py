@@ -40,9 +40,11 @@ async def served(stage, address="", *, plain_http=False):
         has_zalo=any(kind in stage.notifiers for kind in ZALO_KINDS),
     )
     async with serve_page(site.app(), stage.page, "127.0.0.1:0") as url:
-        yield url
-        for wire in stage.wires:
-            await wire.aclose()
+        try:
+            yield url
+        finally:
+            for wire in stage.wires:
+                await wire.aclose()
 
 
 class Visitor:
