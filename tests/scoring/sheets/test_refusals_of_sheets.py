@@ -351,7 +351,7 @@ def test_only_an_opened_round_of_cross_scoring_gets_another_deadline(flat):
 @pytest.mark.in_ci
 def test_an_entry_on_a_units_behalf_takes_no_more_files_than_its_own(unit):
     def set_pages(session, me, sheet_id, count, now):
-        open_sheet = sheet_files.access.own_sheet(
+        open_sheet = sheet_files.access.load_own_sheet(
             session, me, sheet_id, get_local_date(now), lock=True
         )
         pages = {f"{page:064x}": f"trang-{page}.pdf" for page in range(count)}

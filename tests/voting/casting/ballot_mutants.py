@@ -74,14 +74,14 @@ def second_officer_votes():
 
 
 def at_least_for_more_than():
-    right_needed, right_reached = Threshold.needed, Threshold.reached
+    right_needed, right_reached = Threshold.count_needed, Threshold.reached
 
     def lax(threshold):
         return replace(threshold, op=Op.AT_LEAST)
 
     stack = ExitStack()
     stack.enter_context(
-        patch.object(Threshold, "needed", lambda self, size: right_needed(lax(self), size))
+        patch.object(Threshold, "count_needed", lambda self, size: right_needed(lax(self), size))
     )
     stack.enter_context(
         patch.object(
