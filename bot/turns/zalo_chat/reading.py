@@ -235,7 +235,8 @@ def _doubt_disputed_act(reply: _Reply) -> Say | None:
 
     Its writer may believe that her correction was taken.
     """
-    turn, prompt = reply.turn, reply.prompt
+    turn = reply.turn
+    prompt = reply.prompt
     agrees = read_answer(reply.text) in (PlainAnswer.YES, PlainAnswer.ASSENT)
     is_yes = agrees or verbs.read_order(reply.text, prompt)
     chosen = prompt.get_route(prompt.find_key(reply.text))
@@ -273,7 +274,8 @@ def _read_vote(reply: _Reply) -> CastVotes | Say | None:
 
 def _doubt_repeated_figure(reply: _Reply) -> Say | None:
     """Keep the “4” that has opened item 4 from also becoming its points."""
-    turn, card = reply.turn, reply.card
+    turn = reply.turn
+    card = reply.card
     figure = reply.text.strip(" .")
     if not figure.isdecimal() or figure != reply.prompt.last_key:
         return None
@@ -325,7 +327,9 @@ def _is_harmless_key(text: str, card: Card, prompt: Prompt) -> bool:
 
 def _read_option(reply: _Reply) -> Choose | Say | None:
     """Read a text that chooses among the last message's options."""
-    turn, card, prompt = reply.turn, reply.card, reply.prompt
+    turn = reply.turn
+    card = reply.card
+    prompt = reply.prompt
     if not (key := prompt.find_key(reply.text)):
         return None
     if reply.is_late:
@@ -369,7 +373,8 @@ def _read_request_for_screen(reply: _Reply) -> Say | None:
 
 def _read_removal(reply: _Reply) -> Press | Say | None:
     """Read “remove the photo”, and “undo” below a photo's receipt."""
-    turn, card = reply.turn, reply.card
+    turn = reply.turn
+    card = reply.card
     removal = find_offered_removal(card.route, restore_buttons(card.screen))
     is_undo = removal is not None and fold_text(reply.text) in _UNDO
     if not (is_undo or asks_to_remove_photo(card.route, reply.text)):
@@ -389,7 +394,9 @@ def _read_removal(reply: _Reply) -> Press | Say | None:
 
 def _decline_plain_answer(reply: _Reply) -> Say | None:
     """Say that a plain yes or no has done nothing, where a verb or a code is wanted."""
-    turn, card, prompt = reply.turn, reply.card, reply.prompt
+    turn = reply.turn
+    card = reply.card
+    prompt = reply.prompt
     answer = read_answer(reply.text)
     wants_verb = prompt.find_act() and answer is not PlainAnswer.NO and not card.asks
     if not (answer and (wants_verb or any(map(is_code, prompt.options)))):
