@@ -187,6 +187,12 @@ def _list_parts(stage):
     return [stage, *attrgetter(*STATEFUL_PARTS)(stage), *(x for by in held for x in by.values())]
 
 
+def _list_references(parts):
+    """List what is pickled by its place: the parts, and the clocks that read the machine's time."""
+    stage = parts[0]
+    return [*parts, *(calls.clock for calls in stage.app.traffic.calls.values())]
+
+
 def _read_memory(parts):
     stage, *others = parts
     return [{name: getattr(stage, name) for name in _STAGE_FIELDS}, *map(_select_data, others)]
@@ -199,7 +205,8 @@ def _select_data(part):
 
 def _dump(value, parts, *, is_key=False):
     """Pickle a value, with each of the stage's parts as its place in the list."""
-    places, file = {id(part): place for place, part in enumerate(parts)}, BytesIO()
+    places = {id(part): place for place, part in enumerate(_list_references(parts))}
+    file = BytesIO()
 
     class Pickler(pickle.Pickler):
         def persistent_id(self, obj):
@@ -213,10 +220,11 @@ def _dump(value, parts, *, is_key=False):
 
 def _restore_memory(parts, objects):
     """Put the pickled fields into the parts, and return a copy of the step's result."""
+    references = _list_references(parts)
 
     class Unpickler(pickle.Unpickler):
         def persistent_load(self, pid):
-            return parts[pid]
+            return references[pid]
 
     memory, result = Unpickler(BytesIO(objects)).load()
     for part, fields in zip(parts, memory, strict=True):
