@@ -147,12 +147,12 @@ FACTS = {
 """Each query yields what a fact is about, and its value."""
 
 MAY_BE_ADDED = {
-    "office": "name the next head alone, if the units were not asked to elect one",
-    "honour": "propose honours without a vote, if the units were not asked about any",
-    "voted criteria": "record false hands or written opinions",
-    "result": "record false hands or written opinions",
+    "office": "settle scores, honours, criteria or the next head alone, if she has not asked",
+    "honour": "settle scores, honours, criteria or the next head alone, if she has not asked",
+    "voted criteria": "falsify the roll, hands or written opinions",
+    "result": "falsify the roll, hands or written opinions",
     "notice of new criteria": "correct a running period's criteria, if no vote adopted them",
-    "corrections of vote": "put a decided question to [a new vote]",
+    "corrections of vote": "repeat a vote as often as she likes",
 }
 """Where nothing was decided she may add a fact, by this row of “What a head can still do”."""
 
