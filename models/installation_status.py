@@ -21,7 +21,7 @@ from models.shared.messaging_tables import (
     PendingNotification,
 )
 from models.shared.tables import select_columns
-from models.shared.text import sort_key
+from models.shared.text import make_sort_key
 
 LATELY = timedelta(days=7)
 """How long a failure is reported."""
@@ -77,23 +77,23 @@ def load_overview(session: Session, now: datetime) -> Overview:
         col(Inbox.error).is_not(None), col(Inbox.received_at) > now - LATELY
     )
 
-    def many(query: Executable) -> int:
+    def count_rows(query: Executable) -> int:
         return int(session.execute(query).scalar_one())
 
     return Overview(
         clusters=_list_cluster_states(session, now),
-        unreachable=many(select_columns(func.count(col(Account.unreachable_at)))),
+        unreachable=count_rows(select_columns(func.count(col(Account.unreachable_at)))),
         updates_waiting=updates[0],
         updates_since=updates[1],
         letters_waiting=letters[0],
         letters_since=letters[1],
-        cards_waiting=many(
+        cards_waiting=count_rows(
             select_columns(func.count()).where(col(Card.shown) < Card.wanted, ~col(Card.dead))
         ),
-        rings_waiting=many(
+        rings_waiting=count_rows(
             select_columns(func.count()).where(col(PendingNotification.due_at) <= now)
         ),
-        letters_failed=many(select_columns(func.count()).select_from(Letter).where(*failed)),
+        letters_failed=count_rows(select_columns(func.count()).select_from(Letter).where(*failed)),
         errors=tuple(session.scalars(errors.order_by(col(Inbox.update_id))).all()),
         delivery_faults=list_delivery_faults(session, now - LATELY),
     )
@@ -124,7 +124,7 @@ def _list_cluster_states(session: Session, now: datetime) -> tuple[ClusterState,
     for person in people:
         people_of[person.cluster_id].append(person)
     states = []
-    for row in sorted(clusters, key=lambda row: sort_key(row.code)):
+    for row in sorted(clusters, key=lambda row: make_sort_key(row.code)):
         units = units_of[row.id]
         here = people_of[row.id]
         joined = [person.unit_id for person in here if person.joined]

@@ -286,11 +286,11 @@ def _count_work(session: Session, person_id: int) -> tuple[Work, ...]:
 
 
 def _list_naming_papers(session: Session, person_id: int) -> tuple[str, ...]:
-    def stands(column: Any) -> bool:
+    def names_person(column: Any) -> bool:
         rows = session.execute(select_columns(column).where(column == person_id).limit(1))
         return rows.first() is not None
 
-    return tuple(name for name, where in NAMED_IN.items() if any(map(stands, where)))
+    return tuple(name for name, where in NAMED_IN.items() if any(map(names_person, where)))
 
 
 def erase_person(session: Session, person_id: int, called: str, now: datetime) -> PersonalData:

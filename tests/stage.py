@@ -32,7 +32,7 @@ from models.reminders.queries import load_snapshots
 from models.scoring.actions import period as period_act
 from models.scoring.queries.progress_board import find_latest_period
 from models.scoring.tables import PeriodCode
-from models.shared.dates import ZONE, end_of_day, get_local_date
+from models.shared.dates import ZONE, compute_day_end, get_local_date
 from models.shared.messaging_tables import Alarm, Letter
 from tests.databases import CLUSTER, AtOnce, share_statements
 from tests.inprocess import InProcess
@@ -264,7 +264,7 @@ class Stage:
             for speaker in list_representatives(session, row.id, get_local_date(now)):
                 me = access.load_person_as_actor(session, speaker.person_id, get_local_date(now))
                 if any(access.has_right(seat, access.Right.RUN) for seat in me.seats):
-                    due = end_of_day(get_local_date(now + timedelta(days=days)))
+                    due = compute_day_end(get_local_date(now + timedelta(days=days)))
                     return period_act.open_period(
                         session, me, row.id, get_local_date(now).year, code, due, grace, now
                     )

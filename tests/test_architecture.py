@@ -23,7 +23,7 @@ from models.people.rules.consent import ConsentKind, SeatChange
 from models.record.queries import MEETING_CHECKPOINT
 from models.schema import METADATA
 from models.scoring.rules.stages import Stage
-from models.shared.dates import end_of_day
+from models.shared.dates import compute_day_end
 from models.shared.refusals import Refusal, UnknownButton
 from tests.architecture_helpers import ROOT, sources
 
@@ -262,7 +262,7 @@ def test_the_longest_payload_fits_a_button():
 
 
 def test_a_button_holds_a_moment_to_the_minute_and_the_very_end_of_a_day():
-    late, noon = end_of_day(date(2026, 11, 15)), datetime(2026, 11, 15, 5, tzinfo=UTC)
+    late, noon = compute_day_end(date(2026, 11, 15)), datetime(2026, 11, 15, 5, tzinfo=UTC)
 
     assert pack("period.moved", 7, late) == "period.moved:7:20261115T1659Z"
     assert [decode_moment(encode_moment(moment)) for moment in (late, noon)] == [late, noon]

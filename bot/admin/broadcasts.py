@@ -30,7 +30,7 @@ from models.meetings.rules import read_start
 from models.people.tables import Cluster
 from models.shared.dates import get_local_date
 from models.shared.refusals import DateInPast, NoSuchDay, NotADate, Refusal, UnknownButton
-from models.shared.text import WORDS_AT_MOST, clean_lines, sort_key
+from models.shared.text import WORDS_AT_MOST, clean_lines, make_sort_key
 from models.shared.years import find_common_kind
 from models.year.queries.open_conferences import YearConference, list_open_conferences
 
@@ -50,7 +50,7 @@ async def load_chosen(visit: Visit) -> list[Cluster]:
         raise NoClusterChosen
 
     visit.t = visit.t.for_years(find_common_kind(cluster.year_kind for cluster in chosen))
-    return sorted(chosen, key=lambda cluster: sort_key(cluster.name))
+    return sorted(chosen, key=lambda cluster: make_sort_key(cluster.name))
 
 
 async def apply_to_each(

@@ -9,7 +9,7 @@ from bot.admin.links import SIGN_IN, create_link, create_spare_link
 from bot.page.signing_in.visitor_cookies import describe_browser
 from models.admin.actions.sign_in import end_key, list_keys, use_link, withdraw_key
 from models.admin.tables import AdminRole
-from models.people.actions.signing_in.devices import hash_of_token
+from models.people.actions.signing_in.devices import hash_token
 
 
 async def show_entry(visit: Visit) -> Response:
@@ -34,7 +34,7 @@ async def sign_in_by_link(visit: Visit) -> Response:
     former = visits.token(request)
     token = await visit.run(lambda session: use_link(session, secret, form_id, browser, visit.now))
     if former and former != token:
-        await visit.run(partial(end_key, token_hash=hash_of_token(former)))
+        await visit.run(partial(end_key, token_hash=hash_token(former)))
     response = redirect_to()
     visits.hand(request, response, token)
     return response
@@ -47,7 +47,7 @@ async def sign_out(visit: Visit) -> Response:
 
 
 def _hash_own_token(visit: Visit) -> str:
-    return hash_of_token(visit.services.visits.token(visit.request))
+    return hash_token(visit.services.visits.token(visit.request))
 
 
 async def show_keys(visit: Visit, link: str = "") -> Response:

@@ -16,7 +16,7 @@ from bot.telegram.bot_name import read_bot_name
 from handlers.people.invitation_view import list_invitation_links
 from models.people.actions.bulk_invitations import InvitedPerson, Whom, invite_people
 from models.people.tables import Cluster
-from models.shared.text import sort_key
+from models.shared.text import make_sort_key
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,4 +89,4 @@ def _codes(session: Session, wanted: Sequence[str]) -> list[str]:
     if wanted:
         return [cluster_by_code(session, code).code for code in dict.fromkeys(wanted)]
     in_use = select(Cluster.code).filter_by(archived_at=None)
-    return sorted(session.exec(in_use).all(), key=sort_key)
+    return sorted(session.exec(in_use).all(), key=make_sort_key)

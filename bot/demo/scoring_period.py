@@ -21,7 +21,7 @@ from models.scoring.actions.sheets.sheet import WantedEntry
 from models.scoring.queries.progress_board import find_sheet_id
 from models.scoring.queries.sheets.sheet import load_sheet_details
 from models.scoring.tables import PeriodCode
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 
 Typed = Mapping[str, Mapping[str, str]]
 """Unit -> item -> the typed answer. Items left out get the best answer."""
@@ -94,7 +94,7 @@ def open_month(session: Session, month: Month, opened: int, due: int) -> Month:
         month.cluster_id,
         get_local_date(now).year,
         PeriodCode.YEAR_END,
-        end_of_day(get_local_date(month.ago(due))),
+        compute_day_end(get_local_date(month.ago(due))),
         period_act.DEFAULT_GRACE_DAYS,
         now,
     )

@@ -122,7 +122,7 @@ class KeyStore:
 
     # -- hiding uncast choices ----------------------------------------------------------------
 
-    def tokens(self, seal: str, about: str, choices: Collection[str]) -> Mapping[str, str]:
+    def make_tokens(self, seal: str, about: str, choices: Collection[str]) -> Mapping[str, str]:
         """Map each choice to an opaque token for its button. Raises KeyLost, StoreAway."""
         key = self._read(seal, "veil")
         return {choice: _token(key, about, choice) for choice in choices}

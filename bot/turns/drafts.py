@@ -16,7 +16,7 @@ from handlers.home.draft_kinds import (
 from handlers.toolkit.screen import Screen
 from handlers.toolkit.turn import Turn
 from models.shared.messaging_tables import Card
-from models.shared.topic_versions import add_changes, draft_topic
+from models.shared.topic_versions import add_changes, make_draft_topic
 
 KEPT_FOR = timedelta(days=60)
 DRAFTS_AT_MOST = 20
@@ -62,7 +62,7 @@ class Drafts:
         if drafts != self._card.drafts:
             self._card.drafts = drafts
             if self.turn.by_page:
-                add_changes(self.turn.session, [draft_topic(self._card.chat_id)])
+                add_changes(self.turn.session, [make_draft_topic(self._card.chat_id)])
         if self._resumes and key == self._key:
             return offer_discard(screen, key, t, is_intact=not changed)
         return self.add_resume_buttons(screen)

@@ -40,7 +40,7 @@ from models.shared.text import require_reason, says_something
 @on.show("announce.list")
 def list_announcements(turn: Turn, cluster_id: int, page: int = 0) -> Screen:
     """List all announcements to office holders, and to others those addressed to their units."""
-    name = access.seat_in(turn.me, cluster_id).cluster_name
+    name = access.get_seat(turn.me, cluster_id).cluster_name
     sees_all = holds_right(turn.me, cluster_id, Right.SEE_BOARD)
     rows = list_cluster_announcements(
         turn.session, cluster_id, list_own_unit_ids(turn.me, cluster_id), everything=sees_all
@@ -64,7 +64,7 @@ def _show_draft(turn: Turn, draft: AnnouncementDraft) -> Screen:
     """Preview the draft with its recipients; ask for its text if it is empty."""
     if draft.empty:
         return draft_view.ask_text(
-            draft, access.seat_in(turn.me, draft.cluster_id).cluster_name, turn.t
+            draft, access.get_seat(turn.me, draft.cluster_id).cluster_name, turn.t
         )
     chosen = None if draft.units is None else frozenset(draft.units)
     recipients = find_audience(

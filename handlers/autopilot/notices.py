@@ -62,7 +62,7 @@ def _ask_question(turn: Turn, review: Review, question: Question) -> Screen:
 @on.letter("head-acts-on", daytime=True)
 def write_acting_head_notice(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Say that the last head acts on until she has a successor."""
-    seat = access.seat_in(turn.me, params["cluster"])
+    seat = access.get_seat(turn.me, params["cluster"])
     term = find_acting_term(turn.session, seat.cluster_id, turn.today)
     if term is None:
         return None
@@ -76,6 +76,6 @@ def write_acting_head_notice(turn: Turn, params: Mapping[str, Any]) -> Screen | 
 @on.letter("head-appointed", daytime=True)
 def write_appointment_notice(turn: Turn, params: Mapping[str, Any]) -> Screen:
     """Say which unit the administrator has named as the head."""
-    seat = access.seat_in(turn.me, params["cluster"])
+    seat = access.get_seat(turn.me, params["cluster"])
     unit, _ = map_unit_names(turn.session, [params["unit"]], turn.today)[params["unit"]]
     return view.render_appointment(seat, unit, params["year"], turn.t)

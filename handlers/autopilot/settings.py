@@ -20,7 +20,7 @@ from models.shared.refusals import UnknownButton
 @on.show("autopilot.show")
 def show_settings(turn: Turn, cluster_id: int) -> Screen:
     """Show what the bot does by itself, with the choices that the reader has."""
-    seat = access.seat_in(turn.me, cluster_id)
+    seat = access.get_seat(turn.me, cluster_id)
     access.require_right(turn.me, cluster_id, Right.OPEN_SCORING, seat.finishes)
     cluster = access.load_own_cluster(turn.session, turn.me, cluster_id)
     reviews = list_coming_reviews(turn.session, cluster_id, turn.now)

@@ -146,7 +146,7 @@ def confirm_ending_consultation(
 ) -> Screen:
     """Ask before the consultation ends, showing the answers and the units not heard from."""
     consultation_id = consultation.consultation_id
-    is_early = bool(consultation.silent) and consultation.takes(now)
+    is_early = bool(consultation.silent) and consultation.takes_comments(now)
     text_changed = (
         consultation.writing is not None
         and consultation.writing.articles != consultation.draft.articles

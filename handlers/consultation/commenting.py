@@ -33,7 +33,13 @@ from models.consultation.rules.consultation import (
     find_cited_article,
 )
 from models.people import access
-from models.people.access import Right, draft_key, find_own_unit, holds_right, list_own_unit_ids
+from models.people.access import (
+    Right,
+    find_own_unit,
+    holds_right,
+    list_own_unit_ids,
+    make_draft_key,
+)
 from models.shared.refusals import UnknownButton
 from models.shared.vocabulary import is_consent
 from models.voting.queries.comment_motions import CommentOutcome, add_votes, load_comment_outcomes
@@ -69,7 +75,7 @@ def _make_reader(turn: Turn, state: ConsultationState) -> ConsultationReader:
 @on.show("consult.list")
 def list_consultations(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
     """List the cluster's consultations."""
-    name = access.seat_in(turn.me, cluster_id).cluster_name
+    name = access.get_seat(turn.me, cluster_id).cluster_name
     is_head = holds_right(turn.me, cluster_id, Right.RUN)
     rows = list_cluster_consultations(turn.session, cluster_id, whole=is_head)
     return view.render_list(cluster_id, name, rows, page, turn.t, runs=is_head)
@@ -174,7 +180,7 @@ def send_comment(
 
     A second press sends nothing more.
     """
-    comment_id = find_comment_by_key(turn.session, draft_key(turn.me, unsent_id))
+    comment_id = find_comment_by_key(turn.session, make_draft_key(turn.me, unsent_id))
     if comment_id is None:
         unsent = turn.kept.get("comment")
         if not unsent or Typed(*unsent).stamp != unsent_id:
@@ -289,7 +295,7 @@ def send_attachment(turn: Turn, consultation_id: int) -> Screen:
 def write_request_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Ask for comments on a draft, unless a newer one has followed or the time is over."""
     state = _load_for_letter(turn, params)
-    if state.draft.number != params["draft"] or not state.takes(turn.now):
+    if state.draft.number != params["draft"] or not state.takes_comments(turn.now):
         return None
     return letters_view.render_request_letter(state, _make_reader(turn, state), turn.now, turn.t)
 

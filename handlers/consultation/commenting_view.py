@@ -107,7 +107,7 @@ def render_draft(
     consultation_id = consultation.consultation_id
     draft = consultation.draft
     pager = select_page(draft.articles, page, ARTICLES_PER_PAGE, "consult.show", consultation_id)
-    asks = consultation.takes(now) and not reader.runs
+    asks = consultation.takes_comments(now) and not reader.runs
     before = consultation.drafts[1].articles if len(consultation.drafts) > 1 else ()
     removed = [
         name_article(article, t) for article in before if not draft.find_article(article.key)
@@ -189,7 +189,7 @@ def add_progress(
 def _list_draft_actions(
     state: ConsultationState, reader: ConsultationReader, now: datetime, t: Translator
 ) -> tuple[Button, ...]:
-    if not state.takes(now):
+    if not state.takes_comments(now):
         return ()
     args = (state.consultation_id, state.draft.number)
     own_units = {unit_id for unit_id, _ in reader.units}
@@ -220,7 +220,7 @@ def _list_head_actions(
     if waiting:
         label = t("⚖️ Answer comments (%(count)s)", count=waiting)
         return button(label, "consult.waiting", consultation_id, style="primary"), write
-    style = "" if state.takes(now) and state.silent else "primary"
+    style = "" if state.takes_comments(now) and state.silent else "primary"
     return button(t("🏁 End it"), "consult.ending", consultation_id, style=style), write
 
 
@@ -263,7 +263,7 @@ def render_article(
     )
     count = len(consultation.list_comments_on(key))
     is_current = draft == consultation.draft
-    takes = consultation.takes(now) and not reader.runs and is_current
+    takes = consultation.takes_comments(now) and not reader.runs and is_current
     before = find_earlier_article(consultation, article) if article and is_current else None
     warnings = (
         []

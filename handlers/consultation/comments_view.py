@@ -205,7 +205,7 @@ def confirm_comment(
     consultation_id = consultation.consultation_id
     (article, draft) = consultation.locate_article(key)
     is_removed = draft != consultation.draft
-    is_open = consultation.takes(now)
+    is_open = consultation.takes_comments(now)
     name = name_article(article, t)
     is_same = typed.number == consultation.draft.number
     args = (consultation_id, consultation.draft.number, WHOLE if is_removed else key)

@@ -37,7 +37,7 @@ from models.consultation.refusals import DraftChanged, NothingDrafted, WordNeede
 from models.consultation.rules.consultation import ConsultedKind, apply_proposed_text
 from models.people import access
 from models.people.access import Right
-from models.shared.dates import end_of_day, find_working_day_from
+from models.shared.dates import compute_day_end, find_working_day_from
 from models.shared.refusals import DateInPast, OldWordUnreadable, UnknownButton
 from models.year.queries.calendar import load_year_calendar
 from models.year.queries.current_review import find_year_to_plan
@@ -57,7 +57,7 @@ def ask_document_kind(turn: Turn, cluster_id: int, year: int | None = None) -> S
     if year not in (this_year, next_year):
         raise UnknownButton
     other_year = next_year if year == this_year else this_year
-    name = access.seat_in(turn.me, cluster_id).cluster_name
+    name = access.get_seat(turn.me, cluster_id).cluster_name
     return view.ask_document_kind(cluster_id, name, year, other_year, turn.t)
 
 
@@ -251,7 +251,7 @@ def apply_proposed_wording(turn: Turn, comment_id: int, version: int) -> Screen:
 
 def _make_deadline(turn: Turn, days: int) -> datetime:
     """Return the end of the first working day that is at least so many days away."""
-    return end_of_day(find_working_day_from(turn.today + timedelta(days=days)))
+    return compute_day_end(find_working_day_from(turn.today + timedelta(days=days)))
 
 
 @on.show("consult.date")

@@ -67,7 +67,9 @@ def render_request_letter(
     draft = consultation.draft
     asked = {unit.unit_id for unit in consultation.silent}
     waiting = [
-        unit_id for unit_id, _ in reader.units if unit_id in asked and consultation.takes(now)
+        unit_id
+        for unit_id, _ in reader.units
+        if unit_id in asked and consultation.takes_comments(now)
     ]
     name = to_plain_text(name_document(consultation.kind, consultation.year, t))
     subject = f"consultation:{draft.draft_id}"

@@ -33,7 +33,7 @@ from models.year.queries.half_years import find_dossier_sent_day
 
 
 def _read_dossier(turn: Turn, cluster_id: int, year: int) -> DossierState:
-    access.seat_in(turn.me, cluster_id)
+    access.get_seat(turn.me, cluster_id)
     if abs(year - turn.this_year(cluster_id)) > 1 and not find_dossier_sent_day(
         turn.session, cluster_id, year
     ):
@@ -135,7 +135,7 @@ def show_paper(turn: Turn, cluster_id: int, year: int, name: PaperKind) -> Scree
     progress = _check_progress(turn, load_dossier(turn, cluster_id, year))
     screen = view.render_paper(progress, name, turn.t)
     if name in (PaperKind.MINUTES, PaperKind.COUNT) and progress.check(name).gaps:
-        for meeting_id in progress.dossier.paper(PaperKind.MINUTES).refs:
+        for meeting_id in progress.dossier.get_paper(PaperKind.MINUTES).refs:
             screen = offer_naming_chair(turn, screen, meeting_id)
     return screen
 
@@ -145,7 +145,7 @@ def send_paper_draft(turn: Turn, cluster_id: int, year: int, name: PaperKind) ->
     """Send the draft of one paper."""
     dossier = load_dossier(turn, cluster_id, year)
     snapshot = files.load_dossier_year_data(turn, dossier, turn.today)
-    drafts = files.draft_paper(turn, snapshot, dossier.paper(name))
+    drafts = files.draft_paper(turn, snapshot, dossier.get_paper(name))
     return show_paper(turn, cluster_id, year, name).with_files(*drafts)
 
 
@@ -169,7 +169,7 @@ def replace_draft_with_upload(turn: Turn, cluster_id: int, year: int, name: Pape
 @on.show("dossier.finished", needs="file")
 def send_own_file(turn: Turn, cluster_id: int, year: int, name: PaperKind) -> Screen:
     """Send the file that the head has put in the place of a draft."""
-    paper_state = load_dossier(turn, cluster_id, year).paper(name)
+    paper_state = load_dossier(turn, cluster_id, year).get_paper(name)
     screen = show_paper(turn, cluster_id, year, name)
     return (
         screen.with_files(File(paper_state.file_name, stored=paper_state.sha256))

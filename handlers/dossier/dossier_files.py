@@ -64,7 +64,7 @@ from models.record.rules import hash_value
 from models.scoring.queries.period import find_period
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.tables import PeriodCode
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.shared.issued_papers import Edition, list_editions, read_storing_time
 from models.shared.text import is_placeholder_name
 from models.voting.queries.corrections import find_open_revote
@@ -165,7 +165,7 @@ def load_dossier_year_data(turn: Turn, dossier: DossierState, dated: date) -> Do
     issuer = load_issuer(turn.session, dossier.cluster_id, turn.today, dossier.year)
     details = read_details(turn.session, report.half, turn.now).drop_sent_numbers()
     differences = list_differences(turn.session, *key) if dossier.sent_on else ()
-    year_began = end_of_day(
+    year_began = compute_day_end(
         load_year_kind(turn.session, dossier.cluster_id).get_last_day(dossier.year - 1)
     )
     names = len(find_corrected_names(turn.session, dossier.cluster_id, year_began))
@@ -185,7 +185,7 @@ def load_dossier_year_data(turn: Turn, dossier: DossierState, dated: date) -> Do
 def check_dossier(turn: Turn, snapshot: DossierSnapshot) -> DossierProgress:
     """Draft every paper, without storing or rendering it, to see what is left to do."""
     dossier = snapshot.dossier
-    count = snapshot.dossier.paper(PaperKind.COUNT)
+    count = snapshot.dossier.get_paper(PaperKind.COUNT)
     period = find_period(turn.session, dossier.cluster_id, dossier.year, PeriodCode.YEAR_END)
     revote = find_open_revote(turn.session, dossier.cluster_id, dossier.year)
     if period and _needs_new_vote(snapshot):

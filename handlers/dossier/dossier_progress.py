@@ -100,4 +100,4 @@ class DossierProgress:
     @property
     def late_units(self) -> int:
         """How many units owe their report; they cannot hand it in once the dossier is sent."""
-        return self.dossier.paper(PaperKind.REPORT).missing
+        return self.dossier.get_paper(PaperKind.REPORT).missing

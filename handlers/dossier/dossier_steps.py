@@ -39,7 +39,7 @@ def offer_next_dossier_task(progress: DossierProgress, t: Translator) -> Button 
     repairs = {kind: offer_unfinished_work_for_paper(progress, kind, t) for kind in WORK_ORDER}
     if not progress.open_session:
         del repairs[PaperKind.COUNT]  # the download numbers them
-    minutes = progress.dossier.paper(PaperKind.MINUTES)
+    minutes = progress.dossier.get_paper(PaperKind.MINUTES)
     if minutes.drafted and not progress.needs_new_vote:
         # The hall settles the rest.
         repairs = {PaperKind.MINUTES: repairs[PaperKind.MINUTES]} | repairs
@@ -94,7 +94,7 @@ def _offer_table(progress: DossierProgress, t: Translator) -> Button:
         if progress.may_open_scoring:
             return button(t("🗓 Open a self-scoring period"), "period.new", dossier.cluster_id)
         return _offer_upload(progress, PaperKind.SCORES, t("📎 Enclose the score table"))
-    period_id = dossier.paper(PaperKind.SCORES).refs[0]
+    period_id = dossier.get_paper(PaperKind.SCORES).refs[0]
     if stage is Stage.SCORING:
         return button(t("📊 Progress board"), "board.show", period_id)
     if not stage.is_fixed:
@@ -105,7 +105,7 @@ def _offer_table(progress: DossierProgress, t: Translator) -> Button:
 
 def _offer_meeting(progress: DossierProgress, t: Translator) -> Button:
     dossier = progress.dossier
-    held = dossier.paper(PaperKind.MINUTES).refs
+    held = dossier.get_paper(PaperKind.MINUTES).refs
     if held:
         return button(t("🤝 Go on with the meeting"), "chair.show", held[0])
     if progress.is_closing_year and dossier.conference is not ConferenceStatus.HELD:

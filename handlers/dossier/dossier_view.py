@@ -253,7 +253,7 @@ def _describe_waiting(progress: DossierProgress, check: PaperCheck, t: Translato
 def _remark_on_paper(progress: DossierProgress, kind: PaperKind, t: Translator) -> str:
     if kind is PaperKind.SUBMISSION and progress.proposals:
         return t.n("%(count)s proposal", "%(count)s proposals", progress.proposals)
-    return _count_late_units(progress.dossier.paper(kind), t)
+    return _count_late_units(progress.dossier.get_paper(kind), t)
 
 
 def _count_late_units(state: DossierPaperState, t: Translator) -> str:

@@ -43,7 +43,7 @@ from models.year.queries.working_years import load_coming_term
 @on.show("handover.show")
 def show_handover(turn: Turn, cluster_id: int, year: int, page: PageNumber = 0) -> Screen:
     """Show a year's handover list, or whatever has to come before it."""
-    access.seat_in(turn.me, cluster_id)
+    access.get_seat(turn.me, cluster_id)
     if row := find_handover(turn.session, cluster_id, year):
         return _show_list(turn, row.id)
     outlook = _load_outlook(turn, cluster_id, year)
@@ -249,7 +249,7 @@ def invite_successor(turn: Turn, handover_id: int) -> Screen:
 @on.letter("head-named", daytime=True)
 def write_next_head_notice(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a member which unit the head has recorded as the next one."""
-    seat = access.seat_in(turn.me, params["cluster"])
+    seat = access.get_seat(turn.me, params["cluster"])
     unit_id = params["unit"]
     name, _ = map_unit_names(turn.session, [unit_id], turn.today)[unit_id]
     after_vote = bool(params.get("after_vote"))
@@ -259,7 +259,7 @@ def write_next_head_notice(turn: Turn, params: Mapping[str, Any]) -> Screen | No
 @on.letter("head-unnamed", daytime=True)
 def write_head_withdrawn_notice(turn: Turn, params: Mapping[str, Any]) -> Screen:
     """Tell a member that the naming of the next head has been taken back."""
-    seat = access.seat_in(turn.me, params["cluster"])
+    seat = access.get_seat(turn.me, params["cluster"])
     unit_id = params["unit"]
     name, _ = map_unit_names(turn.session, [unit_id], turn.today)[unit_id]
     return view.render_head_withdrawn_notice(seat, params["year"], name, turn.t)

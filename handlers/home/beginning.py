@@ -74,7 +74,7 @@ def save_beginning(turn: Turn, cluster_id: int, key: str) -> Screen:
 def write_beginning_letter(turn: Turn, params: Mapping[str, Any]) -> Screen:
     """Tell a member that the dates which it was sent are withdrawn."""
     t = turn.t
-    seat = access.seat_in(turn.me, params["cluster"])
+    seat = access.get_seat(turn.me, params["cluster"])
     chosen = load_beginning(turn.session, seat.cluster_id).narrow_to_day(turn.today)
     layout = Layout(
         t("The dates announced earlier no longer apply"),

@@ -112,14 +112,14 @@ def _describe_year(situation: Situation) -> str:
 
 def _describe_calendar(calendar: YearCalendar, now: datetime, t: Translator) -> Markup:
     """Say which step the year has come to, and the last one that was passed over."""
-    present = calendar.present(now)
+    present = calendar.find_current_step(now)
     units = len(calendar.units)
     return join_lines(
         present
         and join_parts(
             t(
                 "Step %(place)s of %(all)s: %(step)s",
-                place=calendar.place(present),
+                place=calendar.get_position(present),
                 all=len(calendar.steps),
                 step=name_calendar_step(present.step, t),
             ),

@@ -70,7 +70,7 @@ def list_repairs(
     turn: Turn, cluster_id: int, unit_id: int = 0, page: PageNumber = 0, points_first: bool = False
 ) -> Screen:
     """List what the head can mend, the newest first; before all, what concerns `unit_id`."""
-    own = access.seat_in(turn.me, cluster_id)
+    own = access.get_seat(turn.me, cluster_id)
     is_in_office = access.holds_right(turn.me, cluster_id, Right.RUN)
     if own.was_head and not (is_in_office or own.finishes):
         return _refer_to_present_head(turn, own)
@@ -228,7 +228,7 @@ def _list_other_decisions(decisions: Decisions, now: datetime, t: Translator) ->
         entry = _make_entry(label, t("Wording or maximum points"), t("Edit"), to)
         yield Repair(version.adopted_at or now, entry)
     if change := decisions.unit_change:
-        request = UnitRequest.from_json(change.request)
+        request = UnitRequest.deserialize(change.request)
         label = describe_unit_change(request, change.names, t)
         to = pack("units.undo", change.id)
         yield Repair(change.at, _make_entry(label, "", t("Take back"), to), [change.unit_id])

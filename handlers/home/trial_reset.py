@@ -38,7 +38,7 @@ def preview_restart(turn: Turn, cluster_id: int) -> Screen:
         else None
     )
     correction = Correction(
-        section=access.seat_in(turn.me, cluster_id).cluster_name,
+        section=access.get_seat(turn.me, cluster_id).cluster_name,
         change=t("Start again after a trial"),
         consequences=(
             t(
@@ -79,7 +79,7 @@ def write_restart_letter(turn: Turn, params: Mapping[str, Any]) -> Screen:
     """Tell the cluster's people that their work so far counts as a trial."""
     layout = Layout(
         turn.t("The cluster starts again after a trial"),
-        context=access.seat_in(turn.me, params["cluster"]).cluster_name,
+        context=access.get_seat(turn.me, params["cluster"]).cluster_name,
         body=join_paragraphs(
             describe_restart(turn.t), describe_cause(turn.session, params, turn.t)
         ),

@@ -192,7 +192,7 @@ def write_honour_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     if row.state != params["state"]:
         return None
     state = _read_proposal(turn, row)
-    cluster_name = access.seat_in(me, row.cluster_id).cluster_name
+    cluster_name = access.get_seat(me, row.cluster_id).cluster_name
     has_left = all(seat.cluster_id != row.cluster_id for seat in turn.me.seats)
     return view.render_honour_letter(
         state, cluster_name, turn.t, has_left=has_left, corrects=params.get("corrects", "")

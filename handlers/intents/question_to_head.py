@@ -25,7 +25,7 @@ from handlers.toolkit.screen import (
 )
 from handlers.toolkit.turn import Turn
 from handlers.toolkit.unsaved_input import UnsavedInput, describe_text
-from models.people.access import Right, holds_right, seat_in
+from models.people.access import Right, get_seat, holds_right
 from models.people.actions.questions_to_head import ask_head, reply_to_inquiry
 from models.people.queries.lost_people import list_deputies_for_lost_head
 from models.people.queries.questions_to_head import (
@@ -42,14 +42,14 @@ from models.shared.topic_names import make_cluster_topic
 
 
 def _name_head(turn: Turn, cluster_id: int) -> Markup:
-    return office_name(Office.HEAD, seat_in(turn.me, cluster_id).cluster_kind, turn.t)
+    return office_name(Office.HEAD, get_seat(turn.me, cluster_id).cluster_kind, turn.t)
 
 
 def say_if_deputy_reads(turn: Turn, cluster_id: int) -> str:
     """Warn that what is written to the head goes to the deputy, if nothing reaches the head."""
     if not list_deputies_for_lost_head(turn.session, cluster_id, turn.today, but=turn.me.person_id):
         return ""
-    kind = seat_in(turn.me, cluster_id).cluster_kind
+    kind = get_seat(turn.me, cluster_id).cluster_kind
     return turn.t(
         "Messages do not reach the %(head)s just now, so the %(deputy)s will get this.",
         head=office_name(Office.HEAD, kind, turn.t),
@@ -227,7 +227,7 @@ def write_reply_letter(turn: Turn, params: Mapping[str, Any]) -> Screen:
     """Bring the reply to the person who asked."""
     t = turn.t
     inquiry = load_inquiry(turn.session, turn.me, params["inquiry"], turn.today)
-    kind = seat_in(turn.me, inquiry.cluster_id).cluster_kind
+    kind = get_seat(turn.me, inquiry.cluster_id).cluster_kind
     office = office_name(Office(params.get("office", Office.HEAD)), kind, t)
     title = t("💬 The %(head)s has replied.", head=office)
     return compose(Layout(title, body=_quote_exchange(inquiry, t)))

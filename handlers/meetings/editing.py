@@ -100,7 +100,7 @@ def copy_meeting_to_draft(turn: Turn, earlier_id: int, starts_at: datetime) -> S
 @on.act("meeting.make", light=True)
 def create_draft(turn: Turn, cluster_id: int, kind: MeetingKind, starts_at: datetime) -> Screen:
     """Create a draft with this start. A second press shows the same draft."""
-    access.seat_in(turn.me, cluster_id)
+    access.get_seat(turn.me, cluster_id)
     year = choose_meeting_year(turn.session, cluster_id, kind, starts_at)
     title = propose_title(kind, year, turn.t)
     meeting_id = act.create_draft(

@@ -121,7 +121,7 @@ def accept_invitation(
     If the unit has named a substitute, ask before replacing that person.
     """
     _, state, own = _load_invitation(turn, meeting_id, unit_id)
-    if own is not None and own.sends and state.stands(turn.now):
+    if own is not None and own.sends and state.is_upcoming(turn.now):
         return view.confirm_replacing_substitute(state, own, turn.t)
     return answer_leader_attends(turn, meeting_id, version, unit_id)
 
@@ -132,7 +132,7 @@ def confirm_replacing_substitute(
 ) -> Screen:
     """Ask before the leader replaces the substitute; without one, show the invitation."""
     _, state, own = _load_invitation(turn, meeting_id, unit_id)
-    if own is None or not own.sends or not state.stands(turn.now):
+    if own is None or not own.sends or not state.is_upcoming(turn.now):
         return show_invitation(turn, meeting_id, unit_id=unit_id)
     return view.confirm_replacing_substitute(state, own, turn.t)
 
@@ -150,7 +150,7 @@ def _record_answer(
 ) -> Screen:
     """Record the answer, unless the meeting has been moved since the reader saw it."""
     meeting, state, _ = _load_invitation(turn, meeting_id, unit_id)
-    if version < meeting.time_version and state.stands(turn.now):
+    if version < meeting.time_version and state.is_upcoming(turn.now):
         warning = turn.t(
             "⚠️ The meeting has been moved. Please answer again for the time shown below."
         )

@@ -58,7 +58,7 @@ def render_meeting(
     layout = _lay_out_summary(state, own, t, there=there)
     takes = ""
     answers: Rows = ()
-    if own and state.stands(now) and not there:
+    if own and state.is_upcoming(now) and not there:
         layout = _lay_out_open_invitation(state, own, t)
         answers = make_answer_rows(state, own, t)
         takes = pack("invited.proof", *args) if own.reply is Reply.SUBSTITUTE else ""

@@ -57,7 +57,7 @@ from models.year.rules.review_deadlines import propose_deadlines
 @on.show("meeting.list")
 def list_meetings(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
     """List the cluster's meetings."""
-    name = access.seat_in(turn.me, cluster_id).cluster_name
+    name = access.get_seat(turn.me, cluster_id).cluster_name
     is_head = holds_right(
         turn.me, cluster_id, Right.RUN, access.get_year_to_finish(turn.me, cluster_id)
     )
@@ -246,7 +246,7 @@ def discard_draft(turn: Turn, meeting_id: int) -> Screen:
     """Discard a draft and return to the list."""
     act.discard_draft(turn.session, turn.me, meeting_id, turn.now)
     cluster_id = load_meeting(turn.session, turn.me, meeting_id).cluster_id
-    name = access.seat_in(turn.me, cluster_id).cluster_name
+    name = access.get_seat(turn.me, cluster_id).cluster_name
     meetings = list_cluster_meetings(turn.session, cluster_id, turn.now, runs=True)
     screen = view.render_list(cluster_id, name, meetings, 0, turn.now, turn.t, runs=True)
     return screen.with_notice(turn.t("🗑 The draft has been discarded."))
@@ -263,7 +263,7 @@ def list_invitation_answers(turn: Turn, meeting_id: int, page: PageNumber = 0) -
     invited = list_invitees(turn, meeting)
     powers = _find_powers(turn, meeting)
     return reply_list_view.render_invitation_answers(
-        state, invited, page, powers, turn.t, ahead=state.stands(turn.now)
+        state, invited, page, powers, turn.t, ahead=state.is_upcoming(turn.now)
     )
 
 
@@ -281,7 +281,7 @@ def _load_answer(turn: Turn, meeting_id: int, unit_id: int) -> tuple[MeetingStat
 def show_unit_answer(turn: Turn, meeting_id: int, unit_id: int) -> Screen:
     """Show one unit's answer in full."""
     state, invitee = _load_answer(turn, meeting_id, unit_id)
-    may_invite = state.stands(turn.now) and holds_right(
+    may_invite = state.is_upcoming(turn.now) and holds_right(
         turn.me, state.cluster_id, Right.MANAGE, state.year
     )
     return reply_list_view.render_unit_answer(state, invitee, turn.t, may_invite=may_invite)

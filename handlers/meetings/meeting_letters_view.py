@@ -424,7 +424,7 @@ def render_follow_up(state: MeetingState, own: InvitedUnit, now: datetime, t: Tr
     """Render a sent invitation again after it is answered, cancelled or overtaken by time."""
     if state.is_cancelled:
         return render_cancellation(state, own, t)
-    if state.stands(now):
+    if state.is_upcoming(now):
         return render_invitation(state, own, t)
     layout = Layout(
         state.title,

@@ -305,7 +305,7 @@ def render_called_meeting(
     `came` counts the units that have been present at the roll call.
     """
     meeting_id = state.meeting_id
-    is_ahead = state.stands(now)
+    is_ahead = state.is_upcoming(now)
     may_change = powers.runs and is_ahead
     has_begun = bool(came) and state.has_started(now)
     waiting = [invitee.short_name for invitee in invited if not invitee.stands]

@@ -134,7 +134,7 @@ def _describe_arrival(turn: Turn, state: Roll, unit: RollUnit, stay: NotedStay) 
 
 def get_invited_unit(state: Roll, unit_id: int) -> RollUnit:
     """Return a unit of the roll. Raises NotInvited."""
-    unit = state.unit(unit_id)
+    unit = state.find_unit(unit_id)
     if unit is None:
         raise NotInvited
     return unit

@@ -189,7 +189,7 @@ def _make_own_unit_rows(state: Roll, now: datetime, t: Translator) -> Rows:
     rows: list[tuple[Button, ...]] = []
     for unit in _list_own_units(state):
         name = unit.short_name if several else ""
-        if state.open_at(now) and (unit.here is None or state.can_add_reader(unit)):
+        if state.is_open_at(now) and (unit.here is None or state.can_add_reader(unit)):
             rows.append((make_present_button(state, unit, t, name),))
         if unit.here is not None:
             label = t("🚪 I am leaving: %(unit)s", unit=name) if name else t("🚪 I am leaving")
@@ -211,7 +211,7 @@ def _make_keeper_rows(state: Roll, now: datetime, t: Translator) -> Rows:
     if not state.called_at or state.cancelled_at or state.closed_at:
         return ()
     rows: list[tuple[Button, ...]] = []
-    if state.may_run and not state.open_at(now):
+    if state.may_run and not state.is_open_at(now):
         label = t("▶️ Open roll call again") if state.opened_at else t("▶️ Open roll call")
         style = "" if state.opened_at else "primary"
         rows.append((button(label, "rollcall.open", state.meeting_id, style=style),))
@@ -224,7 +224,7 @@ def _make_keeper_rows(state: Roll, now: datetime, t: Translator) -> Rows:
     if state.may_run and state.opened_at:
         stop = button(t("⏹ Close roll call"), "rollcall.closed", state.meeting_id)
         end = button(t("🏁 End the meeting"), "rollcall.ending", state.meeting_id)
-        rows.append((stop, end) if state.open_at(now) else (end,))
+        rows.append((stop, end) if state.is_open_at(now) else (end,))
     return tuple(rows)
 
 
@@ -342,7 +342,7 @@ def render_roll_letter(state: Roll, now: datetime, t: Translator) -> Screen | No
     """Render the letter that opens the roll call; None if closed, or none of my units is due."""
     absent = (unit for unit in _list_own_units(state) if unit.here is None)
     waiting = [unit for unit in absent if unit.reply is not Reply.EXCUSED]
-    if not state.open_at(now) or state.until is None or not waiting:
+    if not state.is_open_at(now) or state.until is None or not waiting:
         return None
     several = len(state.mine) > 1
     layout = Layout(

@@ -42,7 +42,7 @@ from models.year.refusals import NotAMember
 @on.show("movement.list")
 def list_movements(turn: Turn, cluster_id: int, page: int = 0) -> Screen:
     """List the cluster's movements."""
-    name = access.seat_in(turn.me, cluster_id).cluster_name
+    name = access.get_seat(turn.me, cluster_id).cluster_name
     rows = list_cluster_movements(turn.session, cluster_id)
     may_run = holds_right(turn.me, cluster_id, Right.RUN)
     speaks = bool(list_own_unit_ids(turn.me, cluster_id))
@@ -103,7 +103,7 @@ def _load_own(turn: Turn, movement_id: int, unit_id: int) -> tuple[MovementState
 
 def _load_to_join(turn: Turn, movement_id: int, unit_id: int) -> tuple[MovementState, UnitProgress]:
     movement, unit = _load_own(turn, movement_id, unit_id)
-    if not movement.runs(turn.today):
+    if not movement.is_running(turn.today):
         raise MovementOver
     return movement, unit
 
@@ -193,7 +193,7 @@ def _save_progress(
 def _load_to_end(turn: Turn, movement_id: int) -> MovementState:
     movement = load_movement(turn.session, turn.me, movement_id)
     access.require_right(turn.me, movement.cluster_id, Right.RUN)
-    if not movement.runs(turn.today):
+    if not movement.is_running(turn.today):
         raise MovementOver
     return movement
 
@@ -238,7 +238,7 @@ def _render_launch_letter(turn: Turn, movement: MovementState) -> Screen:
         for unit in list_unit_progress(turn.session, movement, turn.today)
         if unit.unit_id in own
     ]
-    is_running = movement.runs(turn.today)
+    is_running = movement.is_running(turn.today)
     absent = tuple(unit.unit_id for unit in units if is_running and unit.registered_at is None)
     joined = tuple(unit.short_name for unit in units if unit.registered_at is not None)
     return view.render_launch_letter(movement, absent, joined, turn.today, turn.t)
@@ -248,7 +248,7 @@ def _render_launch_letter(turn: Turn, movement: MovementState) -> Screen:
 def write_launch_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Announce a new movement, unless it is already over."""
     movement = load_movement(turn.session, turn.me, params["movement"])
-    return _render_launch_letter(turn, movement) if movement.runs(turn.today) else None
+    return _render_launch_letter(turn, movement) if movement.is_running(turn.today) else None
 
 
 @on.follow_up("movement")
@@ -286,7 +286,7 @@ def _show_next_step(turn: Turn, draft: MovementDraft) -> Screen:
     """Ask for the first missing field, or preview the complete draft."""
     if field := MOVEMENT.missing(draft):
         return _ask_for(turn, draft, field)
-    name = access.seat_in(turn.me, draft.cluster_id).cluster_name
+    name = access.get_seat(turn.me, draft.cluster_id).cluster_name
     if not holds_right(turn.me, draft.cluster_id, Right.RUN):
         return movement_draft_view.render_proposal_preview(draft, name, turn.today, turn.t)
     recipients = len(list_other_people(turn.session, turn.me, draft.cluster_id, turn.today))
@@ -404,7 +404,7 @@ def write_proposal_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | Non
     plan = deserialize_plan(params["plan"])
     if not holds_right(turn.me, cluster_id, Right.RUN):
         return None
-    name = access.seat_in(turn.me, cluster_id).cluster_name
+    name = access.get_seat(turn.me, cluster_id).cluster_name
     unit, _ = map_unit_names(turn.session, [params["unit"]], turn.today)[params["unit"]]
     return movement_draft_view.render_proposal_letter(
         cluster_id, author_id, plan, unit, name, turn.t

@@ -60,7 +60,7 @@ def ask_progress_percent(
 ) -> Screen:
     """Ask what percentage of the goal the unit has reached."""
     args = (movement.movement_id, unit.unit_id)
-    report_day = unit.answers(movement.report_on, today)
+    report_day = unit.find_report_day(movement.report_on, today)
     last = unit.last
     coming = None if report_day else unit.find_next_report_day(movement.report_on, today)
     layout = Layout(

@@ -89,7 +89,7 @@ def render_list(
 def _find_status(movement: MovementState, today: date, t: Translator) -> Status:
     if movement.withdrawn:
         return Status(t("It is withdrawn"))
-    if not movement.runs(today):
+    if not movement.is_running(today):
         return Status(t("It has ended"))
     return Status(t("Runs until %(day)s", day=t.date(movement.ends_on)), "waiting")
 
@@ -163,7 +163,7 @@ def render_movement(card: MovementCard, today: date, t: Translator, untold: int 
         card.may_see
         and button(t("Progress of each unit"), "movement.board", movement_id, 0, role="link"),
         card.may_run
-        and movement.runs(today)
+        and movement.is_running(today)
         and button(t("End or withdraw it"), "movement.end", movement_id, role="link"),
         (*make_back_row(t, "movement.list", movement.cluster_id), home_button(t)),
     )
@@ -176,7 +176,7 @@ def _list_own_progress(
     if unit.registered_at is None:
         absence = (
             t("The unit has not registered yet.")
-            if movement.runs(today)
+            if movement.is_running(today)
             else t("The unit took no part.")
         )
         return (Entry(absence),)
@@ -214,13 +214,13 @@ def _list_unit_actions(
     name = f" · {unit.short_name}" if many else ""
     if unit.registered_at is None:
         return collect(
-            movement.runs(today)
+            movement.is_running(today)
             and button(t("✍️ Register") + name, "movement.join", *args, style="primary")
         )
     return collect(
         movement.takes_reports(today)
         and button(t("📈 Report progress") + name, "movement.report", *args, style="primary"),
-        movement.runs(today)
+        movement.is_running(today)
         and button(t("Change the pledge") + name, "movement.join", *args, role="link"),
     )
 
@@ -228,7 +228,7 @@ def _list_unit_actions(
 def describe_movement_ending(movement: MovementState, today: date, t: Translator) -> Markup:
     """Say that the movement has ended, and why; empty while it runs."""
     if movement.ended_at is None:
-        return Markup("") if movement.runs(today) else t("This movement has ended.")
+        return Markup("") if movement.is_running(today) else t("This movement has ended.")
     heading = (
         t("Withdrawn on %(day)s. Reason:", day=t.date(movement.ended_at))
         if movement.withdrawn

@@ -128,7 +128,7 @@ def _describe_effect(session: Session, request: ConsentRequest, day: date, t: Tr
     if request.kind is ConsentKind.RESTART:
         return join_lines(t("Start again after a trial"), describe_restart(t))
     if request.kind is ConsentKind.UNITS:
-        change = UnitRequest.from_json(details)
+        change = UnitRequest.deserialize(details)
         return join_lines(
             describe_unit_change(
                 change, [_name_unit(session, unit_id, day) for unit_id in change.unit_ids], t

@@ -79,7 +79,7 @@ def write_respelling_letter(turn: Turn, params: Mapping[str, Any]) -> Screen:
     new = params["new"]
     layout = Layout(
         t("The spelling of a unit's name was corrected"),
-        context=access.seat_in(turn.me, params["cluster"]).cluster_name,
+        context=access.get_seat(turn.me, params["cluster"]).cluster_name,
         body=f"{_join_names(old)} → {_join_names(new)}",
     )
     return compose(layout, silent=True)

@@ -78,7 +78,7 @@ def _state_change(request: UnitRequest, names: Sequence[str], t: Translator) -> 
 
 
 def _describe_change(change: UnitChange, t: Translator) -> Markup:
-    return describe_unit_change(UnitRequest.from_json(change.request), change.names, t)
+    return describe_unit_change(UnitRequest.deserialize(change.request), change.names, t)
 
 
 def render_unit_change_menu(
@@ -220,7 +220,7 @@ def render_preview(
         route=pack("units.preview", cluster_id),
         asks=pack("units.day", cluster_id),
         expects="date",
-        kept={KEPT: request.to_json()},
+        kept={KEPT: request.serialize()},
     )
 
 
@@ -348,7 +348,7 @@ def render_unit_change_letter(
     if change.undone_at:
         title = t("This change has been taken back:")
         return compose(Layout(title, context=cluster_name, body=description))
-    request = UnitRequest.from_json(change.request)
+    request = UnitRequest.deserialize(change.request)
     scoring = _list_period_notes(request, change.names, periods, t)
     note = ""
     if request.kind is ChangeKind.MERGE:

@@ -49,7 +49,7 @@ from models.pledges.queries.agreement import (
 from models.pledges.queries.ceremony import list_joint_signers
 from models.pledges.refusals import TooManyContents
 from models.pledges.rules.agreement import CONTENTS_AT_MOST, AgreementItem, read_contents
-from models.shared.dates import end_of_day, find_working_day_from
+from models.shared.dates import compute_day_end, find_working_day_from
 from models.shared.refusals import DateInPast, UnknownButton
 from models.shared.text import clean_lines, require_reason
 from models.year.queries.calendar import load_year_calendar
@@ -67,7 +67,7 @@ def _load_agreement(turn: Turn, agreement_id: int) -> AgreementState:
 @on.show("agreement.year")
 def open_year_agreement(turn: Turn, cluster_id: int, year: int | None = None) -> Screen:
     """Show a year's agreement, or that there is none; by default the year that is being signed."""
-    name = access.seat_in(turn.me, cluster_id).cluster_name
+    name = access.get_seat(turn.me, cluster_id).cluster_name
     year = find_year_to_plan(turn.session, cluster_id, turn.today) if year is None else year
     if agreement_id := find_current_agreement_id(turn.session, cluster_id, year):
         return show_agreement(turn, agreement_id)
@@ -145,7 +145,7 @@ def export_agreement(turn: Turn, agreement_id: int, file_format: str, number: in
 def confirm_signing(turn: Turn, agreement_id: int, unit_id: int) -> Screen:
     """Ask before signing for a unit; show the agreement if the person cannot sign it now."""
     agreement = _load_agreement(turn, agreement_id)
-    unit = agreement.unit(unit_id)
+    unit = agreement.get_unit(unit_id)
     if unit.signed or agreement.replaced or not _may_sign(turn, agreement):
         return show_agreement(turn, agreement_id)
     return view.confirm_signing(agreement, unit, turn.t)
@@ -173,7 +173,7 @@ def ask_reservation_or_refusal(turn: Turn, agreement_id: int, unit_id: int, sign
     """Ask for a reservation if the unit signs, otherwise for its reason not to sign."""
     agreement = _load_agreement(turn, agreement_id)
     return view.ask_reservation_or_refusal(
-        agreement, agreement.unit(unit_id), turn.t, signed=signed
+        agreement, agreement.get_unit(unit_id), turn.t, signed=signed
     )
 
 
@@ -185,7 +185,7 @@ def preview_reservation_or_refusal(
     agreement = _load_agreement(turn, agreement_id)
     remark = clean_lines(turn.text) if signed else require_reason(turn.text)
     return view.confirm_reservation_or_refusal(
-        agreement, agreement.unit(unit_id), remark, turn.t, signed=signed
+        agreement, agreement.get_unit(unit_id), remark, turn.t, signed=signed
     )
 
 
@@ -199,7 +199,7 @@ def redraw_reservation_or_refusal(
         return ask_reservation_or_refusal(turn, agreement_id, unit_id, signed)
     agreement = _load_agreement(turn, agreement_id)
     return view.confirm_reservation_or_refusal(
-        agreement, agreement.unit(unit_id), remark, turn.t, signed=signed
+        agreement, agreement.get_unit(unit_id), remark, turn.t, signed=signed
     )
 
 
@@ -259,7 +259,7 @@ def save_signed_page(turn: Turn, agreement_id: int, unit_id: int) -> Screen:
 def send_signed_page(turn: Turn, agreement_id: int, unit_id: int) -> Screen:
     """Send the page that a unit has signed by hand; without one, list the signatures."""
     agreement = _load_agreement(turn, agreement_id)
-    unit = agreement.unit(unit_id)
+    unit = agreement.get_unit(unit_id)
     is_head = may_lead_signing(turn.me, agreement.cluster_id, agreement.year)
     if not unit.sha256:
         return list_signatures(turn, agreement_id)
@@ -293,9 +293,9 @@ def _load_draft(turn: Turn, cluster_id: int, year: int) -> AgreementDraft:
 
 def suggest_deadline(turn: Turn, cluster_id: int, year: int) -> datetime:
     """Return the calendar's day for signing, or a later one if that has passed or is too near."""
-    soon = end_of_day(find_working_day_from(turn.today + timedelta(days=USUAL_DAYS)))
+    soon = compute_day_end(find_working_day_from(turn.today + timedelta(days=USUAL_DAYS)))
     planned = (
-        load_year_calendar(turn.session, cluster_id, year, turn.now).state(YearStep.SIGNING).at
+        load_year_calendar(turn.session, cluster_id, year, turn.now).get_state(YearStep.SIGNING).at
     )
     return max(planned, soon)
 
@@ -307,7 +307,7 @@ def open_draft(turn: Turn, cluster_id: int, year: int, page: PageNumber = 0) -> 
 
 
 def _render_draft(turn: Turn, draft: AgreementDraft, page: int = 0) -> Screen:
-    name = access.seat_in(turn.me, draft.cluster_id).cluster_name
+    name = access.get_seat(turn.me, draft.cluster_id).cluster_name
     is_asking = not draft.contents or _is_untouched_suggestion(turn, draft)
     room = _measure_room(turn)
     return draft_view.render_draft(draft, name, page, turn.now, turn.t, room, is_asking=is_asking)
@@ -424,7 +424,7 @@ def _set_contents(draft: AgreementDraft, contents: tuple[AgreementItem, ...]) ->
 def ask_deadline(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Ask for the deadline for signing."""
     offers = [
-        end_of_day(find_working_day_from(turn.today + timedelta(days=days)))
+        compute_day_end(find_working_day_from(turn.today + timedelta(days=days)))
         for days in OFFERED_DAYS
     ]
     return draft_view.ask_signing_deadline(_load_draft(turn, cluster_id, year), offers, turn.t)
@@ -490,7 +490,7 @@ def send_for_signing(turn: Turn, cluster_id: int, year: int, draft_id: str) -> S
     """Ask the units to sign the draft. A second press shows the agreement that it became."""
     signing_year = get_signing_year(turn.me, cluster_id, year)
     require_signing_leader(turn.me, cluster_id, year)
-    agreement_id = find_agreement_by_key(turn.session, access.draft_key(turn.me, draft_id))
+    agreement_id = find_agreement_by_key(turn.session, access.make_draft_key(turn.me, draft_id))
     if agreement_id is None:
         draft = draft_view.read_draft(turn.kept, cluster_id, year)
         if draft is None or draft.draft_id != draft_id or draft.sign_by is None:

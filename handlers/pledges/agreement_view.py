@@ -287,7 +287,7 @@ def ask_signed_page(
 ) -> Screen:
     """Ask for the page that a unit has signed by hand; unit 0 stands for the `joint` signers."""
     args = (agreement.agreement_id, unit_id)
-    units = [agreement.unit(unit_id)] if unit_id else joint
+    units = [agreement.get_unit(unit_id)] if unit_id else joint
     instruction = (
         t("Please send a photo or scan of the page that the unit's leader has signed.")
         if unit_id

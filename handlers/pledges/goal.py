@@ -38,7 +38,7 @@ def open_goals(turn: Turn, cluster_id: int, year: int | None = None) -> Screen:
     unit_id = turn.seat.unit_id if turn.seat.unit_id in my_units else min(my_units, default=None)
     if unit_id is None:
         return _render_board(turn, state)
-    return _render_unit_goals(turn, state, state.unit(unit_id), 0, own=True)
+    return _render_unit_goals(turn, state, state.get_unit(unit_id), 0, own=True)
 
 
 def _render_unit_goals(
@@ -77,7 +77,7 @@ def _get_readable_unit(turn: Turn, state: GoalsState, unit_id: int) -> tuple[Uni
     own = unit_id in list_own_unit_ids(turn.me, state.cluster_id)
     if not own and not holds_right(turn.me, state.cluster_id, Right.SEE_BOARD):
         raise NotForYou
-    return state.unit(unit_id), own
+    return state.get_unit(unit_id), own
 
 
 @on.show("goal.one")

@@ -94,7 +94,7 @@ def _get_readable_unit(turn: Turn, state: RegistrationState, unit_id: int) -> Un
     is_own = unit_id in list_own_unit_ids(turn.me, state.cluster_id)
     if not is_own and not holds_right(turn.me, state.cluster_id, Right.SEE_BOARD):
         raise NotForYou
-    return state.unit(unit_id)
+    return state.get_unit(unit_id)
 
 
 @on.show("registration.changes")
@@ -118,7 +118,7 @@ def _show_outcome(turn: Turn, registration_id: int) -> Screen:
     cluster_id, year, unit_id = locate_registration(turn.session, turn.me, registration_id)
     state = load_registrations(turn.session, turn.me, cluster_id, year, turn.now)
     notice = turn.t("✅ The registration is confirmed.")
-    if state.unit(unit_id).waiting:
+    if state.get_unit(unit_id).waiting:
         notice = (
             turn.t("📤 The unit's leader is being asked to confirm it.")
             if has_leader(turn.session, cluster_id, unit_id, turn.today)
@@ -137,7 +137,7 @@ def _load_draft(
     turn: Turn, cluster_id: int, year: int, unit_id: int
 ) -> tuple[RegistrationDraft, UnitRegistration]:
     """Return the unsent draft, or a new one with what the unit has registered, and the unit."""
-    unit = _load_registrations(turn, cluster_id, year).unit(unit_id)
+    unit = _load_registrations(turn, cluster_id, year).get_unit(unit_id)
     if not act.may_type(turn.me, cluster_id, unit):
         raise NotAMember
     if draft := draft_view.read_draft(turn.kept, (cluster_id, year, unit_id)):
@@ -177,7 +177,7 @@ def _render_titles(
 def _load_last_year(turn: Turn, draft: RegistrationDraft) -> Registered | None:
     """Load the unit's confirmed registration of the year before, if there is one."""
     state = load_registrations(turn.session, turn.me, draft.cluster_id, draft.year - 1, turn.now)
-    return state.unit(draft.unit_id).confirmed
+    return state.get_unit(draft.unit_id).confirmed
 
 
 @on.act("registration.again")
@@ -430,7 +430,7 @@ def ask_signed_page(turn: Turn, cluster_id: int, year: int, unit_id: int) -> Scr
     """Ask the head for the signed page on which a unit has registered."""
     state = _load_board(turn, cluster_id, year)
     access.require_right(turn.me, cluster_id, Right.RUN)
-    return view.ask_signed_page(state, state.unit(unit_id), turn.t)
+    return view.ask_signed_page(state, state.get_unit(unit_id), turn.t)
 
 
 @on.file("registration.take")
@@ -475,7 +475,7 @@ def write_confirmation_letter(turn: Turn, params: Mapping[str, Any]) -> Screen |
     registration_id = params["registration"]
     cluster_id, year, unit_id = locate_registration(turn.session, turn.me, registration_id)
     state = load_registrations(turn.session, turn.me, cluster_id, year, turn.now)
-    unit = state.unit(unit_id)
+    unit = state.get_unit(unit_id)
     waiting = unit.waiting
     if waiting is None or waiting.registration_id != registration_id:
         return None

@@ -18,7 +18,13 @@ from handlers.toolkit.forms_view import add_form_faults, add_missing_notice
 from handlers.toolkit.screen import Screen
 from handlers.toolkit.turn import Turn
 from models.people import access
-from models.people.access import Right, draft_key, find_own_unit, holds_right, list_own_unit_ids
+from models.people.access import (
+    Right,
+    find_own_unit,
+    holds_right,
+    list_own_unit_ids,
+    make_draft_key,
+)
 from models.people.queries.members import map_unit_names
 from models.practices import actions as act
 from models.practices.queries import (
@@ -35,7 +41,7 @@ from models.year.queries.current_review import find_closing_year
 @on.show("practice.list")
 def list_practices(turn: Turn, cluster_id: int, page: int = 0) -> Screen:
     """List the cluster's good practices."""
-    name = access.seat_in(turn.me, cluster_id).cluster_name
+    name = access.get_seat(turn.me, cluster_id).cluster_name
     rows = list_cluster_practices(turn.session, cluster_id, turn.today)
     shares = find_own_unit(turn.me, cluster_id) is not None
     is_head = holds_right(turn.me, cluster_id, Right.RUN)
@@ -46,7 +52,7 @@ def list_practices(turn: Turn, cluster_id: int, page: int = 0) -> Screen:
 @on.show("practice.paper", needs="file")
 def export_commended_practices(turn: Turn, cluster_id: int, file_format: str) -> Screen:
     """Send the year's commended practices as a Word or PDF paper for the conference."""
-    access.seat_in(turn.me, cluster_id)
+    access.get_seat(turn.me, cluster_id)
     year = find_closing_year(turn.session, cluster_id, turn.today)
     if not list_cluster_practices(turn.session, cluster_id, turn.today, commended_in=year):
         year = turn.this_year(cluster_id)
@@ -135,7 +141,7 @@ def withdraw_practice(turn: Turn, practice_id: int) -> Screen:
 
 def _load_draft(turn: Turn, cluster_id: int) -> PracticeDraft:
     """Return the person's unsent draft, or a new one."""
-    access.seat_in(turn.me, cluster_id)
+    access.get_seat(turn.me, cluster_id)
     if find_own_unit(turn.me, cluster_id) is None:
         raise UnitsShare
     return view.read_draft(turn.kept, cluster_id) or PracticeDraft(cluster_id, turn.draft_id)
@@ -202,7 +208,7 @@ def attach_file(turn: Turn, cluster_id: int) -> Screen:
 @on.act("practice.tell")
 def publish_practice(turn: Turn, cluster_id: int, draft_id: str) -> Screen:
     """Publish the draft to the cluster. A second press shows the published practice."""
-    practice_id = find_practice_by_key(turn.session, draft_key(turn.me, draft_id))
+    practice_id = find_practice_by_key(turn.session, make_draft_key(turn.me, draft_id))
     if practice_id is None:
         draft = view.read_draft(turn.kept, cluster_id)
         if draft is None or draft.draft_id != draft_id or PRACTICE.missing(draft):

@@ -17,7 +17,7 @@ from handlers.voting.casting.ballot import write_opening_letter
 from models.reminders.queries import load_own_duties
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period
-from models.shared.dates import end_of_day
+from models.shared.dates import compute_day_end
 from models.voting.queries.motion import list_session_motions
 from models.voting.tables import Motion, MotionState
 
@@ -61,7 +61,7 @@ def _offer_later_deadline(
     body = absence
     main = button(t("⏳ Give more time"), "board.show", period.id, style="primary")
     if missed == period.due_at:  # moving it for a later end would forgive those who were late
-        due_at = end_of_day(turn.today + timedelta(1))
+        due_at = compute_day_end(turn.today + timedelta(1))
         body = join_lines(absence, t("You can extend it until %(when)s.", when=t.moment(due_at)))
         main = button(main.label, "period.extend", period.id, due_at, style="primary")
     return compose(Layout(title, body=body), ((main,),))

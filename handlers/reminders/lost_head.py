@@ -23,7 +23,7 @@ TASKS_SHOWN = 4
 def write_lost_head_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Say that nothing reaches the head, and what waits for her; nothing once she is back."""
     t = turn.t
-    seat = access.seat_in(turn.me, params["cluster"])
+    seat = access.get_seat(turn.me, params["cluster"])
     if not is_head_lost(turn.session, seat.cluster_id, turn.today):
         return None
 
@@ -57,7 +57,7 @@ def _list_waiting_tasks(turn: Turn, cluster_id: int, unit_id: int) -> tuple[Entr
     book = load_snapshot(turn.session, cluster_id, turn.now)
     tasks: dict[str, Entry] = {}
     for duty in sorted(book.duties, key=lambda duty: duty.due_at):
-        is_waiting = duty.is_inquiry or book.present(duty, min(book.zones), turn.now)
+        is_waiting = duty.is_inquiry or book.find_current_slot(duty, min(book.zones), turn.now)
         if duty.unit_id == unit_id and is_waiting:
             label = turn.t("Waiting: %(task)s", task=name_shared_duty(duty, turn.t))
             tasks.setdefault(label, Entry(label, note=format_duty_deadline(duty, turn.now, turn.t)))

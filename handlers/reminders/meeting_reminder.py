@@ -30,7 +30,7 @@ def name_meeting(turn: Turn, cluster_id: int, meeting: str) -> Markup:
 @on.letter("meeting-reminder", daytime=True, calls=True)
 def write_meeting_reminder(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Remind of a meeting, unless it has begun or was called off."""
-    seat = access.seat_in(turn.me, params["cluster"])
+    seat = access.get_seat(turn.me, params["cluster"])
     own_units = access.list_own_unit_ids(turn.me, seat.cluster_id)
     duties = list_meeting_duties(turn.session, seat.cluster_id, params["of_meeting"], turn.now)
     duty = next((duty for duty in duties if duty.unit_id in own_units), None)

@@ -20,7 +20,7 @@ from models.people.access import Right
 from models.people.queries.members import map_unit_names
 from models.people.queries.zalo_group import GROUP_INVITATION, load_group
 from models.reminders.overview import ReminderOverview, load_reminder_overview
-from models.reminders.plan import plan_state
+from models.reminders.plan import load_plan_state
 from models.reminders.requested import (
     PendingReminder,
     list_delivered_words,
@@ -99,7 +99,7 @@ def list_single_reminders(turn: Turn, cluster_id: int, page: PageNumber = 0) -> 
     pending = list_pending_reminders(turn.session, turn.me.person_id, turn.now)
     requested = [_offer_cancelling(turn, reminder, pending) for reminder in pending]
     if access.holds_right(turn.me, cluster_id, Right.REMIND):
-        state = plan_state(turn.session, turn.me, cluster_id, turn.now, foresees=True)
+        state = load_plan_state(turn.session, turn.me, cluster_id, turn.now, foresees=True)
         return plan_view.render_reminder_plan(state, page, turn.now, turn.t, requested)
     if not requested:
         return show_overview(turn, cluster_id)

@@ -45,7 +45,7 @@ def _load_reports(turn: Turn, cluster_id: int, year: int, code: PeriodCode) -> R
 
 def _load_step(turn: Turn, half: HalfYear) -> StepState:
     calendar = load_year_calendar(turn.session, half.cluster_id, half.year, turn.now)
-    return calendar.state(STEP_OF[half.code])
+    return calendar.get_state(STEP_OF[half.code])
 
 
 @on.show("report.year")
@@ -107,7 +107,7 @@ def show_report(
     """Show a unit's report; typed text is added to `last_part`, the one that was just written."""
     last_part = last_part and REPORT.field(last_part).name
     overview = _load_reports(turn, cluster_id, year, code)
-    return _render_report(turn, overview, overview.unit(unit_id), last_part)
+    return _render_report(turn, overview, overview.get_unit(unit_id), last_part)
 
 
 def _render_report(
@@ -138,7 +138,7 @@ def _render_report(
 def _load_goal_results(turn: Turn, report: ReportState) -> str:
     """Return what the unit has reported on its targets, worded as a part of its report."""
     goals = load_goals(turn.session, turn.me, report.half.cluster_id, report.half.year, turn.now)
-    return view.format_goal_results(goals.unit(report.unit_id).goals, turn.t)
+    return view.format_goal_results(goals.get_unit(report.unit_id).goals, turn.t)
 
 
 @on.act("report.goals", light=True)
@@ -146,7 +146,7 @@ def copy_goal_results(
     turn: Turn, cluster_id: int, year: int, code: PeriodCode, unit_id: int, last_part: str = ""
 ) -> Screen:
     """Fill the empty results with what was reported on the targets; keep existing results."""
-    report = _load_reports(turn, cluster_id, year, code).unit(unit_id)
+    report = _load_reports(turn, cluster_id, year, code).get_unit(unit_id)
     if report.words.results or not (results := _load_goal_results(turn, report)):
         return show_report(turn, cluster_id, year, code, unit_id, last_part)
     act.set_report_part(turn.session, turn.me, report.half, unit_id, "results", results, turn.now)
@@ -166,7 +166,7 @@ def show_report_section(
 ) -> Screen:
     """Show one part of a report; on the page, its own unit gets a form with all parts."""
     overview = _load_reports(turn, cluster_id, year, code)
-    report = overview.unit(unit_id)
+    report = overview.get_unit(unit_id)
     name = REPORT.field(part).name
     if turn.by_page and unit_id in overview.mine and overview.sent_on is None:
         return view.render_form(report, name, turn.today, turn.t)
@@ -176,7 +176,7 @@ def show_report_section(
 def _read_part(
     turn: Turn, cluster_id: int, year: int, code: PeriodCode, unit_id: int, part: str
 ) -> str:
-    report = _load_reports(turn, cluster_id, year, code).unit(unit_id)
+    report = _load_reports(turn, cluster_id, year, code).get_unit(unit_id)
     return str(getattr(report.words, REPORT.field(part).name))
 
 
@@ -214,7 +214,7 @@ def clear_report_section(
 @on.form("report.filled")
 def save_form(turn: Turn, cluster_id: int, year: int, code: PeriodCode, unit_id: int) -> Screen:
     """Save the parts that were changed in the page's form; a refused text stays in its field."""
-    report = _load_reports(turn, cluster_id, year, code).unit(unit_id)
+    report = _load_reports(turn, cluster_id, year, code).get_unit(unit_id)
     optional = [name for name, field in REPORT.fields.items() if not field.needed]
     parts, errors = REPORT.filled(report.words, turn.filled, turn.now, optional)
     for name in REPORT.fields:
@@ -251,7 +251,7 @@ def hand_in_file(turn: Turn, cluster_id: int, year: int, code: PeriodCode, unit_
     )
     notice = join_lines(
         turn.t("✅ The report has been submitted: %(name)s", name=upload.name),
-        overview.unit(unit_id).sha256 not in ("", upload.sha256)
+        overview.get_unit(unit_id).sha256 not in ("", upload.sha256)
         and turn.t("⚠️ It replaces the earlier file: a report is one file, with all its pages."),
     )
     return show_report(turn, cluster_id, year, code, unit_id).with_notice(notice)
@@ -273,7 +273,7 @@ def send_attachment(
 ) -> Screen:
     """Send the file that the unit has handed in, if there is one."""
     overview = _load_reports(turn, cluster_id, year, code)
-    report = overview.unit(unit_id)
+    report = overview.get_unit(unit_id)
     screen = _render_report(turn, overview, report)
     if not report.sha256:
         return screen
@@ -284,7 +284,7 @@ def send_attachment(
 def export_report(turn: Turn, cluster_id: int, year: int, code: PeriodCode, unit_id: int) -> Screen:
     """Send the written report as a Word file, to be signed."""
     overview = _load_reports(turn, cluster_id, year, code)
-    report = overview.unit(unit_id)
+    report = overview.get_unit(unit_id)
     period = name_period_in_file(HalfYear(cluster_id, year, code), turn.t.year_kind)
     name = build_file_name("bao-cao", report.unit_name, period, "docx")
     paper_t = in_cluster_language(turn, cluster_id).t

@@ -1,7 +1,7 @@
 """Read the state of a period, and the reader's own unit and sheet in it."""
 
 from handlers.toolkit.turn import Turn
-from models.people.access import seat_in
+from models.people.access import get_seat
 from models.scoring import access
 from models.scoring.queries.period import PeriodState, build_period_state
 from models.scoring.queries.sheets.sheet import SheetStatus, load_sheet_status
@@ -10,7 +10,7 @@ from models.scoring.tables import Period
 
 def read_period_state(turn: Turn, period: Period) -> PeriodState:
     """Return the period's present state, as its screens show it."""
-    seat = seat_in(turn.me.add_period_seats(period.id), period.cluster_id)
+    seat = get_seat(turn.me.add_period_seats(period.id), period.cluster_id)
     return build_period_state(period, seat.cluster_name, turn.now)
 
 

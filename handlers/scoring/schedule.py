@@ -9,7 +9,7 @@ from handlers.toolkit.i18n import Translator
 from handlers.toolkit.turn import Turn
 from models.scoring.queries.period import PeriodState
 from models.scoring.tables import Period
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.year.queries.review_deadlines import load_current_schedule, load_schedule
 from models.year.rules.review_deadlines import Milestone, Schedule, propose_deadlines
 
@@ -18,7 +18,7 @@ _OF_ALL_UNITS = (Milestone.SCORING, Milestone.EXPLANATIONS, Milestone.OBJECTIONS
 
 def format_deadline_day(at: datetime, t: Translator) -> str:
     """Format a deadline as a day, with the hour unless the whole day counts."""
-    return t.day(at) if at == end_of_day(get_local_date(at)) else t.moment(at)
+    return t.day(at) if at == compute_day_end(get_local_date(at)) else t.moment(at)
 
 
 def warn_of_conference_conflict(

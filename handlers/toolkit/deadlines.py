@@ -23,8 +23,8 @@ from handlers.toolkit.grammar.sentence import Sentence
 from handlers.toolkit.grammar.time_phrases import read_time_alone
 from models.shared.dates import (
     LONGEST,
+    compute_day_end,
     convert_to_local,
-    end_of_day,
     get_local_date,
     parse_moment,
     round_up_to_minute,
@@ -71,7 +71,7 @@ def read_extension(words: Sentence, present: datetime, now: datetime) -> datetim
         return None
 
     deadline = present + length
-    is_whole_day = deadline == end_of_day(get_local_date(deadline))
+    is_whole_day = deadline == compute_day_end(get_local_date(deadline))
     return deadline if is_whole_day else round_up_to_minute(deadline)
 
 
@@ -124,7 +124,7 @@ def _rewrite(text: str, now: datetime, hours: dict[str, time]) -> str:
 
 
 def _write_moment(moment: datetime) -> str:
-    if moment == end_of_day(get_local_date(moment)):
+    if moment == compute_day_end(get_local_date(moment)):
         return f"{get_local_date(moment):%d/%m/%Y}"
     return f"{convert_to_local(moment):%H:%M %d/%m/%Y}"
 

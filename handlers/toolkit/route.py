@@ -3,7 +3,7 @@
 from datetime import UTC, datetime
 from urllib.parse import quote
 
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.shared.refusals import UnknownButton
 
 GUIDES_PATH = "/huong-dan/"
@@ -72,7 +72,7 @@ def decode_moment(word: str) -> datetime | None:
         moment = datetime.strptime(word, STAMP).replace(tzinfo=UTC)
     except ValueError:
         return None
-    last = end_of_day(get_local_date(moment))
+    last = compute_day_end(get_local_date(moment))
     return last if moment == last.replace(second=0) else moment
 
 

@@ -66,7 +66,7 @@ class Question(NamedTuple):
 def _read_start(text: str, _draft: WriteUp, now: datetime) -> datetime:
     day = parse_past_day(text, get_local_date(now))
     hour = read_hour(text)
-    start = make_moment_at_hour(day, (hour and hour.to_time()) or USUAL_HOUR)
+    start = make_moment_at_hour(day, (hour and hour.convert_to_time()) or USUAL_HOUR)
     if start > now:
         raise DateInFuture(day)
     return start

@@ -150,7 +150,9 @@ def _offer_beginning(calendar: YearCalendar, state: StepState, t: Translator) ->
         return button(
             t("🗓 Open a self-scoring period"), "period.due", *get_calendar_key(calendar), code.value
         )
-    period = calendar.state(YearStep.YEAR_REPORT).link  # appraisal and cross-scoring begin there
+    period = calendar.get_state(
+        YearStep.YEAR_REPORT
+    ).link  # appraisal and cross-scoring begin there
     return button(t("📊 Progress board"), "board.show", period.ref) if period else None
 
 
@@ -319,7 +321,7 @@ def serialize_changes(changes: Sequence[StepMove]) -> list[list[str]]:
 
 def _describe_effects(calendar: YearCalendar, changes: Sequence[StepMove], t: Translator) -> Markup:
     """Say which open deadlines move with the steps, and who is notified."""
-    links = {calendar.state(change.step).link for change in changes}
+    links = {calendar.get_state(change.step).link for change in changes}
     kinds = {link.kind for link in links if link is not None}
     return join_lines(
         LinkKind.PERIOD in kinds

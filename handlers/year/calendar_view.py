@@ -125,7 +125,7 @@ def _make_step_line(
 ) -> _Line:
     name = name_calendar_step(state.step, t)
     entry = Entry(
-        Markup("{}. {}").format(calendar.place(state), name),
+        Markup("{}. {}").format(calendar.get_position(state), name),
         status=find_step_status(calendar, state, reader, now, t),
         to=pack("calendar.step", *get_calendar_key(calendar), state.step.value),
         short=name,
@@ -154,7 +154,7 @@ def list_disorder(calendar: YearCalendar, now: datetime, t: Translator) -> tuple
     """Return the warning of two steps that are out of order; it leads to moving the later one."""
     if (pair := calendar.find_misplaced(now)) is None:
         return ()
-    step = pair[1] if calendar.can_move(calendar.state(pair[1])) else pair[0]
+    step = pair[1] if calendar.can_move(calendar.get_state(pair[1])) else pair[0]
     move = pack("calendar.move", *get_calendar_key(calendar), step.value)
     return list_warnings([warn_of_disorder(calendar, now, t)], t("Move the date"), move)
 
@@ -199,11 +199,11 @@ def _find_pending_status(
 ) -> Status | None:
     if state.is_held(now):
         return Status(t("Under way"), "waiting")
-    if calendar.waits_for_sheets(state) and not calendar.passed(state, now):
+    if calendar.waits_for_sheets(state) and not calendar.has_lapsed(state, now):
         return Status(t("After the self-scoring"))
     if state.at <= now:
         late = Status(t("Not done")) if state.is_suggested else Status(t("Overdue"), "bad")
-        return Status(t("Past")) if calendar.passed(state, now) else late
+        return Status(t("Past")) if calendar.has_lapsed(state, now) else late
     return (
         Status(t("Up next"), "waiting") if state is _find_next_step(calendar, reader, now) else None
     )
@@ -288,7 +288,7 @@ def render_move_letter(calendar: YearCalendar, steps: Sequence[YearStep], t: Tra
             year=calendar.year,
         ),
         entries=tuple(
-            Entry(name_calendar_step(step, t), format_step_date(calendar.state(step).at, t))
+            Entry(name_calendar_step(step, t), format_step_date(calendar.get_state(step).at, t))
             for step in steps
         ),
     )

@@ -9,8 +9,8 @@ from handlers.toolkit.formatting import describe_overdue, office_name
 from handlers.toolkit.i18n import Translator
 from models.people.tables import ClusterKind, Office
 from models.shared.dates import (
+    compute_day_end,
     count_days_between,
-    end_of_day,
     get_local_date,
     is_working,
     name_holiday,
@@ -65,13 +65,13 @@ def name_step_owner(step: YearStep | str, kind: ClusterKind, t: Translator) -> M
 def format_step_date(at: datetime, t: Translator) -> str:
     """Format a date with weekday and year; with the hour, unless it is the end of the day."""
     day = f"{t.name_weekday(at)} {t.date(at)}"
-    return day if at == end_of_day(get_local_date(at)) else f"{t.time(at)} {day}"
+    return day if at == compute_day_end(get_local_date(at)) else f"{t.time(at)} {day}"
 
 
 def format_short_date(at: datetime, t: Translator, now: datetime) -> str:
     """Format a date as `format_step_date` does, but without the year if `now` lies in it."""
     day = t.day(at, now)
-    return day if at == end_of_day(get_local_date(at)) else f"{t.time(at)} {day}"
+    return day if at == compute_day_end(get_local_date(at)) else f"{t.time(at)} {day}"
 
 
 def format_days_left(at: datetime, now: datetime, t: Translator) -> Markup:

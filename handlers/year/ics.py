@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from handlers.toolkit.i18n import Translator
 from handlers.year.calendar_words import describe_step_task, name_calendar_step
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.year.queries.calendar_state import YearCalendar
 
 if TYPE_CHECKING:
@@ -97,7 +97,7 @@ def _list_times(event: CalendarEvent) -> list[tuple[str, date]]:
     if event.ends_at is not None and event.ends_at > starts_at:
         return [("dtstart", starts_at), ("dtend", event.ends_at.astimezone(UTC))]
     day = get_local_date(starts_at)
-    return [("dtstart", day if starts_at == end_of_day(day) else starts_at)]
+    return [("dtstart", day if starts_at == compute_day_end(day) else starts_at)]
 
 
 def _clean_text(text: str) -> str:

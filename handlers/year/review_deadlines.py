@@ -152,7 +152,7 @@ def get_other_conference(code: PeriodCode) -> YearStep:
 @on.letter("schedule")
 def write_schedule_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell of adopted deadlines, unless others have been adopted since."""
-    seat = access.seat_in(turn.me, params["cluster"])
+    seat = access.get_seat(turn.me, params["cluster"])
     year = params["year"]
     code = PeriodCode(params["code"])
     calendar = load_year_calendar(turn.session, seat.cluster_id, year, turn.now, seat.unit_id)

@@ -23,7 +23,7 @@ from models.announcements.refusals import (
 )
 from models.announcements.tables import Announcement, AnnouncementRead, AnnouncementUnit
 from models.people import access
-from models.people.access import Actor, Right, draft_key, list_own_unit_ids
+from models.people.access import Actor, Right, list_own_unit_ids, make_draft_key
 from models.people.outbox import (
     enqueue_daytime_letters,
     invalidate_screens,
@@ -69,7 +69,7 @@ def send_announcement(
     NotForYou, NotYourCluster, EmptyAnnouncement, TextTooLong, NoUnitsChosen.
     """
     access.require_right(me, cluster_id, Right.RUN)
-    key = draft_key(me, draft.stamp)
+    key = make_draft_key(me, draft.stamp)
     text = clean_announcement_text(draft.said) if draft.said else ""
     file = draft.file
     if not text and file is None:

@@ -12,7 +12,7 @@ from sqlmodel import Session, col
 
 from models.announcements.tables import Announcement, AnnouncementRead, AnnouncementUnit
 from models.people import access
-from models.people.access import Actor, draft_key
+from models.people.access import Actor, make_draft_key
 from models.people.queries.delivery_settings import find_quiet_hours_ends
 from models.people.queries.members import (
     MemberUnit,
@@ -100,14 +100,14 @@ def load_announcement(session: Session, me: Actor, announcement_id: int) -> Anno
     if not rows:
         raise NotYourCluster
     announcement = Announced(**rows[0]._asdict())
-    access.seat_in(me, announcement.cluster_id)
+    access.get_seat(me, announcement.cluster_id)
     return announcement
 
 
 def find_announcement_by_key(session: Session, me: Actor, idempotency_key: str) -> int | None:
     """Return the id of the announcement sent from the actor's draft; None if it is unsent."""
     query = select_columns(Announcement.id).where(
-        col(Announcement.draft) == draft_key(me, idempotency_key)
+        col(Announcement.draft) == make_draft_key(me, idempotency_key)
     )
     return session.scalars(query).first()
 

@@ -144,7 +144,7 @@ class ConsultationState:
         """The last draft that was put to the units; raises UnknownButton if there is none."""
         return _find_asked_draft(self.drafts) or self.draft
 
-    def takes(self, now: datetime) -> bool:
+    def takes_comments(self, now: datetime) -> bool:
         """Return whether comments are accepted at `now`."""
         until = self.drafts[0].comment_by if self.drafts else None
         return self.ended_at is None and until is not None and now <= until

@@ -12,7 +12,7 @@ from models.meetings.refusals import AnswerByTooLate, DelegateNeeded, MeetingEnd
 from models.scoring.refusals import NotALink
 from models.scoring.rules.evidence import is_public_link, parse_link
 from models.shared.dates import (
-    end_of_day,
+    compute_day_end,
     find_working_day_by,
     find_working_day_from,
     get_local_date,
@@ -86,7 +86,7 @@ def read_start(text: str, now: datetime, hour: time = USUAL_HOUR) -> datetime:
     """Parse a meeting's start; see `choose_start` for a day without an hour. Raises DateInPast."""
     start = parse_moment(text, now)
     day = get_local_date(start)
-    if start == end_of_day(day):
+    if start == compute_day_end(day):
         start = choose_start(day, now, hour)
     if start <= now:
         raise DateInPast(start)
@@ -99,7 +99,7 @@ def choose_start(day: date, now: datetime, hour: time = USUAL_HOUR) -> datetime:
     if start > now or day != get_local_date(now):
         return start
     next_hour = now.replace(minute=0, second=0, microsecond=0) + timedelta(hours=1)
-    return min(next_hour, end_of_day(day).replace(second=0))
+    return min(next_hour, compute_day_end(day).replace(second=0))
 
 
 def read_end(text: str, starts_at: datetime) -> datetime:
@@ -182,7 +182,7 @@ def compute_usual_answer_deadline(starts_at: datetime, now: datetime) -> datetim
     If that has passed, it is the end of today, or else the start of the meeting.
     """
     before = find_working_day_by(get_local_date(starts_at) - timedelta(days=DAYS_TO_ANSWER))
-    last = (end_of_day(before), end_of_day(get_local_date(now)))
+    last = (compute_day_end(before), compute_day_end(get_local_date(now)))
     return next((moment for moment in last if now < moment < starts_at), starts_at)
 
 
@@ -377,4 +377,4 @@ def may_have_lapsed(starts_at: datetime, closed_at: datetime) -> bool:
 
 def compute_roll_call_end(starts_at: datetime, ends_at: datetime | None) -> datetime:
     """Return the latest moment for units to check in: the end of the meeting's last day."""
-    return end_of_day(get_local_date(max(starts_at, ends_at or starts_at)))
+    return compute_day_end(get_local_date(max(starts_at, ends_at or starts_at)))

@@ -23,13 +23,13 @@ from models.movements.rules import (
 )
 from models.movements.tables import Movement, MovementReport, MovementUnit
 from models.people import access
-from models.people.access import Actor, Right, draft_key, find_own_unit, list_own_unit_ids
+from models.people.access import Actor, Right, find_own_unit, list_own_unit_ids, make_draft_key
 from models.people.actions.features import set_features
 from models.people.outbox import enqueue_daytime_letters
 from models.people.queries.members import list_office_people
 from models.people.rules.features import Feature
 from models.shared.audit import write_audit_entry
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.shared.refusals import DateInPast
 from models.shared.tables import insert_new
 from models.shared.text import clean_line, clean_lines, require_reason
@@ -46,7 +46,7 @@ def check_days(plan: MovementPlan, today: date) -> None:
     Raises DateInPast, EndsBeforeStart, DayOutsideMovement, TooManyReportDays.
     """
     if plan.starts_on < today:
-        raise DateInPast(end_of_day(plan.starts_on))
+        raise DateInPast(compute_day_end(plan.starts_on))
     if plan.ends_on < plan.starts_on:
         raise EndsBeforeStart(plan.starts_on)
     require_within(plan.register_by, today, plan.ends_on)
@@ -68,7 +68,7 @@ def launch_movement(
     """
     access.require_right(me, cluster_id, Right.RUN)
     check_days(plan, get_local_date(now))
-    key = draft_key(me, plan.stamp)
+    key = make_draft_key(me, plan.stamp)
     new = insert_new(
         session,
         Movement,
@@ -107,14 +107,14 @@ def propose_movement(
     the same draft changes nothing. Refuses: NotYourCluster, NotAMember, and what `check_days`
     raises.
     """
-    access.seat_in(me, cluster_id)
+    access.get_seat(me, cluster_id)
     unit_id = find_own_unit(me, cluster_id)
     today = get_local_date(now)
     if unit_id is None:
         raise NotAMember
     check_days(plan, today)
     people = list_office_people(session, cluster_id, today)
-    key = draft_key(me, plan.stamp)
+    key = make_draft_key(me, plan.stamp)
     if enqueue_daytime_letters(
         session,
         now,
@@ -148,7 +148,7 @@ def register_unit(
     registration. Refuses: NotYourCluster, NotAMember, MovementOver, NothingTyped, TextTooLong.
     """
     movement = _load_own_movement(session, me, movement_id, unit_id)
-    if not movement.runs(get_local_date(now)):
+    if not movement.is_running(get_local_date(now)):
         raise MovementOver
     clean_pledge = clean_lines(pledge)
     old = None
@@ -245,7 +245,7 @@ def end_movement(session: Session, me: Actor, movement_id: int, why: str, now: d
     row = session.get_one(Movement, movement_id, with_for_update=True, populate_existing=True)
     if row.ended_at is not None:
         return
-    if not movement.runs(get_local_date(now)):
+    if not movement.is_running(get_local_date(now)):
         raise MovementOver
     reason = require_reason(why)
     row.ended_at = now

@@ -20,7 +20,7 @@ from models.movements.rules import (
 )
 from models.movements.tables import Movement, MovementReport, MovementUnit
 from models.people import access
-from models.people.access import Actor, Right, draft_key, holds_right, list_own_unit_ids
+from models.people.access import Actor, Right, holds_right, list_own_unit_ids, make_draft_key
 from models.people.queries.members import MemberUnit, list_member_units
 from models.people.refusals import NotYourCluster
 from models.people.tables import Cluster, Person
@@ -53,7 +53,7 @@ class MovementState:
         """Whether the movement was ended before it began."""
         return self.ended_at is not None and get_local_date(self.ended_at) < self.starts_on
 
-    def runs(self, today: date) -> bool:
+    def is_running(self, today: date) -> bool:
         """Return whether the movement has not ended, so that units may register."""
         return self.ended_at is None and today <= self.ends_on
 
@@ -90,7 +90,7 @@ class UnitProgress:
         """The unit's latest report, if any."""
         return self.reports[-1] if self.reports else None
 
-    def answers(self, report_on: Sequence[date], today: date) -> date | None:
+    def find_report_day(self, report_on: Sequence[date], today: date) -> date | None:
         """Return the report day that a report made today is for; None if none is near yet."""
         if self.registered_at is None:
             return None
@@ -144,7 +144,7 @@ def load_movement(session: Session, me: Actor, movement_id: int) -> MovementStat
     if not rows:
         raise NotYourCluster
     movement = _build_state(rows[0])
-    access.seat_in(me, movement.cluster_id)
+    access.get_seat(me, movement.cluster_id)
     return movement
 
 
@@ -173,7 +173,9 @@ def find_proposed_plan(
 
 def find_movement_by_key(session: Session, me: Actor, idempotency_key: str) -> int | None:
     """Return the id of the movement launched from the actor's draft; None if there is none."""
-    query = select_columns(Movement.id).where(col(Movement.draft) == draft_key(me, idempotency_key))
+    query = select_columns(Movement.id).where(
+        col(Movement.draft) == make_draft_key(me, idempotency_key)
+    )
     return session.scalars(query).first()
 
 

@@ -13,7 +13,7 @@ from models.movements.refusals import (
     NotAPercent,
     TooManyReportDays,
 )
-from models.shared.dates import end_of_day, get_local_date, parse_moment
+from models.shared.dates import compute_day_end, get_local_date, parse_moment
 from models.shared.month_names import write_months_as_numbers
 from models.shared.refusals import DateInPast
 
@@ -85,7 +85,7 @@ def parse_day(text: str, now: datetime, not_before: date) -> date:
     if day >= not_before:
         return day
     try:
-        return get_local_date(parse_moment(text, end_of_day(not_before)))
+        return get_local_date(parse_moment(text, compute_day_end(not_before)))
     except DateInPast:
         raise EndsBeforeStart(not_before) from None
 

@@ -601,7 +601,7 @@ def map_acting_units(session: Session, cluster_id: int, today: date) -> dict[Cha
 # -- access ---------------------------------------------------------------------------------------
 
 
-def seat_in(me: Actor, cluster_id: int) -> Seat:
+def get_seat(me: Actor, cluster_id: int) -> Seat:
     """Return the actor's seat in that cluster. Raises NotYourCluster."""
     for seat in (me.seat, *me.seats):
         if seat is not None and seat.cluster_id == cluster_id:
@@ -612,7 +612,7 @@ def seat_in(me: Actor, cluster_id: int) -> Seat:
 def get_year_kind(me: Actor, cluster_id: int) -> YearKind:
     """Return the kind of year of a cluster in which the actor sits. Raises NotYourCluster."""
     seats = (seat for seat in me.everywhere if seat.cluster_id == cluster_id)
-    return (next(seats, None) or seat_in(me, cluster_id)).year_kind
+    return (next(seats, None) or get_seat(me, cluster_id)).year_kind
 
 
 def get_year_to_finish(me: Actor, cluster_id: int) -> int | None:
@@ -650,7 +650,7 @@ def list_own_unit_ids(me: Actor, cluster_id: int) -> frozenset[int]:
     )
 
 
-def draft_key(me: Actor, idempotency_key: str) -> str:
+def make_draft_key(me: Actor, idempotency_key: str) -> str:
     """Make the stamp of a draft or a press unique across people, by adding the actor's id."""
     return f"{me.person_id}:{idempotency_key}"
 
@@ -679,7 +679,7 @@ def load_cluster(session: Session, me: Actor, cluster_id: int, right: Right) -> 
 
 def load_own_cluster(session: Session, me: Actor, cluster_id: int) -> Cluster:
     """Return the cluster if the actor has a seat there. Raises NotYourCluster."""
-    seat_in(me, cluster_id)
+    get_seat(me, cluster_id)
     return session.get_one(Cluster, cluster_id)
 
 
@@ -740,7 +740,7 @@ def load_row(
     if row is None:
         raise NotYourCluster
     if right is None:
-        seat_in(me, row.cluster_id)
+        get_seat(me, row.cluster_id)
     else:
         require_right(me, row.cluster_id, right, year)
     if lock:

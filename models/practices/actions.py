@@ -6,7 +6,7 @@ from datetime import date, datetime
 from sqlmodel import Session
 
 from models.people import access
-from models.people.access import Actor, Right, draft_key, find_own_unit, list_own_unit_ids
+from models.people.access import Actor, Right, find_own_unit, list_own_unit_ids, make_draft_key
 from models.people.outbox import outdate_letters
 from models.people.queries.year_kind import load_year_kind
 from models.practices.queries import find_practice_by_key
@@ -60,9 +60,9 @@ def share_practice(
     Repeating the same draft changes nothing. Refuses: NotYourCluster, UnitsShare, NothingTyped,
     TextTooLong, HiddenCharacters.
     """
-    access.seat_in(me, cluster_id)
+    access.get_seat(me, cluster_id)
     unit_id = find_own_unit(me, cluster_id)
-    key = draft_key(me, draft.stamp)
+    key = make_draft_key(me, draft.stamp)
     if unit_id is None:
         raise UnitsShare
     new = insert_new(

@@ -24,7 +24,7 @@ class ChainHead:
     year: int
     mark: str
 
-    def to_params(self) -> dict[str, Any]:
+    def make_params(self) -> dict[str, Any]:
         """Return the parameters with which a letter carries this checkpoint."""
         seq = int(self.mark.partition(":")[0])
         return {"year": self.year, "seq": seq, "checkpoint": self.mark}

@@ -30,7 +30,7 @@ from models.reminders.rules.plan import ReminderSnapshot
 from models.scoring.queries.period_units import PlannedPeriod, list_period_units
 from models.scoring.queries.sheet_deadlines import compute_late_limit
 from models.scoring.tables import REVIEWS
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.shared.duties import Duty, DutyKind
 
 
@@ -121,7 +121,7 @@ def _list_coming_reports(review: Review) -> list[Duty]:
 
 def _end_with_conference(review: Review, duties: list[Duty]) -> list[Duty]:
     """Return the duties, with the end that a coming conference will put to their reminders."""
-    day_after = end_of_day(get_local_date(review.conference.at)) + timedelta(minutes=1)
+    day_after = compute_day_end(get_local_date(review.conference.at)) + timedelta(minutes=1)
     of_year = [duty for duty in duties if duty.about.get("year") == review.calendar.year]
     if day_after <= review.now or not of_year:
         return duties

@@ -126,7 +126,7 @@ def _has_appraised_all(duty: _Ended) -> bool:
 
 def _has_done_step(duty: _Ended) -> bool:
     calendar = load_year_calendar(duty.session, duty.cluster_id, duty.subject, duty.now)
-    state = calendar.state(YearStep(duty.detail))
+    state = calendar.get_state(YearStep(duty.detail))
     if state.by_units:
         return duty.unit_id in state.done_by
     return state.done and not state.is_skipped

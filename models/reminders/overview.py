@@ -128,7 +128,7 @@ def load_reminder_overview(
 ) -> ReminderOverview:
     """Load what the actor will be reminded of if nobody acts. Raises NotYourCluster."""
     seats = [seat for seat in me.everywhere if seat.cluster_id == cluster_id]
-    seat = seats[0] if seats else access.seat_in(me, cluster_id)
+    seat = seats[0] if seats else access.get_seat(me, cluster_id)
     is_member = seat in me.seats  # an outside body or a former member has no part in the year
     is_of_cluster = access.holds_right(me, cluster_id, Right.REMIND)
     units = {seat.unit_id for seat in seats if seat.unit_id is not None}

@@ -77,7 +77,7 @@ def list_changed_schedules(session: Session, cluster_id: int) -> frozenset[DutyK
     return frozenset(kind for kind, schedule in schedules.items() if schedule != USUAL[kind])
 
 
-def plan_state(
+def load_plan_state(
     session: Session, me: Actor, cluster_id: int, now: datetime, *, foresees: bool
 ) -> PlanState:
     """Load the cluster's planned reminders; `foresees`: also of duties that have yet to arise."""
@@ -95,7 +95,7 @@ def _load_plan(
 def list_next_times(
     session: Session, cluster_id: int, kind: DutyKind, now: datetime, *, foresees: bool
 ) -> list[datetime]:
-    """List in order when one kind of duty will be reminded; `foresees` is as for `plan_state`."""
+    """List in order when one kind of duty will be reminded. `foresees`: see `load_plan_state`."""
     planned = _load_plan(session, cluster_id, now, foresees=foresees)
     return sorted({x.at for x in planned if x.duties[0].kind is kind and not x.held})
 

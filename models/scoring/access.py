@@ -17,10 +17,10 @@ from models.people.access import (
     Actor,
     Right,
     Seat,
+    get_seat,
     holds_right,
     load_yearly_row,
     require_right,
-    seat_in,
     speaks_for,
 )
 from models.people.refusals import ChairNeedsVote, NotForYou, NotYourCluster
@@ -310,7 +310,7 @@ def load_any_sheet(session: Session, me: Actor, sheet_id: int, today: date) -> O
     open_sheet = _load_unchecked_sheet(session, sheet_id, today)
     if open_sheet is None:
         raise NotYourCluster
-    seat_in(me.add_period_seats(open_sheet.period.id), open_sheet.period.cluster_id)
+    get_seat(me.add_period_seats(open_sheet.period.id), open_sheet.period.cluster_id)
     return open_sheet
 
 
@@ -374,7 +374,7 @@ def load_appraised_sheet(
     open_sheet = _load_unchecked_sheet(session, sheet_id, today, lock=lock)
     if open_sheet is None:
         raise NotYourCluster
-    seat_in(me, open_sheet.period.cluster_id)
+    get_seat(me, open_sheet.period.cluster_id)
     if is_own_sheet(me, open_sheet):
         raise OwnUnit
     if not build_reader(session, me, open_sheet.period, today).may_appraise(open_sheet.sheet):

@@ -14,8 +14,8 @@ _KNOWN = "common facts"
 
 
 @contextmanager
-def sharing_common_facts(session: Session) -> Iterator[None]:
-    """Have each `common_fact` loaded once in the block, which must change none of them."""
+def share_common_facts(session: Session) -> Iterator[None]:
+    """Have each `mark_common_fact` loaded once in the block, which must change none of them."""
     session.info[_KNOWN] = {}
     try:
         yield
@@ -23,7 +23,7 @@ def sharing_common_facts(session: Session) -> Iterator[None]:
         del session.info[_KNOWN]
 
 
-def common_fact(
+def mark_common_fact(
     load: Callable[Concatenate[Session, P], T],
 ) -> Callable[Concatenate[Session, P], T]:
     """Mark a query whose result is frozen, and depends on no reader and no letter."""

@@ -24,7 +24,7 @@ LONGEST = 60
 """The most characters in a typed date and time."""
 
 
-def end_of_day(day: date) -> datetime:
+def compute_day_end(day: date) -> datetime:
     """Return 23:59:59 of a local day in UTC, when a deadline such as "ngày 15/11" ends."""
     return _combine_moment(day, LAST_SECOND)
 
@@ -82,7 +82,7 @@ def parse_day(text: str, today: date, days_back: int) -> date:
     """
     _, wording, shown = _split_moment(text)
     day = _read_day(wording, today, shown, {_read_date: today - timedelta(days=days_back)})
-    _refuse_too_far(end_of_day(day), today)
+    _refuse_too_far(compute_day_end(day), today)
     return day
 
 
@@ -132,14 +132,14 @@ def _split_moment(text: str) -> tuple[time | None, str, str]:
 def read_hour(text: str) -> Hour | None:
     """Return the time of day in a text, as `parse_moment` reads it; None if it has no valid one."""
     hour, _ = split_off_hour(_reword_moment(text))
-    return hour if hour and hour.to_time() else None
+    return hour if hour and hour.convert_to_time() else None
 
 
 def _resolve_moment(
     day: date, hour: time | None, now: datetime, end_of_day_default: bool
 ) -> datetime:
     if hour is None and end_of_day_default:
-        return end_of_day(day)
+        return compute_day_end(day)
     if hour is None and day == get_local_date(now):
         return now.astimezone(UTC)
     return _combine_moment(day, hour or time())
@@ -157,7 +157,7 @@ def _require_within_reach(moment: datetime, now: datetime) -> datetime:
 
 
 def _refuse_too_far(moment: datetime, today: date) -> None:
-    if moment > end_of_day(_add_months(today, 12 * YEARS_AHEAD)):
+    if moment > compute_day_end(_add_months(today, 12 * YEARS_AHEAD)):
         raise DateTooFar(moment)
 
 
@@ -232,7 +232,7 @@ def _take_hour(folded: str, shown: str) -> tuple[time | None, str]:
     if not hour.part and (elsewhere := _PART_OF_DAY.search(rest)):
         part = elsewhere[1]
         rest = _PART_OF_DAY.sub(" ", rest, count=1)
-    if (time_of_day := hour.to_time(part)) is None:
+    if (time_of_day := hour.convert_to_time(part)) is None:
         raise NotADate(shown)
     return time_of_day, _strip_fillers(rest)
 
@@ -535,6 +535,6 @@ def add_working_days(day: date, count: int) -> date:
     return day
 
 
-def end_of_working_day(moment: datetime, days: int) -> datetime:
+def compute_working_day_end(moment: datetime, days: int) -> datetime:
     """Return the end of the `days`-th working day after the local day of `moment`."""
-    return end_of_day(add_working_days(get_local_date(moment), days))
+    return compute_day_end(add_working_days(get_local_date(moment), days))

@@ -14,9 +14,9 @@ def find_period_days(code: str, year: int, year_kind: YearKind) -> tuple[date, d
     which have no dates: schools count them from the start of their own year.
     """
     if code == "SK6":
-        return year_kind.get_first_day(year), year_kind.end_of_month(year, 6)
+        return year_kind.get_first_day(year), year_kind.compute_month_end(year, 6)
     if not code[1:].isdigit():
-        return year_kind.span(year)
+        return year_kind.compute_span(year)
 
     months = 3 if code.startswith("Q") else 1
     last = int(code[1:]) * months

@@ -149,7 +149,7 @@ Letter = tuple[int, str]
 Word = tuple[int, tuple[Letter, ...], tuple[int, ...]]
 
 
-def sort_key(text: str) -> tuple[Word, ...]:
+def make_sort_key(text: str) -> tuple[Word, ...]:
     """Return the key that sorts `text` in Vietnamese dictionary order.
 
     Syllable by syllable, in each first the letters (a ă â … d đ … y), then the tones (ngang,

@@ -28,7 +28,7 @@ class Hour(NamedTuple):
     has_leading_zero: bool = False
     """It was written like “02:00”, which only the 24-hour clock does."""
 
-    def to_time(self, part: str = "") -> time | None:
+    def convert_to_time(self, part: str = "") -> time | None:
         """Return it on the 24-hour clock; None if there is no such time.
 
         `part` is a part of the day that was named elsewhere in the text. Without any, the hours

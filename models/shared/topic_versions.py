@@ -86,6 +86,6 @@ def make_chat_topic(chat_id: int) -> str:
     return f"chat:{chat_id}"
 
 
-def draft_topic(chat_id: int) -> str:
+def make_draft_topic(chat_id: int) -> str:
     """Return the topic of a page's unsent drafts, which a worksheet in another tab may show."""
     return f"drafts:{chat_id}"

@@ -31,18 +31,18 @@ class YearKind(StrEnum):
         """Return the day on which a year ends."""
         return self.get_first_day(year + 1) - _A_DAY
 
-    def span(self, year: int) -> tuple[date, date]:
+    def compute_span(self, year: int) -> tuple[date, date]:
         """Return a year's first and last day."""
         return self.get_first_day(year), self.get_last_day(year)
 
-    def end_of_month(self, year: int, number: int) -> date:
+    def compute_month_end(self, year: int, number: int) -> date:
         """Return the last day of a year's nth month. The 13th is the next year's first."""
         years, month = divmod(self.get_first_day(year).month - 1 + number, 12)
         return date(year + years, month + 1, 1) - _A_DAY
 
     def get_closing_season(self, year: int) -> tuple[date, date]:
         """Return the days between which clusters close a year: a quarter either side of its end."""
-        return self.end_of_month(year, 9) + _A_DAY, self.end_of_month(year, 15)
+        return self.compute_month_end(year, 9) + _A_DAY, self.compute_month_end(year, 15)
 
     def get_usual_day(self, step: str, year: int) -> date:
         """Return the default day of a `YearStep` in a year."""

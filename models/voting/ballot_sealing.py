@@ -39,7 +39,7 @@ class Keys(Protocol):
     def destroy(self, seal: str) -> None:
         """Delete a vote's key; doing so twice is harmless. Raises StoreAway."""
 
-    def tokens(self, seal: str, about: str, choices: Collection[str]) -> Mapping[str, str]:
+    def make_tokens(self, seal: str, about: str, choices: Collection[str]) -> Mapping[str, str]:
         """Map each choice to an opaque token for its button.
 
         The same key, `about` and choice always give the same token. Raises KeyLost, StoreAway.

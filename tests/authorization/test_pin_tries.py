@@ -21,4 +21,4 @@ def test_one_try_too_many_signs_that_browser_out_and_no_other(flat):
     flat.do(sign_in_twice)
 
     assert [flat.do(try_pin) for _ in range(MOST_TRIES + 1)] == ["hash"] * MOST_TRIES + [None]
-    assert [device.token_hash for device in flat.rows(Device)] == [devices.hash_of_token("own")]
+    assert [device.token_hash for device in flat.rows(Device)] == [devices.hash_token("own")]

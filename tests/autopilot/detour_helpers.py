@@ -6,7 +6,7 @@ from datetime import date, timedelta
 from models.autopilot.actions.opening import keep_last_table
 from models.meetings.tables import Meeting
 from models.scoring.actions.period import open_period
-from models.shared.dates import end_of_day, find_working_day_by
+from models.shared.dates import compute_day_end, find_working_day_by
 from models.voting.actions.casting import cast_vote
 from models.voting.actions.counting import close_early
 from models.voting.tables import Motion, MotionState
@@ -114,7 +114,7 @@ class NeverMeeting(VotingAfterwards):
 
     async def open_scoring(self, conference):
         self.year = conference.year
-        due_at = end_of_day(find_working_day_by(conference.day - timedelta(days=7)))
+        due_at = compute_day_end(find_working_day_by(conference.day - timedelta(days=7)))
         self.stage.do(lambda session: keep_last_table(session, 1, self.year, self.stage.clock()))
         self.act(open_period, 1, conference.year, conference.code, due_at, 0)
 

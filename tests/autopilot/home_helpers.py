@@ -53,7 +53,7 @@ def is_to_do(life, session, route):
         return bool(session.exec(select(Motion).filter_by(state=MotionState.OPEN)).all())
     if subject == "agreement" or "signing" in args:
         year = life.story.find_year(life.today)
-        return life.today <= life.story.year_kind.end_of_month(year, life.months_to_launch)
+        return life.today <= life.story.year_kind.compute_month_end(year, life.months_to_launch)
     if subject in AFTER_CONFERENCE:
         return any(abs(life.today - x.day) <= TIME_FOR_PAPERS for x in life.conferences)
     missing = {"schedule.day": lacks_first_date(life), "criteria.show": not life.story.has_table}

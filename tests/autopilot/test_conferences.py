@@ -11,7 +11,7 @@ from models.meetings.tables import MeetingKind
 from models.people.tables import OfficeTerm, ScoringScope
 from models.scoring.actions.period import open_period
 from models.scoring.tables import Period, PeriodCode
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.shared.messaging_tables import Letter
 from models.year.rules.steps import YearStep, make_moment_at_hour
 from tests.autopilot.calendar_helpers import change_cluster, run_on, set_conference
@@ -96,7 +96,7 @@ async def test_a_cluster_without_scoring_keeps_its_conference_and_hears_of_no_sh
 )
 async def test_a_cluster_can_do_without_scoring_at_mid_year(stage, scope, periods):
     await stage.head()
-    Year(stage).moves(YearStep.MID_REPORT, end_of_day(date(2027, 6, 16)))
+    Year(stage).moves(YearStep.MID_REPORT, compute_day_end(date(2027, 6, 16)))
     change_cluster(stage, scoring_scope=scope)
     for day in (1, 2):
         await run_on(stage, 2027, 6, day)

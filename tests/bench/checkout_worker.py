@@ -30,7 +30,7 @@ from models.people.actions.signing_in import devices
 from models.people.tables import PAGE_NUMBERS, Account, Cluster
 from models.scoring.actions.period import open_period
 from models.scoring.tables import PeriodCode, Sheet
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.shared.messaging_tables import Card, Letter, LetterState, Mark
 from models.voting.actions.show_of_hands import enter_remaining_hands
 from models.voting.rules.motion import YES, VotingForm
@@ -79,7 +79,7 @@ def open_sheets(url, count, table=None, first=1):
     now, tokens = system_clock(), {}
     today = get_local_date(now)
     table = (table or read_sample()) | {"year": today.year}
-    due = end_of_day(today + timedelta(days=14))
+    due = compute_day_end(today + timedelta(days=14))
 
     def add_cluster(session, number):
         import_cluster(session, roster(number, today.year), now)

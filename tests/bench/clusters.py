@@ -21,7 +21,7 @@ from models.people.queries.members import list_member_units, list_representative
 from models.people.tables import Cluster
 from models.scoring.actions import period as period_act
 from models.scoring.tables import PeriodCode
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.shared.messaging_tables import Letter, LetterState
 from tests.databases import POSTGRES
 
@@ -107,7 +107,7 @@ def _cluster(session, number, table, codes, now, rng):
         session.flush()
         user_id += 1
     head = access.find_actor(session, FIRST_PERSON + (number - 1) * UNITS, today)
-    due = end_of_day(today + timedelta(days=14))
+    due = compute_day_end(today + timedelta(days=14))
     for code in codes:
         period_act.open_period(session, head, cluster.id, today.year, code, due, 10, now)
         session.flush()

@@ -80,7 +80,7 @@ def test_a_destroyed_key_is_lost_and_destroying_it_twice_is_harmless(keys):
     with pytest.raises(KeyLost):
         keys.unseal(NAME, [envelope(public, "yes")])
     with pytest.raises(KeyLost):
-        keys.tokens(NAME, "1", ["yes"])
+        keys.make_tokens(NAME, "1", ["yes"])
     assert [path.name for path in keys.root.iterdir()] == ["key-store"]
 
 
@@ -137,7 +137,7 @@ def test_names_that_are_none_lead_nowhere(keys, name):
 
 def test_without_keys_everything_is_away():
     with pytest.raises(StoreAway):
-        NoKeys().tokens(NAME, "1", ["yes"])
+        NoKeys().make_tokens(NAME, "1", ["yes"])
 
 
 # -- tokens and encrypted choices -----------------------------------------------------------------
@@ -149,11 +149,11 @@ def test_a_word_stands_for_one_choice_of_one_screen(keys):
     words = [
         word
         for name, about in ((NAME, "1:1"), (NAME, "1:2"), (OTHER, "1:1"))
-        for word in keys.tokens(name, about, ["yes", "no", "abstain"]).values()
+        for word in keys.make_tokens(name, about, ["yes", "no", "abstain"]).values()
     ]
     assert len(set(words)) == 9
     assert {len(word) for word in words} == {16}
-    assert keys.tokens(NAME, "1:1", ["yes"])["yes"] == words[0]
+    assert keys.make_tokens(NAME, "1:1", ["yes"])["yes"] == words[0]
 
 
 @pytest.mark.parametrize("plain", [b"", b"\x80", b"\0\0", b"a\x80\0", "phiếu".encode() * 900])

@@ -327,4 +327,4 @@ def test_killed_at_any_line_a_move_loses_no_key_and_leaves_no_second(tmp_path, m
         contents = [path.read_bytes() for path in tmp_path.rglob("*") if path.is_file()]
         assert read_keys(holder) == before
         assert [contents.count(key) for key in before.values()] == [1, 1]
-        assert KeyStore(keys_dir).tokens(seal, "", ["yes"]).keys() == {"yes"}
+        assert KeyStore(keys_dir).make_tokens(seal, "", ["yes"]).keys() == {"yes"}

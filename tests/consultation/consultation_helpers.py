@@ -6,7 +6,7 @@ from models.consultation.actions import consultation as act
 from models.consultation.rules.consultation import ConsultedKind
 from models.people import access
 from models.people.tables import Cluster
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from tests.databases import CLUSTER
 from tests.remembered import remembered_conversation
 
@@ -35,7 +35,7 @@ async def put_up(stage):
             session, me, cluster_id, 2027, ConsultedKind.REGULATION, now
         )
         act.append_draft_text(session, me, number, REGULATION)
-        act.publish_draft(session, me, number, 1, 2, end_of_day(date(2026, 11, 19)), now)
+        act.publish_draft(session, me, number, 1, 2, compute_day_end(date(2026, 11, 19)), now)
 
     stage.do(work)
     await stage.later(minutes=1)

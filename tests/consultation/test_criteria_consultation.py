@@ -59,12 +59,12 @@ async def begin_adopting(head):
 async def test_accepted_wording_replaces_the_rows_wording_and_is_adopted(stage):
     head, unit = await consult(stage)
     [(_, this_year)] = load_tables(stage, 2026)
-    old = this_year.item(CODE)
+    old = this_year.get_item(CODE)
 
     await head.tap("✅ Tiếp thu")
     assert old.name_vi in head.card
     assert WORDING in head.card
-    assert load_tables(stage)[0][1].item(CODE) == old
+    assert load_tables(stage)[0][1].get_item(CODE) == old
     await head.tap("Tiếp thu, sửa vào bảng")
     await head.tap("Kết thúc lấy ý kiến")
     assert "Chưa tham gia nên chưa nhận được dự thảo" in head.card
@@ -78,7 +78,7 @@ async def test_accepted_wording_replaces_the_rows_wording_and_is_adopted(stage):
 
     [(state, table)] = load_tables(stage)
     assert state is SetState.ADOPTED
-    assert table.item(CODE) == replace(old, name_vi=WORDING, name_en=WORDING)
+    assert table.get_item(CODE) == replace(old, name_vi=WORDING, name_en=WORDING)
     assert load_tables(stage, 2026)[0][1] == this_year
     await unit.tap_data("consult.show:1")
     assert f"Tiêu chí {CODE}. {WORDING}" in unit.card
@@ -93,7 +93,7 @@ async def test_opening_twice_and_confirming_twice_change_nothing_more(either_sta
     await head.tap_data(confirm)
     await head.tap_data("consult.open:1:2027:criteria")
 
-    assert [table.item(CODE).name_vi for _, table in load_tables(stage)] == [WORDING]
+    assert [table.get_item(CODE).name_vi for _, table in load_tables(stage)] == [WORDING]
     assert len(stage.rows(ConsultedDraft)) == 1
 
 
@@ -108,7 +108,7 @@ async def test_the_head_may_change_the_proposal_which_then_counts_as_partly_acce
         CommentVerdict.PARTLY,
         "Sửa thành: “Báo cáo đúng hạn”",
     )
-    assert load_tables(stage)[0][1].item(CODE).name_vi == "Báo cáo đúng hạn"
+    assert load_tables(stage)[0][1].get_item(CODE).name_vi == "Báo cáo đúng hạn"
     assert "chưa được sửa" not in head.card
 
 
@@ -120,7 +120,7 @@ async def test_a_plain_comment_can_become_the_wording(stage):
     await head.tap("Sửa theo đề nghị của Kho bạc")
     await head.tap("Sửa vào bảng")
 
-    assert load_tables(stage)[0][1].item(CODE).name_vi == WORDING
+    assert load_tables(stage)[0][1].get_item(CODE).name_vi == WORDING
     assert "chưa được sửa" not in head.card
 
 
@@ -133,7 +133,7 @@ async def test_an_adopted_table_stays_and_the_wording_begins_a_draft(stage):
 
     kept, (state, draft) = load_tables(stage, 2026)
     assert kept == adopted
-    assert (state, draft.item(CODE).name_vi) == (SetState.DRAFT, WORDING)
+    assert (state, draft.get_item(CODE).name_vi) == (SetState.DRAFT, WORDING)
 
 
 async def test_adopting_warns_of_missing_wording_and_of_an_open_consultation(stage):
@@ -163,7 +163,7 @@ async def test_of_two_accepted_proposals_the_later_one_counts(stage):
         await head.tap("sửa vào bảng")
     await begin_adopting(head)
 
-    assert load_tables(stage)[0][1].item(CODE).name_vi == "Báo cáo trước ngày 20"
+    assert load_tables(stage)[0][1].get_item(CODE).name_vi == "Báo cáo trước ngày 20"
     assert "chưa sửa vào bảng này" not in head.card
 
 
@@ -222,7 +222,7 @@ async def test_a_consultation_that_was_stored_as_free_text_still_reaches_the_tab
     await head.tap(f"Sửa Tiêu chí {CODE}")
     await head.tap("Sửa vào bảng")
 
-    assert load_tables(stage)[0][1].item(CODE).name_vi == WORDING
+    assert load_tables(stage)[0][1].get_item(CODE).name_vi == WORDING
 
 
 def test_comments_follow_their_row_when_codes_shift():

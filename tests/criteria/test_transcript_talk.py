@@ -340,7 +340,7 @@ I | Chế độ họp, báo cáo | 20 |
     assert stage.rows(CriteriaSet, state=SetState.DRAFT) == []
 
     await head.tap(ANYWAY)
-    item = read_table(draft(stage)).item("I.1.1")
+    item = read_table(draft(stage)).get_item("I.1.1")
 
     assert [tier.vi for tier in item.tiers] == ["Có gửi", "không gửi: 0 điểm cho toàn bộ tiêu chí"]
     assert "Có 1 dòng ghi cách chấm chưa tự tính được" in head.card

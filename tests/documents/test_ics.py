@@ -6,7 +6,7 @@ import icalendar
 import pytest
 
 from handlers.year.ics import CalendarEvent, render_calendar_file
-from models.shared.dates import end_of_day
+from models.shared.dates import compute_day_end
 
 NINE = datetime(2027, 1, 15, 2, 0, tzinfo=UTC)
 """9:00 in Vietnam."""
@@ -43,7 +43,7 @@ def test_a_deadline_is_a_whole_day_a_meeting_has_its_hours_a_moment_no_length():
         render_calendar_file(
             "Lịch",
             [
-                CalendarEvent("1@x", "Hạn", end_of_day(date(2026, 11, 15))),
+                CalendarEvent("1@x", "Hạn", compute_day_end(date(2026, 11, 15))),
                 CalendarEvent("2@x", "Họp", NINE, NINE + timedelta(hours=3)),
                 CalendarEvent("3@x", "Mốc", NINE),
             ],

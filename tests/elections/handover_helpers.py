@@ -63,4 +63,4 @@ class Handing:
     def is_done(self):
         number = self.sitting.cluster_id
         calendar = self.stage.do(lambda s: load_year_calendar(s, number, 2026, self.stage.clock()))
-        return calendar.state(YearStep.HANDOVER).done
+        return calendar.get_state(YearStep.HANDOVER).done

@@ -27,7 +27,7 @@ from models.scoring.actions import period as period_act
 from models.scoring.actions import stage_changes as stage_act
 from models.scoring.tables import Period, PeriodCode
 from models.scoring.visibility import build_reader
-from models.shared.dates import ZONE, end_of_day, get_local_date
+from models.shared.dates import ZONE, compute_day_end, get_local_date
 from models.shared.messaging_tables import Letter
 from models.shared.years import YearKind
 from models.voting.actions.open_votes import declare_void
@@ -438,7 +438,7 @@ def test_the_former_head_runs_nothing_of_the_new_year(flat):
         with pytest.raises(NotForYou):
             flat.do(lambda s: act(s, sitting.actor(s, "Cục Thuế"), flat.clock()))
 
-    number, due = sitting.cluster_id, end_of_day(date(2027, 2, 1))
+    number, due = sitting.cluster_id, compute_day_end(date(2027, 2, 1))
     tries(lambda s, me, now: period_act.open_period(
         s, me, number, 2027, PeriodCode.MID_YEAR, due, 10, now))  # fmt: skip
     tries(lambda s, me, now: calendar_act.drop_preparatory_date(s, me, number, 2027, now))

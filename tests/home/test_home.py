@@ -9,7 +9,7 @@ from bot.files.import_export import import_criteria
 from models.people.tables import Membership, Office, OfficeTerm, OpeningMode, Role
 from models.reminders.duties import calendar
 from models.scoring.tables import PeriodCode
-from models.shared.dates import end_of_day
+from models.shared.dates import compute_day_end
 from models.shared.messaging_tables import Letter
 from models.year.rules.steps import YearStep
 from tests.autopilot.calendar_helpers import change_cluster
@@ -149,7 +149,7 @@ def test_a_step_is_due_before_its_day_until_it_is_begun(kind, request):
     assert begins(year).keys() == {"mid_review", "year_review"}, "scoring opens by itself"
 
     change_cluster(stage, opening_mode=OpeningMode.MANUAL)
-    year.moves(YearStep.PREPARATORY, end_of_day(date(2026, 12, 9)))
+    year.moves(YearStep.PREPARATORY, compute_day_end(date(2026, 12, 9)))
 
     assert begins(year) == {
         "mid_report": date(2026, 6, 1),

@@ -34,7 +34,7 @@ from models.shared.refusals import (
     ReasonNeeded,
     UnknownButton,
 )
-from models.voting.queries.record import record_state
+from models.voting.queries.record import load_record_state
 from models.voting.refusals import NoAgreedTable
 from models.voting.rules.motion import (
     PRESETS,
@@ -533,7 +533,7 @@ def test_the_dossier_is_sent_once(flat):
     assert honours.by(act.forward_proposals, *args, date(2026, 11, 9)) == 1
 
     cluster = flat.rows(Cluster, id=args[0])[0]
-    newest = flat.do(lambda s: record_state(s, cluster, args[1])).milestones[0]
+    newest = flat.do(lambda s: load_record_state(s, cluster, args[1])).milestones[0]
     assert describe_milestone(newest, translator("vi")).startswith("Gửi hồ sơ khen thưởng")
     days = {proposal.decided_on for proposal in flat.rows(HonourProposal)}
     assert days == {date(2026, 11, 6), date(2026, 11, 9)}

@@ -10,7 +10,7 @@ from models.announcements.tables import Announcement, AnnouncementUnit
 from models.meetings.tables import Invitee, Meeting, Reply
 from models.people.tables import Person
 from models.scoring.tables import Exchange, Period, Sheet, SheetState
-from models.shared.dates import convert_to_local, end_of_day
+from models.shared.dates import compute_day_end, convert_to_local
 from models.shared.messaging_tables import Card
 from models.voting.rules.motion import VotingForm
 from tests.intents.commands_helpers import (
@@ -52,9 +52,9 @@ async def test_they_get_more_time_after_the_question_who_is_late(either_stage):
     await confirm(stage, head)
 
     assert list_extended(stage) == dict.fromkeys(
-        (TREASURY, CUSTOMS), end_of_day(date(2026, 11, 27))
+        (TREASURY, CUSTOMS), compute_day_end(date(2026, 11, 27))
     )
-    assert stage.period().due_at == end_of_day(date(2026, 11, 23))
+    assert stage.period().due_at == compute_day_end(date(2026, 11, 23))
 
 
 @pytest.mark.by_page_too
@@ -81,7 +81,7 @@ async def test_missing_slots_are_asked_for_and_a_correction_changes_the_card(sta
     await confirm(stage, head)
 
     assert list_extended(stage) == dict.fromkeys(
-        (TREASURY, CUSTOMS), end_of_day(date(2026, 11, 26))
+        (TREASURY, CUSTOMS), compute_day_end(date(2026, 11, 26))
     )
 
 
@@ -94,7 +94,7 @@ async def test_the_deadline_moves_for_all_only_when_that_is_said(stage):
     await head.send("lùi hạn nộp của cả cụm thêm một tuần")
     await confirm(stage, head)
 
-    assert stage.rows(Period)[0].due_at == end_of_day(date(2026, 11, 30))
+    assert stage.rows(Period)[0].due_at == compute_day_end(date(2026, 11, 30))
     assert not list_extended(stage)
 
 
@@ -103,7 +103,7 @@ async def test_a_day_after_instead_of_is_not_the_new_one(stage):
     await head.send("cho Hải quan nộp đến 26/11 thay vì thứ Hai")
     await confirm(stage, head)
 
-    assert list_extended(stage) == {CUSTOMS: end_of_day(date(2026, 11, 26))}
+    assert list_extended(stage) == {CUSTOMS: compute_day_end(date(2026, 11, 26))}
 
 
 async def test_two_commands_are_confirmed_one_after_the_other(stage):
@@ -348,7 +348,7 @@ async def test_an_unsure_command_is_offered_and_keeps_its_slots(stage, monkeypat
     await head.tap("Gia hạn")
     await confirm(stage, head)
 
-    assert list_extended(stage) == {CUSTOMS: end_of_day(date(2026, 11, 25))}
+    assert list_extended(stage) == {CUSTOMS: compute_day_end(date(2026, 11, 25))}
 
 
 @pytest.mark.parametrize("typed", ["đừng tạo bình chọn", "không cần nhắc xác nhận giấy mời"])

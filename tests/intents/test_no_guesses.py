@@ -189,7 +189,7 @@ async def test_a_denial_is_asked_for_its_points(stage, document):
 
 
 def test_none_does_not_fail_an_item_that_asks_for_none(document):
-    item = replace(read_table(document).item("I.1"), kind=RuleKind.BINARY)
+    item = replace(read_table(document).get_item("I.1"), kind=RuleKind.BINARY)
 
     assert not is_answer(item, "không có", None)
     assert is_answer(item, "không đạt", None)

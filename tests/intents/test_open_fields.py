@@ -70,14 +70,14 @@ def hospitals(stage, document):
     ],
 )
 def test_a_reading_has_only_what_the_sentence_states(table, code, text, figures):
-    reading = read_worded_answer(table.item(code), text)
+    reading = read_worded_answer(table.get_item(code), text)
 
     assert (reading and reading.figures) == figures
 
 
 def test_counted_things_are_not_offered_as_points(table):
-    assert list_figures(table.item("II.6"), "2 giải bóng chuyền, 3 đợt nấu cháo") == []
-    assert list_figures(table.item("II.6"), "8 hay 9 gì đó") == ["8", "9"]
+    assert list_figures(table.get_item("II.6"), "2 giải bóng chuyền, 3 đợt nấu cháo") == []
+    assert list_figures(table.get_item("II.6"), "8 hay 9 gì đó") == ["8", "9"]
 
 
 @pytest.mark.in_ci
@@ -90,7 +90,7 @@ def test_counted_things_are_not_offered_as_points(table):
     ],
 )
 def test_an_answer_takes_points_that_can_only_be_the_total(table, text, value, reason):
-    judged = JudgedItem(table, table.item("I.2"), Decimal(9))
+    judged = JudgedItem(table, table.get_item("I.2"), Decimal(9))
 
     ruling = amend_answer(Ruling(), text, judged, "")
 
@@ -257,7 +257,7 @@ async def test_dictated_cuts_join_and_the_unit_asks_about_them(hospitals):
     ],
 )
 def test_points_follow_from_what_an_appraiser_finds(table, code, text, expected):
-    judged = JudgedItem(table, table.item(code), Decimal(9), Decimal(10))
+    judged = JudgedItem(table, table.get_item(code), Decimal(9), Decimal(10))
 
     assert infer_ruling(Clause((judged.item,), text, text), judged) == expected
 
@@ -272,7 +272,7 @@ def test_points_follow_from_what_an_appraiser_finds(table, code, text, expected)
     ],
 )
 def test_an_answer_to_an_explanation_takes_a_result_or_the_own_points(table, text, value):
-    judged = JudgedItem(table, table.item("I.1"), Decimal(9), Decimal(10))
+    judged = JudgedItem(table, table.get_item("I.1"), Decimal(9), Decimal(10))
 
     assert amend_answer(Ruling(), text, judged, "").value == value
 
@@ -288,7 +288,7 @@ def test_an_answer_to_an_explanation_takes_a_result_or_the_own_points(table, tex
 )
 def test_an_answer_need_not_repeat_the_words_of_its_rule(rule, text, figures):
     lines = HOSPITALS.replace("đẹp | 10 |", f"đẹp | 8 | {rule}").replace("| 32", "| 30")
-    item = read_table(write_document(*find_criteria_tables(make_rows(lines)))[0]).item("II.5")
+    item = read_table(write_document(*find_criteria_tables(make_rows(lines)))[0]).get_item("II.5")
 
     assert read_worded_answer(item, text).figures == figures
 
@@ -297,14 +297,14 @@ def test_an_answer_need_not_repeat_the_words_of_its_rule(rule, text, figures):
     ("text", "points"), [("đạt 96%", "9,6"), ("được 18/20", "9"), ("120%", "10")]
 )
 def test_points_that_go_by_the_rate_are_proposed_for_a_share(table, text, points):
-    item = replace(table.item("II.5"), name_vi="Trồng cây (tính theo tỷ lệ % kế hoạch)")
+    item = replace(table.get_item("II.5"), name_vi="Trồng cây (tính theo tỷ lệ % kế hoạch)")
 
     assert read_worded_answer(item, text) == (points, False)
 
 
 @pytest.mark.in_ci
 def test_a_recognised_count_is_priced_by_its_rule_and_never_taken_for_points(table):
-    judged = JudgedItem(table, table.item("II.4"), Decimal(8))
+    judged = JudgedItem(table, table.get_item("II.4"), Decimal(8))
     clear = Clause((judged.item,), "công nhận 3", "công nhận 3 đề tài", name="đề tài")
     unclear = replace(clear, words="công nhận 2,5", text="công nhận 2,5 đề tài")
 

@@ -49,7 +49,7 @@ def table(document):
 
 @pytest.fixture
 def judged(table):
-    return JudgedItem(table, table.item("I.3"), Decimal("9.5"))
+    return JudgedItem(table, table.get_item("I.3"), Decimal("9.5"))
 
 
 @pytest.fixture
@@ -69,12 +69,12 @@ def communes(stage, document):
     ],
 )
 def test_a_sum_is_offered_last_and_only_for_a_list(table, text, choices):
-    assert list_choices(table.item("II.5"), text) == choices
+    assert list_choices(table.get_item("II.5"), text) == choices
 
 
 def test_a_figure_is_no_yes_and_lowering_to_it_is_no_difference(table):
-    assert read_worded_answer(table.item("I.4"), LOWERED) is None
-    assert read_worded_answer(table.item("I.3"), LOWERED).figures == "13,5"
+    assert read_worded_answer(table.get_item("I.4"), LOWERED) is None
+    assert read_worded_answer(table.get_item("I.3"), LOWERED).figures == "13,5"
 
 
 @pytest.mark.parametrize(

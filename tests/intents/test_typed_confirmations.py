@@ -10,7 +10,7 @@ from models.criteria.rules.kinds import RuleKind
 from models.meetings.tables import Invitee
 from models.scoring.queries.progress_board import load_period_criteria
 from models.scoring.tables import Entry, Sheet, SheetState
-from models.shared.dates import end_of_day
+from models.shared.dates import compute_day_end
 from models.voting.tables import Motion
 from tests.intents.commands_helpers import (
     CUSTOMS,
@@ -49,7 +49,7 @@ async def test_a_command_is_carried_out_by_a_press_and_by_no_word(stage, word):
 
     await confirm(stage, head)
 
-    assert list_extended(stage) == {CUSTOMS: end_of_day(date(2026, 11, 25))}
+    assert list_extended(stage) == {CUSTOMS: compute_day_end(date(2026, 11, 25))}
 
 
 async def test_no_word_hands_in_a_sheet(stage):
@@ -194,7 +194,7 @@ async def test_a_correction_may_have_loose_words_but_a_question_corrects_nothing
     await head.send(typed)
     await confirm(stage, head)
 
-    assert list_extended(stage) == dict.fromkeys(units, end_of_day(date(2026, 11, day)))
+    assert list_extended(stage) == dict.fromkeys(units, compute_day_end(date(2026, 11, day)))
 
 
 async def test_a_substitute_named_in_place_of_the_reason_replaces_the_excuse(stage):
@@ -215,7 +215,7 @@ async def test_another_command_on_a_card_is_no_correction(stage):
     await head.send("gia hạn cho hải quan đến 26/11 và nhắc dự trữ luôn")
     await head.tap_data(head.data("Gia hạn"))
 
-    assert list_extended(stage) == {CUSTOMS: end_of_day(date(2026, 11, 26))}
+    assert list_extended(stage) == {CUSTOMS: compute_day_end(date(2026, 11, 26))}
 
 
 @pytest.mark.parametrize(("ending", "day"), [("", 30), (", bổ sung trước ngày 2/12", 32)])
@@ -232,7 +232,9 @@ async def test_returning_a_sheet_keeps_its_extension_or_the_day_in_its_reason(st
     await head.send(f"trả lại bảng của Hải quan vì thiếu minh chứng{ending}")
     await confirm(stage, head)
 
-    assert list_extended(stage) == {CUSTOMS: end_of_day(date(2026, 10, 31) + timedelta(days=day))}
+    assert list_extended(stage) == {
+        CUSTOMS: compute_day_end(date(2026, 10, 31) + timedelta(days=day))
+    }
 
 
 async def test_a_place_and_a_new_hour_go_to_the_meeting_that_is_being_called(stage):

@@ -75,12 +75,12 @@ def test_a_field_without_a_kind_gets_the_safest(monkeypatch):
     ],
 )
 def test_an_answer_is_bare_with_its_unit_and_courtesies_at_most(table, code, text, is_bare):
-    assert is_bare_answer(table.item(code), text) is is_bare
+    assert is_bare_answer(table.get_item(code), text) is is_bare
 
 
 def test_a_denial_of_something_else_does_not_fail_an_item():
     path = SAMPLES / "criteria" / "co-quan-trung-uong.yaml"
-    item = read_table(read_criteria(path, translator("vi"))).item("I.4.2")
+    item = read_table(read_criteria(path, translator("vi"))).get_item("I.4.2")
 
     assert read_worded_answer(item, "không mở được file") is None
     assert read_worded_answer(item, "chưa đạt ạ") == ("0", True)

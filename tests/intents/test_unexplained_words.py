@@ -91,7 +91,7 @@ def test_a_rejection_is_told_from_an_answer(text, rest):
     ],
 )
 def test_only_what_is_said_of_the_result_is_read(document, code, text, figures):
-    reading = read_worded_answer(read_table(document).item(code), text)
+    reading = read_worded_answer(read_table(document).get_item(code), text)
 
     assert (reading and reading.figures) == figures
 
@@ -171,7 +171,7 @@ async def test_a_cut_goes_to_its_own_item_and_unit_and_a_rejected_one_is_gone(cl
 def test_a_level_may_compare_with_last_year(text, level):
     row = "5 | Thu nhập | 5 | Tăng so với năm trước: 5 điểm; bằng năm trước: 3 điểm; giảm: 0 điểm"
     tables = find_criteria_tables(make_rows(TABLE.replace("| 21 |", "| 26 |") + row))
-    item = read_table(write_document(*tables)[0] | {"year": 2026}).item("II.5")
+    item = read_table(write_document(*tables)[0] | {"year": 2026}).get_item("II.5")
     reading = read_worded_answer(item, text)
 
     assert (reading and reading.figures) == level

@@ -96,7 +96,7 @@ def test_spoken_forms_of_numbers(text, value):
     ],
 )
 def test_a_reading_is_sure_only_if_nothing_else_is_said(table, code, text, expected):
-    assert read_worded_answer(table.item(code), text) == expected
+    assert read_worded_answer(table.get_item(code), text) == expected
 
 
 @pytest.mark.parametrize(
@@ -141,7 +141,7 @@ def test_a_reading_is_sure_only_if_nothing_else_is_said(table, code, text, expec
     ],
 )
 def test_an_inferred_answer_is_only_proposed(table, code, text, figures):
-    assert read_worded_answer(table.item(code), text) == (figures, False)
+    assert read_worded_answer(table.get_item(code), text) == (figures, False)
 
 
 @pytest.mark.parametrize(
@@ -160,7 +160,7 @@ def test_an_inferred_answer_is_only_proposed(table, code, text, figures):
     ],
 )
 def test_other_kinds_of_item_are_proposed_too(bloc_table, code, text, figures):
-    assert read_worded_answer(bloc_table.item(code), text) == (figures, False)
+    assert read_worded_answer(bloc_table.get_item(code), text) == (figures, False)
 
 
 @pytest.mark.parametrize(
@@ -178,7 +178,7 @@ def test_other_kinds_of_item_are_proposed_too(bloc_table, code, text, figures):
     ],
 )
 def test_a_number_or_level_that_is_not_the_result_is_left_alone(table, code, text):
-    assert read_worded_answer(table.item(code), text) is None
+    assert read_worded_answer(table.get_item(code), text) is None
 
 
 @pytest.mark.parametrize(
@@ -201,7 +201,7 @@ def test_a_number_or_level_that_is_not_the_result_is_left_alone(table, code, tex
     ],
 )
 def test_a_question_gives_the_figures_that_it_supposes(table, code, text, figures):
-    assert read_worded_answer(table.item(code), text, is_supposed=True).figures == figures
+    assert read_worded_answer(table.get_item(code), text, is_supposed=True).figures == figures
 
 
 @pytest.mark.parametrize(
@@ -228,8 +228,8 @@ def test_a_time_or_duration_answers_no_item(table, bloc_table, text):
 @pytest.mark.parametrize("text", ["đúng rồi", "đúng", "vâng đúng rồi ạ", "phải rồi"])
 @pytest.mark.parametrize("best", ["Đúng hạn", "Đủ nội dung", "Đứng đầu"])
 def test_mere_agreement_names_no_level(table, best, text):
-    first, *others = table.item("II.1").tiers
-    item = replace(table.item("II.1"), tiers=(replace(first, vi=best), *others))
+    first, *others = table.get_item("II.1").tiers
+    item = replace(table.get_item("II.1"), tiers=(replace(first, vi=best), *others))
 
     assert read_worded_answer(item, text) is None
     assert not is_answer(item, text)
@@ -237,7 +237,7 @@ def test_mere_agreement_names_no_level(table, best, text):
 
 @pytest.mark.parametrize("text", ["mục này bên tôi không được giao", "năm nay tỉnh không giao"])
 def test_not_assigned_is_proposed_only_where_it_is_a_choice(table, text):
-    item = table.item("I.5")
+    item = table.get_item("I.5")
 
     assert read_worded_answer(replace(item, na_allowed=True), text) == ("na", False)
     assert read_worded_answer(replace(item, na_allowed=False), text) is None
@@ -276,7 +276,7 @@ async def test_not_assigned_in_a_sentence_is_saved_once_confirmed(stage, bloc_ta
 def test_a_number_of_the_items_name_is_no_answer(bloc_table):
     question = "bảng tự chấm lệch quá 5% 1 lần thì trừ bao nhiêu"
 
-    assert read_worded_answer(bloc_table.item("T.5"), question, is_supposed=True).figures == "1"
+    assert read_worded_answer(bloc_table.get_item("T.5"), question, is_supposed=True).figures == "1"
 
 
 def test_any_sentence_is_read_or_left_alone(table):
@@ -368,7 +368,7 @@ def test_a_written_answer_is_read_as_the_same_answer(table):
 
 
 def test_a_level_is_chosen_by_the_exact_share(bloc_table):
-    rng, item = Random(44), bloc_table.item("I.3.2")  # noqa: S311 - seeded
+    rng, item = Random(44), bloc_table.get_item("I.3.2")  # noqa: S311 - seeded
     for whole in (20000, *(20 * rng.randrange(1000, 50000) for _ in range(50))):
         for joint in ("trên", "phần"):
             least = whole * 95 // 100

@@ -16,7 +16,7 @@ from handlers.toolkit.i18n import translator
 from handlers.voting.papers.resolution import list_vote_notes
 from models.people.tables import AddressKind
 from models.scoring.tables import Period
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.shared.messaging_tables import HEARTBEAT, Lease, Letter
 from models.voting.actions.counting import number_count_minutes
 from models.voting.queries.minutes import count_minutes
@@ -158,7 +158,9 @@ async def test_the_head_extends_a_missed_deadline_with_one_press(stage):
     letter = next(post for post in head.from_bot if "không nộp được" in post.data["text"])
     await head.tap("Gia hạn nộp", message_id=letter.data["message_id"])
 
-    assert stage.rows(Period)[0].due_at == end_of_day(get_local_date(stage.clock() + 24 * HOUR))
+    assert stage.rows(Period)[0].due_at == compute_day_end(
+        get_local_date(stage.clock() + 24 * HOUR)
+    )
 
 
 @pytest.mark.parametrize(("hours", "is_sent"), [(11, True), (23, False)])

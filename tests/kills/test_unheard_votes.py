@@ -16,7 +16,7 @@ from bot.serving.monitor import monitor_app
 from handlers.toolkit.i18n import translator
 from handlers.toolkit.route import pack
 from handlers.voting.papers.resolution import list_vote_notes
-from models.shared.dates import convert_to_local, end_of_working_day
+from models.shared.dates import compute_working_day_end, convert_to_local
 from models.shared.hearing import PROGRAM, Gap, choose_interval
 from models.voting.actions.counting import number_count_minutes
 from models.voting.actions.interruptions import choose_new_end
@@ -178,7 +178,7 @@ async def test_a_line_that_stays_dead_is_named_in_result_record_and_minutes(eith
     vote = Vote(stage)
     line.fault = "gateway"
     await vote.run_until(-2 * MINUTE)
-    await run_for(stage, end_of_working_day(stage.clock(), 1) - stage.clock() - MINUTE)
+    await run_for(stage, compute_working_day_end(stage.clock(), 1) - stage.clock() - MINUTE)
     assert (vote.is_open, count(head.texts, CHOICE)) == (True, 1)
 
     await run_for(stage, 10 * HOUR)

@@ -28,7 +28,7 @@ from models.schema import list_known_files
 from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.tables import EvidenceKind
 from models.shared.audit import Audit
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.shared.messaging_tables import Alarm, Letter
 from models.shared.refusals import (
     DateInPast,
@@ -591,7 +591,7 @@ def test_a_draft_called_late_gives_the_units_time_to_answer(flat):
     flat.clock.advance(timedelta(days=35))
     meeting.by(act.call_meeting, meeting.id)
 
-    assert meeting.row.answer_by == end_of_day(get_local_date(flat.clock()))
+    assert meeting.row.answer_by == compute_day_end(get_local_date(flat.clock()))
 
 
 async def test_a_draft_that_is_late_says_before_the_call_until_when_answers_are_wanted(stage):

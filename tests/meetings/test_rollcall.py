@@ -585,7 +585,7 @@ def test_a_meeting_that_moves_to_another_day_begins_its_roll_call_anew(flat):
         lambda s: load_roll_call(s, meeting.actor(s, "Cục Thuế"), meeting.id, EIGHT.date())
     )
 
-    assert (state.opened_at, state.quorum.present, state.open_at(at(-5))) == (None, 0, False)
+    assert (state.opened_at, state.quorum.present, state.is_open_at(at(-5))) == (None, 0, False)
 
     meeting.doing(rollcall.open_roll, "Cục Thuế", None, now=later)
 
@@ -649,7 +649,9 @@ async def test_a_units_substitute_is_offered_as_its_attendee(stage):
     state = stage.do(
         lambda s: load_roll_call(s, meeting.actor(s, "Cục Thuế"), meeting.id, EIGHT.date())
     )
-    assert _name_roll_attendees(state.unit(unit_id)) == "Trần Thị Thay, Phó Giám đốc\nLê Văn Cùng"
+    assert (
+        _name_roll_attendees(state.find_unit(unit_id)) == "Trần Thị Thay, Phó Giám đốc\nLê Văn Cùng"
+    )
 
 
 def test_a_person_who_speaks_for_two_units_reports_each_by_its_own_button(flat):

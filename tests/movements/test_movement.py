@@ -42,7 +42,7 @@ from models.people.queries.members import list_member_units
 from models.people.refusals import NotYourCluster
 from models.people.tables import Membership, Role
 from models.reminders.duties.movements import list_duties
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.shared.messaging_tables import Letter, LetterState
 from models.shared.refusals import DateInPast, NothingTyped, TextTooLong
 from models.year.refusals import NotAMember
@@ -472,7 +472,7 @@ async def test_duties_follow_the_movements_days(either_stage):
 
     assert set(owes(stage, unit)) == {"join:1"}
     duty = owes(stage, unit)["join:1"]
-    assert (duty.due_at, duty.until) == (end_of_day(date(2026, 11, 23)), end_of_day(ENDS))
+    assert (duty.due_at, duty.until) == (compute_day_end(date(2026, 11, 23)), compute_day_end(ENDS))
     assert duty.about == {"name": NAME, "what": "join"}
 
     by(stage, customs, act.register_unit, 1, unit, PLEDGE)
@@ -483,7 +483,7 @@ async def test_duties_follow_the_movements_days(either_stage):
 
     near = owes(stage, unit, at=noon(2026, 12, 17))
     assert set(near) == {"report:1:2026-12-31"}
-    assert near["report:1:2026-12-31"].until == end_of_day(date(2027, 1, 30))
+    assert near["report:1:2026-12-31"].until == compute_day_end(date(2027, 1, 30))
     assert near["report:1:2026-12-31"].about["what"] == "report"
     assert set(owes(stage, unit, at=noon(2027, 1, 30))) == {"report:1:2026-12-31"}
     assert not owes(stage, unit, at=noon(2027, 1, 31))

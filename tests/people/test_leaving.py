@@ -107,4 +107,4 @@ def test_a_button_from_before_the_question_still_confirms_its_request():
     stored = {"kind": "end", "day": "2026-11-09", "unit_id": 2, "other_id": 0}
     stored |= {"name": "", "short_name": ""}
 
-    assert list(UnitRequest.from_json(stored).to_json().items()) == list(stored.items())
+    assert list(UnitRequest.deserialize(stored).serialize().items()) == list(stored.items())

@@ -261,7 +261,7 @@ async def test_the_agreement_is_complete_without_a_dissolved_unit_and_keeps_sign
     agreement = units.does(lambda s, head: load_agreement(s, head, 1, units.today))
 
     assert units.state(YearStep.SIGNING).done
-    assert "Dự trữ" in agreement.unit(units.find("Dự trữ")).name
+    assert "Dự trữ" in agreement.get_unit(units.find("Dự trữ")).name
 
 
 @pytest.mark.parametrize(

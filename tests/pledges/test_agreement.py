@@ -12,7 +12,7 @@ from models.pledges.refusals import TooManyContents
 from models.pledges.rules.agreement import CONTENTS_AT_MOST, AgreementItem, read_contents
 from models.pledges.tables import Agreement, AgreementWord
 from models.reminders.duties import agreements
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.shared.messaging_tables import Letter
 from models.shared.refusals import NothingTyped
 from tests.databases import OTHER_CLUSTER
@@ -237,7 +237,7 @@ async def test_a_new_unit_signs_later_and_a_former_one_keeps_its_signature(stage
         duties = stage.do(lambda s: agreements.list_duties(s, [cluster_id], stage.clock()))
         return {duty.unit_id: duty.due_at for duty in duties}
 
-    assert due()[customs] == end_of_day(date(2026, 12, 15))
+    assert due()[customs] == compute_day_end(date(2026, 12, 15))
     assert len(due()) == 7
 
     newcomer = await stage.joins("Hải quan")

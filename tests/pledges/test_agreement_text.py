@@ -119,5 +119,7 @@ async def test_signing_before_the_calendar_is_issued_completes_its_step(stage):
     sitting.by(record_paper_signature, stage.rows(Agreement)[0].id, 0, "a" * 64, "trang-ky.pdf")
     sitting.by(store_issued_calendar, *year)
     assert (
-        stage.do(lambda s: load_year_calendar(s, *year, stage.clock())).state(YearStep.SIGNING).done
+        stage.do(lambda s: load_year_calendar(s, *year, stage.clock()))
+        .get_state(YearStep.SIGNING)
+        .done
     )

@@ -10,7 +10,7 @@ from models.people.tables import Membership, Role, Unit
 from models.pledges.refusals import TooManyTargets
 from models.pledges.rules.registration import TARGETS_AT_MOST, append_titles, read_targets
 from models.pledges.tables import Registration
-from models.shared.dates import end_of_day
+from models.shared.dates import compute_day_end
 from models.shared.messaging_tables import Letter
 from models.year.refusals import NotAMember
 from models.year.tables import StepDone
@@ -219,8 +219,8 @@ async def test_a_unit_that_joins_in_march_registers_then(stage):
     unit = stage.do(joins)
     due = {duty.unit_id: duty.due_at for duty in year.rung_for("registration")}
 
-    assert due.pop(unit) == end_of_day(date(2027, 4, 7))
-    assert set(due.values()) == {end_of_day(date(2027, 3, 31))}
+    assert due.pop(unit) == compute_day_end(date(2027, 4, 7))
+    assert set(due.values()) == {compute_day_end(date(2027, 3, 31))}
 
 
 async def test_others_neither_read_nor_type_it(stage):

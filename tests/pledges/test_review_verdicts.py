@@ -13,7 +13,7 @@ from models.dossier.queries.cluster_report import load_cluster_report
 from models.pledges.actions.agreement import publish_agreement
 from models.pledges.actions.goal import attach_progress_file, report_progress, set_target_reached
 from models.pledges.queries.goal import count_unreported_targets, load_goals
-from models.pledges.queries.goal_items import offer_for
+from models.pledges.queries.goal_items import find_item_offer
 from models.pledges.rules.agreement import read_contents
 from models.pledges.rules.goal import make_target_key
 from models.pledges.tables import GoalItem, GoalReport
@@ -204,7 +204,7 @@ async def test_the_sheet_asks_again_only_for_a_shortfall(stage, figure, typed):
     stage.clock.advance(timedelta(days=35))
     set_conference(stage)
 
-    offer = target.people.by(offer_for, (1, 2026, target.people.unit(HEAD)), item, None)
+    offer = target.people.by(find_item_offer, (1, 2026, target.people.unit(HEAD)), item, None)
     assert offer.typed == typed
 
 

@@ -18,9 +18,9 @@ from models.record.actions import append_entry
 from models.record.rules import FIRST, serialize_canonically
 from models.record.tables import RecordEntry
 from models.scoring.actions import stage_changes as stage_act
-from models.shared.dates import end_of_working_day
+from models.shared.dates import compute_working_day_end
 from models.shared.messaging_tables import Card, Letter, LetterState
-from models.voting.queries.record import record_state
+from models.voting.queries.record import load_record_state
 from tests.bot.group_helpers import Group, linked
 from tests.databases import CLUSTER, OTHER_CLUSTER
 from tests.record.record_helpers import FACTS, add, adding, checked, cluster_of, exported
@@ -157,7 +157,7 @@ def reopen(stage, way):
         now = stage.clock()
         stage_act.ask_reopening(session, way.head(session), way.period_id, "Sai số liệu", now)
         session.flush()
-        until = end_of_working_day(now, 3)
+        until = compute_working_day_end(now, 3)
         stage_act.confirm_reopening(session, way.deputy(session), way.period_id, until, now)
 
     stage.do(work)
@@ -345,7 +345,7 @@ async def test_pages_of_milestones_come_last_first(stage):
         add(stage)
 
     def shown(page):
-        return stage.do(lambda session: record_state(session, cluster_of(session), 2026, page))
+        return stage.do(lambda session: load_record_state(session, cluster_of(session), 2026, page))
 
     assert [milestone.seq for milestone in shown(0).milestones] == [14, 13, 12, 11, 10, 9]
     assert [milestone.seq for milestone in shown(99).milestones] == [2, 1]

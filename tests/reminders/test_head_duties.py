@@ -8,7 +8,7 @@ from bot.files.import_export import import_criteria
 from models.scoring.actions.explanations import answer_explanation, explain_item
 from models.scoring.actions.score_table.review import answer_objection, object_to
 from models.scoring.tables import Exchange, ExchangeKind, PeriodCode
-from models.shared.dates import end_of_day
+from models.shared.dates import compute_day_end
 from tests.criteria.rules.criteria_tables import small_document
 from tests.databases import CLUSTER, SEEDED_AT
 from tests.home.home_helpers import begins
@@ -19,8 +19,8 @@ from tests.year.calendar_helpers import Year
 
 pytestmark = pytest.mark.in_ci
 
-OBJECTIONS_END = end_of_day(date(2026, 11, 12))
-AGREE_BY = end_of_day(date(2026, 11, 16))
+OBJECTIONS_END = compute_day_end(date(2026, 11, 12))
+AGREE_BY = compute_day_end(date(2026, 11, 16))
 
 
 def open_table(stage):

@@ -11,7 +11,7 @@ from models.people.queries.members import list_member_units
 from models.people.tables import Role
 from models.reminders import queries
 from models.reminders.actions.due_reminders import STAMP
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.shared.duties import DutyKind
 from models.shared.messaging_tables import Letter
 from models.year.rules.steps import YearStep
@@ -94,7 +94,7 @@ async def test_units_that_never_joined_are_passed_on_once_for_each_duty(stage):
 async def test_the_heads_own_duty_is_never_passed_on(stage):
     moves_to_the_page(stage, await stage.head())
     stage.open_period(days=60)
-    Year(stage, 2026).moves(YearStep.PREPARATORY, end_of_day(date(2026, 12, 11)))
+    Year(stage, 2026).moves(YearStep.PREPARATORY, compute_day_end(date(2026, 12, 11)))
     for _ in range(20):  # past her reminder to call that meeting
         await stage.later(days=1)
 

@@ -5,7 +5,7 @@ from datetime import date, datetime
 from models.reminders.actions.due_reminders import queue_due_reminders, set_alarms
 from models.reminders.duties.scoring import list_duties
 from models.scoring.actions.deadline_extension import grant_time
-from models.shared.dates import ZONE, end_of_day
+from models.shared.dates import ZONE, compute_day_end
 from models.shared.messaging_tables import Letter
 from tests.scoring.way import PeriodDriver
 from tests.voting.sessions import SessionDriver
@@ -14,7 +14,7 @@ from tests.voting.sessions import SessionDriver
 def test_only_the_unit_with_an_extension_owes_its_sheet_later(flat):
     period = PeriodDriver(flat)
     sheet_id = period.sheet_of("Kho bạc")
-    extended = end_of_day(date(2026, 11, 27))
+    extended = compute_day_end(date(2026, 11, 27))
     flat.do(
         lambda s: grant_time(s, period.head(s), sheet_id, extended, "Chờ số liệu", flat.clock())
     )
@@ -23,7 +23,7 @@ def test_only_the_unit_with_an_extension_owes_its_sheet_later(flat):
 
     deadlines = {int(duty.ref): duty.due_at for duty in duties}
     assert deadlines.pop(sheet_id) == extended
-    assert list(deadlines.values()) == [end_of_day(date(2026, 11, 23))] * 7
+    assert list(deadlines.values()) == [compute_day_end(date(2026, 11, 23))] * 7
 
 
 def test_a_reminder_that_is_queued_at_night_waits_for_the_morning(flat):

@@ -15,7 +15,7 @@ from models.scoring.actions.sheets import submission
 from models.scoring.refusals import WrongStage
 from models.scoring.rules.stages import Stage as At
 from models.scoring.tables import Agreed, Appraisal, Exchange, Ineligible, Sheet, TableVersion
-from models.shared.dates import end_of_day, end_of_working_day, get_local_date
+from models.shared.dates import compute_day_end, compute_working_day_end, get_local_date
 from tests.scoring.one_moment_helpers import together
 from tests.scoring.way import PeriodDriver
 
@@ -66,7 +66,7 @@ def agrees(stage, way):
 
 
 def opens(stage, way):
-    until = end_of_working_day(stage.clock(), 3)
+    until = compute_working_day_end(stage.clock(), 3)
     return lambda s: stage_act.open_table(s, way.head(s), way.period_id, until, stage.clock())
 
 
@@ -193,7 +193,7 @@ async def test_an_explanation_is_not_left_behind_by_the_opening(stage):
 
 async def test_a_sheet_is_not_returned_behind_an_opened_table(stage):
     way = in_appraisal(stage)
-    due = end_of_working_day(stage.clock(), 3)
+    due = compute_working_day_end(stage.clock(), 3)
 
     def returns(session):
         sheet = row_of(session, way, 1)
@@ -270,7 +270,7 @@ async def test_a_sheet_handed_in_at_the_closing_is_compared_with_the_others(stag
 
 async def test_two_returned_sheets_that_come_back_at_one_moment_are_compared_with_each_other(stage):
     way = in_appraisal(stage)
-    due = end_of_day(get_local_date(stage.clock()))
+    due = compute_day_end(get_local_date(stage.clock()))
 
     def returns(session):
         for place in (1, 2):

@@ -23,7 +23,7 @@ from models.scoring.queries.score_table.scores import gather_scores
 from models.scoring.refusals import LeftOut, OtherOfficeNeeded, SheetNotHandedIn, SheetsAwaited
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Agreed, Appraisal, Entry, EvidenceKind, Period, Sheet
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from tests.authorization.cast import make_criteria
 from tests.databases import CLUSTER
 from tests.scoring.way import PeriodDriver
@@ -45,7 +45,7 @@ def returned(stage, way, place):
     """Sent back, to come again today."""
 
     def work(session):
-        due = end_of_day(get_local_date(stage.clock()))
+        due = compute_day_end(get_local_date(stage.clock()))
         sheet = sheet_at(session, way, place)
         period_act.return_sheet(session, way.head(session), sheet.id, WHY, due, stage.clock())
 

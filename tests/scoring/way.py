@@ -16,7 +16,7 @@ from models.scoring.actions.sheets.sheet import WantedEntry
 from models.scoring.queries.sheets.sheet import load_sheet_details
 from models.scoring.rules.cross_assignment import assign_raters
 from models.scoring.tables import CrossTask, Sheet
-from models.shared.dates import end_of_working_day, get_local_date
+from models.shared.dates import compute_working_day_end, get_local_date
 from tests.databases import CLUSTER
 from tests.remembered import remembered
 
@@ -156,7 +156,7 @@ class PeriodDriver:
         units = [sheet.unit_id for sheet in self.sheets(session) if sheet.state == "submitted"]
         tasks = assign_raters(units, per_unit, frozenset(), self.stage.rng).tasks
         pairs = [(rater, scored) for rater, others in tasks.items() for scored in others]
-        due = end_of_working_day(now, 3)
+        due = compute_working_day_end(now, 3)
         cross_round.open_round(
             session, self.head(session), self.period_id, per_unit, due, pairs, now
         )
@@ -185,7 +185,7 @@ class PeriodDriver:
     def open(self, days=3):
         def work(session):
             now = self.stage.clock()
-            until = end_of_working_day(now, days)
+            until = compute_working_day_end(now, days)
             stage_act.open_table(session, self.head(session), self.period_id, until, now)
 
         self._in(work)

@@ -3,14 +3,14 @@ import unicodedata
 from hypothesis import given
 from hypothesis import strategies as st
 
-from models.shared.text import sort_key
+from models.shared.text import make_sort_key
 
 VIETNAMESE = st.text("aăâbcdđeêghiklmnoôơpqrstuưvxyàảãáạằệốỡửĐÔ 0129-.", max_size=12)
 
 
 def in_order(names):
     backwards = names[::-1]
-    return sorted(backwards, key=sort_key)
+    return sorted(backwards, key=make_sort_key)
 
 
 def test_letters_follow_the_vietnamese_alphabet():
@@ -64,18 +64,20 @@ def test_a_letter_of_another_language_comes_last():
 
 @given(VIETNAMESE)
 def test_case_and_form_of_the_marks_make_no_difference(name):
-    key = sort_key(name)
+    key = make_sort_key(name)
 
-    assert sort_key(name.upper()) == key
-    assert sort_key(unicodedata.normalize("NFD", name)) == key
-    assert sort_key(f" «{name}». ") == key
+    assert make_sort_key(name.upper()) == key
+    assert make_sort_key(unicodedata.normalize("NFD", name)) == key
+    assert make_sort_key(f" «{name}». ") == key
 
 
 @given(st.text(max_size=20), st.text(max_size=20))
 def test_any_two_texts_can_be_compared(one, other):
-    assert (sort_key(one) < sort_key(other)) + (sort_key(one) > sort_key(other)) <= 1
+    assert (make_sort_key(one) < make_sort_key(other)) + (
+        make_sort_key(one) > make_sort_key(other)
+    ) <= 1
 
 
 @given(VIETNAMESE, VIETNAMESE)
 def test_the_beginning_of_a_name_is_before_the_name(name, more):
-    assert sort_key(name) <= sort_key(f"{name} {more}")
+    assert make_sort_key(name) <= make_sort_key(f"{name} {more}")

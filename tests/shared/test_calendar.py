@@ -4,7 +4,13 @@ import pytest
 from hypothesis import assume, given
 from hypothesis import strategies as st
 
-from models.shared.dates import ZONE, count_days_between, end_of_day, get_local_date, parse_moment
+from models.shared.dates import (
+    ZONE,
+    compute_day_end,
+    count_days_between,
+    get_local_date,
+    parse_moment,
+)
 from models.shared.refusals import DateInPast, DateTooFar, NoSuchDay, NotADate, Refusal
 
 FRIDAY_MORNING = datetime(2026, 11, 6, 3, tzinfo=UTC)  # 10:00 in Vietnam
@@ -204,7 +210,7 @@ def test_two_years_ahead_is_the_farthest():
 
     with pytest.raises(DateTooFar) as refusal:
         read("7/11/2028")
-    assert refusal.value.moment == end_of_day(date(2028, 11, 7))
+    assert refusal.value.moment == compute_day_end(date(2028, 11, 7))
     with pytest.raises(DateTooFar):
         read("9999 tuần nữa")
 
@@ -225,7 +231,7 @@ def test_the_farthest_day_from_a_leap_day_exists():
 def test_a_written_day_is_read_back(now, ahead, shape):
     day = get_local_date(now) + timedelta(days=ahead)
 
-    assert parse_moment(day.strftime(shape), now) == end_of_day(day)
+    assert parse_moment(day.strftime(shape), now) == compute_day_end(day)
 
 
 @given(MOMENTS, AHEAD, st.times())
@@ -242,7 +248,7 @@ def test_a_day_without_a_year_is_the_next_one(now, ahead):
     day = get_local_date(now) + timedelta(days=ahead)
     assume((day.day, day.month) != (29, 2))
 
-    assert parse_moment(f"{day:%d/%m}", now) == end_of_day(day)
+    assert parse_moment(f"{day:%d/%m}", now) == compute_day_end(day)
 
 
 @given(MOMENTS, st.integers(0, 600))
@@ -262,7 +268,7 @@ def test_a_weekday_is_within_a_week(now, name):
 
 @given(DAYS)
 def test_a_days_last_second_is_its_own(day):
-    end = end_of_day(day)
+    end = compute_day_end(day)
 
     assert end.tzinfo is UTC
     assert get_local_date(end) == day

@@ -16,7 +16,7 @@ from handlers.toolkit.grammar.sentence import Sentence
 from handlers.toolkit.i18n import translator
 from models.movements.rules import parse_days
 from models.people.rules.unit_change import read_effective_day
-from models.shared.dates import ZONE, end_of_day, get_local_date, parse_moment, parse_past_day
+from models.shared.dates import ZONE, compute_day_end, get_local_date, parse_moment, parse_past_day
 from models.shared.refusals import NoSuchDay, NotADate
 from tests.tiers import list_seeds
 
@@ -65,10 +65,10 @@ def test_a_date_is_read_in_any_spelling_and_so_is_its_read_back(seed):
         timed = rng.choice([f"{hour:%H:%M} {text}", f"{text} {hour:%H:%M}"])
         moment = datetime.combine(day, hour, ZONE)
 
-        assert parse_moment(text, now) == end_of_day(day), text
+        assert parse_moment(text, now) == compute_day_end(day), text
         assert parse_moment(timed, now) == moment, timed
         assert parse_moment(ENGLISH.moment(moment), now) == moment
-        assert parse_moment(ENGLISH.day(day), now) == end_of_day(day)
+        assert parse_moment(ENGLISH.day(day), now) == compute_day_end(day)
 
 
 def test_among_numbers_the_day_is_first_and_the_read_back_names_the_month():
@@ -117,7 +117,7 @@ def test_past_days_and_lists_of_days_may_name_their_months():
     ],
 )
 def test_a_request_may_name_a_month(text, day):
-    assert read_moment(mark_times(Sentence.read(text)), NOW, {}) == end_of_day(day)
+    assert read_moment(mark_times(Sentence.read(text)), NOW, {}) == compute_day_end(day)
 
 
 def test_a_reminder_for_the_twentieth_of_another_month_is_not_for_this_one():

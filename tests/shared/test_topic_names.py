@@ -6,14 +6,14 @@ from models.people.actions.channels.notification_addresses import make_addresses
 from models.shared import topic_names
 from models.shared.duties import make_duties_topic
 from models.shared.topic_names import list_topic_ids, make_sheet_topic, read_topic_id
-from models.shared.topic_versions import draft_topic, make_chat_topic
+from models.shared.topic_versions import make_chat_topic, make_draft_topic
 from models.voting.queries.conferences.vote_auto_open import make_opening_topic
 
 ONE_ID_TOPICS = [
     function
     for name, function in getmembers(topic_names, isfunction)
     if name.endswith("_topic") and len(signature(function).parameters) == 1
-] + [make_addresses_topic, make_chat_topic, draft_topic, make_duties_topic, make_opening_topic]
+] + [make_addresses_topic, make_chat_topic, make_draft_topic, make_duties_topic, make_opening_topic]
 
 
 def test_a_topic_gives_its_id_only_to_the_function_that_made_it():

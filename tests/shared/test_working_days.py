@@ -5,8 +5,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from models.shared.dates import (
-    end_of_day,
-    end_of_working_day,
+    compute_day_end,
+    compute_working_day_end,
     enter_days,
     get_local_date,
     is_working,
@@ -31,7 +31,7 @@ FRIDAY_EVENING = datetime(2026, 11, 13, 16, 30, tzinfo=UTC)
     ids=["monday", "wednesday", "friday night", "saturday", "sunday"],
 )
 def test_three_working_days_skip_the_weekend(told, until):
-    assert end_of_working_day(told, 3) == end_of_day(datetime.fromisoformat(until).date())
+    assert compute_working_day_end(told, 3) == compute_day_end(datetime.fromisoformat(until).date())
 
 
 @given(
@@ -39,7 +39,7 @@ def test_three_working_days_skip_the_weekend(told, until):
     st.integers(1, 30),
 )
 def test_the_end_is_a_working_day_with_so_many_of_them_in_between(told, days):
-    until = get_local_date(end_of_working_day(told, days))
+    until = get_local_date(compute_working_day_end(told, days))
     day, working_days = get_local_date(told), 0
     while day < until:
         day += timedelta(days=1)
@@ -68,7 +68,7 @@ def test_public_holidays_are_no_working_days_and_are_called_by_their_names(day, 
 def test_working_days_skip_tet():
     told = datetime(2026, 2, 13, 1, 30, tzinfo=UTC)  # the Friday before it
 
-    assert end_of_working_day(told, 1) == end_of_day(date(2026, 2, 23))
+    assert compute_working_day_end(told, 1) == compute_day_end(date(2026, 2, 23))
 
 
 @pytest.fixture

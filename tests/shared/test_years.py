@@ -23,7 +23,7 @@ CALENDAR, SCHOOL = YearKind
 def test_a_year_holds_exactly_the_days_of_its_span(kind, first, last):
     days = (first - timedelta(days=1), first, last, last + timedelta(days=1))
 
-    assert kind.span(2026) == (first, last)
+    assert kind.compute_span(2026) == (first, last)
     assert [kind.get_year(day) for day in days] == [2025, 2026, 2026, 2027]
 
 

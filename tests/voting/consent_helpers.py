@@ -5,6 +5,6 @@ from models.people.tables import ConsentRequest
 
 
 def store_consent(session, change, now):
-    consent = ConsentRequest.from_change(change, now)
+    consent = ConsentRequest.make_for_change(change, now)
     consent.state = ConsentState.GIVEN
     session.add(consent)

@@ -78,7 +78,7 @@ class Year:
         self.in_force()
 
     def state(self, step):
-        return self.stage.do(lambda s: self._calendar(s).state(step))
+        return self.stage.do(lambda s: self._calendar(s).get_state(step))
 
     def _calendar(self, session):
         return load_year_calendar(session, self.cluster_id, self.year, self.stage.clock())

@@ -7,7 +7,7 @@ import pytest
 from models.pledges.actions.agreement import publish_agreement
 from models.pledges.rules.agreement import AgreementItem
 from models.scoring.tables import Sheet
-from models.shared.dates import end_of_day
+from models.shared.dates import compute_day_end
 from models.year.rules.steps import YearStep
 from tests.documents.minutes.minutes_helpers import words
 from tests.meetings.meetings import Gathering
@@ -181,7 +181,7 @@ async def test_only_dates_that_fit_are_offered(stage, step, now, days):
 
 def test_the_signing_is_due_when_the_agreement_says(flat):
     year, now = Year(flat), flat.clock()
-    sign_by, text = end_of_day(date(2027, 1, 29)), [AgreementItem("Hoàn thành nhiệm vụ")]
+    sign_by, text = compute_day_end(date(2027, 1, 29)), [AgreementItem("Hoàn thành nhiệm vụ")]
     assert year.state(YearStep.SIGNING).movable
 
     year.does(

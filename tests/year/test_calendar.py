@@ -16,7 +16,7 @@ from models.pledges.rules.agreement import AgreementItem
 from models.reminders.duties.calendar import list_duties
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import CrossRound, Period
-from models.shared.dates import convert_to_local, end_of_day, get_local_date
+from models.shared.dates import compute_day_end, convert_to_local, get_local_date
 from models.shared.messaging_tables import Alarm, Letter
 from models.shared.refusals import DateInPast, TextTooLong
 from models.year.actions import calendar as act
@@ -94,7 +94,7 @@ async def test_a_deadline_on_the_second_day_of_tet_is_warned_of_by_its_name(stag
 
     await head.tap("✅ Đổi ngày")
 
-    assert year.state(YearStep.PLAN).at == end_of_day(date(2027, 2, 3))
+    assert year.state(YearStep.PLAN).at == compute_day_end(date(2027, 2, 3))
 
 
 async def test_a_following_step_with_too_little_time_moves_along_or_stays(either_stage):
@@ -112,11 +112,11 @@ async def test_a_following_step_with_too_little_time_moves_along_or_stays(either
 
     assert "Đã đổi ngày của 3 bước" in head.card
     assert year.state(YearStep.PLAN).at == datetime(2027, 3, 10, 10, 0, tzinfo=UTC)
-    assert year.state(YearStep.SIGNING).at == end_of_day(date(2027, 3, 27))
+    assert year.state(YearStep.SIGNING).at == compute_day_end(date(2027, 3, 27))
 
     await presses(head, alone)
 
-    assert year.state(YearStep.SIGNING).at == end_of_day(date(2027, 3, 27)), "twice is as once"
+    assert year.state(YearStep.SIGNING).at == compute_day_end(date(2027, 3, 27)), "twice is as once"
 
     await either_stage.later(seconds=2)
     told = [text for text in member.texts if "điều chỉnh lịch" in text]
@@ -129,8 +129,8 @@ async def test_a_following_step_with_too_little_time_moves_along_or_stays(either
 @pytest.mark.parametrize(
     ("typed", "at"),
     [
-        ("thứ Năm tới", end_of_day(date(2026, 11, 12))),
-        ("12/11", end_of_day(date(2026, 11, 12))),
+        ("thứ Năm tới", compute_day_end(date(2026, 11, 12))),
+        ("12/11", compute_day_end(date(2026, 11, 12))),
         ("12/11/2026 17:00", datetime(2026, 11, 12, 10, 0, tzinfo=UTC)),
     ],
     ids=["weekday", "day", "hour"],
@@ -163,7 +163,7 @@ async def test_a_date_is_chosen_by_a_button(stage):
     await head.tap("thứ Hai 14/02/2028")
     await head.tap("✅ Đổi ngày")
 
-    assert year.state(YearStep.HANDOVER).at == end_of_day(date(2028, 2, 14))
+    assert year.state(YearStep.HANDOVER).at == compute_day_end(date(2028, 2, 14))
 
 
 @pytest.mark.parametrize(
@@ -199,7 +199,7 @@ async def test_a_step_out_of_order_is_warned_of_before_and_after_it_is_moved(sta
     await head.tap("✅ Đổi ngày")
 
     assert warning in head.card
-    assert year.state(YearStep.MID_REVIEW).at == end_of_day(date(2028, 1, 20))
+    assert year.state(YearStep.MID_REVIEW).at == compute_day_end(date(2028, 1, 20))
 
 
 @pytest.mark.parametrize(
@@ -218,14 +218,14 @@ async def test_an_afternoon_begins_a_meeting_and_ends_a_deadline(stage, step, da
 
 async def test_no_step_moves_along_beyond_the_years_last_day(stage):
     year = Year(stage)
-    year.moves(YearStep.HANDOVER, end_of_day(date(2028, 6, 20)))
-    year.moves(YearStep.YEAR_REVIEW, end_of_day(date(2028, 3, 28)))
-    year.moves(YearStep.DOSSIER, end_of_day(date(2028, 2, 25)))
+    year.moves(YearStep.HANDOVER, compute_day_end(date(2028, 6, 20)))
+    year.moves(YearStep.YEAR_REVIEW, compute_day_end(date(2028, 3, 28)))
+    year.moves(YearStep.DOSSIER, compute_day_end(date(2028, 2, 25)))
 
     def ways(step, day):
         now = stage.clock()
         return stage.do(
-            lambda s: act.list_move_modes(year._calendar(s), step, end_of_day(day), now)
+            lambda s: act.list_move_modes(year._calendar(s), step, compute_day_end(day), now)
         )
 
     changes_by_way = ways(YearStep.DOSSIER, date(2028, 3, 20))
@@ -241,8 +241,8 @@ async def test_no_step_moves_along_beyond_the_years_last_day(stage):
 async def test_two_dates_moved_at_one_moment_are_both_told(stage):
     year, member = Year(stage), await stage.joins("Cục Hải quan")
     year.in_force()
-    year.moves(YearStep.REGISTRATION, end_of_day(date(2027, 4, 2)))
-    year.moves(YearStep.MID_REPORT, end_of_day(date(2027, 6, 18)))
+    year.moves(YearStep.REGISTRATION, compute_day_end(date(2027, 4, 2)))
+    year.moves(YearStep.MID_REPORT, compute_day_end(date(2027, 6, 18)))
     await stage.later(seconds=2)
     told = "".join(text for text in member.texts if "điều chỉnh lịch" in text)
 
@@ -254,16 +254,16 @@ async def test_a_step_moved_twice_by_two_people_is_shown_again_before_it_moves(s
     year, head = Year(stage), await stage.head()
     await opens(head, year, "move", "signing")
     await head.send("20/03/2027")
-    year.moves(YearStep.SIGNING, end_of_day(date(2027, 3, 18)))
+    year.moves(YearStep.SIGNING, compute_day_end(date(2027, 3, 18)))
     await head.tap("✅ Đổi ngày")
 
     assert "vừa được thay đổi" in head.card
     assert "18/03/2027" in head.card
-    assert year.state(YearStep.SIGNING).at == end_of_day(date(2027, 3, 18))
+    assert year.state(YearStep.SIGNING).at == compute_day_end(date(2027, 3, 18))
 
     await head.tap("✅ Đổi ngày")
 
-    assert year.state(YearStep.SIGNING).at == end_of_day(date(2027, 3, 20))
+    assert year.state(YearStep.SIGNING).at == compute_day_end(date(2027, 3, 20))
 
 
 async def test_nobody_but_the_head_changes_anything_and_forged_buttons_gain_nothing(stage):
@@ -301,8 +301,8 @@ async def test_nobody_but_the_head_changes_anything_and_forged_buttons_gain_noth
 async def test_the_actions_refuse_for_themselves(stage):
     year = Year(stage)
     now, key = stage.clock(), (year.cluster_id, 2027)
-    at, guidance = end_of_day(date(2027, 3, 1)), YearStep.GUIDANCE
-    shown = (StepMove(YearStep.PLAN, end_of_day(date(2027, 2, 26)), at),)
+    at, guidance = compute_day_end(date(2027, 3, 1)), YearStep.GUIDANCE
+    shown = (StepMove(YearStep.PLAN, compute_day_end(date(2027, 2, 26)), at),)
 
     def refuses(error, work):
         with pytest.raises(error):
@@ -317,10 +317,10 @@ async def test_the_actions_refuse_for_themselves(stage):
     refuses(NotForYou, lambda s, _: moved(s, year.member(s)))
     refuses(NotForYou, lambda s, _: act.set_theme(s, year.member(s), *key, "x", now))
     refuses(DateInPast, lambda s, me: moved(s, me, at=now - timedelta(days=1)))
-    refuses(DateOutsideYear, lambda s, me: moved(s, me, at=end_of_day(date(2028, 7, 1))))
+    refuses(DateOutsideYear, lambda s, me: moved(s, me, at=compute_day_end(date(2028, 7, 1))))
     refuses(StepMovedMeanwhile, lambda s, me: moved(s, me, shown=()))
     refuses(TextTooLong, lambda s, me: act.set_theme(s, me, *key, "x" * 501, now))
-    late, step = end_of_day(date(2027, 11, 20)), YearStep.MID_REPORT
+    late, step = compute_day_end(date(2027, 11, 20)), YearStep.MID_REPORT
     passing = year.does(
         lambda s, _: act.list_step_changes(year._calendar(s), step, late, now, along=True)
     )
@@ -341,7 +341,7 @@ def _tick(session, me, year, step, *, done=True):
 async def test_the_calendars_deadline_is_offered_once(stage):
     year = Year(stage, 2026)
     head = await stage.head()
-    year.moves(YearStep.YEAR_REPORT, end_of_day(date(2026, 11, 16)))
+    year.moves(YearStep.YEAR_REPORT, compute_day_end(date(2026, 11, 16)))
     await opens(head, year, "step", "year_report")
     await head.tap("Mở đợt tự chấm")
 
@@ -360,7 +360,7 @@ async def test_the_report_is_due_with_the_open_period_and_moves_it(stage):
     await head.tap("thứ Hai 16/11")
     await head.tap("✅ Mở đợt tự chấm điểm")
 
-    assert year.state(YearStep.YEAR_REPORT).at == end_of_day(date(2026, 11, 16))
+    assert year.state(YearStep.YEAR_REPORT).at == compute_day_end(date(2026, 11, 16))
     assert year.state(YearStep.GUIDANCE).done
 
     await opens(head, year, "step", "year_report")
@@ -372,11 +372,11 @@ async def test_the_report_is_due_with_the_open_period_and_moves_it(stage):
     await head.tap("✅ Đổi ngày và dời các bước trên")
     await stage.later(seconds=2)
 
-    assert stage.period().due_at == end_of_day(date(2026, 11, 20))
-    assert year.state(YearStep.PREPARATORY).at == end_of_day(date(2026, 12, 14))
+    assert stage.period().due_at == compute_day_end(date(2026, 11, 20))
+    assert year.state(YearStep.PREPARATORY).at == compute_day_end(date(2026, 12, 14))
     assert "Hạn nộp mới" in "".join(member.texts)
     [planned] = stage.rows(CalendarStep, code="year_report")
-    assert planned.at == end_of_day(date(2026, 11, 13)), "only the period's own deadline moves"
+    assert planned.at == compute_day_end(date(2026, 11, 13)), "only the period's own deadline moves"
 
     def closed(session):
         session.get(Period, stage.period().id).stage = Stage.APPRAISAL
@@ -385,7 +385,7 @@ async def test_the_report_is_due_with_the_open_period_and_moves_it(stage):
 
     assert year.state(YearStep.YEAR_REPORT).done
     with pytest.raises(StepIsDone):
-        year.moves(YearStep.YEAR_REPORT, end_of_day(date(2026, 12, 1)))
+        year.moves(YearStep.YEAR_REPORT, compute_day_end(date(2026, 12, 1)))
 
 
 async def test_cross_scoring_moves_with_its_step_and_is_done_when_it_is_closed(stage):
@@ -394,14 +394,14 @@ async def test_cross_scoring_moves_with_its_step_and_is_done_when_it_is_closed(s
 
     def begun(session):
         session.get(Period, period_id).stage = Stage.APPRAISAL
-        due = end_of_day(date(2026, 11, 27))
+        due = compute_day_end(date(2026, 11, 27))
         opened = {"opened_at": now, "opened_by": year.head(session).person_id}
         session.add(CrossRound(period_id=period_id, per_unit=2, due_at=due, **opened))
 
     stage.do(begun)
-    at = end_of_day(date(2026, 11, 30))
+    at = compute_day_end(date(2026, 11, 30))
 
-    assert year.state(YearStep.CROSS).at == end_of_day(date(2026, 11, 27))
+    assert year.state(YearStep.CROSS).at == compute_day_end(date(2026, 11, 27))
 
     year.moves(YearStep.CROSS, at, along=False)
 
@@ -444,7 +444,7 @@ async def test_a_meetings_date_is_changed_on_the_meetings_own_card(stage):
     with pytest.raises(StepHasMeeting):
         year.moves(YearStep.MID_REVIEW, starts_at + timedelta(days=1))
 
-    (move,) = year.moves(YearStep.MID_REPORT, end_of_day(date(2027, 7, 16)))
+    (move,) = year.moves(YearStep.MID_REPORT, compute_day_end(date(2027, 7, 16)))
     assert move.step is YearStep.MID_REPORT, "a called meeting never moves along"
 
 
@@ -509,8 +509,8 @@ async def test_the_home_card_names_the_next_step_that_the_unit_has_not_done(stag
 async def test_in_january_the_home_card_looks_at_both_years(stage):
     old, year, phone = Year(stage, 2026), Year(stage), await stage.joins("Cục Hải quan")
     old.in_force_with_preparatory()
-    old.moves(YearStep.HANDOVER, end_of_day(date(2027, 4, 29)))
-    old.moves(YearStep.YEAR_REVIEW, end_of_day(date(2027, 1, 12)))
+    old.moves(YearStep.HANDOVER, compute_day_end(date(2027, 4, 29)))
+    old.moves(YearStep.YEAR_REVIEW, compute_day_end(date(2027, 1, 12)))
     year.in_force()
     stage.clock.advance(datetime(2027, 1, 20, 3, 0, tzinfo=UTC) - stage.clock())
     stage.do(
@@ -563,7 +563,7 @@ async def test_only_those_who_owe_a_step_are_asked_for_it(either_stage):
     }
     assert "mid_report" not in steps_by_unit[next(iter(heads))], "a sheet has a duty of its own"
 
-    year.moves(YearStep.GUIDANCE, end_of_day(date(year.year, 10, 22)))
+    year.moves(YearStep.GUIDANCE, compute_day_end(date(year.year, 10, 22)))
     year.does(lambda s, head: _tick(s, head, year, YearStep.GUIDANCE))
     year.does(lambda s, head: _tick(s, head, year, YearStep.PLAN))
     stage.do(lambda s: _tick(s, year.member(s), year, YearStep.REGISTRATION))
@@ -652,7 +652,7 @@ async def test_an_officer_of_the_head_may_change_the_calendar_and_turn_to_the_ye
 async def test_cross_scoring_that_nobody_has_opened_is_not_called_overdue(stage):
     year = Year(stage, 2026)
     year.in_force_with_preparatory()
-    stage.clock.advance(end_of_day(date(2026, 12, 15)) - stage.clock())
+    stage.clock.advance(compute_day_end(date(2026, 12, 15)) - stage.clock())
     calendar = stage.do(year._calendar)
     late = {state.step for state in calendar.list_overdue(stage.clock())}
 
@@ -737,4 +737,4 @@ def test_a_calendar_of_an_earlier_version_keeps_its_days_off(flat):
 
     flat.do(adopt)
 
-    assert year.state(YearStep.YEAR_REPORT).at == end_of_day(date(2026, 11, 15))
+    assert year.state(YearStep.YEAR_REPORT).at == compute_day_end(date(2026, 11, 15))

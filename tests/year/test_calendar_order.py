@@ -8,7 +8,7 @@ from bot.database import alembic_config
 from models.meetings.actions.review_deadlines import adopt_schedule, propose_schedule
 from models.people.tables import EmulationYear
 from models.scoring.tables import PeriodCode
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.year.rules.steps import YearStep, make_moment_at_hour
 from models.year.tables import CalendarStep
 from tests.home.home_helpers import begins
@@ -31,14 +31,14 @@ def test_the_usual_dossier_follows_the_conference_also_when_that_is_put_off(flat
     assert read_days(year) == draft
     assert "preparatory" not in begins(year), "nobody has planned one"
 
-    year.moves(YearStep.YEAR_REVIEW, end_of_day(date(2027, 2, 16)))
+    year.moves(YearStep.YEAR_REVIEW, compute_day_end(date(2027, 2, 16)))
     review, dossier, handover = read_days(year)
     assert review < dossier <= handover
 
 
 def test_a_planned_preparatory_meeting_lets_the_dossier_go_in_december(flat):
     year = Year(flat)
-    year.moves(YearStep.PREPARATORY, end_of_day(date(2027, 12, 8)))
+    year.moves(YearStep.PREPARATORY, compute_day_end(date(2027, 12, 8)))
     year.in_force()
 
     assert read_days(year)[1] == date(2027, 12, 20)
@@ -62,7 +62,7 @@ async def test_a_dossier_before_the_only_review_is_warned_of(stage):
     await opens(head, year)
     assert WARNING not in head.card
 
-    year.moves(YearStep.DOSSIER, end_of_day(date(2027, 12, 21)))
+    year.moves(YearStep.DOSSIER, compute_day_end(date(2027, 12, 21)))
     await opens(head, year)
 
     assert WARNING in head.card
@@ -71,7 +71,7 @@ async def test_a_dossier_before_the_only_review_is_warned_of(stage):
 
 async def test_a_new_year_has_last_years_dates_in_order(stage):
     last, year, head = Year(stage, 2026), Year(stage), await stage.head()
-    last.moves(YearStep.YEAR_REVIEW, end_of_day(date(2026, 12, 22)))
+    last.moves(YearStep.YEAR_REVIEW, compute_day_end(date(2026, 12, 22)))
     await opens(head, year)
 
     assert "dự kiến thứ Tư 22/12" in head.card
@@ -84,7 +84,7 @@ JANUARY_MEETING = make_moment_at_hour(date(2027, 1, 17), time(14))
 
 def date_january_meetings(stage):
     year = Year(stage, 2026)
-    year.moves(YearStep.YEAR_REVIEW, end_of_day(date(2027, 1, 21)))
+    year.moves(YearStep.YEAR_REVIEW, compute_day_end(date(2027, 1, 21)))
     year.moves(YearStep.PREPARATORY, JANUARY_MEETING)
     year.in_force()
     return year

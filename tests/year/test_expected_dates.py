@@ -6,7 +6,7 @@ from random import Random
 import pytest
 
 from models.scoring.tables import Period
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.shared.years import YearKind
 from models.year.rules.expected_dates import GivenDates, carry_dates_over, derive_dates
 from models.year.rules.steps import (
@@ -47,7 +47,7 @@ def test_the_hurry_of_a_late_start_is_not_inherited(flat):
 async def test_a_typed_date_lasts_from_year_to_year(either_stage):
     stage = either_stage
     set_conference(stage)
-    Year(stage, 2026).moves(YearStep.YEAR_REPORT, end_of_day(date(2026, 12, 1)), along=False)
+    Year(stage, 2026).moves(YearStep.YEAR_REPORT, compute_day_end(date(2026, 12, 1)), along=False)
     await run_on(stage, 2027, 2, 1)
 
     assert read_step(stage, YearStep.YEAR_REPORT, 2028) == (date(2028, 12, 1), DateSource.LAST_YEAR)

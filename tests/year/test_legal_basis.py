@@ -6,7 +6,7 @@ from datetime import date
 import pytest
 
 from models.people.tables import Cluster, EmulationYear, Person
-from models.shared.dates import end_of_day
+from models.shared.dates import compute_day_end
 from models.year.rules.legal_basis import (
     LAWS,
     Expired,
@@ -67,7 +67,7 @@ async def test_the_plan_has_no_dotted_theme_and_no_meeting_that_nobody_planned(s
     assert "I. NỘI DUNG VÀ THỜI GIAN" in words
     assert not re.search("CHỦ ĐỀ|trù bị", words)
 
-    day = end_of_day(date(2026, 12, 8))
+    day = compute_day_end(date(2026, 12, 8))
     author = {"by": stage.rows(Person)[0].id, "set_at": stage.clock()}
     chosen = CalendarStep(cluster_id=cluster, year=2026, code="preparatory", at=day, **author)
     stage.do(lambda session: session.add(chosen))

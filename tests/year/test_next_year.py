@@ -13,7 +13,7 @@ from models.elections.tables import Handover
 from models.people import access
 from models.people.refusals import NotForYou
 from models.people.tables import Office, OfficeTerm
-from models.shared.dates import end_of_day, get_local_date, is_working
+from models.shared.dates import compute_day_end, get_local_date, is_working
 from models.year.queries.calendar import load_year_calendar
 from models.year.queries.current_review import find_closing_year
 from models.year.rules.steps import YearStep
@@ -45,7 +45,7 @@ async def test_the_main_button_leads_both_heads_into_the_next_year(either_stage)
     await run_on(stage, 2027, 1, 18)
     calendar = load_calendar(stage)
 
-    assert calendar.plan[YearStep.YEAR_REPORT] == end_of_day(date(2027, 11, 23))
+    assert calendar.plan[YearStep.YEAR_REPORT] == compute_day_end(date(2027, 11, 23))
     assert all(is_working(get_local_date(at)) for at in calendar.plan.values())
     for phone in (old, new, member):
         assert "ranking." not in str(draw(stage, phone, "home.show").rows)

@@ -12,7 +12,7 @@ from models.reminders.queries import list_all_duties
 from models.scoring.queries.sheet_deadlines import compute_late_limit
 from models.scoring.tables import PeriodCode
 from models.shared.audit import Audit
-from models.shared.dates import end_of_day
+from models.shared.dates import compute_day_end
 from models.shared.messaging_tables import Letter
 from models.shared.refusals import DateInPast, UnknownButton
 from models.voting.tables import ReviewSession
@@ -214,7 +214,7 @@ async def test_a_deadline_that_has_passed_stays_and_only_late_days_are_cut(stage
     period = stage.period()
 
     assert period.due_at == before
-    assert compute_late_limit(before, period.grace_days, period.late_until) == end_of_day(
+    assert compute_late_limit(before, period.grace_days, period.late_until) == compute_day_end(
         date(2026, 12, 29)
     )
 

@@ -18,7 +18,7 @@ from handlers.toolkit.i18n import translator
 from models.people.tables import PAGE_NUMBERS
 from models.reminders.actions.due_reminders import queue_due_reminders
 from models.reminders.queries import find_next_reminder_time
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.shared.messaging_tables import Letter
 
 CODE = "tour"
@@ -136,7 +136,7 @@ def seed_cluster(
 
     queue_due_reminders(session, now)
     session.execute(delete(Letter))  # the chats begin empty, without the past's reminders
-    reminder_at = find_next_reminder_time(session, end_of_day(get_local_date(now)))
+    reminder_at = find_next_reminder_time(session, compute_day_end(get_local_date(now)))
     if reminder_at is None:
         raise LookupError("no reminder is scheduled")
     meeting_at = now + timedelta(days=MEETING_IN_DAYS)

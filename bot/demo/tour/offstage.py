@@ -27,7 +27,7 @@ from models.scoring.actions.time_limits import end_timer
 from models.scoring.queries.score_table.ranking import load_objections
 from models.scoring.queries.time_limits import Timer
 from models.scoring.tables import Period, Sheet, SheetState
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.shared.refusals import Refusal
 from models.voting.actions import casting, witnessing
 from models.voting.actions.conferences.conference import skip_step
@@ -90,7 +90,7 @@ class Offstage:
             self._begin_meeting()
         if not self._period.stage.is_open:
             now = self._clock()
-            until = end_of_day(get_local_date(now))
+            until = compute_day_end(get_local_date(now))
             stage_changes.open_table(self._session, self._head, self._period.id, until, now)
 
     def prepare_vote(self) -> None:

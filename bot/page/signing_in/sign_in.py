@@ -427,7 +427,7 @@ class Door:
             return RedirectResponse("/", 303)
         browsers = await self._database.run(partial(list_browsers, user_id=who))
         chats = await self._database.run(partial(list_telegram_accounts, user_id=who))
-        here = devices.hash_of_token(self._visits.token(request))[:SHOWN]
+        here = devices.hash_token(self._visits.token(request))[:SHOWN]
         # A code is made by a form, whose origin is the address as the browser knows it.
         place = request.headers.get("origin", "")
         links = await self._database.run(partial(list_links, number=who))

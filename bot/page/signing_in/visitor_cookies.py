@@ -106,7 +106,7 @@ class Visits:
 
     def device(self, request: Request) -> str:
         """Identify the browser by its id in the list of devices, which signs nobody in."""
-        return devices.hash_of_token(self.token(request))[:SHOWN]
+        return devices.hash_token(self.token(request))[:SHOWN]
 
     def hand(self, request: Request, response: Response, token: str) -> None:
         """Set the browser's sign-in cookie to this token."""

@@ -27,7 +27,7 @@ from bot.page.worksheets.grid_transactions import (
 from handlers.toolkit.grid import Edit
 from handlers.toolkit.turn import Turn
 from models.meetings.queries.next_meeting import find_next_start
-from models.shared.dates import end_of_day
+from models.shared.dates import compute_day_end
 from models.shared.topic_names import make_cluster_topic, make_person_topic
 from models.shared.topic_versions import count_by_topic, make_chat_topic
 from models.voting.queries.conferences.vote_auto_open import make_opening_topic
@@ -209,7 +209,7 @@ def _count_quiet_seconds(turn: Turn, deadlines: Iterable[datetime]) -> float:
     moments = (
         *deadlines,
         find_next_start(turn.session, clusters, turn.now),
-        end_of_day(turn.today) + timedelta(seconds=1),
+        compute_day_end(turn.today) + timedelta(seconds=1),
     )
     first = min(moment for moment in moments if moment and moment >= turn.now)
     return (first + _JUST_AFTER - turn.now).total_seconds()

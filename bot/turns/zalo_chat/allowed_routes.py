@@ -72,7 +72,7 @@ def refer_to_secret_ballot(turn: Turn, route: str) -> Screen:
         match = _BALLOT.match(route)
         if match and match[1] != "list":
             state = load_ballot(turn.session, turn.me, int(match[2]), turn.now)
-            if state.takes(turn.now):
+            if state.takes_ballots(turn.now):
                 return Screen(
                     view.render_secret_ballot_notice([state], turn.page, turn.t), route=route
                 )

@@ -101,7 +101,7 @@ def warn_of_unreached_units(situation: Situation) -> tuple[Entry, ...]:
     if not pressing:
         return ()
     group = load_group(turn.session, cluster_id)
-    unreached = {duty.unit_id for duty in pressing if not group.gets(find_topic(duty))}
+    unreached = {duty.unit_id for duty in pressing if not group.gets_posts(find_topic(duty))}
     if unreached:
         unreached -= list_notified_units(turn.session, cluster_id, turn.today)
     if unreached and situation.survey.has.seat_request:

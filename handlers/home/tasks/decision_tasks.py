@@ -19,7 +19,7 @@ from handlers.voting.due_decisions.next_step import (
 )
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period
-from models.shared.dates import end_of_working_day
+from models.shared.dates import compute_working_day_end
 from models.voting.queries.due_decisions import (
     list_review_meetings,
     load_period_review,
@@ -113,6 +113,6 @@ def _has_moved_on(here: Situation, period: Period) -> bool:
     if not (period.stage.is_fixed and period.locked_at and period.code in REVIEW_OF):
         return here.is_period_left_over
 
-    conference = here.get_calendar(period.year).state(REVIEW_OF[period.code].conference)
+    conference = here.get_calendar(period.year).get_state(REVIEW_OF[period.code].conference)
     ended_at = max(conference.at, period.locked_at)
-    return here.now > end_of_working_day(ended_at, DAYS_FOR_DOSSIER)
+    return here.now > compute_working_day_end(ended_at, DAYS_FOR_DOSSIER)

@@ -105,7 +105,7 @@ def _list_conference_to_hold(situation: Situation, year: int) -> Iterator[Task]:
 
     label = situation.t("🤝 Hold the year-end meeting")
     action = button(label, "chair.new", cluster_id, MeetingKind.YEAR_END.value)
-    if called := calendar.state(YearStep.YEAR_REVIEW).link:
+    if called := calendar.get_state(YearStep.YEAR_REVIEW).link:
         action = button(label, "chair.show", called.ref)
     yield make_task_from_button(action)
 
@@ -146,7 +146,10 @@ def is_conference_ahead(here: Situation, year: int, code: PeriodCode) -> bool:
     """Say whether a review's conference is still to come, on a day that is the cluster's own."""
     calendar = here.get_calendar(year)
     step = REVIEW_OF[code].conference
-    return calendar.is_ahead(step, here.now) and calendar.state(step).source is not DateSource.USUAL
+    return (
+        calendar.is_ahead(step, here.now)
+        and calendar.get_state(step).source is not DateSource.USUAL
+    )
 
 
 def is_left_to_predecessor(situation: Situation, year: int) -> bool:

@@ -43,7 +43,7 @@ def find_upcoming_review(here: Situation) -> tuple[PeriodCode, datetime, Schedul
     """Return the review whose conference the head works towards, with its day and deadlines."""
     calendar = here.calendar
     for code, review in REVIEW_OF.items():
-        state = calendar.state(review.conference)
+        state = calendar.get_state(review.conference)
         coming = not calendar.has_ended(code, here.now) and (state.link or state.at > here.now)
         is_scored = calendar.is_scored(code) or calendar.reviews[code].deadlines
         if coming and is_scored and state.step in calendar.scheduled and not state.is_called_off:

@@ -224,7 +224,7 @@ def _list_roll_calls(situation: Situation) -> Iterator[Task]:
         state = load_roll_call(turn.session, turn.me, row.id, turn.today)
         for unit in state.units:
             is_asked = not unit.stays or (not is_leader and state.can_add_reader(unit))
-            if unit.unit_id == situation.seat.unit_id and is_asked and state.open_at(turn.now):
+            if unit.unit_id == situation.seat.unit_id and is_asked and state.is_open_at(turn.now):
                 layout = Layout(
                     state.title,
                     status=Status(t("Roll call is open"), "waiting"),
@@ -338,7 +338,7 @@ def _list_meetings(situation: Situation, row: Row[Any] | None) -> Iterator[Task]
     if row is not None or not situation.chairs or not situation.calendar.planned_at:
         return
     for step, kind in MEETING_OF.items():
-        state = situation.calendar.state(step)
+        state = situation.calendar.get_state(step)
         if (
             not (state.done or situation.calendar.is_optional(state))
             and get_local_date(state.at) == today

@@ -63,7 +63,7 @@ def list_outcome_tasks(here: Situation) -> Iterator[Task]:
             continue
 
         calendar = here.get_calendar(year)
-        conference = calendar.state(REVIEW_OF[code].conference)
+        conference = calendar.get_state(REVIEW_OF[code].conference)
         if calendar.awaits_date(code, here.now):
             title, body = write_date_question(conference, year, here.t)
             dating = offer_new_date(HalfYear(here.cluster_id, year, code), here.t)

@@ -80,11 +80,14 @@ def _awaits_comments(situation: Situation, year: int) -> bool:
 def find_near_review(situation: Situation) -> PeriodCode | None:
     """Return the review that is near or overdue without a period."""
     calendar = situation.calendar
-    if calendar.state(YearStep.YEAR_REPORT).link or situation.get_records(calendar.year).dossiers:
+    if (
+        calendar.get_state(YearStep.YEAR_REPORT).link
+        or situation.get_records(calendar.year).dossiers
+    ):
         return None
     for code, review in REVIEW_OF.items():
-        sheets = calendar.state(STEP_OF[code])
-        conference = calendar.state(review.conference)
+        sheets = calendar.get_state(STEP_OF[code])
+        conference = calendar.get_state(review.conference)
         is_missed = code is PeriodCode.MID_YEAR and conference.at < situation.now
         is_over = is_missed or calendar.is_behind(code, situation.now)
         if sheets.link or is_over or situation.now < sheets.at - REVIEW_NEAR:
@@ -187,8 +190,8 @@ def make_setup_task(here: Situation, code: PeriodCode, schedule: Schedule) -> Ta
     cluster_id = calendar.cluster_id
     year = calendar.year
     opening = button(t("🗓 Open a self-scoring period"), "period.due", cluster_id, year, code.value)
-    sheets = calendar.state(STEP_OF[code])
-    conference = calendar.state(REVIEW_OF[code].conference)
+    sheets = calendar.get_state(STEP_OF[code])
+    conference = calendar.get_state(REVIEW_OF[code].conference)
     dating = button(t("📅 Set the meeting date"), "schedule.day", cluster_id)
     has_day = conference.source is not DateSource.USUAL and not conference.is_called_off
     if has_day and conference.starts_at > turn.now:

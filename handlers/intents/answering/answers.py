@@ -143,7 +143,7 @@ def _tell_report_deadline(facts: Facts) -> Answer:
     report = t(
         "The written report for %(period)s is due at <b>%(when)s</b>.",
         period=period_name(code, facts.year, t),
-        when=format_when(facts, calendar.state(STEP_OF[code]).at),
+        when=format_when(facts, calendar.get_state(STEP_OF[code]).at),
     )
     # People also call the sheet a report.
     sheet = facts.look_up("scoring") and _tell_deadline(facts)[0]

@@ -91,7 +91,7 @@ def _tell_conference(facts: Facts, code: PeriodCode, year: int) -> Answer:
     step = REVIEW_OF[code].conference
     if abs(year - turn.this_year(facts.cluster)) > 1:
         year = find_coming_review(turn.session, facts.cluster, step, turn.now).year
-    state = load_year_calendar(turn.session, facts.cluster, year, turn.now).state(step)
+    state = load_year_calendar(turn.session, facts.cluster, year, turn.now).get_state(step)
     if state.link is not None:
         return _tell_called_meeting(facts, state.link.ref)
 

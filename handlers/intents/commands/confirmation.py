@@ -38,7 +38,7 @@ from handlers.voting.preparing.quick_vote import ask_change, preview_question
 from handlers.voting.preparing.quick_vote_view import QuickQuestion
 from models.meetings.rules import suggest_start_times
 from models.people.refusals import NotForYou
-from models.shared.dates import convert_to_local, end_of_working_day
+from models.shared.dates import compute_working_day_end, convert_to_local
 from models.shared.refusals import StaleCard, UnknownButton
 from models.shared.text import REASON_AT_LEAST
 
@@ -228,7 +228,7 @@ def _offer_moments(facts: Facts, command: Command) -> list[datetime]:
     if command.verb in (Verb.CALL_MEETING, Verb.MOVE_MEETING):
         return suggest_start_times(None, now)
     start = max(now, facts.latest.due_at) if facts.latest else now
-    return [end_of_working_day(start, days) for days in OFFERED_DAYS]
+    return [compute_working_day_end(start, days) for days in OFFERED_DAYS]
 
 
 def _describe_command(turn: Turn) -> UnsavedInput | None:

@@ -28,7 +28,7 @@ from models.scoring.actions import deadline_extension, period
 from models.scoring.queries.progress_board import UnitRow, find_sheet_id
 from models.scoring.refusals import NoMoreTime
 from models.scoring.tables import Period
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.shared.leftovers import refuse_leftovers
 from models.shared.refusals import RemindedToday, StaleCard
 from models.voting.actions.conferences.scoring_session import propose_change
@@ -143,7 +143,7 @@ def _count_days(command: Command, start: datetime) -> Command:
     """Turn a number of days into the end of the day that many days after `start`."""
     if not command.days:
         return command
-    due_at = end_of_day(get_local_date(start) + timedelta(days=command.days))
+    due_at = compute_day_end(get_local_date(start) + timedelta(days=command.days))
     return replace(command, at=due_at.isoformat(), days=0)
 
 
@@ -385,7 +385,7 @@ class Return(_OfPeriod):
                 "%(when)s is before the current deadline, which still applies.", when=when
             )
             return replace(command, at=due_at.isoformat()).remark(remark)
-        usual = end_of_day(turn.today + timedelta(days=DAYS_TO_CORRECT))
+        usual = compute_day_end(turn.today + timedelta(days=DAYS_TO_CORRECT))
         (fitting,) = cap_deadlines_to_schedule(turn, latest, Milestone.APPRAISAL, [usual])
         return replace(command, at=max(fitting, due_at).isoformat())
 

@@ -463,7 +463,7 @@ def _read_meeting(facts: Facts, wording: Wording, last: LastQuestion, verb: Verb
         command = replace(command, name=free_text.find_meeting_name(frame))
     command = fill_time(facts, fill_units(facts, command, frame, last), frame)
     if command.at and len(hours := frame.list_values(HOUR)) > 1 and verb is Verb.CALL_MEETING:
-        start, end = convert_to_local(command.moment), hours[1].to_time()
+        start, end = convert_to_local(command.moment), hours[1].convert_to_time()
         minutes = (end.hour - start.hour) * 60 + end.minute - start.minute
         command = replace(command, minutes=minutes % (_DAY_MINUTES // 2))  # “từ 7h tối đến 9h”
     is_only_planned = find_meeting_step(command.title) and not facts.find_meeting_to_move(

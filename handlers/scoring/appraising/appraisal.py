@@ -73,7 +73,7 @@ from models.scoring.rules.appraiser_replies import (
 from models.scoring.rules.clauses import drop_agreement_with_rest
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_points, find_just_saved
 from models.scoring.tables import ExchangeKind
-from models.shared.dates import end_of_working_day
+from models.shared.dates import compute_working_day_end
 from models.shared.points import convert_to_hundredths
 from models.shared.refusals import Refusal, UnknownButton
 from models.year.rules.review_deadlines import Milestone
@@ -397,7 +397,7 @@ def _show_next_item(turn: Turn, sheet_id: int, *saved_codes: str) -> Screen:
         notice = join_lines(
             notice, turn.t("The unit is being told that its explanation is accepted.")
         )
-    item = None if len(saved_codes) > 1 else appraisal.after(saved_codes[0])
+    item = None if len(saved_codes) > 1 else appraisal.find_next_item(saved_codes[0])
     if RETURN_ROUTE in turn.kept or item is None:
         screen = _render_sheet(turn, appraisal).with_notice(notice)
     else:
@@ -418,7 +418,7 @@ def agree_with_rest(turn: Turn, sheet_id: int, part: int, item_count: int) -> Sc
     waiting = appraisal.list_agreeable(codes[part])
     if len(waiting) != item_count:
         return _say_sheet_changed(turn, appraisal)
-    agreed = appraisal.count(waiting)
+    agreed = appraisal.count_items(waiting)
     act.agree_rest(turn.session, turn.me, sheet_id, codes[part], turn.now)
     notice = turn.t.n("✅ Agreed: %(count)s item.", "✅ Agreed: %(count)s items.", agreed)
     return show_sheet(turn, sheet_id).with_notice(notice)
@@ -457,7 +457,7 @@ def send_result(turn: Turn, sheet_id: int) -> bool:
     Returns False if the unit has been sent this result already.
     """
     period = require_sheet_to_judge(turn.session, turn.me, sheet_id, turn.today).period
-    usual = end_of_working_day(turn.now, act.DAYS_TO_EXPLAIN)
+    usual = compute_working_day_end(turn.now, act.DAYS_TO_EXPLAIN)
     until = fit_deadline_to_schedule(turn, period, Milestone.EXPLANATIONS, usual)
     return act.send_appraisal(turn.session, turn.me, sheet_id, turn.now, until)
 

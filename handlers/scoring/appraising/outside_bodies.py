@@ -57,7 +57,7 @@ def add_outside_body(turn: Turn, cluster_id: int, year: int) -> Screen:
 def show_outside_body(turn: Turn, cluster_id: int, year: int, unit_id: int) -> Screen:
     """Show what one body scores, and who its people are."""
     state = _load_bodies(turn, cluster_id, year)
-    return view.render_outside_body(state, state.body(unit_id), turn.t)
+    return view.render_outside_body(state, state.get_body(unit_id), turn.t)
 
 
 @on.act("outside.choose")
@@ -66,7 +66,7 @@ def assign_part_to_outside_body(
 ) -> Screen:
     """Let the body score the part at this position (from 0), or take all of that part away."""
     state = _load_bodies(turn, cluster_id, year)
-    body = state.body(unit_id)
+    body = state.get_body(unit_id)
     parts = state.loaded.table.parts if state.loaded else ()
     if not 0 <= position < len(parts):
         raise UnknownButton
@@ -82,7 +82,7 @@ def assign_part_to_outside_body(
 @on.text("outside.typed", kind=ForOthers())
 def assign_typed_codes(turn: Turn, cluster_id: int, year: int, unit_id: int) -> Screen:
     """Let the body score exactly the parts, groups and items whose codes are typed."""
-    body = _load_bodies(turn, cluster_id, year).body(unit_id)
+    body = _load_bodies(turn, cluster_id, year).get_body(unit_id)
     codes = turn.text.replace(",", " ").replace(";", " ").split()[:CODES_AT_MOST]
     if not codes:
         raise NothingTyped
@@ -94,7 +94,7 @@ def assign_typed_codes(turn: Turn, cluster_id: int, year: int, unit_id: int) -> 
 @on.act("outside.invite")
 def invite_person(turn: Turn, cluster_id: int, year: int, unit_id: int) -> Screen:
     """Make an invitation code for one more person of the body, who gives their own name."""
-    body = _load_bodies(turn, cluster_id, year).body(unit_id)
+    body = _load_bodies(turn, cluster_id, year).get_body(unit_id)
     name = make_placeholder_name(body.short_name, turn.t)
     invitation = add_speaker(
         turn.session, turn.me, cluster_id, unit_id, name, Role.APPRAISER, turn.now, turn.today
@@ -106,7 +106,7 @@ def invite_person(turn: Turn, cluster_id: int, year: int, unit_id: int) -> Scree
 def confirm_unassigning_body(turn: Turn, cluster_id: int, year: int, unit_id: int) -> Screen:
     """Ask before everything that the body scores is taken away."""
     state = _load_bodies(turn, cluster_id, year)
-    return view.confirm_unassigning_body(state, state.body(unit_id), turn.t)
+    return view.confirm_unassigning_body(state, state.get_body(unit_id), turn.t)
 
 
 @on.act("outside.release")

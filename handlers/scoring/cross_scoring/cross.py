@@ -240,7 +240,7 @@ def _show_next_item(turn: Turn, task_id: int, *saved_codes: str) -> Screen:
     task = _load_task(turn, task_id)
     saved = (task.items[code] for code in saved_codes)
     notice = say_saved({item.label: view.format_points(item, t) for item in saved}, t)
-    item = None if len(saved_codes) > 1 else task.after(saved_codes[0])
+    item = None if len(saved_codes) > 1 else task.find_next_item(saved_codes[0])
     screen = (
         view.render_cross_scoring_task(task, t) if item is None else view.render_item(task, item, t)
     )

@@ -29,7 +29,7 @@ from models.scoring.refusals import NoRound, NothingAsked, TooFewToCross, WrongS
 from models.scoring.rules.cross_assignment import FEWEST, assign_raters, is_assignment_valid
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period
-from models.shared.dates import end_of_working_day
+from models.shared.dates import compute_working_day_end
 from models.shared.refusals import DateInPast, UnknownButton
 from models.year.rules.review_deadlines import Milestone
 
@@ -42,7 +42,7 @@ def _load_period(turn: Turn, period_id: int) -> Period:
 
 
 def _list_deadlines(turn: Turn, period: Period) -> list[datetime]:
-    usual = (end_of_working_day(turn.now, days) for days in DAYS)
+    usual = (compute_working_day_end(turn.now, days) for days in DAYS)
     return cap_deadlines_to_schedule(turn, period, Milestone.APPRAISAL, usual)
 
 
@@ -91,7 +91,7 @@ def _build_draft(turn: Turn, period: Period, state: SetUp, **changes: Any) -> vi
     per_unit = stored.get("per", state.usual)
     if not 1 <= per_unit <= state.most:
         per_unit = state.usual
-    usual = min(end_of_working_day(turn.now, DAYS[0]), _list_deadlines(turn, period)[-1])
+    usual = min(compute_working_day_end(turn.now, DAYS[0]), _list_deadlines(turn, period)[-1])
     due_at = decode_moment(str(stored.get("due", ""))) or usual
     pairs = tuple((int(rater), int(scored)) for rater, scored in stored.get("pairs", ()))
     drawn_for = (stored.get("units"), stored.get("drawn"), stored.get("barred"))

@@ -208,7 +208,7 @@ class AppraisalGrid(SheetGrid):
         edits = []
         for code, points in rows.values.items():
             reason = {"note": rows.remarks[code]} if rows.remarks.get(code) else {}
-            edits.append(Edit(make_key(self.table.item(code)), {"points": points, **reason}))
+            edits.append(Edit(make_key(self.table.get_item(code)), {"points": points, **reason}))
         return edits
 
     def hand_over_paste(self, _paste: Paste) -> tuple[str, str]:

@@ -137,7 +137,10 @@ class SheetGrid(Grid):
         """Return `text` with the item's evidence, and warnings about what is used elsewhere."""
         t = self.t
         pieces = list(
-            filter(view.shows, list_evidence_pieces(self.turn.session, self.subject_id, item.code))
+            filter(
+                view.shows_piece,
+                list_evidence_pieces(self.turn.session, self.subject_id, item.code),
+            )
         )
         remarks = (
             join_lines(

@@ -34,7 +34,7 @@ from models.scoring.queries.sheets.sheet import load_sheet_table
 from models.scoring.rules.totals_only import WHOLE, list_scorable
 from models.shared.refusals import Refusal
 from models.shared.text import clean_lines
-from models.shared.topic_versions import draft_topic
+from models.shared.topic_versions import make_draft_topic
 
 TOTAL_KEY = "total"
 
@@ -65,7 +65,7 @@ class ProxyGrid(SheetGrid):
 
     @classmethod
     def list_topics(cls, turn: Turn, subject_id: int) -> set[str]:
-        return super().list_topics(turn, subject_id) | {draft_topic(turn.chat_id)}
+        return super().list_topics(turn, subject_id) | {make_draft_topic(turn.chat_id)}
 
     def name_columns(self) -> dict[Column, str]:
         t = self.t

@@ -202,7 +202,7 @@ def _format_group_points(table: ScoreTable, group: Group, row: TableRow, t: Tran
     points = {}
     for code in group.codes & row.items.keys():
         if row.items[code].not_assigned and counts_in_full(table.table, code):
-            points[code] = table.table.item(code).max
+            points[code] = table.table.get_item(code).max
         elif not row.items[code].not_assigned and (final := row.items[code].final) is not None:
             points[code] = final
     return score_table_words.format_plain_points(group.add_up(points) if points else None, t)

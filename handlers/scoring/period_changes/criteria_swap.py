@@ -25,7 +25,7 @@ from models.scoring import access
 from models.scoring.actions.criteria_swap import swap_table
 from models.scoring.queries.criteria_swap import find_period_for_draft, plan_swap
 from models.scoring.tables import Period
-from models.shared.dates import end_of_working_day
+from models.shared.dates import compute_working_day_end
 from models.year.rules.review_deadlines import Milestone
 
 DAYS_TO_RESUBMIT = 2
@@ -112,7 +112,7 @@ def _list_doubts(turn: Turn, draft: CriteriaSet) -> list[tuple[str, str]]:
 
 def _find_deadline(turn: Turn, period: Period) -> datetime:
     """Return until when a sheet that the swap returns is to be submitted again."""
-    usual = end_of_working_day(turn.now, DAYS_TO_RESUBMIT)
+    usual = compute_working_day_end(turn.now, DAYS_TO_RESUBMIT)
     return max(
         period.due_at, *cap_deadlines_to_schedule(turn, period, Milestone.APPRAISAL, [usual])
     )

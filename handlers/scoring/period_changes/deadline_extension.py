@@ -20,7 +20,7 @@ from models.scoring.access import OpenSheet
 from models.scoring.actions import deadline_extension as act
 from models.scoring.queries.sheets.sheet import load_sheet_status
 from models.scoring.tables import SheetState
-from models.shared.dates import end_of_working_day
+from models.shared.dates import compute_working_day_end
 from models.shared.text import require_reason
 from models.year.rules.review_deadlines import Milestone
 
@@ -81,7 +81,7 @@ def ask_date(turn: Turn, sheet_id: int) -> Screen:
     """Ask the head until when one unit may hand in."""
     opened = _open_sheet(turn, sheet_id)
     status = load_sheet_status(opened, turn.now)
-    usual = [end_of_working_day(max(turn.now, status.due_at), days) for days in OFFERED_DAYS]
+    usual = [compute_working_day_end(max(turn.now, status.due_at), days) for days in OFFERED_DAYS]
     offers = [
         at
         for at in cap_deadlines_to_schedule(turn, opened.period, Milestone.APPRAISAL, usual)

@@ -49,7 +49,7 @@ def _load_version(turn: Turn, set_id: int) -> CriteriaSet:
     if version.state == SetState.DRAFT and not version.put_to_vote_at:
         access.require_right(turn.me, version.cluster_id, Right.RUN)
     elif set_id not in _list_kept_versions(turn, version.cluster_id):
-        access.seat_in(turn.me, version.cluster_id)
+        access.get_seat(turn.me, version.cluster_id)
     return version
 
 
@@ -69,7 +69,7 @@ def show_current_criteria(turn: Turn, cluster_id: int, named_year: int | None = 
     kept = _list_kept_versions(turn, cluster_id)
     if kept and not access.list_own_unit_ids(turn.me, cluster_id):
         return show_criteria_part(turn, kept[-1], 0, 0)
-    access.seat_in(turn.me, cluster_id)
+    access.get_seat(turn.me, cluster_id)
     if named_year:
         return _show_named_year(turn, cluster_id, named_year)
     year = turn.this_year(cluster_id)
@@ -149,7 +149,7 @@ def write_adopted_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None
     current = find_current(turn.session, version.cluster_id, version.year)
     if current is None or current.id != version.id:
         return None
-    cluster_name = access.seat_in(turn.me, version.cluster_id).cluster_name
+    cluster_name = access.get_seat(turn.me, version.cluster_id).cluster_name
     return view.render_adopted_letter(
         summarize_version(turn.session, version),
         cluster_name,

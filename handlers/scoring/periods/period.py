@@ -51,7 +51,7 @@ from models.scoring.queries.sheet_deadlines import (
 )
 from models.scoring.refusals import PeriodExists, PeriodNotInTable
 from models.scoring.tables import REVIEWS, Period, PeriodCode, Sheet
-from models.shared.dates import end_of_day
+from models.shared.dates import compute_day_end
 from models.shared.period_days import find_period_days
 from models.shared.points import ZERO
 from models.shared.refusals import DateInPast, UnknownButton
@@ -92,7 +92,7 @@ def _map_openable(turn: Turn, cluster_id: int) -> dict[int, list[PeriodCode]]:
     left_over = _list_openable(turn, cluster_id, year - 1)
     is_closing = find_closing_year(turn.session, cluster_id, turn.today) < year
     # Weeks are counted through a school year and its holidays, also in a cluster of calendar years.
-    has_weeks_left = turn.today <= YearKind.SCHOOL.end_of_month(year, 1) and any(
+    has_weeks_left = turn.today <= YearKind.SCHOOL.compute_month_end(year, 1) and any(
         code.is_week for code in left_over
     )
     if has_weeks_left or (is_closing and PeriodCode.YEAR_END in left_over):
@@ -153,7 +153,7 @@ def _list_period_codes(turn: Turn, cluster_id: int, year: int) -> Sequence[Perio
 @on.show("period.all")
 def list_periods(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
     """List all periods that the cluster has opened, the newest first."""
-    seat = access.seat_in(turn.me, cluster_id)
+    seat = access.get_seat(turn.me, cluster_id)
     periods = [
         (
             period.id,
@@ -181,7 +181,7 @@ def ask_deadline(turn: Turn, cluster_id: int, year: int, code: PeriodCode) -> Sc
     if code not in _list_period_codes(turn, cluster_id, year):
         raise PeriodNotInTable
     durations = OFFERED_FOR_A_WEEK if code.is_week else OFFERED_DAYS
-    usual = [end_of_day(turn.today + timedelta(days=days)) for days in durations]
+    usual = [compute_day_end(turn.today + timedelta(days=days)) for days in durations]
     planned = find_planned_deadline(turn.session, cluster_id, year, code, turn.now)
     schedule = load_schedule(turn.session, cluster_id, year, code)
     offers = [
@@ -273,7 +273,7 @@ def preview_period(
     table = get_cached_table(turn.session, criteria.id, criteria.content_hash).table
     plan = view.PeriodPlan(
         cluster_id=cluster_id,
-        cluster_name=access.seat_in(turn.me, cluster_id).cluster_name,
+        cluster_name=access.get_seat(turn.me, cluster_id).cluster_name,
         year=year,
         code=code,
         due_at=due_at,

@@ -35,7 +35,7 @@ from models.scoring.queries.returned_sheets import can_undo_return
 from models.scoring.queries.sheets.sheet import SheetDetails, load_sheet_details, load_sheet_status
 from models.scoring.tables import Period, SheetState
 from models.scoring.visibility import build_reader
-from models.shared.dates import end_of_day
+from models.shared.dates import compute_day_end
 from models.shared.duties import make_duty_key
 from models.shared.text import require_reason
 from models.voting.queries.score_table_votes import awaits_new_vote
@@ -163,7 +163,7 @@ def confirm_return(turn: Turn, sheet_id: int) -> Screen:
 
 def _preview_return(turn: Turn, sheet_id: int, reason: str) -> Screen:
     sheet = _load_sheet_to_return(turn, sheet_id)
-    usual = [end_of_day(turn.today + timedelta(days=days)) for days in RETURN_DAYS]
+    usual = [compute_day_end(turn.today + timedelta(days=days)) for days in RETURN_DAYS]
     fitting = cap_deadlines_to_schedule(turn, sheet.status.period, Milestone.APPRAISAL, usual)
     # A return never shortens the period's own deadline, so no earlier date is offered.
     offers = sorted({max(due_at, sheet.status.period.due_at) for due_at in fitting})

@@ -131,7 +131,7 @@ def show_objection(turn: Turn, exchange_id: int) -> Screen:
     objection, opened = _load_objection(turn, exchange_id)
     state, row = load_unit_scores(turn, opened)
     t = turn.t
-    item = state.get_table(row).item(objection.code)
+    item = state.get_table(row).get_item(objection.code)
     points = join_with_dots(
         *(
             t(
@@ -160,7 +160,7 @@ def _load_disputed_item(turn: Turn, exchange_id: int) -> tuple[Objection, Judged
 def _load_judged_item(turn: Turn, opened: OpenSheet, code: str) -> JudgedItem:
     state, row = load_unit_scores(turn, opened)
     table = state.get_table(row)
-    return JudgedItem(table, table.item(code), row.items[code].final)
+    return JudgedItem(table, table.get_item(code), row.items[code].final)
 
 
 def _weigh_answer(turn: Turn, exchange_id: int, ruling: Ruling) -> tuple[Ruling, Outcome]:

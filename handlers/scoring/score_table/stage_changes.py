@@ -63,7 +63,7 @@ from models.scoring.queries.time_limits import Timer, list_limits
 from models.scoring.rules.stages import Stage, TableApproval
 from models.scoring.tables import ExchangeKind, Period
 from models.scoring.visibility import build_reader
-from models.shared.dates import end_of_working_day
+from models.shared.dates import compute_working_day_end
 from models.voting.actions.score_table_votes import refuse_during_vote
 from models.voting.queries.conferences.scoring_session import (
     has_ballot_on_table,
@@ -104,7 +104,7 @@ def load_unit_scores(turn: Turn, opened: OpenSheet) -> tuple[ScoreTable, TableRo
 def list_review_deadlines(turn: Turn, period: Period) -> list[datetime]:
     """Return the ends of objections to offer, fitted to the schedule, the usual one first."""
     schedule = load_schedule(turn.session, period.cluster_id, period.year, period.code)
-    usual = (end_of_working_day(turn.now, days) for days in REVIEW_DAYS)
+    usual = (compute_working_day_end(turn.now, days) for days in REVIEW_DAYS)
     fitted = (schedule.propose_deadline(Milestone.OBJECTIONS, at, turn.now) for at in usual)
     return list(dict.fromkeys(fitted))
 

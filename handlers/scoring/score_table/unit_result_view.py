@@ -64,7 +64,7 @@ def list_item_changes(state: ScoreTable, row: TableRow) -> list[ItemChange]:
         declared = scores.layers.get(Layer.SELF, ZERO)
         counted = later[-1] if scores.final is None else scores.final
         if counted != declared:
-            item = state.get_table(row).item(code)
+            item = state.get_table(row).get_item(code)
             changes.append(ItemChange(item, number, declared, counted, scores))
     return changes
 

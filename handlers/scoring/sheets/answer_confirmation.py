@@ -193,7 +193,7 @@ def find_doubts(sheet: SheetDetails, pairs: Sequence[tuple[str, str]]) -> dict[s
     return {
         item.code: doubt
         for key, text in pairs
-        if (item := sheet.loaded.find(key))
+        if (item := sheet.loaded.find_item(key))
         and (doubt := find_doubt(item, text, sheet.items[item.code].target))
     }
 

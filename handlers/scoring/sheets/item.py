@@ -15,7 +15,7 @@ from handlers.toolkit.field_kinds import OwnDraft
 from handlers.toolkit.reply_words import Word
 from handlers.toolkit.screen import Screen
 from handlers.toolkit.turn import Turn
-from models.pledges.queries.goal_items import GoalOffer, offer_for
+from models.pledges.queries.goal_items import GoalOffer, find_item_offer
 from models.scoring.actions.sheets import sheet as act
 from models.scoring.queries.sheets.sheet import ItemState, SheetDetails, list_item_history
 
@@ -68,7 +68,7 @@ def find_goal_offer(turn: Turn, sheet: SheetDetails, code: str) -> GoalOffer | N
     if not status.editable or state.not_assigned:
         return None
     key = (status.period.cluster_id, status.period.year, status.unit_id)
-    return offer_for(turn.session, turn.me, key, state.item, state.target, turn.now)
+    return find_item_offer(turn.session, turn.me, key, state.item, state.target, turn.now)
 
 
 def find_known_target_of(turn: Turn, sheet: SheetDetails, state: ItemState) -> KnownTarget | None:

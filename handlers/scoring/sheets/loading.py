@@ -57,7 +57,7 @@ def only_names_item(turn: Turn, table: LoadedCriteria) -> bool:
 
 def find_state(sheet: SheetDetails, key: str) -> ItemState:
     """Return the item with this running number or code. Raises UnknownItem."""
-    item = sheet.loaded.find(key)
+    item = sheet.loaded.find_item(key)
     if item is None:
         raise UnknownItem(key)
     return sheet.items[item.code]

@@ -121,7 +121,7 @@ def _lead_to(view: SheetDetails, state: ItemState | None) -> Step:
 
 def find_first_step(view: SheetDetails) -> Step:
     """Return the first thing that is still open."""
-    return _lead_to(view, next(iter(view.missing()), None))
+    return _lead_to(view, next(iter(view.list_missing_items()), None))
 
 
 def find_step_after_item(view: SheetDetails, code: str) -> Step:
@@ -129,7 +129,7 @@ def find_step_after_item(view: SheetDetails, code: str) -> Step:
     place = find_page(view, code)
     if is_extra(view, place.part_index) or has_items_to_confirm_together(view, place):
         return place
-    return _lead_to(view, view.after(code))
+    return _lead_to(view, view.find_next_item(code))
 
 
 def find_step_after_evidence(view: SheetDetails, code: str) -> Step:
@@ -145,7 +145,11 @@ def find_step_after_page(view: SheetDetails, place: PartPage) -> Step:
         if state.item.code not in view.postponed:
             return state
     listed = list_page_items(view, place)
-    return _lead_to(view, view.after(listed[-1].item.code)) if listed else find_first_step(view)
+    return (
+        _lead_to(view, view.find_next_item(listed[-1].item.code))
+        if listed
+        else find_first_step(view)
+    )
 
 
 def pack_step(view: SheetDetails, step: Step) -> str:

@@ -74,7 +74,9 @@ def show_first_step(turn: Turn, sheet_id: int) -> Screen:
         return show_sheet(turn, sheet_id)
     step = find_first_step(sheet)
     screen = render_step(turn, sheet, step)
-    return replace(screen, grid=pack("grid.sheet", sheet_id)) if sheet.missing() else screen
+    return (
+        replace(screen, grid=pack("grid.sheet", sheet_id)) if sheet.list_missing_items() else screen
+    )
 
 
 @on.show("sheet.part")

@@ -181,7 +181,7 @@ def _find_step_after(sheet: SheetDetails, saved: act.SavedAnswer) -> Step:
         return find_step_after_item(sheet, saved.code)
 
     was_slip = saved.replaced and is_implausible(state.item, saved.replaced, state.target)
-    if was_slip and not sheet.missing():
+    if was_slip and not sheet.list_missing_items():
         return None  # the check before submitting
     return page
 

@@ -230,10 +230,10 @@ def _offer_main_steps(view: SheetDetails, t: Translator, *, is_uncorrected: bool
     if not status.editable:
         return ()
     check = button(t("📤 Check and submit"), "sheet.check", status.sheet_id)
-    if is_uncorrected and not view.missing():
+    if is_uncorrected and not view.list_missing_items():
         correct = button(t("✏️ Correct the sheet"), "sheet.part", status.sheet_id, 0)
         return ((replace(correct, style="primary"),), (check,))
-    if not view.missing():
+    if not view.list_missing_items():
         return ((replace(check, style="primary"),),)
     return ((replace(offer_step(view, find_first_step(view), t), style="primary"),), (check,))
 

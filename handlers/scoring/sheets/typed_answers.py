@@ -51,7 +51,7 @@ def _is_bare_answer(turn: Turn, sheet_id: int, key: str = "") -> bool:
     opened = load_own_sheet(turn.session, turn.me, sheet_id, turn.today)
     table = load_sheet_table(turn.session, opened, draft=True)
     if not lines:
-        item = table.find(key)
+        item = table.find_item(key)
         return item is not None and is_bare_answer(item, turn.text)
     # A line that cannot be read is refused, and must not hold up the others.
     return all(

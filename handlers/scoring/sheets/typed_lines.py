@@ -73,7 +73,9 @@ def save_typed_lines(
     lines = []
     for key, text in pairs:
         item = find_meant_item(table, key, beside)
-        if item is None and table.find(key):  # from here on, it would pass for a running number
+        if item is None and table.find_item(
+            key
+        ):  # from here on, it would pass for a running number
             raise UnknownItem(key)
         lines.append(f"{table.number_of[item.code] if item else key}={text}")
     return _read_and_save(turn, sheet_id, "\n".join(lines))
@@ -85,7 +87,7 @@ def _read_lines(
     """Return the readings of each line by its key. A form's choices are no typed numbers."""
     readings = {}
     for key, text in replace(turn, text=lines).parse_pairs(MAX_TYPED_LENGTH):
-        item = sheet.loaded.find(key)
+        item = sheet.loaded.find_item(key)
         if item is None or (is_form and item.tiers):
             readings[key] = [text]
         else:
@@ -258,7 +260,7 @@ def _point_to_questions(
     sheet = load_sheet(turn, sheet_id)
     reworded = []
     for key, text, refusal in refused:
-        item = sheet.loaded.find(key)
+        item = sheet.loaded.find_item(key)
         reason = refusal
         if isinstance(refusal, TargetNeeded):
             reason = TargetFieldEmpty() if is_form else AnswerIncomplete(refusal.code)

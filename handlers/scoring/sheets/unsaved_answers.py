@@ -26,7 +26,7 @@ def describe_lines(turn: Turn, sheet_id: int) -> UnsavedInput | None:
     def drop_parts(parts: Collection[str]) -> dict[str, Any]:
         left = (
             line
-            for line, item in zip(lines, map(sheet.loaded.find, keys), strict=True)
+            for line, item in zip(lines, map(sheet.loaded.find_item, keys), strict=True)
             if item is None or _name_answer_part(sheet_id, item.code) not in parts
         )
         return {**turn.kept, kept_key: "\n".join(left)}
@@ -37,7 +37,9 @@ def describe_lines(turn: Turn, sheet_id: int) -> UnsavedInput | None:
 
 def _describe_items(turn: Turn, sheet: SheetDetails, keys: Iterable[str]) -> UnsavedInput | None:
     sheet_id = sheet.status.sheet_id
-    states = {item.code: sheet.items[item.code] for item in map(sheet.loaded.find, keys) if item}
+    states = {
+        item.code: sheet.items[item.code] for item in map(sheet.loaded.find_item, keys) if item
+    }
     if not (states and sheet.status.editable):
         return None
     labels = to_plain_text(", ".join(state.item.label for state in states.values()))

@@ -154,7 +154,7 @@ def read_moment(
         if sentence.find(rf"{HOUR}(?: \S+){{0,2}} (?:sang|thành|xuống|qua)(?: \S+)? {HOUR}")
         else typed_hours
     )
-    hour = typed_hours[0].to_time(part) if typed_hours else hours.get(part, hours.get(""))
+    hour = typed_hours[0].convert_to_time(part) if typed_hours else hours.get(part, hours.get(""))
     wording = days[-1] if days else f"{day or get_local_date(now):%d/%m/%Y}"
     return _read_day_at(wording, hour, now)
 
@@ -435,7 +435,7 @@ def choose_hour(when: Sentence, default: time) -> time | None:
     parts: list[Hour] = when.list_values(PART)
     hours: list[Hour] = when.list_values(HOUR) or parts
     if hours:
-        return hours[0].to_time(next((hour.part for hour in parts if hour.part), ""))
+        return hours[0].convert_to_time(next((hour.part for hour in parts if hour.part), ""))
     return default
 
 

@@ -102,7 +102,7 @@ class BallotPaper:
                 for choice in choices
             }
         with _require_keys():
-            return self.turn.keys.tokens(state.seal, context, choices)
+            return self.turn.keys.make_tokens(state.seal, context, choices)
 
     def meant(self, step: str, choices: Collection[str], word: str) -> str:
         """Return the choice that a button's token stands for. Raises StaleBallot if none does."""

@@ -256,7 +256,7 @@ def render_receipt(
             )
         )
     rows += offers
-    if state.takes(now):
+    if state.takes_ballots(now):
         label = t("↩️ Vote again")
         rows.append((button(label, "ballot.vote", state.motion_id, line.unit_id, role="link"),))
     return _compose_motion(state, layout, tuple(rows), t, line)
@@ -412,10 +412,14 @@ def render_ballots(
     t: Translator,
 ) -> Screen:
     """List a session's opened motions; while some take votes, the ended ones are folded."""
-    states = sorted(states, key=lambda ballot: not ballot.takes(now))
+    states = sorted(states, key=lambda ballot: not ballot.takes_ballots(now))
     current_page = select_page(states, page, PER_PAGE, "ballot.list", session_id)
-    open_now = [ballot for ballot in current_page.rows if ballot.takes(now)]
-    ended = [_describe_row(ballot, now, t) for ballot in current_page.rows if not ballot.takes(now)]
+    open_now = [ballot for ballot in current_page.rows if ballot.takes_ballots(now)]
+    ended = [
+        _describe_row(ballot, now, t)
+        for ballot in current_page.rows
+        if not ballot.takes_ballots(now)
+    ]
     folded = join_lines(*(entry.to_text() for entry in ended if open_now))
     layout = Layout(
         title,
@@ -446,7 +450,7 @@ def _describe_row(state: BallotState, now: datetime, t: Translator) -> Entry:
 
 
 def _describe_own_state(state: BallotState, now: datetime, t: Translator) -> Status:
-    if not state.takes(now):
+    if not state.takes_ballots(now):
         return Status(t("ended"))
     if state.form is VotingForm.PAPER:
         return Status(t("paper ballots"))

@@ -86,7 +86,7 @@ def list_ballots(turn: Turn, session_id: int, page: PageNumber | None = None) ->
     """
     review, states = load_session_ballots(turn.session, turn.me, session_id, turn.now)
     votes = list_votes_to_cast(states, turn.now)
-    running = [state for state in states if state.takes(turn.now)]
+    running = [state for state in states if state.takes_ballots(turn.now)]
     # A secret ballot keeps its own button, at which a new browser is asked for the PIN.
     goes_to_vote = page is None and any(not (state.secret or line.voted) for state, line in votes)
     if len(running) == 1 and (running[0].is_quick or goes_to_vote):
@@ -101,12 +101,12 @@ def show_ballot(turn: Turn, motion_id: int, unit_id: int | None = None) -> Scree
     Without `unit_id`, somebody who votes for several units is asked for which one.
     """
     state = _load_ballot(turn, motion_id)
-    if not state.takes(turn.now):
+    if not state.takes_ballots(turn.now):
         ended = view.render_ended(state, turn.t, _describe_result(turn, state))
         return keep_subject(turn, ended, state, state.mine[0].unit_id) if state.mine else ended
     if unit_id is not None:
         _check_casting(turn, motion_id, unit_id)
-        return _show_paper_or_receipt(turn, state, state.line(unit_id))
+        return _show_paper_or_receipt(turn, state, state.get_line(unit_id))
 
     if not state.mine or state.form is VotingForm.PAPER:
         return view.render_no_vote(state, _explain_no_vote(turn, state), turn.t)
@@ -206,7 +206,7 @@ def _render_receipt(
     """
     state = _get_ballot(states, motion_id)
     votes = list_votes_to_cast(states, turn.now)
-    line = state.line(unit_id)
+    line = state.get_line(unit_id)
     reason = load_reason(turn, motion_id, unit_id)
     remark = reason.text and say_reason_is_unsent(turn.t)
     offers = list_dissent_offers(turn, state, line, reason.text)
@@ -253,11 +253,11 @@ def _resume_paper(turn: Turn, motion_id: int, unit_id: int) -> BallotPaper | Non
     Whoever presses a button wants the ballot even then, to vote again.
     """
     state = _load_ballot(turn, motion_id)
-    if not state.takes(turn.now):
+    if not state.takes_ballots(turn.now):
         return None
     _check_casting(turn, motion_id, unit_id)
 
-    paper = BallotPaper(turn, state, state.line(unit_id))
+    paper = BallotPaper(turn, state, state.get_line(unit_id))
     is_redraw = not turn.user_id
     if is_redraw and paper.overtaken:
         return None
@@ -282,7 +282,7 @@ def _load_paper(
     state = _load_ballot(turn, motion_id)
     if method not in (None, state.method):
         raise UnknownButton
-    return BallotPaper(turn, state, state.line(unit_id))
+    return BallotPaper(turn, state, state.get_line(unit_id))
 
 
 @on.act("ballot.tap", idempotent=True)
@@ -292,7 +292,7 @@ def cast_tapped_choice(turn: Turn, motion_id: int, unit_id: int, token: str) -> 
     state = _get_ballot(states, motion_id)
     if not state.is_one_tap:
         raise UnknownButton
-    paper = BallotPaper(turn, state, state.line(unit_id))
+    paper = BallotPaper(turn, state, state.get_line(unit_id))
     choice = paper.meant("pick", list_pick_choices(state), token)
 
     states = _cast_marks(turn, states, unit_id, {motion_id: _to_marks(choice)})
@@ -300,7 +300,7 @@ def cast_tapped_choice(turn: Turn, motion_id: int, unit_id: int, token: str) -> 
     motion = load_motion(turn.session, turn.me, motion_id)
     is_head = may_in_vote(turn.session, turn.me, motion, Right.RUN)
     if is_head and len(list_votes_to_cast(states, turn.now)) == 1:
-        return _show_turnout(turn, state, _get_ballot(states, motion_id).line(unit_id))
+        return _show_turnout(turn, state, _get_ballot(states, motion_id).get_line(unit_id))
     # A reason that the screen holds was given for the vote that this one replaces.
     receipt = _render_receipt(replace(turn, kept={}), states, motion_id, unit_id)
     return replace(receipt, in_place=not motion.voter_notes)  # only the letter has these notes
@@ -412,7 +412,7 @@ def cast_vote(turn: Turn, motion_id: int, unit_id: int, token: str) -> Screen:
     states = list_ballots_beside(turn.session, turn.me, motion_id, turn.now)
     state = _get_ballot(states, motion_id)
     try:
-        paper = BallotPaper(turn, state, state.line(unit_id))
+        paper = BallotPaper(turn, state, state.get_line(unit_id))
         is_repeated = paper.line.has_own_vote and turn.kept.get("cast") == token
         uncast = None if is_repeated else paper.to_cast(token)
     except Refusal:

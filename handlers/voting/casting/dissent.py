@@ -12,7 +12,7 @@ from handlers.toolkit.formatting import office_name
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.screen import Rows, Screen, button
 from handlers.toolkit.turn import Turn
-from models.people.access import Right, holds_right, seat_in
+from models.people.access import Right, get_seat, holds_right
 from models.people.tables import Office
 from models.scoring.tables import Period
 from models.voting.queries.ballot import BallotState, RollLine
@@ -70,7 +70,7 @@ def list_dissent_offers(turn: Turn, state: BallotState, line: RollLine, reason: 
 
 def name_sending_reason(turn: Turn, state: BallotState) -> Markup:
     """Name the step that brings a voter's reason to the head of her cluster."""
-    head = office_name(Office.HEAD, seat_in(turn.me, state.cluster_id).cluster_kind, turn.t)
+    head = office_name(Office.HEAD, get_seat(turn.me, state.cluster_id).cluster_kind, turn.t)
     return turn.t("Tell the %(head)s your reason", head=head)
 
 

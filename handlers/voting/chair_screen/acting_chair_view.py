@@ -10,13 +10,13 @@ from handlers.voting.chair_screen.panel import Panel, StepContext
 from models.meetings.queries.begun_meeting import can_undo_start
 from models.meetings.queries.chair import is_chair_vacant
 from models.meetings.tables import Meeting, is_after_last_day
-from models.people.access import Right, holds_right, seat_in
+from models.people.access import Right, get_seat, holds_right
 from models.people.tables import Office
 
 
 def name_offices(turn: Turn, cluster_id: int) -> dict[str, str]:
     """Return what a cluster calls its head and its deputy, as the parameters of a sentence."""
-    kind = seat_in(turn.me, cluster_id).cluster_kind
+    kind = get_seat(turn.me, cluster_id).cluster_kind
     return {
         "head": office_name(Office.HEAD, kind, turn.t),
         "deputy": office_name(Office.DEPUTY, kind, turn.t),

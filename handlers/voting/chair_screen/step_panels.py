@@ -302,7 +302,7 @@ def _offer_conference(context: StepContext) -> Button | None:
     t = context.turn.t
     meeting = context.conference.meeting
     calendar = load_year_calendar(turn.session, meeting.cluster_id, meeting.year, turn.now)
-    conference = calendar.state(YearStep.YEAR_REVIEW)
+    conference = calendar.get_state(YearStep.YEAR_REVIEW)
     if conference.at < turn.now or not (calendar.planned_at and find_unordered(calendar.plan)):
         return None
     if conference.link:

@@ -219,7 +219,7 @@ def _describe_objection(objection: Objection, table: ScoreTable, t: Translator) 
     said = read_proposal(objection).reason if objection.typed else objection.said
     row = next((row for row in table.rows if row.sheet_id == objection.sheet_id), None)
     if row and objection.code in row.items:
-        item = name_item(table.get_table(row).item(objection.code), t, 50)
+        item = name_item(table.get_table(row).get_item(objection.code), t, 50)
         final = row.items[objection.code].final
         points = "" if final is None else t.points(final)
     disputed_points = (
@@ -301,7 +301,7 @@ def _tabulate_effect(
     old = next((x for x in table.rows if x.sheet_id == change.sheet_id), None) if table else None
     if table is None or old is None or change.code not in old.items:
         return None
-    item = table.get_table(old).item(change.code)
+    item = table.get_table(old).get_item(change.code)
     if isinstance(item.rule, Compared):
         return None
     with suppress(Refusal):  # its sheet may have been replaced since

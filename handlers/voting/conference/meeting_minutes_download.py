@@ -128,7 +128,7 @@ def _find_correction_dates(turn: Turn, state: Roll) -> tuple[date | None, date |
     dossier = load_dossier_state(turn.session, turn.me, state.cluster_id, state.year, turn.now)
     sent_on = find_minutes_sent_on(dossier)
     editions = dossier.sent_editions
-    if sent_on is None or state.meeting_id not in dossier.paper(PaperKind.MINUTES).refs:
+    if sent_on is None or state.meeting_id not in dossier.get_paper(PaperKind.MINUTES).refs:
         return None, None
     if list_differences(turn.session, state.cluster_id, state.year):
         return turn.today, sent_on

@@ -12,7 +12,7 @@ from handlers.toolkit.turn import Turn
 from handlers.voting.deciding.read_back import show_decision
 from handlers.voting.open_votes.opening import preview_drafts
 from handlers.voting.preparing import agenda, motion
-from models.people.access import Right, may_in_review, seat_in
+from models.people.access import Right, get_seat, may_in_review
 from models.scoring import access
 from models.scoring.rules.stages import TableApproval
 from models.shared.refusals import StaleCard
@@ -62,7 +62,7 @@ def write_table_changed_notice(turn: Turn, params: Mapping[str, Any]) -> Screen 
         return None
     layout = Layout(
         t("Score table · %(period)s", period=period_name(period.code, period.year, t)),
-        context=seat_in(turn.me, period.cluster_id).cluster_name,
+        context=get_seat(turn.me, period.cluster_id).cluster_name,
         body=describe_approval(approval, period.version, t),
     )
     look = button(t("🏆 Score table"), "ranking.show", period.id, 0, style="primary")

@@ -44,7 +44,7 @@ from models.people.access import Right, get_chaired_year, require_right
 from models.people.refusals import ConsentNeeded
 from models.scoring.actions.stage_changes import close_and_open_table
 from models.scoring.tables import PeriodCode
-from models.shared.dates import end_of_day
+from models.shared.dates import compute_day_end
 from models.shared.savepoint import open_savepoint
 from models.voting.actions.conferences.voting_method import apply_manner, remember_manner
 from models.voting.actions.corrections.cancelling import cancel_votes
@@ -305,7 +305,7 @@ def _open_with_table(plan: PlannedVote, period_id: int) -> Screen:
     state, opening = plan_opening(turn, motion.session_id, [motion.id], until=plan.until)
     objections_end = opening.closes_at(turn.now)
     if plan.review.meeting:  # it takes objections for the rest of its day
-        objections_end = max(objections_end, end_of_day(turn.today))
+        objections_end = max(objections_end, compute_day_end(turn.today))
 
     def open_table() -> None:
         close_and_open_table(turn.session, turn.me, period_id, objections_end, turn.now)

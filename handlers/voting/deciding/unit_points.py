@@ -26,7 +26,7 @@ from models.scoring import access
 from models.scoring.actions.stage_changes import close_and_open_table
 from models.scoring.rules.typed_points import Ruling
 from models.scoring.tables import Period
-from models.shared.dates import end_of_day
+from models.shared.dates import compute_day_end
 from models.shared.refusals import Refusal, UnknownButton
 from models.voting.queries.due_decisions import (
     Decision,
@@ -97,7 +97,9 @@ def present_scores(turn: Turn, period_id: int, stamp: str) -> Screen:
     if not period.stage.is_open and hash_table_state(turn.session, period) != stamp:
         return ask_unit(turn, review, period).with_notice(say_changed_meanwhile(turn.t))
 
-    until = end_of_day(turn.today) if review.meeting else list_review_deadlines(turn, period)[0]
+    until = (
+        compute_day_end(turn.today) if review.meeting else list_review_deadlines(turn, period)[0]
+    )
     close_and_open_table(turn.session, turn.me, period_id, until, turn.now)
     return ask_unit(turn, review, period).with_notice(turn.t("✅ The scores have been presented."))
 

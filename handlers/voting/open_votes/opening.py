@@ -32,7 +32,7 @@ from models.people import access
 from models.people.access import Right
 from models.people.queries.members import list_representatives
 from models.people.refusals import ConsentNeeded
-from models.shared.dates import end_of_day
+from models.shared.dates import compute_day_end
 from models.shared.refusals import DateInPast, UnknownButton
 from models.shared.savepoint import open_savepoint
 from models.voting.actions import counting
@@ -140,7 +140,7 @@ def _render_preview(turn: Turn, state: Opening, plan: OpeningPlan) -> Screen:
         return question
 
     offers = [
-        (str(turn.t("until tonight")), end_of_day(turn.today)),
+        (str(turn.t("until tonight")), compute_day_end(turn.today)),
         (
             str(turn.t.n("%(count)s working day", "%(count)s working days", OFFERED_DAYS)),
             choose_closing_time(turn.now, OFFERED_DAYS),
@@ -389,7 +389,7 @@ def write_reminder_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | Non
         ballot = load_ballot(turn.session, turn.me, votes[0].motion_id, turn.now)
         return _render_ballot_reminder(turn, ballot, params) if ballot.mine else None
     review = turn.session.get_one(ReviewSession, params["agenda"])
-    cluster_name = access.seat_in(turn.me, review.cluster_id).cluster_name
+    cluster_name = access.get_seat(turn.me, review.cluster_id).cluster_name
     reminder = reminder_letters_view.render_reminder(
         review.id,
         review.title,

@@ -192,7 +192,7 @@ def _warn_of_expired_rules(
 ) -> Iterator[Markup]:
     for draft in chosen:
         preset = PRESETS.get(draft.terms.preset)
-        if preset is not None and not preset.holds(get_local_date(now)):
+        if preset is not None and not preset.is_in_force(get_local_date(now)):
             yield t(
                 "⚠️ Motion %(place)s: the rule behind its majority (%(source)s) is not in force "
                 "today. Please confirm the majority.",

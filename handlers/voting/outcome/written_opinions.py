@@ -62,7 +62,7 @@ def _load_draft(
 ) -> tuple[WrittenVoting, OnRoll, OpinionDraft]:
     """Load the vote, the unit and the draft of its opinion. Raises NotWritten if none is taken."""
     state = _load_opinions(turn, motion_id)
-    unit = state.unit(unit_id)
+    unit = state.find_unit(unit_id)
     if unit is None or not state.is_open:
         raise NotWritten
     draft = view.read_opinion_draft(turn.kept, state.motion_id, unit.unit_id)

@@ -56,7 +56,7 @@ from models.year.queries.current_review import find_closing_year
 @on.show("agenda.list")
 def list_sessions(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
     """List the cluster's scoring sessions."""
-    name = access.seat_in(turn.me, cluster_id).cluster_name
+    name = access.get_seat(turn.me, cluster_id).cluster_name
     reviews = list_cluster_sessions(turn.session, cluster_id)
     year = reviews[0].year if reviews else turn.this_year(cluster_id)
     own_year = access.get_year_to_finish(turn.me, cluster_id)
@@ -98,7 +98,7 @@ def _load_meeting(turn: Turn, meeting_id: int) -> Meeting | None:
 
 
 def _ask_kind(turn: Turn, cluster_id: int, meeting: Meeting | None) -> Screen:
-    subtitle = meeting.title if meeting else access.seat_in(turn.me, cluster_id).cluster_name
+    subtitle = meeting.title if meeting else access.get_seat(turn.me, cluster_id).cluster_name
     meeting_id = meeting.id if meeting else 0
     return view.ask_session_kind(cluster_id, meeting_id, subtitle, turn.draft_id, turn.t)
 

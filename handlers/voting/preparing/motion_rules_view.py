@@ -139,7 +139,7 @@ def ask_majority(item: MotionItem, units: int, today: date, t: Translator) -> Sc
             selected=_is_chosen(preset, item.terms),
         )
         for preset in PRESETS.values()
-        if preset.holds(today)
+        if preset.is_in_force(today)
     )
     layout = Layout(
         t("Majority"),

@@ -22,7 +22,7 @@ from handlers.voting.wording.majority_words import format_share
 from models.people import access
 from models.people.access import Right
 from models.people.queries.members import list_member_units
-from models.shared.dates import end_of_day
+from models.shared.dates import compute_day_end
 from models.shared.refusals import Refusal, StaleCard, UnknownButton
 from models.voting.actions.open_votes import LONGEST
 from models.voting.actions.quick_vote import add_quick_vote
@@ -360,7 +360,7 @@ def choose_seats(turn: Turn, cluster_id: int, minutes: int, seats: int) -> Scree
 
 def _render_preview(turn: Turn, question: QuickQuestion, minutes: int) -> Screen:
     if minutes > view.DURATIONS[-1]:
-        until = end_of_day(turn.today + timedelta(minutes=minutes))
+        until = compute_day_end(turn.today + timedelta(minutes=minutes))
         question = question._replace(until=encode_moment(until))
         minutes = 0
 

@@ -21,6 +21,6 @@ def write_admission_notice(turn: Turn, params: Mapping[str, Any]) -> Screen:
     layout = Layout(
         t("%(unit)s has joined and can take part in the open vote", unit=unit), body=ballot.title
     )
-    if ballot.takes(turn.now) and any(line.unit_id == unit_id for line in ballot.mine):
+    if ballot.takes_ballots(turn.now) and any(line.unit_id == unit_id for line in ballot.mine):
         return compose(layout, ((button(t("See the vote"), "ballot.show", ballot.motion_id),),))
     return compose(layout, ())

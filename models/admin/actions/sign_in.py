@@ -9,7 +9,7 @@ from sqlmodel import Session, col, select
 
 from models.admin.refusals import LinkOver
 from models.admin.tables import AdminKey, AdminRole
-from models.people.actions.signing_in.devices import hash_of_token
+from models.people.actions.signing_in.devices import hash_token
 from models.people.queries.logins import LASTS
 from models.shared.audit import write_audit_entry
 
@@ -25,7 +25,7 @@ def make_link(session: Session, role: AdminRole, now: datetime) -> str:
     """
     session.execute(delete(AdminKey).where(col(AdminKey.expires_at) <= now))
     secret = secrets.token_hex(16)
-    hashed = hash_of_token(secret)
+    hashed = hash_token(secret)
     until = now + LINK_LASTS[role]
     session.add(AdminKey(token_hash=hashed, role=role, is_link=True, made_at=now, expires_at=until))
     return secret
@@ -39,7 +39,7 @@ def make_spare_link(session: Session, now: datetime) -> str:
     _end_spare_link(session)
     secret = make_link(session, AdminRole.ADMIN, now)
     session.flush()  # the row is changed below
-    key = session.get_one(AdminKey, hash_of_token(secret))
+    key = session.get_one(AdminKey, hash_token(secret))
     key.is_spare = True
     key.expires_at = now + SPARE_LASTS
     return secret
@@ -56,18 +56,18 @@ def use_link(session: Session, secret: str, form_id: str, browser: str, now: dat
     nobody else knows its random `form_id`. Raises LinkOver.
     """
     token = hashlib.sha256(f"{secret}:{form_id}".encode()).hexdigest()
-    unused = delete(AdminKey).filter_by(token_hash=hash_of_token(secret), is_link=True)
+    unused = delete(AdminKey).filter_by(token_hash=hash_token(secret), is_link=True)
     role = session.scalar(
         unused.where(col(AdminKey.expires_at) > now).returning(col(AdminKey.role))
     )
     if role is None:
-        used = session.get(AdminKey, hash_of_token(token))
+        used = session.get(AdminKey, hash_token(token))
         if used is None or now - used.made_at > timedelta(minutes=1):
             raise LinkOver
         return token
     session.add(
         AdminKey(
-            token_hash=hash_of_token(token),
+            token_hash=hash_token(token),
             role=role,
             is_link=False,
             browser=browser,
@@ -81,7 +81,7 @@ def use_link(session: Session, secret: str, form_id: str, browser: str, now: dat
 
 def find_role(session: Session, token: str, now: datetime) -> AdminRole | None:
     """Return the role that a browser is signed in with, extending its sign-in once a day."""
-    key = session.get(AdminKey, hash_of_token(token))
+    key = session.get(AdminKey, hash_token(token))
     if key is None or key.is_link or key.expires_at <= now:
         return None
     if key.expires_at < now + SIGN_IN_LASTS - timedelta(days=1):

@@ -26,7 +26,7 @@ from models.scoring.queries.sheet_deadlines import count_days_late
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import NOT_CANCELLED, NOT_EXCUSED, Period, PeriodCode, Sheet, SheetState
 from models.shared.dates import get_local_date
-from models.shared.text import sort_key
+from models.shared.text import make_sort_key
 from models.shared.years import YearKind
 from models.year.queries.calendar_rows import load_records
 from models.year.queries.current_review import list_nearby_years, pick_closing_year
@@ -122,7 +122,7 @@ def load_desk(session: Session, year: int, now: datetime) -> list[DeskRow]:
             ].conference,
             year_kind=cluster.year_kind,
         )
-        for cluster in sorted(clusters, key=lambda cluster: sort_key(cluster.name))
+        for cluster in sorted(clusters, key=lambda cluster: make_sort_key(cluster.name))
     ]
 
 

@@ -142,7 +142,7 @@ def _find_dated_conference(
     calendar = load_year_calendar(session, cluster_id, year, now)
     schedules = load_schedules(session, [cluster_id], [year])
     at = choose_conference(schedules, cluster_id, year, now, calendar.year_kind)
-    launch = calendar.state(YearStep.SIGNING)
+    launch = calendar.get_state(YearStep.SIGNING)
     if at is None and calendar.is_dated(launch) and launch.at > now:
         return launch.step, launch.starts_at
 

@@ -87,10 +87,10 @@ def _find_span(cluster: Entry, defaults: RosterDefaults) -> tuple[date, date]:
     kind = read_year_kind(cluster)
     step = read_first_step(cluster)
     if step and defaults.today:
-        return Beginning(kind, year, step).span(defaults.today)
+        return Beginning(kind, year, step).compute_span(defaults.today)
 
     # A cluster that was set up ahead of its first year keeps its head until that begins.
-    first, last = kind.span(year)
+    first, last = kind.compute_span(year)
     terms = _list_entries(defaults.stored, "offices")
     if terms and all(term["to"] == last for term in terms):
         first = min(first, *(term["from"] for term in terms))

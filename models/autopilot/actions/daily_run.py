@@ -27,7 +27,7 @@ from models.people.outbox import enqueue_daytime_letters, invalidate_screens, re
 from models.people.queries.members import list_joined_people, list_office_people
 from models.people.tables import Cluster, OpeningMode
 from models.scoring.tables import REVIEWS, PeriodCode
-from models.shared.dates import count_days_between, end_of_working_day, get_local_date
+from models.shared.dates import compute_working_day_end, count_days_between, get_local_date
 from models.shared.topic_names import make_cluster_topic
 from models.year.actions.calendar import lock_year, start_calendar
 from models.year.queries.calendar import load_year_calendar
@@ -59,9 +59,9 @@ def run_calendar(session: Session, cluster_id: int, now: datetime) -> None:
 
 def _is_closing_late(calendar: YearCalendar, now: datetime) -> bool:
     """Say whether a past year's conference is ahead, or the head may yet say how it went."""
-    conference = calendar.state(YearStep.YEAR_REVIEW)
+    conference = calendar.get_state(YearStep.YEAR_REVIEW)
     is_past_year = calendar.year < calendar.year_kind.get_year(get_local_date(now))
-    is_recent = now <= end_of_working_day(conference.at, DAYS_TO_REPLY)
+    is_recent = now <= compute_working_day_end(conference.at, DAYS_TO_REPLY)
     return is_past_year and is_recent and calendar.is_planned(conference.step)
 
 
@@ -72,7 +72,7 @@ def _store_expected_dates(session: Session, calendar: YearCalendar, now: datetim
     conference gets the usual ones, for its dossier and handover.
     """
     inherits = any(state.source is DateSource.LAST_YEAR for state in calendar.steps)
-    is_decided = calendar.state(YearStep.YEAR_REVIEW).is_waived
+    is_decided = calendar.get_state(YearStep.YEAR_REVIEW).is_waived
     if (inherits or is_decided) and calendar.planned_at is None:
         start_calendar(session, calendar.cluster_id, calendar.year, now)
         invalidate_screens(session, make_cluster_topic(calendar.cluster_id))

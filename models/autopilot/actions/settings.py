@@ -20,7 +20,7 @@ def set_opening_mode(
     Who: the head or deputy. Refuses: NotForYou, NotYourCluster.
     """
     access.require_right(
-        me, cluster_id, Right.OPEN_SCORING, access.seat_in(me, cluster_id).finishes
+        me, cluster_id, Right.OPEN_SCORING, access.get_seat(me, cluster_id).finishes
     )
     mode = OpeningMode.AUTOMATIC if automatic else OpeningMode.MANUAL
     _store_setting(session, me, cluster_id, "opening_mode", mode, now)

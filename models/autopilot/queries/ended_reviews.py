@@ -18,7 +18,7 @@ def is_outcome_unknown(
     session: Session, calendar: YearCalendar, code: PeriodCode, now: datetime
 ) -> bool:
     """Say whether a conference's day has lately passed, and only the head knows how it went."""
-    conference = calendar.state(REVIEW_OF[code].conference)
+    conference = calendar.get_state(REVIEW_OF[code].conference)
     if calendar.awaits_date(code, now) or (conference.is_called_off and not conference.is_waived):
         return False
 

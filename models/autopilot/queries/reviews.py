@@ -86,12 +86,12 @@ class Review:
     @property
     def sheets(self) -> StepState:
         """The calendar's step for handing in the sheets."""
-        return self.calendar.state(STEP_OF[self.code])
+        return self.calendar.get_state(STEP_OF[self.code])
 
     @property
     def conference(self) -> StepState:
         """The calendar's step for the conference."""
-        return self.calendar.state(REVIEW_OF[self.code].conference)
+        return self.calendar.get_state(REVIEW_OF[self.code].conference)
 
     @property
     def postponement_code(self) -> str:
@@ -103,7 +103,7 @@ class Review:
         """Whether the calendar still has to lead to it."""
         if not self.calendar.reminds_of_reviews or self.calendar.is_behind(self.code, self.now):
             return False
-        if self.code is PeriodCode.MID_YEAR and self.calendar.state(YearStep.YEAR_REPORT).link:
+        if self.code is PeriodCode.MID_YEAR and self.calendar.get_state(YearStep.YEAR_REPORT).link:
             return False
         has_deadline = self.sheets.source in (DateSource.CALENDAR, DateSource.LAST_YEAR)
         return self._awaits_conference or (has_deadline and self.now < self.sheets.at)

@@ -21,7 +21,7 @@ from models.consultation.refusals import (
 from models.consultation.rules.consultation import WHOLE
 from models.consultation.tables import Comment, CommentSecond, Consultation, DraftWord
 from models.people import access
-from models.people.access import Actor, draft_key, find_own_unit, list_own_unit_ids
+from models.people.access import Actor, find_own_unit, list_own_unit_ids, make_draft_key
 from models.people.refusals import NotForYou
 from models.shared.dates import get_local_date
 from models.shared.tables import insert_new
@@ -44,7 +44,7 @@ def _lock_open_consultation(
     consultation = build_consultation_state(session, row, get_local_date(now))
     if consultation.ended_at is not None:
         raise ConsultationEnded
-    if not consultation.takes(now):
+    if not consultation.takes_comments(now):
         raise CommentsOver(consultation.draft.comment_by or now)
     return row, consultation
 
@@ -70,7 +70,7 @@ def add_comment(
     TextTooLong.
     """
     row = access.load_row(session, me, Consultation, consultation_id)
-    key = draft_key(me, idempotency_key)
+    key = make_draft_key(me, idempotency_key)
     if (before := find_comment_by_key(session, key)) is not None:
         return before
     row, consultation = _lock_open_consultation(session, me, consultation_id, now)

@@ -243,7 +243,7 @@ def replace_article_text(
     old = articles[place]
     parts = list[Article]()
     if typed:
-        parts = list(_divide_rows(_split_rows(typed), _mark_of(old)))
+        parts = list(_divide_rows(_split_rows(typed), _find_numbering(old)))
         parts[0] = replace(parts[0], key=key, label=old.label, above=old.above)
         after = max(article.key for article in (*articles, *known)) + 1
         parts[1:] = [replace(part, key=after + n) for n, part in enumerate(parts[1:])]
@@ -256,7 +256,7 @@ def replace_article_text(
     )
 
 
-def _mark_of(article: Article) -> re.Pattern[str] | None:
+def _find_numbering(article: Article) -> re.Pattern[str] | None:
     """Return the numbering pattern of this article's draft; None for an unnumbered paragraph."""
     if article.label.startswith(PARAGRAPH):
         return None

@@ -46,7 +46,11 @@ class Comparison:
 def compare_tables(old: Data, new: Data) -> Comparison:
     """Compare two valid table documents."""
     before, after = read_table(old), read_table(new)
-    both = [(before.item(code), after.item(code)) for code in after.codes if code in before.by_code]
+    both = [
+        (before.get_item(code), after.get_item(code))
+        for code in after.codes
+        if code in before.by_code
+    ]
     old_settings, new_settings = _extract_settings(old), _extract_settings(new)
     settings = frozenset(
         key for key in old_settings | new_settings if old_settings.get(key) != new_settings.get(key)

@@ -91,12 +91,14 @@ def weigh_parts(codes: Sequence[str], year: int, year_kind: YearKind) -> Weights
 def _list_months(code: str, year: int, year_kind: YearKind) -> list[int]:
     """List a period's months by their place in the year; a school's July quarter begins at 0."""
     first, last = find_period_days(code, year, year_kind)
-    return [number for number in range(13) if first <= year_kind.end_of_month(year, number) <= last]
+    return [
+        number for number in range(13) if first <= year_kind.compute_month_end(year, number) <= last
+    ]
 
 
 def read_weight(derived: CriteriaTable, code: str, worth: Decimal) -> int:
     """Return the weight that a derived period's table gives a part of `worth` standard points."""
-    return derived.item(code).weight * read_scale(derived, code, worth)
+    return derived.get_item(code).weight * read_scale(derived, code, worth)
 
 
 def read_scale(derived: CriteriaTable, code: str, worth: Decimal) -> int:
@@ -104,7 +106,7 @@ def read_scale(derived: CriteriaTable, code: str, worth: Decimal) -> int:
 
     That is 1, except in the tables of version 0.9.3, whose items hold the weighted points.
     """
-    return round(derived.item(code).max / worth)
+    return round(derived.get_item(code).max / worth)
 
 
 def build_derived_table(

@@ -13,7 +13,7 @@ from models.criteria.rules.kinds.rule import Working
 from models.criteria.rules.settings import FULL_MARKS, Scale
 from models.criteria.rules.table import CriteriaTable, Group, Item
 from models.criteria.rules.terms import SUBMISSION_LOG
-from models.shared.dates import count_days_between, end_of_day, get_local_date
+from models.shared.dates import compute_day_end, count_days_between, get_local_date
 from models.shared.points import HUNDREDTH, ZERO, round_half_up, round_points
 
 # -- summing --------------------------------------------------------------------------------------
@@ -272,7 +272,7 @@ def compute_end_of_grace(due_at: datetime, grace_days: int) -> datetime:
     """Return the last moment at which a late sheet is accepted: the end of its days of grace."""
     if grace_days == 0:
         return due_at
-    return end_of_day(get_local_date(due_at) + timedelta(days=grace_days))
+    return compute_day_end(get_local_date(due_at) + timedelta(days=grace_days))
 
 
 # -- a whole sheet --------------------------------------------------------------------------------

@@ -276,7 +276,7 @@ class CriteriaTable:
         own = (period.optional_sections for period in self.periods if period.code == period_code)
         return next(own, frozenset())
 
-    def item(self, code: str) -> Item:
+    def get_item(self, code: str) -> Item:
         """Return the item with this code. Raises KeyError."""
         return self.by_code[code]
 

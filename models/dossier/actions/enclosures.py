@@ -19,6 +19,6 @@ def number_enclosed_minutes(
     StillOpen.
     """
     require_right(me, cluster_id, Right.MANAGE, year)
-    count = load_dossier_state(session, me, cluster_id, year, now).paper(PaperKind.COUNT)
+    count = load_dossier_state(session, me, cluster_id, year, now).get_paper(PaperKind.COUNT)
     sessions = count.refs[: count.missing]
     return [number_count_minutes(session, me, session_id, now) for session_id in sessions]

@@ -65,8 +65,8 @@ def set_detail(
     if _is_sent_number(session, thing, details.sent_numbers.get(detail, ""), value, now):
         raise NumberAlreadySent(value)
     draft = _load_draft(session, cluster_id, year)
-    others = {*draft.left_blank} - {details.name(detail)}
-    draft.left_blank = sorted(others if value else {*others, details.name(detail)})
+    others = {*draft.left_blank} - {details.name_detail(detail)}
+    draft.left_blank = sorted(others if value else {*others, details.name_detail(detail)})
     if value == details.values[detail]:
         return
     match detail:
@@ -81,7 +81,7 @@ def set_detail(
             draft.numbered_in = get_local_date(now).year
             draft.renumbered = sorted({*draft.renumbered, detail.value})
         case _:
-            draft.report_texts = {**draft.report_texts, details.name(detail): value}
+            draft.report_texts = {**draft.report_texts, details.name_detail(detail): value}
     note_change(
         session,
         me,

@@ -40,7 +40,7 @@ from models.practices.queries import PracticeState, list_cluster_practices
 from models.reports.queries.report import ReportState, list_unit_reports
 from models.scoring.queries.period_units import list_period_units, plan_review
 from models.scoring.tables import PeriodCode
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.shared.tables import select_columns
 from models.voting.queries.criteria_changes import CriteriaChanges
 from models.voting.queries.signers import find_office_day
@@ -177,8 +177,8 @@ def _find_mid_year_end(session: Session, half: HalfYear) -> datetime:
     query = select_columns(Meeting.starts_at).filter_by(
         cluster_id=half.cluster_id, year=half.year, kind=MeetingKind.MID_YEAR, cancelled_at=None
     )
-    last_day = load_year_kind(session, half.cluster_id).end_of_month(half.year, 7)
-    moments: list[datetime] = [end_of_day(last_day), *session.scalars(query)]
+    last_day = load_year_kind(session, half.cluster_id).compute_month_end(half.year, 7)
+    moments: list[datetime] = [compute_day_end(last_day), *session.scalars(query)]
     return max(moments)
 
 
@@ -194,7 +194,7 @@ def _select_terms(half: HalfYear, day: date) -> SelectOfScalar[OfficeTerm]:
 def _list_next_holders(session: Session, half: HalfYear, now: datetime) -> tuple[OfficeHolder, ...]:
     """Return the next year's head and deputies, as far as they were elected or named by `now`."""
     votes = select_columns(Motion.id).where(col(Motion.closed_at) <= now)
-    half_way = load_year_kind(session, half.cluster_id).end_of_month(half.year + 1, 6)
+    half_way = load_year_kind(session, half.cluster_id).compute_month_end(half.year + 1, 6)
     terms = _select_terms(half, half_way + timedelta(days=1))
     is_decided: ColumnElement[bool] = col(OfficeTerm.motion_id).in_(votes)
     if named := find_named_term(session, half.cluster_id, half.year, now):

@@ -100,7 +100,7 @@ class DossierState:
     def can_omit(self, kind: PaperKind) -> bool:
         """Say whether a paper is the minutes of a review that was decided without a meeting."""
         is_unheld = self.conference in (ConferenceStatus.PAST, ConferenceStatus.NOT_NEEDED)
-        is_absent = kind is PaperKind.MINUTES and not self.paper(kind).there
+        is_absent = kind is PaperKind.MINUTES and not self.get_paper(kind).there
         return is_absent and is_unheld and self.is_table_voted
 
     @property
@@ -111,7 +111,7 @@ class DossierState:
     @property
     def unnumbered(self) -> int:
         """How many count minutes cannot be enclosed, because they have no number yet."""
-        count = self.paper(PaperKind.COUNT)
+        count = self.get_paper(PaperKind.COUNT)
         return 0 if count.sha256 else count.missing
 
     @property
@@ -128,7 +128,7 @@ class DossierState:
         subject = f"dossier:{self.cluster_id}:{self.year}"
         return Edition(subject, len(self.editions) + 1, dated, fingerprint=self._sending)
 
-    def paper(self, kind: PaperKind) -> DossierPaperState:
+    def get_paper(self, kind: PaperKind) -> DossierPaperState:
         """Return the paper of this kind."""
         return next(paper for paper in self.papers if paper.kind is kind)
 
@@ -137,7 +137,7 @@ def load_dossier_state(
     session: Session, me: Actor, cluster_id: int, year: int, now: datetime
 ) -> DossierState:
     """Load the dossier as of `now`. Raises NotYourCluster."""
-    access.seat_in(me, cluster_id)
+    access.get_seat(me, cluster_id)
     row = session.get(Dossier, (cluster_id, year))
     editions = list_editions(session, f"dossier:{cluster_id}:{year}")
     period = find_period(session, cluster_id, year, PeriodCode.YEAR_END)
@@ -180,7 +180,9 @@ def read_sent_state(session: Session, me: Actor, cluster_id: int, year: int) -> 
     state = load_dossier_state(session, me, cluster_id, year, row.at)
     # The versions that stored no dossier enclosed the count minutes of every session.
     counted, waiting = _list_count_minutes(session, cluster_id, year, row.at, with_polls=True)
-    count = replace(state.paper(PaperKind.COUNT), drafted=bool(counted), refs=(*waiting, *counted))
+    count = replace(
+        state.get_paper(PaperKind.COUNT), drafted=bool(counted), refs=(*waiting, *counted)
+    )
     papers = tuple(count if paper.kind is count.kind else paper for paper in state.papers)
     return replace(state, papers=papers, as_sent=True)
 

@@ -75,9 +75,9 @@ class PaperDetails:
         return self.coming_id is not None and self.lacks_report_texts
 
     def _is_unasked(self, detail: PaperDetail) -> bool:
-        return not self.values.get(detail) and self.name(detail) not in self.left_blank
+        return not self.values.get(detail) and self.name_detail(detail) not in self.left_blank
 
-    def name(self, detail: PaperDetail) -> str:
+    def name_detail(self, detail: PaperDetail) -> str:
         """Return the detail's name in `left_blank`; each review asks for itself."""
         return _name_detail(self.half, detail)
 
@@ -158,7 +158,7 @@ def suggest_details(session: Session, details: PaperDetails, today: date) -> dic
     reports = [
         draft.mid_report_no
         for draft in drafts
-        if cluster.year_kind.end_of_month(draft.year, 6).year == today.year
+        if cluster.year_kind.compute_month_end(draft.year, 6).year == today.year
     ]
     annual = [draft for draft in drafts if draft.numbered_in == today.year]
     reports += [draft.report_no for draft in annual]

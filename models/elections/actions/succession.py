@@ -304,7 +304,7 @@ def begin_list(session: Session, me: Actor, cluster_id: int, year: int, now: dat
     Who: anybody who speaks for one of the two units. A second time changes nothing. Refuses:
     NotForYou, NotYourCluster, ElectionFirst.
     """
-    access.seat_in(me, cluster_id)
+    access.get_seat(me, cluster_id)
     succession = load_outlook(session, cluster_id, year, now).succession
     if succession is None or succession.incoming_id is None or succession.stays:
         raise ElectionFirst

@@ -13,7 +13,7 @@ from models.people.access import Actor, list_own_unit_ids, speaks_for
 from models.people.queries.logins import Unrepresented, list_unrepresented_units
 from models.people.queries.members import map_unit_names
 from models.people.tables import Cluster, ClusterKind
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.shared.tables import copy_fields
 from models.voting.queries.agenda import is_year_end_in_session
 from models.year.queries.calendar_rows import YearRecords, load_records
@@ -120,7 +120,7 @@ def build_handover_state(session: Session, me: Actor, row: Handover, today: date
     """Build a handover's state as the actor sees it."""
     cluster = session.get_one(Cluster, row.cluster_id)
     names = map_unit_names(session, [row.outgoing_id, row.incoming_id], today)
-    absent = find_absent_side(session, me, row, end_of_day(today))
+    absent = find_absent_side(session, me, row, compute_day_end(today))
     gives = speaks_for(me, row.cluster_id, row.outgoing_id)
     return HandoverState(
         **copy_fields(HandoverState, row),

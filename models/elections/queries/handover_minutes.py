@@ -40,7 +40,7 @@ def load_handover_minutes(
     session: Session, me: Actor, cluster_id: int, year: int
 ) -> HandoverMinutes:
     """Load the handover after that year. Raises NotYourCluster, HandoverUnconfirmed."""
-    access.seat_in(me, cluster_id)
+    access.get_seat(me, cluster_id)
     row = find_handover(session, cluster_id, year)
     if row is None or row.outgoing_at is None or row.incoming_at is None:
         raise HandoverUnconfirmed

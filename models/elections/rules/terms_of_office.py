@@ -26,7 +26,7 @@ def compute_usual_term(year: int, today: date, year_kind: YearKind) -> tuple[dat
     Clusters elect for one year, in rotation, at the year-end review. If the next year has begun
     by then, the term begins the next day.
     """
-    first, last = year_kind.span(year + 1)
+    first, last = year_kind.compute_span(year + 1)
     return max(first, today + timedelta(days=1)), last
 
 

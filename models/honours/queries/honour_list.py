@@ -24,7 +24,7 @@ from models.honours.tables import HonourProposal, HonourState, NamedHonour
 from models.people.tables import Cluster
 from models.scoring.queries.period import find_period
 from models.scoring.tables import PeriodCode
-from models.shared.common_facts import common_fact
+from models.shared.common_facts import mark_common_fact
 from models.voting.rules.motion import MotionKind
 from models.voting.tables import Motion, ReviewSession
 
@@ -38,12 +38,12 @@ class HonourList:
     stated: frozenset[str]
     """The codes of the criteria table's honours."""
 
-    def find(self, code: str) -> Honour | None:
+    def find_honour(self, code: str) -> Honour | None:
         """Return the honour with this code."""
         return next((honour for honour in self.honours if honour.code == code), None)
 
 
-@common_fact
+@mark_common_fact
 def list_honours(session: Session, cluster_id: int, year: int) -> HonourList:
     """List the table's honours, else last year's, else its level's; then all others known."""
     scored, adopted = _read_tables(session, cluster_id, year)

@@ -31,7 +31,7 @@ from models.people.refusals import NotYourCluster
 from models.people.tables import Cluster, Membership
 from models.scoring.queries.period import find_agreed_version, find_period, parse_agreed_table
 from models.scoring.tables import PeriodCode, TableVersion
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.shared.tables import copy_fields, select_columns
 from models.shared.text import fold_text
 from models.voting.refusals import NoAgreedTable
@@ -108,7 +108,7 @@ class ProposalBasis:
         """Return how many units may be proposed for an honour."""
         return self.quotas.get(honour.code, (honour.count, ""))[0]
 
-    def passed(self, code: str) -> dict[int, bool]:
+    def map_vote_outcomes(self, code: str) -> dict[int, bool]:
         """Map unit ids to whether their vote for that honour passed."""
         return {
             unit: vote.passed
@@ -300,7 +300,7 @@ class YearHonours:
     other_years: tuple[int, ...] = ()
     """The previous and the next year, if they have anything to show."""
 
-    def voted(self, card: HonourCard) -> tuple[UnproposedUnit, ...]:
+    def list_voted_units(self, card: HonourCard) -> tuple[UnproposedUnit, ...]:
         """List the units that won their vote and can be proposed, except withdrawn ones."""
         back = {proposal.unit_id for proposal in self.withdrawn if proposal.code == card.code}
         return tuple(
@@ -330,9 +330,9 @@ def load_year_honours(
 
     Votes have their corrections up to `as_of`, or else up to the end of `today`.
     """
-    access.seat_in(me, cluster_id)
+    access.get_seat(me, cluster_id)
     cluster = session.get_one(Cluster, cluster_id)
-    ground = find_proposal_basis(session, cluster_id, year, as_of or end_of_day(today))
+    ground = find_proposal_basis(session, cluster_id, year, as_of or compute_day_end(today))
     rows = list_proposals(session, cluster_id, year)
     unit_ids = {row.unit_id for row in rows}
     unit_ids |= {contender.unit_id for contender in ground.contenders} if ground else set()
@@ -434,7 +434,7 @@ def _build_card(
 ) -> HonourCard:
     mine = tuple(state for state in states if state.code == honour.code and state.state is not GONE)
     quota = ground.compute_quota(honour)
-    passed = ground.passed(honour.code)
+    passed = ground.map_vote_outcomes(honour.code)
     proposed = frozenset(proposal.unit_id for proposal in mine)
     unit_verdicts = judge_units(ground.table, honour, quota, ground.contenders, passed, proposed)
     told = [_build_unproposed_unit(ground, honour, verdict, names) for verdict in unit_verdicts]
@@ -467,7 +467,7 @@ def _iterate_doubted_proposals(
         if proposal.state in DECIDED or proposal.unit_id not in now:
             continue
         verdict = judge_unit(
-            ground.table, honour, now[proposal.unit_id], ground.passed(honour.code)
+            ground.table, honour, now[proposal.unit_id], ground.map_vote_outcomes(honour.code)
         )
         is_waived = verdict.why is HonourObstacle.NO_BALLOT and not ground.demands_vote(honour)
         if (verdict.why in BARRING | UNVOTED and not is_waived) or verdict.rank != proposal.rank:

@@ -13,7 +13,7 @@ from sqlmodel import Session
 from models.meetings.actions.meeting import log_meeting_change
 from models.meetings.queries.meeting import (
     choose_invited_unit,
-    delegate_id,
+    find_delegate_id,
     find_start_time,
     load_meeting,
 )
@@ -114,7 +114,7 @@ def _list_known_person(
 ) -> list[int]:
     """List the id of the unit's person with that name; empty if unknown, or the actor."""
     person_id = (
-        delegate_id(session, meeting, row.unit_id, name, get_local_date(now)) if name else None
+        find_delegate_id(session, meeting, row.unit_id, name, get_local_date(now)) if name else None
     )
     return [person_id] if person_id and person_id != me.person_id else []
 

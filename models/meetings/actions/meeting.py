@@ -314,7 +314,7 @@ def create_draft(
     returns the same draft. Refuses: NotForYou, NotYourCluster, DateInPast, and what
     `clean_meeting_text` raises for the title.
     """
-    access.seat_in(me, cluster_id)
+    access.get_seat(me, cluster_id)
     year = year or choose_meeting_year(session, cluster_id, kind, starts_at)
     require_chair(me, cluster_id, kind, year)
     check_times(starts_at, None, None, now)
@@ -444,7 +444,7 @@ def _undo_start(
 
 def _keep_own_answer(session: Session, me: Actor, meeting: Meeting) -> None:
     """Let the head's own acceptance hold for the time that she has just chosen."""
-    unit_id = access.seat_in(me, meeting.cluster_id).unit_id
+    unit_id = access.get_seat(me, meeting.cluster_id).unit_id
     own = session.get(Invitee, (meeting.id, unit_id)) if unit_id else None
     if own is not None and own.reply is Reply.COMES:
         own.seen_version = meeting.version

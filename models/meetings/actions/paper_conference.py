@@ -33,7 +33,7 @@ def mark_conference_held(
     step = REVIEW_OF[code].conference
     seat = access.require_right(me, cluster_id, Right.MANAGE, year)
     lock_year(session, cluster_id, year)
-    conference = load_year_calendar(session, cluster_id, year, now).state(step)
+    conference = load_year_calendar(session, cluster_id, year, now).get_state(step)
     meeting = None
     if conference.link is not None:
         meeting = session.get_one(

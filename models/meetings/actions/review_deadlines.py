@@ -29,7 +29,12 @@ from models.scoring.queries.time_limits import Timer
 from models.scoring.refusals import WrongStage
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
-from models.shared.dates import count_days_between, end_of_day, end_of_working_day, get_local_date
+from models.shared.dates import (
+    compute_day_end,
+    compute_working_day_end,
+    count_days_between,
+    get_local_date,
+)
 from models.shared.refusals import DateInPast, UnknownButton
 from models.year.actions.beginning import begin_with_review
 from models.year.actions.calendar import (
@@ -109,17 +114,17 @@ def propose_schedule(
     ReviewUnderWay, WrongStage.
     """
     review = REVIEW_OF[code]
-    access.seat_in(me, cluster_id)
+    access.get_seat(me, cluster_id)
     year = year or choose_meeting_year(session, cluster_id, review.kind, conference_at)
     access.require_right(me, cluster_id, Right.MANAGE, year)
     _check_day(session, cluster_id, year, conference_at, now)
 
     calendar = load_year_calendar(session, cluster_id, year, now)
-    link = calendar.state(review.conference).link
+    link = calendar.get_state(review.conference).link
     move = {MeetingField.STARTS: conference_at}
     called = lock_meeting_for_changes(session, me, link.ref, move, now) if link else None
     is_movable = called is not None and can_undo_start(session, called)
-    if calendar.state(review.conference).done and not is_movable:
+    if calendar.get_state(review.conference).done and not is_movable:
         raise StepIsDone
     replaced = find_replaced_conference(calendar, review.conference, conference_at, now, instead_of)
 
@@ -168,7 +173,7 @@ def _find_scoring_session(
     calendar: YearCalendar, code: PeriodCode, conference_at: datetime, now: datetime
 ) -> datetime:
     """Return when the scores are agreed: at a preparatory meeting if one is dated in time."""
-    state = calendar.state(YearStep.PREPARATORY)
+    state = calendar.get_state(YearStep.PREPARATORY)
     is_dated = code is PeriodCode.YEAR_END and (state.is_chosen or state.link is not None)
     is_in_time = state.starts_at < conference_at and propose_deadlines(state.starts_at, now)
     return state.starts_at if is_dated and is_in_time else conference_at
@@ -249,7 +254,7 @@ def _find_known_deadline(
     calendar: YearCalendar, code: PeriodCode, *, is_told: bool
 ) -> datetime | None:
     """Return the sheets' deadline if the units were told of it, or the head has typed it."""
-    sheets = calendar.state(REVIEW_OF[code].steps[Milestone.SCORING])
+    sheets = calendar.get_state(REVIEW_OF[code].steps[Milestone.SCORING])
     typed = sheets.at if sheets.is_chosen else None
     return calendar.reviews[code].deadlines.get(Milestone.SCORING, typed) if is_told else typed
 
@@ -266,7 +271,7 @@ def _list_moved_deadlines(
     if code is PeriodCode.YEAR_END and Milestone.APPRAISAL in deadlines:
         moves += (
             StepMove(state.step, state.at, deadlines[Milestone.APPRAISAL])
-            for state in map(calendar.state, (YearStep.CROSS, YearStep.APPRAISAL))
+            for state in map(calendar.get_state, (YearStep.CROSS, YearStep.APPRAISAL))
             if state.is_chosen and not state.done and state.link is None
         )
     return tuple(move for move in moves if move.old != move.new)
@@ -320,7 +325,7 @@ def adopt_schedule(
         lock_year(session, cluster_id, year).closing_chosen_on = None
     if period and proposal.moves_period:
         _move_limits(session, me, period, proposal.deadlines, now)
-    if link := calendar.state(review.conference).link:
+    if link := calendar.get_state(review.conference).link:
         version = lock_movable_meeting(session, me, link.ref, now).version
         meeting.change_meeting(
             session, me, link.ref, {MeetingField.STARTS: conference_at}, version, now
@@ -366,7 +371,7 @@ def _tell_members(
     facts = {"cluster": cluster_id, "year": year, "code": code.value, "at": now.isoformat()}
 
     step = REVIEW_OF[code].conference
-    old = before.state(step)
+    old = before.get_state(step)
     was_known = before.is_dated(old) or before.find_status(step, now) is ConferenceStatus.PAST
     facts["moved"] = was_known and old.starts_at != conference_at
     if old.starts_at != conference_at or old.is_called_off:
@@ -429,13 +434,15 @@ def _list_steps_around(
         steps[YearStep.PREPARATORY] = deadlines[Milestone.OBJECTIONS]
     if deadlines or calendar.has_dossier_after_conference:
         _, last_day = compute_allowed_days(calendar.year, YearStep.DOSSIER, calendar.year_kind)
-        dossier = min(end_of_working_day(conference_at, DAYS_FOR_DOSSIER), end_of_day(last_day))
+        dossier = min(
+            compute_working_day_end(conference_at, DAYS_FOR_DOSSIER), compute_day_end(last_day)
+        )
         steps[YearStep.DOSSIER] = dossier
         steps[YearStep.HANDOVER] = max(plan[YearStep.HANDOVER], dossier)
 
     # A date that the head has typed stays, as long as it is on its side of the conference.
     for step, is_before in ((YearStep.PREPARATORY, True), (YearStep.DOSSIER, False)):
-        state = calendar.state(step)
+        state = calendar.get_state(step)
         if state.is_chosen and (state.starts_at <= conference_at) == is_before:
             steps.pop(step, None)
     return steps

@@ -76,7 +76,7 @@ def lock_called_meeting(
     if meeting is None:
         raise NotYourCluster
     if right is None:
-        access.seat_in(me, meeting.cluster_id)
+        access.get_seat(me, meeting.cluster_id)
     else:
         me = me.grant_meeting_chair_rights(meeting_id)
         access.require_right(me, meeting.cluster_id, right, meeting.year)

@@ -93,7 +93,7 @@ class MeetingState:
         """Return whether the start time has come, or the meeting was ended before it."""
         return now >= min(self.starts_at, self.closed_at or self.starts_at)
 
-    def stands(self, now: datetime) -> bool:
+    def is_upcoming(self, now: datetime) -> bool:
         """Return whether it is called, not cancelled and still ahead, so open to answers."""
         return not (self.is_draft or self.is_cancelled or self.has_started(now))
 
@@ -556,7 +556,7 @@ def find_unit_person(
     return person_ids.pop() if len(person_ids) == 1 else None
 
 
-def delegate_id(
+def find_delegate_id(
     session: Session, meeting: Meeting, unit_id: int, name: str, today: date
 ) -> int | None:
     """Return the id of the unit's reachable person with that name; None unless exactly one fits."""

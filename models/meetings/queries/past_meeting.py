@@ -82,7 +82,7 @@ def find_passed_conference(
     """Find the conference whose day in the calendar has lately come, and that is not done."""
     for step, kind in reversed([*MEETING_OF.items()]):
         year = choose_meeting_year(session, cluster_id, kind, now)
-        state = load_year_calendar(session, cluster_id, year, now).state(step)
+        state = load_year_calendar(session, cluster_id, year, now).get_state(step)
         if not state.done and now - within <= state.starts_at <= now:
             return Occasion(cluster_id, kind, year, 0)
     return None

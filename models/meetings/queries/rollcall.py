@@ -136,7 +136,7 @@ class Roll:
             return False
         return not is_among_guests(self.reader_name, stay.name)
 
-    def open_at(self, now: datetime) -> bool:
+    def is_open_at(self, now: datetime) -> bool:
         """Return whether people may check in by themselves at `now`."""
         return self.until is not None and now < self.until and self.going_on
 
@@ -185,7 +185,7 @@ class Roll:
         """The units that have never been there."""
         return tuple(unit for unit in self.units if not unit.stays)
 
-    def unit(self, unit_id: int) -> RollUnit | None:
+    def find_unit(self, unit_id: int) -> RollUnit | None:
         """Return the invited unit with that id, if there is one."""
         return next((unit for unit in self.units if unit.unit_id == unit_id), None)
 
@@ -250,7 +250,7 @@ def load_roll_call(session: Session, me: Actor, meeting_id: int, today: date) ->
     meeting = session.get(Meeting, meeting_id)
     if meeting is None:
         raise NotYourCluster
-    access.seat_in(me, meeting.cluster_id)
+    access.get_seat(me, meeting.cluster_id)
     me = me.grant_meeting_chair_rights(meeting_id)
     runs = access.holds_right(me, meeting.cluster_id, Right.RUN, meeting.year)
     if meeting.called_at is None and not runs:
@@ -261,7 +261,7 @@ def load_roll_call(session: Session, me: Actor, meeting_id: int, today: date) ->
     return Roll(
         **copy_fields(Roll, meeting),
         meeting_id=meeting_id,
-        cluster_name=access.seat_in(me, meeting.cluster_id).cluster_name,
+        cluster_name=access.get_seat(me, meeting.cluster_id).cluster_name,
         share=meeting.quorum,
         opened_at=meeting.roll_opened_at if called else None,
         until=meeting.roll_until if called else None,

@@ -88,7 +88,7 @@ def ask_consent(session: Session, change: SeatChange, now: datetime) -> ConsentR
         # Two screens may lead to one and the same change.
         if is_same or waiting.details.get("differences", 0) == change.details.get("differences"):
             return waiting
-    request = ConsentRequest.from_change(change, now)
+    request = ConsentRequest.make_for_change(change, now)
     session.add(request)
     session.flush()  # the letters need its id
     today = get_local_date(now)

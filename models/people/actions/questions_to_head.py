@@ -4,7 +4,7 @@ from datetime import datetime
 
 from sqlmodel import Session, col, select
 
-from models.people.access import Actor, Right, holds_right, load_row, seat_in
+from models.people.access import Actor, Right, get_seat, holds_right, load_row
 from models.people.outbox import enqueue_daytime_letters, invalidate_screens
 from models.people.queries.lost_people import list_head_or_deputy_people
 from models.people.queries.questions_to_head import make_letter_key, may_reply
@@ -32,7 +32,7 @@ def ask_head(
     If nothing reaches them, the deputy's other people get it, if there are any. A remark is no
     task of hers. Raises NobodyToAsk, TooManyInquiries, and what `clean_lines` raises.
     """
-    seat = seat_in(me, cluster_id)
+    seat = get_seat(me, cluster_id)
     text = clean_lines(text)
     heads = list_head_or_deputy_people(session, cluster_id, get_local_date(now), but=me.person_id)
     if not heads:

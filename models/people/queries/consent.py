@@ -32,7 +32,7 @@ from models.people.rules.unit_change import UnitRequest
 from models.people.tables import ConsentRequest, Invitation, Mandate, Office, Role, has_account
 from models.shared import audit_verbs
 from models.shared.audit import Audit
-from models.shared.dates import end_of_day, end_of_working_day, get_local_date
+from models.shared.dates import compute_day_end, compute_working_day_end, get_local_date
 
 
 def list_guarded_units(session: Session, change: SeatChange, today: date) -> list[int]:
@@ -61,7 +61,7 @@ def list_guarded_units(session: Session, change: SeatChange, today: date) -> lis
         guarded |= {
             unit_change.unit_id
             for unit_change in list_changes(session, change.cluster_id)
-            if UnitRequest.from_json(unit_change.request).founds_unit
+            if UnitRequest.deserialize(unit_change.request).founds_unit
         } - own
     return [unit_id for unit_id in change.units if unit_id in guarded]
 
@@ -75,7 +75,7 @@ def _is_units_own_change(session: Session, change: SeatChange, today: date) -> b
         return False
 
     # Whom only the room has let in has no say yet, and so has none to pass on.
-    midnight = end_of_day(today - timedelta(days=1))
+    midnight = compute_day_end(today - timedelta(days=1))
     newcomers = _list_admitted_by_hall(session, change.cluster_id, midnight)
     return asker.person_id not in newcomers
 
@@ -518,7 +518,7 @@ def opens_to_other_units(request: ConsentRequest) -> bool:
 def compute_answer_deadline(request: ConsentRequest) -> datetime:
     """Return when a request should be answered; it then lapses, or opens to other units."""
     if opens_to_other_units(request):
-        return end_of_working_day(request.at, ANSWER_DAYS)
+        return compute_working_day_end(request.at, ANSWER_DAYS)
     return request.at + WAITS_FOR
 
 

@@ -21,7 +21,7 @@ from models.people.tables import (
     holds_office_on,
     is_valid_on,
 )
-from models.shared.dates import end_of_day
+from models.shared.dates import compute_day_end
 from models.shared.tables import CLUSTERS, TODAY, fetch_prepared, select_columns
 
 BROWSER_COUNTS_FOR = timedelta(days=14)
@@ -31,7 +31,7 @@ _REFUSALS = (AddressProblem.GONE, AddressProblem.CLOSED)
 
 def compute_activity_cutoff(today: date) -> datetime:
     """Return the value of `active_since` for the statements that use `LOST_HEADS`."""
-    return end_of_day(today - BROWSER_COUNTS_FOR)
+    return compute_day_end(today - BROWSER_COUNTS_FOR)
 
 
 def _is_lost(person_id: Any) -> ColumnElement[bool]:

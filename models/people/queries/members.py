@@ -27,7 +27,7 @@ from models.people.tables import (
 )
 from models.people.visibility import list_kept_places
 from models.shared.tables import TODAY, fetch_prepared, select_columns
-from models.shared.text import fold_text, sort_key
+from models.shared.text import fold_text, make_sort_key
 
 
 @dataclass(frozen=True, slots=True)
@@ -202,7 +202,7 @@ def _read_speakers(rows: Iterable[Row[Any]]) -> tuple[Speaker, ...]:
     people = [_read_speaker(row) for row in rows]
     order = list(Role)
     return tuple(
-        sorted(people, key=lambda speaker: (order.index(speaker.role), sort_key(speaker.name)))
+        sorted(people, key=lambda speaker: (order.index(speaker.role), make_sort_key(speaker.name)))
     )
 
 

@@ -5,7 +5,7 @@ from datetime import date
 
 from sqlmodel import Session, col, select
 
-from models.people.access import Actor, Right, holds_right, load_row, seat_in
+from models.people.access import Actor, Right, get_seat, holds_right, load_row
 from models.people.queries.members import map_unit_names
 from models.people.refusals import NotForYou
 from models.people.tables import Inquiry, Office, Person
@@ -37,7 +37,7 @@ def may_reply(session: Session, me: Actor, inquiry_id: int) -> bool:
     row = load_row(session, me, Inquiry, inquiry_id)
     if holds_right(me, row.cluster_id, Right.RUN):
         return True
-    if Office.DEPUTY not in seat_in(me, row.cluster_id).offices:
+    if Office.DEPUTY not in get_seat(me, row.cluster_id).offices:
         return False
     letter = select(Letter.id).where(Letter.key == f"inquiry:{make_letter_key(row)}:{me.person_id}")
     return session.exec(letter).first() is not None
@@ -53,7 +53,7 @@ def load_inquiry(session: Session, me: Actor, inquiry_id: int, today: date) -> I
 
 def list_inquiries(session: Session, me: Actor, cluster_id: int, today: date) -> list[InquiryState]:
     """Return the actor's latest questions, or everybody's for the head; unanswered first."""
-    seat_in(me, cluster_id)
+    get_seat(me, cluster_id)
     query = select(Inquiry).where(Inquiry.cluster_id == cluster_id)
     if not holds_right(me, cluster_id, Right.RUN):
         query = query.where(Inquiry.person_id == me.person_id)

@@ -25,7 +25,7 @@ class GroupState:
     problem: GroupProblem | None = None
     posted_at: datetime | None = None
 
-    def gets(self, topic: PostTopic) -> bool:
+    def gets_posts(self, topic: PostTopic) -> bool:
         """Say whether posts about a topic arrive in the group."""
         return self.is_linked and self.problem is None and topic not in self.muted
 

@@ -31,9 +31,9 @@ class Beginning:
         """The value by which a form or button names it."""
         return f"{self.year_kind}-{self.year}-{self.step}"
 
-    def span(self, today: date) -> tuple[date, date]:
+    def compute_span(self, today: date) -> tuple[date, date]:
         """Return the days of the first offices. Who prepares a coming year is in office at once."""
-        first, last = self.year_kind.span(self.year)
+        first, last = self.year_kind.compute_span(self.year)
         return min(first, today), last
 
     def narrow_to_day(self, today: date) -> "Beginning":

@@ -173,7 +173,7 @@ class DayRange(NamedTuple):
     start: date
     to: date | None
 
-    def holds(self, day: date) -> bool:
+    def contains_day(self, day: date) -> bool:
         """Return whether `day` lies in the range."""
         return self.start <= day and (self.to is None or day <= self.to)
 
@@ -266,7 +266,7 @@ def _check_within_membership(
     span = units.get(unit)
     for key in ("from", "to"):
         day = _read_date(entry, key)
-        if span and day and not span.holds(day):
+        if span and day and not span.contains_day(day):
             yield Fault((*path, key), code, {"unit": unit, **span.params})
             return
 
@@ -385,7 +385,7 @@ def _check_heads(roster: Entry) -> Iterator[Fault]:
         term for _, term in _iterate_entries(roster, "offices") if term.get("office") == "head"
     ]
     spans = sorted((span.start, span.to) for span in map(_read_span, heads) if span and span.to)
-    day, last = read_year_kind(roster["cluster"]).span(year)
+    day, last = read_year_kind(roster["cluster"]).compute_span(year)
     for start, to in spans:
         if day < start <= last:
             yield _make_no_head_fault(day, start - timedelta(days=1))

@@ -84,7 +84,7 @@ def compare_people(
     left = list(held)
     waiting = list(people)
 
-    def pairs(
+    def pair_off_entries(
         fits: Callable[[PersonEntry, StoredMandate], bool],
     ) -> list[tuple[PersonEntry, StoredMandate]]:
         """Pair off the unmatched entries and mandates that fit each other."""
@@ -97,32 +97,42 @@ def compare_people(
                 left.remove(other)
         return matches
 
-    def lasts(mandate: StoredMandate) -> bool:
+    def is_lasting(mandate: StoredMandate) -> bool:
         return mandate.to is None or mandate.to >= eve or mandate.left_out
 
-    def meets(entry: PersonEntry, mandate: StoredMandate) -> bool:
+    def overlaps_mandate(entry: PersonEntry, mandate: StoredMandate) -> bool:
         over = mandate.to is not None and mandate.to < entry.start
         return not over and (entry.to is None or entry.to >= mandate.start)
 
-    def moved(entry: PersonEntry, mandate: StoredMandate) -> bool:
+    def has_moved(entry: PersonEntry, mandate: StoredMandate) -> bool:
         return _has_same_name(entry, mandate) and (entry.to is None or entry.to >= since)
 
-    def renamed(
+    def was_renamed(
         entry: PersonEntry, mandate: StoredMandate, fits: Callable[[str, str], bool]
     ) -> bool:
         here = (entry.unit, entry.role) == (mandate.unit, mandate.role)
         named = fits(entry.name, mandate.name) or fits(entry.name, mandate.called or mandate.name)
-        return here and named and (lasts(mandate) or meets(entry, mandate))
+        return here and named and (is_lasting(mandate) or overlaps_mandate(entry, mandate))
 
-    stays = pairs(
+    stays = pair_off_entries(
         lambda entry, mandate: _has_same_seat(entry, mandate) and entry.start == mandate.start
     )
-    stays += pairs(lambda entry, mandate: _has_same_seat(entry, mandate) and lasts(mandate))
-    stays += pairs(lambda entry, mandate: _has_same_seat(entry, mandate) and meets(entry, mandate))
-    respelt = pairs(lambda entry, mandate: renamed(entry, mandate, _is_same_placeholder))
-    corrected = pairs(lambda entry, mandate: renamed(entry, mandate, _is_spelling_variant))
+    stays += pair_off_entries(
+        lambda entry, mandate: _has_same_seat(entry, mandate) and is_lasting(mandate)
+    )
+    stays += pair_off_entries(
+        lambda entry, mandate: _has_same_seat(entry, mandate) and overlaps_mandate(entry, mandate)
+    )
+    respelt = pair_off_entries(
+        lambda entry, mandate: was_renamed(entry, mandate, _is_same_placeholder)
+    )
+    corrected = pair_off_entries(
+        lambda entry, mandate: was_renamed(entry, mandate, _is_spelling_variant)
+    )
     if same_people:
-        corrected += pairs(lambda entry, mandate: renamed(entry, mandate, _is_possible_typo))
+        corrected += pair_off_entries(
+            lambda entry, mandate: was_renamed(entry, mandate, _is_possible_typo)
+        )
     stays += corrected + respelt
     # A placeholder never replaces the name that somebody has given since.
     corrected += [
@@ -131,7 +141,10 @@ def compare_people(
     returns = [
         (entry, mandate)
         for entry, mandate in stays
-        if entry.to is None and mandate.to is not None and mandate.to < since and lasts(mandate)
+        if entry.to is None
+        and mandate.to is not None
+        and mandate.to < since
+        and is_lasting(mandate)
     ]
     open_still = [
         mandate
@@ -141,11 +154,13 @@ def compare_people(
     ]
     unlisted = [mandate for mandate in open_still if past or not mandate.listed]
     left = [mandate for mandate in open_still if mandate not in unlisted]
-    moves = pairs(lambda entry, mandate: moved(entry, mandate) and entry.unit == mandate.unit)
-    moves += pairs(moved)
+    moves = pair_off_entries(
+        lambda entry, mandate: has_moved(entry, mandate) and entry.unit == mandate.unit
+    )
+    moves += pair_off_entries(has_moved)
     comes = tuple(waiting)
     ends = tuple(left)
-    alike = pairs(lambda entry, mandate: renamed(entry, mandate, _is_possible_typo))
+    alike = pair_off_entries(lambda entry, mandate: was_renamed(entry, mandate, _is_possible_typo))
     return PeopleChanges(
         since,
         stays=tuple(stays),

@@ -72,9 +72,9 @@ class UnitRequest:
     @property
     def fingerprint(self) -> str:
         """A short hash, so that a button confirms only the request that was shown."""
-        return sha256(repr(self.to_json()).encode()).hexdigest()[:8]
+        return sha256(repr(self.serialize()).encode()).hexdigest()[:8]
 
-    def to_json(self) -> dict[str, Any]:
+    def serialize(self) -> dict[str, Any]:
         """Write the request as plain values."""
         values = asdict(self) | {"kind": self.kind.value, "day": self.day.isoformat()}
         if not self.unranked:  # buttons that people hold carry the fingerprint without it
@@ -82,8 +82,8 @@ class UnitRequest:
         return values
 
     @classmethod
-    def from_json(cls, values: dict[str, Any]) -> "UnitRequest":
-        """Read what `to_json` wrote."""
+    def deserialize(cls, values: dict[str, Any]) -> "UnitRequest":
+        """Read what `serialize` wrote."""
         typed = {"kind": ChangeKind(values["kind"]), "day": date.fromisoformat(values["day"])}
         return cls(**values | typed)
 

@@ -41,7 +41,7 @@ def is_successors_term(from_on: date, to_on: date, year: int, year_kind: YearKin
     Who comes before the last quarter, or only for the year's rest, takes the year over.
     """
     is_late = from_on >= year_kind.get_closing_season(year)[0]
-    return is_late and to_on > year_kind.end_of_month(year + 1, 6)
+    return is_late and to_on > year_kind.compute_month_end(year + 1, 6)
 
 
 def list_years_headed(from_on: date, to_on: date, year_kind: YearKind) -> range:

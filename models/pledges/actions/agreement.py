@@ -9,7 +9,7 @@ from sqlmodel import Session, col
 from models.consultation.queries import find_open_consultation
 from models.consultation.rules.consultation import ConsultedKind
 from models.people import access
-from models.people.access import Actor, Right, draft_key
+from models.people.access import Actor, Right, make_draft_key
 from models.people.queries.year_kind import load_year_kind
 from models.people.tables import Cluster, Role
 from models.pledges.queries.agreement import (
@@ -59,7 +59,7 @@ def publish_agreement(
     CommentsBeforeSigning while the units comment on its draft.
     """
     require_signing_leader(me, cluster_id, year)
-    key = draft_key(me, idempotency_key)
+    key = make_draft_key(me, idempotency_key)
     if (before := find_agreement_by_key(session, key)) is not None:
         return before
     if not contents:
@@ -123,7 +123,7 @@ def sign_or_decline(
     agreement = load_agreement(session, me, agreement_id, get_local_date(now))
     mine = [seat for seat in me.seats if seat.unit_id == unit_id and seat.role in SIGNERS]
     if not any(seat.cluster_id == agreement.cluster_id for seat in mine):
-        agreement.unit(unit_id)
+        agreement.get_unit(unit_id)
         raise LeaderSigns
     if len(text_hash) < len("12345678") or not agreement.text_hash.startswith(text_hash):
         raise AgreementReplaced
@@ -223,7 +223,7 @@ def _store_word(
     file_name: str = "",
 ) -> None:
     row = _lock_current(session, agreement.agreement_id)
-    agreement.unit(unit_id)
+    agreement.get_unit(unit_id)
     before = session.get(AgreementWord, (agreement.agreement_id, unit_id), populate_existing=True)
     if before is not None and before.signed:
         if signed and (before.said, before.sha256) == (text, sha256):

@@ -116,7 +116,7 @@ def _load_own_goal(session: Session, me: Actor, place: Place, key: str, now: dat
     goals = load_goals(session, me, cluster_id, year, now)
     if unit_id not in list_own_unit_ids(me, cluster_id):
         raise NotAMember
-    return goals.unit(unit_id).get_goal(key)
+    return goals.get_unit(unit_id).get_goal(key)
 
 
 def _get_standing(goal: Goal) -> GoalStanding:

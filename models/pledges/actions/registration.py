@@ -6,7 +6,7 @@ from datetime import datetime
 from sqlmodel import Session, col, select
 
 from models.people import access
-from models.people.access import Actor, Right, draft_key, holds_right, list_own_unit_ids
+from models.people.access import Actor, Right, holds_right, list_own_unit_ids, make_draft_key
 from models.people.outbox import enqueue_daytime_letters
 from models.people.queries.members import list_representatives
 from models.pledges.queries.registration import (
@@ -74,7 +74,7 @@ def record_paper_registration(
     """
     cluster_id, year, unit_id = place
     access.require_right(me, cluster_id, Right.RUN)
-    unit = load_registrations(session, me, cluster_id, year, now).unit(unit_id)
+    unit = load_registrations(session, me, cluster_id, year, now).get_unit(unit_id)
     if unit.confirmed is not None and not unit.confirmed.sha256:
         raise RegistrationChanged
     if unit.last is not None and unit.last.sha256 == sha256:
@@ -143,10 +143,10 @@ def register_unit(
     version that was on screen, 0 for none. Refuses: NotYourCluster, NotAMember, NothingTyped,
     RegistrationChanged, ReasonNeeded, TextTooLong.
     """
-    unit = load_registrations(session, me, cluster_id, year, now).unit(unit_id)
+    unit = load_registrations(session, me, cluster_id, year, now).get_unit(unit_id)
     if not may_type(me, cluster_id, unit):
         raise NotAMember
-    key = draft_key(me, idempotency_key)
+    key = make_draft_key(me, idempotency_key)
     if (before := find_registration_by_draft_key(session, key)) is not None:
         return before
     if not (titles or targets):

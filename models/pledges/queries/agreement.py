@@ -16,9 +16,9 @@ from models.people.tables import Cluster, Person
 from models.pledges.queries.registration import map_joining_days
 from models.pledges.rules.agreement import (
     AgreementItem,
+    compute_signing_deadline,
     deserialize_contents,
     read_contents,
-    sign_until,
 )
 from models.pledges.tables import Agreement, AgreementWord
 from models.shared.dates import get_local_date
@@ -77,7 +77,7 @@ class AgreementState:
         is_awaited = any(unit.at is None or unit.at > moment for unit in self.units)
         return self.sign_by if is_awaited and moment < self.sign_by else None
 
-    def unit(self, unit_id: int) -> UnitWord:
+    def get_unit(self, unit_id: int) -> UnitWord:
         """Return that unit's answer; raise NotYourCluster if it is not a member."""
         for unit in self.units:
             if unit.unit_id == unit_id:
@@ -113,8 +113,12 @@ def build_agreement_state(session: Session, row: Agreement, today: date) -> Agre
         )
     joined = map_joining_days(session, row.cluster_id)
 
-    def said(unit_id: int) -> UnitWord:
-        unit = (unit_id, *names[unit_id], sign_until(row.sign_by, row.at, joined[unit_id]))
+    def build_unit_word(unit_id: int) -> UnitWord:
+        unit = (
+            unit_id,
+            *names[unit_id],
+            compute_signing_deadline(row.sign_by, row.at, joined[unit_id]),
+        )
         if unit_id not in words:
             return UnitWord(*unit)
         word, by = words[unit_id]
@@ -140,8 +144,8 @@ def build_agreement_state(session: Session, row: Agreement, today: date) -> Agre
         contents=deserialize_contents(row.contents),
         replaced=row.replaced_at is not None,
         renewed=session.scalars(earlier.limit(1)).first() is not None,
-        units=tuple(map(said, members)),
-        left=tuple(map(said, gone)),
+        units=tuple(map(build_unit_word, members)),
+        left=tuple(map(build_unit_word, gone)),
     )
 
 

@@ -141,7 +141,7 @@ class GoalsState:
         """The agreement's targets, which all units have."""
         return tuple(goal for goal in self.units[0].goals if goal.common) if self.units else ()
 
-    def unit(self, unit_id: int) -> UnitGoals:
+    def get_unit(self, unit_id: int) -> UnitGoals:
         """Return that unit's targets; raise NotYourCluster if it is not a member."""
         for unit in self.units:
             if unit.unit_id == unit_id:
@@ -156,9 +156,9 @@ def load_goals(
 
     With `span`, only the progress that was reported within it is loaded.
     """
-    access.seat_in(me, cluster_id)
+    access.get_seat(me, cluster_id)
     calendar = load_year_calendar(session, cluster_id, year, now)
-    steps = [calendar.state(step).at for step in TOLD_BEFORE]
+    steps = [calendar.get_state(step).at for step in TOLD_BEFORE]
     days = [get_local_date(moment) for moment in steps]
     common = [
         Goal(make_target_key(content), content, common=True)
@@ -166,14 +166,14 @@ def load_goals(
     ]
     own = map_registered_targets(session, cluster_id, year)
     told = _map_latest_progress(session, cluster_id, year, span)
-    mid_year_at = max(calendar.state(step).at for step in _MID_YEAR)
+    mid_year_at = max(calendar.get_state(step).at for step in _MID_YEAR)
 
     def add_progress(goal: Goal, progress: GoalProgress | None) -> Goal:
         goal = _add_progress(goal, progress, days, get_local_date(now))
         is_recent = progress is not None and progress.at > mid_year_at
         return replace(goal, stays_reached=goal.done and is_recent)
 
-    def goals(unit_id: int) -> tuple[Goal, ...]:
+    def list_unit_goals(unit_id: int) -> tuple[Goal, ...]:
         theirs = [
             Goal(make_target_key(content), content, common=False)
             for content in own.get(unit_id, ())
@@ -192,7 +192,7 @@ def load_goals(
         year,
         min((moment for moment in steps if moment > now), default=None),
         tuple(
-            UnitGoals(unit.unit_id, unit.name, unit.short_name, goals(unit.unit_id))
+            UnitGoals(unit.unit_id, unit.name, unit.short_name, list_unit_goals(unit.unit_id))
             for unit in list_member_units(session, cluster_id, get_local_date(now))
         ),
     )
@@ -225,13 +225,13 @@ def find_first_report_day(session: Session, review: HalfYear, now: datetime) -> 
     That is when its reporting step comes near, or when its self-scoring opens if that is earlier.
     """
     calendar = load_year_calendar(session, review.cluster_id, review.year, now)
-    comes_near_on = get_local_date(calendar.state(STEP_OF[review.code]).at) - COMES_NEAR
+    comes_near_on = get_local_date(calendar.get_state(STEP_OF[review.code]).at) - COMES_NEAR
     period = find_period(session, *review)
     if period is None:
         return comes_near_on
 
     # A year-end sheet that is open all year must not take in the reports for mid-year.
-    is_open_at_mid_year = period.opened_at <= calendar.state(YearStep.MID_REPORT).at
+    is_open_at_mid_year = period.opened_at <= calendar.get_state(YearStep.MID_REPORT).at
     if review.code is PeriodCode.YEAR_END and is_open_at_mid_year:
         return comes_near_on
     return min(comes_near_on, get_local_date(period.opened_at))

@@ -139,7 +139,7 @@ def get_linkable_item(items: Sequence[BoundItem], code: str) -> BoundItem:
     raise UnknownButton
 
 
-def offer_for(
+def find_item_offer(
     session: Session,
     me: Actor,
     place: tuple[int, int, int],
@@ -160,7 +160,7 @@ def offer_for(
         return _offer_practices(session, place, item, assigned, commended=key == COMMENDED)
     if not takes_target(item):
         return None
-    unit = load_goals(session, me, cluster_id, year, now).unit(unit_id)
+    unit = load_goals(session, me, cluster_id, year, now).get_unit(unit_id)
     if key == CONTENTS:
         return _offer_contents(item, assigned, [goal for goal in unit.goals if goal.common])
     goal = next((goal for goal in unit.goals if goal.key == key), None)

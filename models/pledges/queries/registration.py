@@ -106,7 +106,7 @@ class RegistrationState:
         """The number of units that have registered."""
         return len(self.units) - len(self.missing)
 
-    def unit(self, unit_id: int) -> UnitRegistration:
+    def get_unit(self, unit_id: int) -> UnitRegistration:
         """Return that unit's registration; raise NotYourCluster if it is not a member."""
         for unit in self.units:
             if unit.unit_id == unit_id:
@@ -121,9 +121,9 @@ def load_registrations(
 
     Raises NotYourCluster unless the actor has a seat in the cluster.
     """
-    access.seat_in(me, cluster_id)
+    access.get_seat(me, cluster_id)
     calendar = load_year_calendar(session, cluster_id, year, now)
-    step = calendar.state(YearStep.REGISTRATION)
+    step = calendar.get_state(YearStep.REGISTRATION)
     is_suggested = step.is_suggested and calendar.planned_at is not None
     texts = _map_registered_texts(session, cluster_id, year)
     joined = map_joining_days(session, cluster_id)

@@ -134,7 +134,7 @@ def deserialize_contents(rows: Sequence[Sequence[str]]) -> tuple[AgreementItem, 
     return tuple(AgreementItem(*row) for row in rows)
 
 
-def sign_until(sign_by: datetime, put_up_at: datetime, joined_on: date) -> datetime:
+def compute_signing_deadline(sign_by: datetime, put_up_at: datetime, joined_on: date) -> datetime:
     """Return a unit's signing deadline, which may be later if it joined after the text went up."""
     return (
         sign_by

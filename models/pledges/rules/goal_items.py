@@ -33,7 +33,7 @@ def takes_target(item: Item) -> bool:
     return asks_result(item) or (item.kind is RuleKind.POINTS and item.max > 0)
 
 
-def _share_of_points(item: Item, share: Fraction) -> str:
+def _format_share_of_points(item: Item, share: Fraction) -> str:
     return format_as_typed(round_half_up(min(share, Fraction(1)) * Fraction(item.max)))
 
 
@@ -76,7 +76,7 @@ def format_practice_answer(item: Item, assigned: Decimal | None, count: int) -> 
 def share_answer(item: Item, assigned: Decimal | None, part: int, whole: int) -> str | None:
     """Format `part` of `whole` as the item's answer; None unless it takes per cent or points."""
     if item.is_given and whole:
-        return _share_of_points(item, Fraction(part, whole))
+        return _format_share_of_points(item, Fraction(part, whole))
     target = item.target if assigned is None else assigned
     if item.unit != PERCENT or not whole or target not in (None, FULL):
         return None
@@ -94,7 +94,7 @@ def format_result_answer(
     freely given points takes that share of its points.
     """
     if item.is_given:
-        return _share_of_points(item, Fraction(actual) / Fraction(plan)) if plan else None
+        return _format_share_of_points(item, Fraction(actual) / Fraction(plan)) if plan else None
     target = item.target if assigned is None else assigned
     unit = fold_text(item.unit)
     measure = fold_text(content.measure)

@@ -121,7 +121,7 @@ def _enqueue_promised(
     if at <= now:
         raise DateInPast(at)
     if isinstance(timing, ReviewOffset):
-        access.seat_in(me, timing.cluster)
+        access.get_seat(me, timing.cluster)
 
     params = {**params, "promised": at.isoformat()}
     if timing:

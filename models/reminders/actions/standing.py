@@ -24,7 +24,13 @@ from models.reminders.requested import (
     read_timing,
 )
 from models.reminders.rules.timing import ReviewOffset, Rhythm
-from models.shared.dates import ZONE, end_of_day, find_working_day_from, get_local_date, is_working
+from models.shared.dates import (
+    ZONE,
+    compute_day_end,
+    find_working_day_from,
+    get_local_date,
+    is_working,
+)
 from models.shared.messaging_tables import IS_WAITING, Letter, LetterState
 from models.year.queries.named_reviews import load_review_date
 
@@ -98,7 +104,7 @@ def _advance_series(
         return None
 
     params = {key: value for key, value in series.params.items() if key not in _OF_SERIES}
-    next_at = rhythm.find_next(end_of_day(today), on_working_days=is_for_units)
+    next_at = rhythm.find_next(compute_day_end(today), on_working_days=is_for_units)
     _reschedule_letter(series, next_at, now)
     owner = _find_owner(session, series, now)
     if owner is None or (is_for_units and _is_nothing_owed(session, series, now)):

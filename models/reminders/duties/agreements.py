@@ -9,7 +9,7 @@ from sqlalchemy.orm import aliased
 from sqlmodel import Session, col
 
 from models.people.tables import Cluster, Membership, is_valid_on
-from models.pledges.rules.agreement import sign_until
+from models.pledges.rules.agreement import compute_signing_deadline
 from models.pledges.tables import Agreement, AgreementWord
 from models.reminders.duties.active_subjects import Survey
 from models.shared.dates import get_local_date
@@ -63,7 +63,7 @@ def list_duties(
 
 
 def _build_duty(row: Row[Any]) -> Duty:
-    due_at = sign_until(row.sign_by, row.at, row.from_on)
+    due_at = compute_signing_deadline(row.sign_by, row.at, row.from_on)
     about = {"agreement": row.id, "code": YearStep.SIGNING.value, "year": row.year}
     return Duty(
         kind=DutyKind.DOCUMENT,

@@ -26,7 +26,7 @@ from models.scoring.tables import (
     Sheet,
     SheetState,
 )
-from models.shared.dates import end_of_working_day, get_local_date
+from models.shared.dates import compute_working_day_end, get_local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, TODAY, fetch_prepared, select_columns
 from models.year.queries.review_deadlines import Schedules, find_deadline
@@ -188,7 +188,7 @@ class _Bodies:
         done = self._done.get(row.sheet_id, frozenset())
         return [unit_id for unit_id, items in self._items[row.id].items() if items - done]
 
-    def leave_something(self, row: Row[Any]) -> bool:
+    def has_work_left(self, row: Row[Any]) -> bool:
         """Return whether the appraisers have work on this sheet besides waiting for bodies."""
         if not self.list_owing_bodies(row):
             return True
@@ -230,7 +230,7 @@ def _iterate_appraisal_duties(
     for row in rows:
         whole = {*offices.list_judges(row.cluster_id, row.year, row.owner_id), *named[row.id]}
         for judge in (
-            *(whole if bodies.leave_something(row) else ()),
+            *(whole if bodies.has_work_left(row) else ()),
             *bodies.list_owing_bodies(row),
         ):
             if judge != row.unit_id:
@@ -300,7 +300,7 @@ def _list_answering_units(
 
 
 def _build_answer_duty(row: Row[Any], unit_id: int, count: int, schedules: Schedules) -> Duty:
-    due_at = end_of_working_day(row.at, DAYS_TO_ANSWER)
+    due_at = compute_working_day_end(row.at, DAYS_TO_ANSWER)
     if row.kind == ExchangeKind.OBJECTION and row.review_due_at:
         due_at = max(due_at, row.review_due_at)
     conference_at = schedules[row.cluster_id, row.year, row.period_code].conference_at

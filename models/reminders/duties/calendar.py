@@ -11,7 +11,7 @@ from sqlmodel import Session, col
 from models.elections.tables import Handover
 from models.people.tables import EmulationYear, Office, OfficeTerm, holds_office_on
 from models.reminders.duties.active_subjects import Survey
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, TODAY, YEARS, fetch_prepared, select_columns
 from models.year.queries.calendar_rows import YearRecords
@@ -68,7 +68,7 @@ def list_duties(
             }
         if state.step is YearStep.HANDOVER and key in givers:
             return {givers[key]: state.at}
-        last = min(state.at, end_of_day(calendar.year_kind.get_last_day(calendar.year)))
+        last = min(state.at, compute_day_end(calendar.year_kind.get_last_day(calendar.year)))
         return dict.fromkeys(list_responsible_heads(survey.list_heads(*key), last), state.at)
 
     return [
@@ -87,9 +87,9 @@ def _is_owed(calendar: YearCalendar, state: StepState, now: datetime) -> bool:
         return False
     if calendar.waits_for_conference(state):
         return False
-    if calendar.is_launch_day(state) and calendar.passed(state, now):
+    if calendar.is_launch_day(state) and calendar.has_lapsed(state, now):
         return False
-    ends = max(state.at, calendar.state(YearStep.HANDOVER).at)
+    ends = max(state.at, calendar.get_state(YearStep.HANDOVER).at)
     return (calendar.planned_at or now) < state.at and now <= ends + ASKED_AFTER
 
 
@@ -103,7 +103,7 @@ def _has_subject(records: YearRecords, calendar: YearCalendar, state: StepState)
         succession = find_succession(records, calendar.year)
         return succession is not None and succession.incoming_id is not None
     if state.step is YearStep.DOSSIER:
-        return calendar.state(YearStep.YEAR_REPORT).done
+        return calendar.get_state(YearStep.YEAR_REPORT).done
     return state.step is not YearStep.PLAN  # last year's table and dates stand
 
 
@@ -117,7 +117,7 @@ def _build_duty(calendar: YearCalendar, state: StepState, unit_id: int, due_at: 
         cluster_id=calendar.cluster_id,
         unit_id=unit_id,
         due_at=due_at,
-        until=max(due_at, calendar.state(YearStep.HANDOVER).at) + ASKED_AFTER,
+        until=max(due_at, calendar.get_state(YearStep.HANDOVER).at) + ASKED_AFTER,
         quiet_after=due_at + ASKED_AFTER,
         about={"year": year, "code": code, **({} if state.by_units else {"by_head": True})},
         since=calendar.planned_at,

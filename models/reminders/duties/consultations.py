@@ -12,7 +12,7 @@ from models.consultation.tables import Consultation, ConsultedDraft, DraftWord
 from models.people.tables import Membership, is_valid_on
 from models.reminders.duties.active_subjects import Survey
 from models.reminders.duties.calendar import map_head_units
-from models.shared.dates import end_of_working_day, get_local_date
+from models.shared.dates import compute_working_day_end, get_local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, TODAY, fetch_prepared, select_columns
 from models.year.rules.steps import YearStep
@@ -98,7 +98,7 @@ def _build_duty(row: Row[Any], unit_id: int) -> Duty:
 
 
 def _build_ending_duty(row: Row[Any], unit_id: int) -> Duty:
-    due_at = end_of_working_day(row.comment_by, TO_ANSWER)
+    due_at = compute_working_day_end(row.comment_by, TO_ANSWER)
     comment = _build_duty(row, unit_id)
     return replace(
         comment,

@@ -5,7 +5,7 @@ from datetime import datetime
 
 from models.reminders.duties.active_subjects import Survey
 from models.scoring.tables import PeriodCode
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.shared.duties import Duty, DutyKind
 from models.year.queries.calendar import build_calendar
 from models.year.queries.calendar_state import STEP_OF
@@ -69,7 +69,7 @@ def find_review_end(
     if stored_at is None:  # a review also ends with the day of a cancelled conference
         stored_at = next((x.at for x in records.dates if (x.year, x.code) == (year, step)), None)
     at = stored_at or compute_usual_moment(step, year, records.get_year_kind(cluster_id))
-    ended_at = end_of_day(get_local_date(at))
+    ended_at = compute_day_end(get_local_date(at))
     if survey.now <= ended_at:  # most of the year, this saves building the calendar
         return None
 

@@ -37,8 +37,8 @@ from models.scoring.tables import (
 )
 from models.shared.dates import (
     add_working_days,
-    end_of_day,
-    end_of_working_day,
+    compute_day_end,
+    compute_working_day_end,
     find_working_day_by,
     get_local_date,
 )
@@ -219,7 +219,7 @@ def _list_openings(
             )
 
     for step, code in PERIOD_OF.items():
-        state = calendar.state(step)
+        state = calendar.get_state(step)
         if code not in scored or state.link is not None or state.at <= row.planned_at:
             continue
         due_at = _count_back(calendar, state, UNITS_SCORE)
@@ -249,7 +249,7 @@ def _wait_for_parts(
         yield from duties
     elif locked_at := derived[code]:
         for duty in duties:
-            due_at = max(duty.due_at, end_of_working_day(locked_at, DAYS_TO_DERIVE))
+            due_at = max(duty.due_at, compute_working_day_end(locked_at, DAYS_TO_DERIVE))
             until = max(duty.until or due_at, due_at + ASKED_AFTER)
             yield replace(duty, due_at=due_at, until=until, since=locked_at)
 
@@ -284,7 +284,7 @@ def _count_back(calendar: YearCalendar, state: StepState, needed: timedelta) -> 
     day = find_working_day_by(get_local_date(state.at - needed))
     if planned_at := review.adopted_at or calendar.planned_at:
         day = max(day, get_local_date(planned_at))
-    return min(end_of_day(day), state.at)
+    return min(compute_day_end(day), state.at)
 
 
 def _list_missing_periods(
@@ -302,7 +302,9 @@ def _list_missing_periods(
     for code in scored:
         if code in REVIEWS or code in opened or code.is_week:
             continue
-        ends = end_of_day(find_working_day_by(find_period_days(code, row.year, row.year_kind)[1]))
+        ends = compute_day_end(
+            find_working_day_by(find_period_days(code, row.year, row.year_kind)[1])
+        )
         if ends > row.planned_at:
             yield code, ends, compute_usual_deadline(code, row.year, row.year_kind)
 
@@ -318,7 +320,7 @@ def _iterate_period_duties(survey: Survey, row: Row[Any]) -> Iterator[Duty]:
     if what is StageToBegin.AGREE and schedule.preparatory_at:
         if schedule.awaits_preparatory(now):
             return
-        due_at = max(due_at, end_of_working_day(schedule.preparatory_at, 1))
+        due_at = max(due_at, compute_working_day_end(schedule.preparatory_at, 1))
     if (
         what is not StageToBegin.OPEN
         and schedule.conference_at
@@ -419,7 +421,7 @@ def _find_latest(what: StageToBegin, row: Row[Any], conference_at: datetime) -> 
         return (
             conference_at if not row.missing or _compute_last_moment(row) < conference_at else None
         )
-    evening = end_of_day(get_local_date(conference_at))  # the table may be agreed in the hall
+    evening = compute_day_end(get_local_date(conference_at))  # the table may be agreed in the hall
     return evening if row.review_due_at < evening else None
 
 
@@ -432,7 +434,7 @@ def _find_next_stage(
             return None
         complete_at = max(row.due_at, row.submitted_at or row.due_at)
         ended_at = last if row.missing else complete_at
-        due_at = end_of_working_day(ended_at, 1)
+        due_at = compute_working_day_end(ended_at, 1)
         appraisal_at = schedule.deadlines.get(Milestone.APPRAISAL, schedule.appraisal_at)
         if appraisal_at and appraisal_at > ended_at:  # appraising begins with the closing
             due_at = min(due_at, appraisal_at)
@@ -442,5 +444,5 @@ def _find_next_stage(
     if row.stage is Stage.REVIEW and row.review_due_at and not row.objections:
         if now <= row.review_due_at:
             return None
-        return StageToBegin.AGREE, end_of_working_day(row.review_due_at, 2)
+        return StageToBegin.AGREE, compute_working_day_end(row.review_due_at, 2)
     return None

@@ -12,7 +12,7 @@ from models.people.tables import Inquiry, Office
 from models.reminders.duties.active_subjects import Survey
 from models.reminders.duties.appraisal import DAYS_TO_ANSWER
 from models.reminders.duties.calendar import ASKED_AFTER
-from models.shared.dates import end_of_working_day, get_local_date
+from models.shared.dates import compute_working_day_end, get_local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, fetch_prepared, select_columns
 
@@ -39,7 +39,7 @@ def list_duties(
 
 def _make_duty(row: Row[Any], unit_id: int) -> Duty:
     """Make a duty that is reminded once and never overdue: she may have answered by phone."""
-    due_at = end_of_working_day(row.at, DAYS_TO_ANSWER)
+    due_at = compute_working_day_end(row.at, DAYS_TO_ANSWER)
     return Duty(
         kind=DutyKind.ANSWER,
         thing=f"inquiry:{row.id}",

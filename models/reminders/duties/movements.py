@@ -14,7 +14,7 @@ from models.movements.tables import Movement, MovementReport, MovementUnit
 from models.people.rules.features import Feature
 from models.people.tables import Membership, is_valid_on
 from models.reminders.duties.active_subjects import Survey
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, TODAY, fetch_prepared, select_columns
 from models.year.rules.steps import NEWCOMERS_HAVE
@@ -84,7 +84,7 @@ def find_next_duty_times(
     moments: dict[int, datetime] = {}
     for row in fetch_prepared(session, _AHEAD, clusters=cluster_ids, since=get_local_date(now)):
         for day in parse_report_days(row.report_on):
-            near = end_of_day(day - COMES_NEAR - timedelta(days=1)) + timedelta(seconds=1)
+            near = compute_day_end(day - COMES_NEAR - timedelta(days=1)) + timedelta(seconds=1)
             if near > now:
                 moments[row.cluster_id] = min(near, moments.get(row.cluster_id, near))
     return moments
@@ -112,7 +112,7 @@ def _build_duty(row: Row[Any], what: str, thing: str, due_on: date, until: date)
         ref=str(row.id),
         cluster_id=row.cluster_id,
         unit_id=row.unit_id,
-        due_at=end_of_day(due_on),
-        until=end_of_day(until),
+        due_at=compute_day_end(due_on),
+        until=compute_day_end(until),
         about={"name": row.name, "what": what},
     )

@@ -12,7 +12,7 @@ from models.reminders.duties.active_subjects import Survey
 from models.reminders.duties.calendar import PLANNED
 from models.scoring.queries.period_units import list_period_units, plan_review
 from models.scoring.tables import PeriodCode
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.period_days import find_period_days
 from models.shared.tables import fetch_prepared
@@ -88,13 +88,13 @@ def _list_reports(survey: Survey) -> Iterator[tuple[YearCalendar, StepState, Per
             continue
         if Feature.REPORTS in calendar.features and calendar.has_begun(survey.now):
             for step, code in PERIOD_OF.items():
-                if calendar.planned_at and calendar.planned_at < calendar.state(step).at:
-                    yield calendar, calendar.state(step), code
+                if calendar.planned_at and calendar.planned_at < calendar.get_state(step).at:
+                    yield calendar, calendar.get_state(step), code
 
 
 def _find_start(state: StepState) -> datetime:
     """Return the moment at which a report becomes a duty."""
-    return end_of_day(get_local_date(state.at) - COMES_NEAR) + timedelta(seconds=1)
+    return compute_day_end(get_local_date(state.at) - COMES_NEAR) + timedelta(seconds=1)
 
 
 def _waits_for_scoring(survey: Survey, calendar: YearCalendar, state: StepState) -> bool:

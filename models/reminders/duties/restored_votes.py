@@ -9,7 +9,7 @@ from datetime import datetime, timedelta
 from sqlmodel import Session, col, select
 
 from models.reminders.duties.active_subjects import Survey
-from models.shared.dates import end_of_working_day
+from models.shared.dates import compute_working_day_end
 from models.shared.duties import Duty, DutyKind
 from models.shared.restores import find_last_restore
 from models.voting.queries.corrections import find_year
@@ -37,7 +37,7 @@ def list_awaited_decisions(
             ref=str(motion.id),
             cluster_id=motion.cluster_id,
             unit_id=unit_id,
-            due_at=end_of_working_day(asked_at, 1),
+            due_at=compute_working_day_end(asked_at, 1),
             about={"what": "restored", "question": motion.title},
             since=restored_at,
         )

@@ -94,7 +94,7 @@ class ReminderSnapshot:
             return duty_slots
         return tuple(slot for slot in duty_slots if (duty.thing, slot.at) not in self.held)
 
-    def present(self, duty: Duty, zone: str, now: datetime) -> ReminderTime | None:
+    def find_current_slot(self, duty: Duty, zone: str, now: datetime) -> ReminderTime | None:
         """Return the duty's current slot; None before the first, or if the head holds it."""
         slot = _find_present(duty, list_duty_times(duty, self.schedules, zone), now)
         return None if slot and (duty.thing, slot.at) in self.held else slot
@@ -109,14 +109,14 @@ class ReminderSnapshot:
         people = (person for unit_id in self.desk for person in self.of_unit.get(unit_id, []))
         return any(person.person_id == person_id for person in people)
 
-    def reached(self, duty: Duty) -> list[Recipient]:
+    def list_reachable_people(self, duty: Duty) -> list[Recipient]:
         """Return the reachable people of the unit who can carry out the duty."""
         unit = self.of_unit.get(duty.unit_id, [])
         return [person for person in unit if duty.person_id in (None, person.person_id)]
 
     def iterate_addressed(self, duty: Duty, slot: ReminderTime) -> Iterator[tuple[Recipient, bool]]:
         """Yield each person reminded at that slot, and whether the duty is their unit's."""
-        unit = self.reached(duty)
+        unit = self.list_reachable_people(duty)
         has_officer = any(not person.is_leader for person in unit)
         for person in unit:
             wanted = Audience.LEADER if person.is_leader and has_officer else Audience.OFFICER
@@ -162,7 +162,7 @@ def list_reminder_items(
         zones = {person.zone for person in book.people if person.person_id == person_id}
         is_at_desk = book.is_at_desk(person_id)
         for duty in book.duties if zones else ():
-            slot = book.present(duty, min(zones), now)
+            slot = book.find_current_slot(duty, min(zones), now)
             if (book.cluster_id, duty.thing) in asked:
                 slot = _make_manual_slot(slot, now)
             later = book.list_later_today(duty, min(zones), now) if is_at_desk else []
@@ -248,7 +248,7 @@ def find_step_to_pass_on(book: ReminderSnapshot, since: datetime, now: datetime)
         if slot is None:
             continue
         first = next((step for step in steps if step.tone is not Tone.CALM), None)
-        if is_unreached(book, duty, slot) and (book.reached(duty) or slot == first):
+        if is_unreached(book, duty, slot) and (book.list_reachable_people(duty) or slot == first):
             moments.append(slot.at)
     return max(moments, default=None)
 
@@ -260,7 +260,7 @@ def list_unreached(
     duties = []
     for duty in book.duties:
         later = book.list_later_today(duty, min(book.zones), now)
-        slot = book.present(duty, min(book.zones), now) or next(iter(later), None)
+        slot = book.find_current_slot(duty, min(book.zones), now) or next(iter(later), None)
         if slot is None or not duty.is_members:
             continue
         named = any(
@@ -454,7 +454,7 @@ def _list_unit_ids(duties: Iterable[Duty]) -> tuple[int, ...]:
 def list_unreachable_units(book: ReminderSnapshot, thing: str) -> tuple[int, ...]:
     """Return the units that have this duty but nobody who can be reached."""
     owing = (duty for duty in book.duties if duty.thing == thing)
-    return _list_unit_ids(duty for duty in owing if not book.reached(duty))
+    return _list_unit_ids(duty for duty in owing if not book.list_reachable_people(duty))
 
 
 def pick_example_recipient(

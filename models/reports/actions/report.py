@@ -104,7 +104,7 @@ def _lock_report(
     session: Session, me: Actor, half: HalfYear, unit_id: int, now: datetime
 ) -> UnitReport:
     """Check the actor's right, then lock and return the unit's report, creating it if needed."""
-    access.seat_in(me, half.cluster_id)
+    access.get_seat(me, half.cluster_id)
     if unit_id not in list_own_unit_ids(me, half.cluster_id):
         raise NotAMember
     if sent_on := find_dossier_sent_day(session, half.cluster_id, half.year):

@@ -94,7 +94,7 @@ class Reports:
         """The reports that are owed or handed in."""
         return [unit for unit in self.units if unit.is_asked or unit.handed_in_at]
 
-    def unit(self, unit_id: int) -> ReportState:
+    def get_unit(self, unit_id: int) -> ReportState:
         """Return a unit's report if the reader may see it. Raises NotYourCluster, NotForYou."""
         unit = next((unit for unit in self.units if unit.unit_id == unit_id), None)
         if unit is None:
@@ -109,7 +109,7 @@ def load_reports(session: Session, me: Actor, half: HalfYear, today: date) -> Re
     places = (place for seat in me.former for place in seat.places)
     former = frozenset(x.unit_id for x in places if (x.cluster_id, x.year, x.code) == half)
     if not former:
-        access.seat_in(me, half.cluster_id)
+        access.get_seat(me, half.cluster_id)
     seats = [seat for seat in me.seats if seat.cluster_id == half.cluster_id]
     mine = list_own_unit_ids(me, half.cluster_id)
     return Reports(

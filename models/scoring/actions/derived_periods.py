@@ -208,7 +208,7 @@ def _map_answers(parts: PeriodParts, table: CriteriaTable, unit_id: int) -> dict
     for part, totals in parts.agreed.items():
         if unit_id in totals:
             answers[part.value] = Answer(
-                actual=_fit_to_item(parts, table.item(part), totals[unit_id])
+                actual=_fit_to_item(parts, table.get_item(part), totals[unit_id])
             )
         elif part not in unsubmitted:
             answers[part.value] = excused

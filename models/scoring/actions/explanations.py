@@ -56,7 +56,7 @@ def ask_question(
     `open_appraisal` refuses, UnknownItem, NothingTyped, TextTooLong.
     """
     desk = open_appraisal(session, me, sheet_id, now)
-    item = desk.item(key)
+    item = desk.get_item(key)
     question = _store_exchange(
         desk, item.code, ExchangeKind.QUESTION, clean_lines(text), desk.my_unit
     )
@@ -150,7 +150,7 @@ def attach_explanation_evidence(
     `explain_item`, EvidenceFull.
     """
     desk = _open_own_desk(session, me, sheet_id, now)
-    item = desk.item(key)
+    item = desk.get_item(key)
     if not item.waits:
         item = _require_explainable_item(desk, key)
     add_evidence(session, me, desk.found, item.code, given, caption, now, later=True)
@@ -183,7 +183,9 @@ def answer_explanation(
     """
     explanation = _load_exchange(session, exchange_id, ExchangeKind.EXPLANATION)
     desk = open_appraisal(session, me, explanation.sheet_id, now)
-    item = desk.item(explanation.code)  # refuses a body from outside that does not score this item
+    item = desk.get_item(
+        explanation.code
+    )  # refuses a body from outside that does not score this item
     _require_unanswered(session, explanation)
     reason = require_reason(why)
     given = parse_recognition(item, typed) if typed else None
@@ -216,7 +218,7 @@ def _require_explainable_item(desk: AppraisalDesk, key: str) -> AppraisedItem:
         raise NotTold
     if desk.now > view.explain_until:
         raise ExplanationLate(view.explain_until)
-    item = desk.item(key)
+    item = desk.get_item(key)
     if item.list_exchanges(ExchangeKind.EXPLANATION):
         raise ExplainedAlready(item.label)
     if item.mark is not AppraisalMark.CHANGED:

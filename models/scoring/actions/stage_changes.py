@@ -565,7 +565,7 @@ def _make_checkpoint_params(session: Session, period: Period) -> dict[str, Any]:
     if period.stage is not Stage.PUBLISHED or is_table_covered(session, *record):
         return {}
     head = find_chain_head(session, *record)
-    return head.to_params() if head else {}
+    return head.make_params() if head else {}
 
 
 def _tell_groups(

@@ -248,7 +248,7 @@ class AppraisalDetails:
             if item.mark is mark and part in ("", item.state.part)
         )
 
-    def count(self, items: Iterable[AppraisedItem]) -> int:
+    def count_items(self, items: Iterable[AppraisedItem]) -> int:
         """Count items as the unit's sheet does: bonuses and deductions only without others."""
         codes = {item.code for item in items}
         return len(codes & self.sheet.loaded.table.standard_codes or codes)
@@ -304,7 +304,7 @@ class AppraisalDetails:
             raise UnknownButton
         return self.items[item.code]
 
-    def after(self, code: str) -> AppraisedItem | None:
+    def find_next_item(self, code: str) -> AppraisedItem | None:
         """Return the next item after `code` that awaits appraisal, wrapping around."""
         order = list(self.items)
         start = order.index(code) + 1

@@ -235,7 +235,7 @@ class _Progress:
             return ()
         return tuple(body.short_name for body in self.bodies if body.items - self.done[sheet_id])
 
-    def left(self, sheet: Sheet) -> bool:
+    def has_work_left(self, sheet: Sheet) -> bool:
         """Return whether the reader has work on a sheet, apart from waiting for others."""
         missing = self.whole - self.done[sheet.id]
         if self.part is not None:
@@ -282,7 +282,7 @@ def _build_row(
         mine=reader.may_appraise(sheet) or progress.part is not None,
         nobody=nobody and progress.part is None,
         awaited=progress.list_awaited(sheet_id),
-        left=progress.left(sheet),
+        left=progress.has_work_left(sheet),
         unreachable=False,
         progress=(len(progress.done[sheet_id] & progress.counted), len(progress.counted)),
     )

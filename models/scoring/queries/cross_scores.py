@@ -152,14 +152,14 @@ class TaskDetails:
 
     def get_by_key(self, key: str) -> CrossItem:
         """Return the task's item with this number or code. Raises UnknownItem, NotAsked."""
-        item = self.loaded.find(key)
+        item = self.loaded.find_item(key)
         if item is None:
             raise UnknownItem(key)
         if item.code not in self.items:
             raise NotAsked(item.label)
         return self.items[item.code]
 
-    def after(self, code: str) -> CrossItem | None:
+    def find_next_item(self, code: str) -> CrossItem | None:
         """Return the next item after `code` that needs a score, wrapping around."""
         order = list(self.items)
         start = order.index(code) + 1

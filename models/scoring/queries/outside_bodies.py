@@ -135,7 +135,7 @@ class OutsideScoring:
     """None while the year has no table in force."""
     bodies: tuple[BodySummary, ...]
 
-    def body(self, unit_id: int) -> BodySummary:
+    def get_body(self, unit_id: int) -> BodySummary:
         """Return the body with this unit id. Raises NotYourCluster."""
         for body in self.bodies:
             if body.unit_id == unit_id:

@@ -7,7 +7,7 @@ from models.criteria.rules.table import Item
 from models.scoring.refusals import ItemOver
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Sheet, SheetState
-from models.shared.dates import count_days_between, end_of_day, get_local_date
+from models.shared.dates import compute_day_end, count_days_between, get_local_date
 
 USUAL_GRACE_DAYS = 10
 """For how many days late sheets are taken, unless the head chooses otherwise."""
@@ -51,7 +51,7 @@ def find_item_deadline(item: Item, opened_at: datetime) -> datetime | None:
     """Return an item's own deadline, ignoring one that lies before the period was opened."""
     if item.due is None or item.due < get_local_date(opened_at):
         return None
-    return end_of_day(item.due)
+    return compute_day_end(item.due)
 
 
 def find_missed_deadline(

@@ -43,16 +43,16 @@ class TypedReply:
     reason: str
     stance: Stance = Stance.NONE
 
-    def gives(self, points: Decimal | None) -> bool:
+    def gives_points(self, points: Decimal | None) -> bool:
         """Say whether the reply names exactly these points."""
         try:
             return parse_points(self.value) == points
         except Refusal:
             return False
 
-    def keeps(self, present: Decimal | None) -> bool:
+    def keeps_points(self, present: Decimal | None) -> bool:
         """Say whether the reply declines, and names no other points than the present ones."""
-        return self.stance is Stance.DECLINES and (not self.value or self.gives(present))
+        return self.stance is Stance.DECLINES and (not self.value or self.gives_points(present))
 
 
 class PointsDelta(NamedTuple):

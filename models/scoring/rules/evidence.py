@@ -287,7 +287,7 @@ def _split_url(url: str) -> SplitResult | None:
     return parts
 
 
-def link_key(url: str) -> str:
+def hash_link(url: str) -> str:
     """Return the hexadecimal hash that identifies the page of an address from `parse_link`.
 
     The scheme, the case of the host, a default port, a trailing slash and the fragment are ignored.

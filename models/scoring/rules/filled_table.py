@@ -156,7 +156,7 @@ def _read_fitting_columns(
     for column in columns:
         filled = _match_rows(rows, table, column.choice, corrections)
         is_scored = 2 * len(filled.answers) > len(table.codes) and any(
-            (answer.actual if answer.points is None else answer.points) != table.item(code).max
+            (answer.actual if answer.points is None else answer.points) != table.get_item(code).max
             for code, answer in filled.answers.items()
         )
         if column.is_self_score:
@@ -346,7 +346,7 @@ class _Matcher:
                 self.found.unmatched.append((label, cell))
 
     def _take_note(self, labels: Sequence[str], cell: str) -> None:
-        item = self.table.item(self.nodes[self.at].code)
+        item = self.table.get_item(self.nodes[self.at].code)
         self.notes[item.code].append((_shorten_labels(labels), cell))
         if any(_has_own_points(item, label) for label in labels):
             self.scored_below.add(item.code)
@@ -435,7 +435,7 @@ class _Matcher:
         for code, rows in self.notes.items():
             if len(rows) == 1 and not self.cells[code] and code in self.scored_below:
                 self.cells[code] = rows[0][1]
-            elif not _agree_with(self.table.item(code), self.cells[code], [x for _, x in rows]):
+            elif not _agree_with(self.table.get_item(code), self.cells[code], [x for _, x in rows]):
                 self.found.unmatched += rows
         for node in self.nodes:
             if isinstance(node, Group) and self.cells.get(node.code):

@@ -2,7 +2,7 @@
 
 from datetime import date, datetime, timedelta
 
-from models.shared.dates import count_days_between, end_of_day, find_working_day_from
+from models.shared.dates import compute_day_end, count_days_between, find_working_day_from
 from models.shared.period_days import find_period_days
 from models.shared.years import YearKind
 
@@ -16,12 +16,14 @@ def compute_usual_deadline(
 ) -> datetime:
     """Return the usual deadline: a few days after a quarter or month, when results are known."""
     after = timedelta(days=_DAYS_TO_SCORE.get(code[:1], 0))
-    return end_of_day(find_working_day_from(find_period_days(code, year, year_kind)[1] + after))
+    return compute_day_end(
+        find_working_day_from(find_period_days(code, year, year_kind)[1] + after)
+    )
 
 
-def end_of_week(today: date) -> datetime:
+def compute_week_end(today: date) -> datetime:
     """Return the last moment of this week, or of next week if today is Sunday."""
-    return end_of_day(today + timedelta(days=6 - today.weekday() or 7))
+    return compute_day_end(today + timedelta(days=6 - today.weekday() or 7))
 
 
 REMINDED_FROM = 7

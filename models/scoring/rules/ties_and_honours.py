@@ -66,11 +66,11 @@ def _group_in_order(step: TieBreaker, tied: Sequence[Candidate]) -> list[list[Ca
     if None in values.values():
         return [list(tied)]
 
-    def value(candidate: Candidate) -> Fraction:
+    def get_value(candidate: Candidate) -> Fraction:
         return values[candidate.scores.unit_id] or Fraction(0)
 
-    ordered = sorted(tied, key=value, reverse=True)
-    return [list(equals) for _, equals in groupby(ordered, key=value)]
+    ordered = sorted(tied, key=get_value, reverse=True)
+    return [list(equals) for _, equals in groupby(ordered, key=get_value)]
 
 
 def get_tie_breaker_value(step: TieBreaker, candidate: Candidate) -> Fraction | None:

@@ -139,7 +139,7 @@ def _is_reason_stale(ruling: Ruling, reply: TypedReply, judged: JudgedItem) -> b
     """Say whether a reason tells the result behind points that a reply replaces: “chỉ loại khá”."""
     clause = Clause((judged.item,), ruling.reason, ruling.reason)
     told = infer_ruling(clause, replace(judged, points=None)) if ruling.reason else None
-    if told is None or reply.gives(told.points):
+    if told is None or reply.gives_points(told.points):
         return False
     return not ruling.value or told.points == ruling.points
 
@@ -221,7 +221,7 @@ def amend_answer(ruling: Ruling, text: str, judged: JudgedItem, usual_reason: st
     if restores_points(text) and judged.declared is not None and not judged.is_computed:
         return Ruling(write_figure(judged.declared), text)
     reply = _convert_percentage(_read_reply(ruling, text, judged), judged)
-    if reply.keeps(judged.points) or (is_only_keeping(text) and not reply.value):
+    if reply.keeps_points(judged.points) or (is_only_keeping(text) and not reply.value):
         earlier = "" if ruling.accepts else ruling.reason
         return Ruling(reason=text if reply.reason else earlier)
     if reply.stance is Stance.NONE and not reply.value and not ruling.accepts:

@@ -19,7 +19,7 @@ from models.people.outbox import enqueue_daytime_letters, enqueue_letters
 from models.people.queries.delivery_settings import find_quiet_hours_ends
 from models.shared import audit_verbs
 from models.shared.audit import write_audit_entry
-from models.shared.dates import end_of_working_day
+from models.shared.dates import compute_working_day_end
 from models.shared.hearing import Gap
 from models.voting.actions.counting import close_due
 from models.voting.actions.open_votes import (
@@ -197,7 +197,7 @@ def _wait_for_units(session: Session, motion: Motion, units: set[int], now: date
     if motion.held_until or now < closes_at:
         return
 
-    motion.held_until = end_of_working_day(now, 1)
+    motion.held_until = compute_working_day_end(now, 1)
     record_unheard_units(session, motion, "held", now)
 
     invalidate_motion_screens(session, [motion], by=None)

@@ -5,7 +5,7 @@ from datetime import datetime
 from sqlmodel import Session
 
 from models.people import access
-from models.people.access import Actor, Right, draft_key
+from models.people.access import Actor, Right, make_draft_key
 from models.shared.dates import get_local_date
 from models.voting.actions import agenda
 from models.voting.actions.motion import note_motion
@@ -49,7 +49,7 @@ def add_quick_vote(
     review_session = agenda.lock_agenda(session, me, session_id, Right.RUN)
     if made := find_quick_vote(session, me, cluster_id, idempotency_key):
         return made
-    subject = {"draft": draft_key(me, idempotency_key), "minutes": minutes}
+    subject = {"draft": make_draft_key(me, idempotency_key), "minutes": minutes}
     draft = MotionDraft(
         content.kind, content.form, content.terms, options=content.options, subject=subject
     )

@@ -9,7 +9,7 @@ from datetime import datetime
 from sqlmodel import Session
 
 from models.honours.actions.honours import record_vote
-from models.people.access import Actor, Right, list_own_unit_ids, load_actor, seat_in
+from models.people.access import Actor, Right, get_seat, list_own_unit_ids, load_actor
 from models.people.actions.audit_log import log_action
 from models.people.outbox import enqueue_group_letter, enqueue_letters
 from models.people.queries.consent import list_second_offices
@@ -217,7 +217,7 @@ def may_confirm(
 
     Its `winners` may only if no other can be asked. Raises NotYourCluster.
     """
-    seat_in(me, cluster_id)
+    get_seat(me, cluster_id)
     if me.person_id == typed_by:
         return False
     units = _list_confirming_units(session, cluster_id, typed_by, now, winners)

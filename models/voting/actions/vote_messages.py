@@ -142,7 +142,7 @@ def arrange_checkpoint(session: Session, motion: Motion, now: datetime) -> dict[
     if meeting and is_at_meeting and promise_checkpoint(session, meeting, now):
         return {}
     head = find_chain_head(session, motion.cluster_id, agenda.year)
-    return head.to_params() if head else {}
+    return head.make_params() if head else {}
 
 
 def make_table_params(*, is_closing: bool) -> dict[str, int]:

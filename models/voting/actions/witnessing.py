@@ -21,7 +21,7 @@ from models.people.queries.members import list_reachable_people, map_unit_codes
 from models.people.refusals import NotForYou
 from models.people.rules.consent import ANSWER_DAYS
 from models.record.actions import append_entry
-from models.shared.dates import end_of_working_day, get_local_date
+from models.shared.dates import compute_working_day_end, get_local_date
 from models.voting.actions.corrections.denied_hands import add_dispute, annul_denied_vote, may_deny
 from models.voting.actions.counting import close_early
 from models.voting.actions.criteria_votes import adopt_passed_criteria
@@ -130,7 +130,7 @@ def settle_unattended_results(session: Session, session_id: int, now: datetime) 
     lists = list_counted_lists(session, session_id, now)
     if unasked := [motions[x.motion_id] for x in lists if x.asked_at is None]:
         _ask_for_witness(session, None, unasked, now)
-    elif all(x.asked_at and end_of_working_day(x.asked_at, ANSWER_DAYS) < now for x in lists):
+    elif all(x.asked_at and compute_working_day_end(x.asked_at, ANSWER_DAYS) < now for x in lists):
         _finalize_results(session, None, lists, None, now)
 
 

@@ -132,7 +132,7 @@ class BallotState:
     is_about_scores: bool
     """It approves a score table, or changes points in one."""
 
-    def takes(self, now: datetime) -> bool:
+    def takes_ballots(self, now: datetime) -> bool:
         """Return whether the vote is open and its closing time has not passed."""
         if self.is_restored:
             return False
@@ -159,7 +159,7 @@ class BallotState:
         """The lines of the units for which the reader votes."""
         return tuple(line for line in self.lines if line.mine)
 
-    def line(self, unit_id: int) -> RollLine:
+    def get_line(self, unit_id: int) -> RollLine:
         """Return a unit's line. Raises NotAnElector unless it is one of the reader's units."""
         for line in self.lines:
             if line.unit_id == unit_id:
@@ -168,7 +168,7 @@ class BallotState:
 
     def mark_cast(self, unit_id: int, mark: str, marks: Sequence[str]) -> "BallotState":
         """Return a copy with the unit's vote cast; `mark` is its envelope's fingerprint."""
-        line = self.line(unit_id)
+        line = self.get_line(unit_id)
         kept = None if self.secret else tuple(marks)
         cast = RollLine(
             unit_id=unit_id,
@@ -236,7 +236,7 @@ def load_ballot(session: Session, me: Actor, motion_id: int, now: datetime) -> B
     motions = fetch_prepared(session, _BY_ID, motion=motion_id)
     if not motions:
         raise NotYourCluster
-    access.seat_in(me, motions[0].cluster_id)
+    access.get_seat(me, motions[0].cluster_id)
     if motions[0].state is MotionState.DRAFT:
         raise NotOpenYet
     return _load_states(session, me, motions, now)[0]
@@ -259,7 +259,7 @@ def list_ballots_beside(
     motions = fetch_prepared(session, _BESIDE, motion=motion_id)
     if all(motion.id != motion_id for motion in motions):
         return (load_ballot(session, me, motion_id, now),)  # says why it is not among them
-    access.seat_in(me, motions[0].cluster_id)
+    access.get_seat(me, motions[0].cluster_id)
     return _load_states(session, me, motions, now)
 
 
@@ -268,7 +268,7 @@ def list_votes_to_cast(states: Iterable[BallotState], now: datetime) -> tuple[Vo
     return tuple(
         (state, line)
         for state in states
-        if state.takes(now) and state.form is not VotingForm.PAPER
+        if state.takes_ballots(now) and state.form is not VotingForm.PAPER
         for line in state.mine
     )
 

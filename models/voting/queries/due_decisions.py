@@ -299,7 +299,7 @@ def find_filled_offices(session: Session, cluster_id: int, year: int) -> set[Mot
 def map_next_holders(session: Session, review: ReviewState) -> dict[Office, int]:
     """Map each office that has a term for the year after a review to the id of its unit."""
     # This year's terms may run on for some weeks, but not into next year's second half.
-    midyear = review.cluster.year_kind.end_of_month(review.year + 1, 6)
+    midyear = review.cluster.year_kind.compute_month_end(review.year + 1, 6)
     terms = select(OfficeTerm).filter_by(cluster_id=review.cluster.id)
     terms = terms.where(OfficeTerm.to_on > midyear).order_by(col(OfficeTerm.to_on).desc())
     return {term.office: term.unit_id for term in session.exec(terms)}

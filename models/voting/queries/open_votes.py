@@ -234,7 +234,7 @@ def load_vote_board(session: Session, me: Actor, motion_id: int, now: datetime) 
     return VoteBoard(
         progress,
         agenda.title,
-        access.seat_in(me, motion.cluster_id).cluster_name,
+        access.get_seat(me, motion.cluster_id).cluster_name,
         list_pending_voters(progress, there),
         _count_present(
             progress, list_units_present_at_close(session, agenda, motion.opened_at, now, now)

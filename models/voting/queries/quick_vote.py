@@ -5,7 +5,7 @@ from datetime import datetime
 from sqlmodel import Session, col, select
 
 from models.meetings.tables import is_after_last_day
-from models.people.access import Actor, Right, draft_key, holds_right
+from models.people.access import Actor, Right, holds_right, make_draft_key
 from models.people.queries.year_kind import load_year_kind
 from models.shared.dates import get_local_date
 from models.voting.queries.agenda import find_meeting_of_vote, find_running_meeting
@@ -60,7 +60,7 @@ def find_quick_vote(
     query = select(Motion).where(Motion.cluster_id == cluster_id, Motion.kind == MotionKind.QUICK)
     motions = session.exec(query.order_by(col(Motion.id))).all()
     return next(
-        (x for x in motions if x.subject.get("draft") == draft_key(me, idempotency_key)), None
+        (x for x in motions if x.subject.get("draft") == make_draft_key(me, idempotency_key)), None
     )
 
 

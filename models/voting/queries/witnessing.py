@@ -22,8 +22,8 @@ from models.people.rules.consent import ANSWER_DAYS
 from models.record.rules import hash_value
 from models.shared import audit_verbs
 from models.shared.audit import Audit
-from models.shared.common_facts import common_fact
-from models.shared.dates import end_of_working_day, get_local_date
+from models.shared.common_facts import mark_common_fact
+from models.shared.dates import compute_working_day_end, get_local_date
 from models.shared.messaging_tables import Card
 from models.shared.tables import CLUSTERS, copy_fields, fetch_prepared, select_columns
 from models.voting.queries.conferences.presence import map_stays_of_others
@@ -102,7 +102,7 @@ class HandList:
         if self.asked_at is None or self.replaces_result:
             return None
         if self.is_written_up:
-            return end_of_working_day(self.asked_at, ANSWER_DAYS)
+            return compute_working_day_end(self.asked_at, ANSWER_DAYS)
         return self.asked_at + NOTICE
 
     def is_notice_over(self, now: datetime) -> bool:
@@ -117,7 +117,7 @@ class HandList:
         return min((unit for unit in mine if self.witnesses[unit] == me.person_id), default=None)
 
 
-@common_fact
+@mark_common_fact
 def load_hand_list(session: Session, motion: Motion, now: datetime) -> HandList | None:
     """Load what was entered in a vote; None if nothing was, or it has ended for good."""
     is_counted = motion.state is MotionState.CLOSED

@@ -44,7 +44,7 @@ class VoteCorrection:
         """Tell whether it was made after that moment, if there is one."""
         return self.at is not None and moment is not None and self.at > moment
 
-    def to_json(self) -> dict[str, Any]:
+    def serialize(self) -> dict[str, Any]:
         """Return the correction as `Motion.corrections` stores it."""
         at = self.at.isoformat() if self.at else None
         return asdict(self) | {

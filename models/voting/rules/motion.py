@@ -142,7 +142,7 @@ class Threshold:
             return self.num * size // self.den + 1
         return -(-self.num * size // self.den)
 
-    def reached(self, votes: int, size: int) -> bool:
+    def is_reached(self, votes: int, size: int) -> bool:
         """Return whether the votes reach the threshold, using integer arithmetic only."""
         if self.op is Op.MORE_THAN:
             return votes * self.den > self.num * size
@@ -330,7 +330,7 @@ class Preset:
     valid_from: date | None = None
     valid_to: date | None = None
 
-    def holds(self, day: date) -> bool:
+    def is_in_force(self, day: date) -> bool:
         """Return whether the regulation is in force on that day."""
         return (self.valid_from is None or self.valid_from <= day) and (
             self.valid_to is None or day <= self.valid_to

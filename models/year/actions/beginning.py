@@ -63,7 +63,7 @@ def correct_beginning(
     had_dates = _drop_dates(session, cluster_id)
     cluster.year_kind = new.year_kind
     _replace_first_year(session, cluster_id, old, new, today)
-    _extend_founders(session, cluster_id, new.span(today)[0])
+    _extend_founders(session, cluster_id, new.compute_span(today)[0])
     _fit_first_terms(session, cluster_id, old, new, today)
     _carry_table(session, cluster_id, old.year, new.year, now)
     session.flush()  # seats and calendars are read by plain statements
@@ -89,7 +89,7 @@ def begin_with_review(
 
 def _has_called_review(session: Session, cluster_id: int, year: int, now: datetime) -> bool:
     calendar = load_year_calendar(session, cluster_id, year, now)
-    conferences = (calendar.state(review.conference) for review in REVIEW_OF.values())
+    conferences = (calendar.get_state(review.conference) for review in REVIEW_OF.values())
     return any(state.link and calendar.is_ahead(state.step, now) for state in conferences)
 
 
@@ -130,7 +130,7 @@ def _fit_first_terms(
     session: Session, cluster_id: int, old: Beginning, new: Beginning, today: date
 ) -> None:
     """Give the offices of set-up the new first year, up to any term that follows them."""
-    first_day, last_day = new.span(today)
+    first_day, last_day = new.compute_span(today)
     terms = session.exec(select(OfficeTerm).filter_by(cluster_id=cluster_id)).all()
     founded_on = min((term.from_on for term in terms), default=None)
     for term in terms:

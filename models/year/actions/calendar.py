@@ -216,7 +216,7 @@ def list_step_changes(
     Only the step's own date is checked, not the order: see `require_order`. Raises StepIsDone,
     StepIsDerived, StepHasMeeting, DateInPast, DateOutsideYear.
     """
-    state = calendar.state(step)
+    state = calendar.get_state(step)
     if not state.done and state.link is not None and state.link.kind is LinkKind.MEETING:
         raise StepHasMeeting(state.at)
     if not state.movable:
@@ -238,7 +238,7 @@ def _take_dossier_along(
     calendar: YearCalendar, changes: tuple[StepMove, ...]
 ) -> tuple[StepMove, ...]:
     """Keep a dossier that follows the conference behind it when the conference is put off."""
-    dossier = calendar.state(YearStep.DOSSIER)
+    dossier = calendar.get_state(YearStep.DOSSIER)
     plan = apply_moves(calendar.plan, changes)
     is_overtaken = find_unordered(calendar.plan) and not find_unordered(plan)
     if not is_overtaken or dossier.done or any(change.step is dossier.step for change in changes):
@@ -307,7 +307,7 @@ def move_step(
     lock_year(session, cluster_id, year)
     calendar = load_year_calendar(session, cluster_id, year, now)
     has_dates = all(calendar.plan[change.step] == change.new for change in shown)
-    if shown and has_dates and not calendar.state(step).is_called_off:
+    if shown and has_dates and not calendar.get_state(step).is_called_off:
         return ()
     changes = list_step_changes(calendar, step, at, now, along=len(shown) > 1)
     if not changes:
@@ -364,14 +364,14 @@ def _write_step(
     session: Session, me: Actor, calendar: YearCalendar, change: StepMove, now: datetime
 ) -> None:
     key = (calendar.cluster_id, calendar.year)
-    link = calendar.state(change.step).link
+    link = calendar.get_state(change.step).link
     if link is not None and link.kind is LinkKind.PERIOD:
         period_act.move_deadline(session, me, link.ref, change.new, now)
     elif link is not None:
         cross_round.move_round(session, me, link.ref, change.new, now)
     else:
         set_date(session, me, key, change.step, change.new, now)
-        if calendar.state(change.step).is_postponed_by(change.new, now):
+        if calendar.get_state(change.step).is_postponed_by(change.new, now):
             session.flush()  # its row may be new
             session.get_one(CalendarStep, (*key, change.step.value)).postponed_at = now
     log_year_change(
@@ -398,7 +398,7 @@ def _tell_of_moved_steps(
 
     The key includes the step, because presses that were fetched together have the same `now`.
     """
-    told = [change for change in changes if calendar.state(change.step).link is None]
+    told = [change for change in changes if calendar.get_state(change.step).link is None]
     common = [change for change in told if change.step in _CONCERN_ALL]
     today = get_local_date(now)
     heads = list_office_people(session, calendar.cluster_id, today)

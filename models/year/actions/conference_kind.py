@@ -30,14 +30,14 @@ def find_replaced_conference(
     if step not in _CONFERENCES:
         return None
     for other in _CONFERENCES:
-        state = calendar.state(other)
+        state = calendar.get_state(other)
         is_meant = other is instead_of or get_local_date(state.at) == get_local_date(at)
         is_coming = calendar.is_dated(state) and state.at > now and not state.done
         if other is step or not (is_meant and is_coming):
             continue
 
         code = YearConference(calendar.year, other).code
-        if state.link or (code and calendar.state(STEP_OF[code]).link):
+        if state.link or (code and calendar.get_state(STEP_OF[code]).link):
             raise ReviewUnderWay
         return other
     return None
@@ -50,7 +50,7 @@ def drop_conference_dates(session: Session, calendar: YearCalendar, step: YearSt
         codes |= {REVIEW_OF[code].get_code(milestone) for milestone in Milestone}
     if step is YearStep.YEAR_REVIEW:
         around = {YearStep.GUIDANCE, *LATER[YearStep.GUIDANCE]}
-        codes |= {other.value for other in around if not calendar.state(other).is_chosen}
+        codes |= {other.value for other in around if not calendar.get_state(other).is_chosen}
 
     dates = delete(CalendarStep).filter_by(cluster_id=calendar.cluster_id, year=calendar.year)
     session.execute(dates.where(col(CalendarStep.code).in_(codes)))

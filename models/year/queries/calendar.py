@@ -10,9 +10,9 @@ from models.meetings.tables import MeetingKind
 from models.people.queries.year_kind import load_year_kind
 from models.people.rules.features import Feature, read_features
 from models.people.tables import Office, ScoringScope
-from models.scoring.rules.periods import compute_usual_deadline, end_of_week
+from models.scoring.rules.periods import compute_usual_deadline, compute_week_end
 from models.scoring.tables import PeriodCode, Sheet
-from models.shared.dates import end_of_working_day, get_local_date
+from models.shared.dates import compute_working_day_end, get_local_date
 from models.year.queries.calendar_rows import YearRecords, load_records
 from models.year.queries.calendar_state import (
     AFTER_CONFERENCE,
@@ -290,7 +290,7 @@ def _follow_closing_conference(steps: list[StepState], records: YearRecords) -> 
         if conference.is_called_off:
             return replace(state, is_suggested=True)
         if conference.link and get_local_date(conference.at) > get_local_date(dated_at):
-            earliest = end_of_working_day(conference.at, DAYS_FOR_DOSSIER)
+            earliest = compute_working_day_end(conference.at, DAYS_FOR_DOSSIER)
             return replace(state, at=max(state.at, earliest))
         return state
 
@@ -307,7 +307,7 @@ def _follow_late_vote(steps: list[StepState], records: YearRecords) -> list[Step
     if not (conference.is_waived or conference.is_past(period.locked_at)):
         return steps
 
-    earliest = end_of_working_day(period.locked_at, DAYS_FOR_DOSSIER)
+    earliest = compute_working_day_end(period.locked_at, DAYS_FOR_DOSSIER)
     early = (step for step in AFTER_CONFERENCE if states[step].at < earliest)
     return _replace_expected(steps, dict.fromkeys(early, earliest), DateSource.DERIVED)
 
@@ -354,7 +354,7 @@ def find_planned_deadline(
     step of the calendar, and gets its usual day. A week is due at the end of the current week.
     """
     if code.is_week:
-        return end_of_week(get_local_date(now))
+        return compute_week_end(get_local_date(now))
     step = STEP_OF.get(code)
     if step is None:
         at = compute_usual_deadline(code, year, load_year_kind(session, cluster_id))

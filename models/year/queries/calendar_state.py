@@ -191,7 +191,7 @@ class YearCalendar:
 
     def get_conference(self, step: YearStep) -> StepState:
         """Return the state of a step as a meeting. Only the launch's differs from its step's."""
-        return self.launch if self.launch and step is YearStep.SIGNING else self.state(step)
+        return self.launch if self.launch and step is YearStep.SIGNING else self.get_state(step)
 
     def find_status(self, step: YearStep, now: datetime) -> ConferenceStatus:
         """Say whether a conference is ahead, past without word, held, or not needed."""
@@ -217,7 +217,7 @@ class YearCalendar:
         if step is YearStep.SIGNING:
             return self.launch is not None and not self.launch.is_void
 
-        state = self.state(step)
+        state = self.get_state(step)
         if state.link is not None:
             return True
         if state.is_void or state in self.hidden:
@@ -226,22 +226,22 @@ class YearCalendar:
             is_own = state.source is not DateSource.USUAL
             return state.is_chosen or (is_own and self.has_preparatory)
 
-        sheets = self.state(_SHEETS_OF[step])
+        sheets = self.get_state(_SHEETS_OF[step])
         is_overtaken = get_local_date(sheets.at) > get_local_date(state.at)
         return not (state.is_suggested and is_overtaken)
 
     def is_ahead(self, step: YearStep, now: datetime) -> bool:
         """Say whether a meeting is still to come, whether or not it was called in the bot."""
-        closing = self.state(YearStep.YEAR_REVIEW)
+        closing = self.get_state(YearStep.YEAR_REVIEW)
         if self.get_conference(step).starts_at <= now or (closing.link and closing.at <= now):
             return False
         return self.find_status(step, now) is ConferenceStatus.AHEAD
 
     def has_ended(self, code: PeriodCode, now: datetime) -> bool:
         """Say whether a review's conference was held, or its day has gone by without it."""
-        state = self.state(REVIEW_OF[code].conference)
+        state = self.get_state(REVIEW_OF[code].conference)
         if state.is_called_off:
-            return state.is_past(now) and self.state(STEP_OF[code]).is_past(now)
+            return state.is_past(now) and self.get_state(STEP_OF[code]).is_past(now)
 
         status = self.find_status(state.step, now)
         if status is ConferenceStatus.NOT_NEEDED:
@@ -250,13 +250,13 @@ class YearCalendar:
 
     def is_behind(self, code: PeriodCode, now: datetime) -> bool:
         """Say whether a review needs no conference any more. A default day's passing is no sign."""
-        state = self.state(REVIEW_OF[code].conference)
+        state = self.get_state(REVIEW_OF[code].conference)
         has_own_day = state.source is not DateSource.USUAL
         return state.is_settled or (has_own_day and self.has_ended(code, now))
 
     def awaits_date(self, code: PeriodCode, now: datetime) -> bool:
         """Say whether a review's conference has lately lost its day, and may get a new one."""
-        state = self.state(REVIEW_OF[code].conference)
+        state = self.get_state(REVIEW_OF[code].conference)
         if state.undated_at is None or not self.reminds_of_reviews:
             return False
         return now <= max(state.at, state.undated_at) + WAITS_FOR_HEAD
@@ -264,13 +264,13 @@ class YearCalendar:
     @property
     def has_dossier_after_conference(self) -> bool:
         """Whether the dossier has a binding date that was set to follow the closing conference."""
-        dossier = self.state(YearStep.DOSSIER)
-        is_later = dossier.at > self.state(YearStep.YEAR_REVIEW).at
+        dossier = self.get_state(YearStep.DOSSIER)
+        is_later = dossier.at > self.get_state(YearStep.YEAR_REVIEW).at
         return YearStep.YEAR_REVIEW in self.scheduled or (is_later and not dossier.is_suggested)
 
     def waits_for_conference(self, state: StepState) -> bool:
         """Say whether a step cannot be done before the closing conference has a day again."""
-        conference = self.state(YearStep.YEAR_REVIEW)
+        conference = self.get_state(YearStep.YEAR_REVIEW)
         is_counted = state.step in AFTER_CONFERENCE and state.is_suggested
         return is_counted and conference.is_called_off and not conference.is_waived
 
@@ -309,7 +309,7 @@ class YearCalendar:
     @property
     def can_drop_preparatory(self) -> bool:
         """Whether a preparatory meeting is dated but not called, and the year can do without it."""
-        state = self.state(YearStep.PREPARATORY)
+        state = self.get_state(YearStep.PREPARATORY)
         is_spare = self.planned_at is None or self.is_optional(replace(state, is_chosen=False))
         return state.is_chosen and state.link is None and is_spare
 
@@ -321,7 +321,7 @@ class YearCalendar:
 
     def find_review_start(self, code: PeriodCode, now: datetime) -> datetime | None:
         """Return when a review's conference begins, if the head has dated it and it lies ahead."""
-        state = self.state(REVIEW_OF[code].conference)
+        state = self.get_state(REVIEW_OF[code].conference)
         return state.starts_at if self.is_dated(state) and state.starts_at > now else None
 
     def find_dated_start(self, kind: MeetingKind, now: datetime) -> datetime | None:
@@ -334,15 +334,15 @@ class YearCalendar:
     @property
     def has_preparatory(self) -> bool:
         """Whether the head has called a preparatory meeting, or has dated one that is needed."""
-        state = self.state(YearStep.PREPARATORY)
+        state = self.get_state(YearStep.PREPARATORY)
         is_dated = not is_usual(state.step, self.year, state.at, self.year_kind)
         return state.link is not None or (is_dated and not self.is_optional(state))
 
     @property
     def is_dossier_early(self) -> bool:
         """Whether the dossier is due before the only meeting that can decide what it holds."""
-        dossier = self.state(YearStep.DOSSIER)
-        review = self.state(YearStep.YEAR_REVIEW)
+        dossier = self.get_state(YearStep.DOSSIER)
+        review = self.get_state(YearStep.YEAR_REVIEW)
         is_before = (
             get_local_date(dossier.at) < get_local_date(review.at) and not review.is_called_off
         )
@@ -353,7 +353,7 @@ class YearCalendar:
         """The steps exempt from order checks. In a schedule the dossier follows the conference."""
         free = self.done.union(find_unordered(self.plan), (state.step for state in self.hidden))
         if YearStep.YEAR_REVIEW not in self.scheduled:
-            is_left_out = self.is_optional(self.state(YearStep.PREPARATORY))
+            is_left_out = self.is_optional(self.get_state(YearStep.PREPARATORY))
             return free | {YearStep.PREPARATORY} if is_left_out else free
         optional = (state.step for state in self.steps if self.is_optional(state))
         return free | {YearStep.DOSSIER, *optional}
@@ -365,7 +365,7 @@ class YearCalendar:
 
         With `changes`, only a pair that these would cause.
         """
-        if not changes and self.is_dossier_early and self.state(YearStep.DOSSIER).at > now:
+        if not changes and self.is_dossier_early and self.get_state(YearStep.DOSSIER).at > now:
             return YearStep.YEAR_REVIEW, YearStep.DOSSIER
         plan = apply_moves(self.plan, changes)
         moved = {change.step for change in changes}
@@ -376,7 +376,7 @@ class YearCalendar:
         ignored = {*YearStep} - coming - moved | find_unordered(plan)
         return find_disorder(plan, moved or coming, ignored)
 
-    def passed(self, state: StepState, now: datetime) -> bool:
+    def has_lapsed(self, state: StepState, now: datetime) -> bool:
         """Return whether a step that is not done has lapsed, so that nobody is asked for it.
 
         Its date came before the calendar was in force, or the date is past and the step is optional
@@ -395,7 +395,7 @@ class YearCalendar:
             after in self.done for after in FOLLOWERS.get(state.step, ())
         )
         if state.step is YearStep.PREPARATORY:  # the dossier may still be on its way then
-            review = self.state(YearStep.YEAR_REVIEW)
+            review = self.get_state(YearStep.YEAR_REVIEW)
             followed = followed or (review.link is not None and review.at <= now)
         return state.at <= (self.planned_at or now) or (followed and state.at <= now)
 
@@ -406,7 +406,7 @@ class YearCalendar:
         """
         if state.step is not YearStep.APPRAISAL:
             return False
-        sheets = self.state(YearStep.YEAR_REPORT)
+        sheets = self.get_state(YearStep.YEAR_REPORT)
         return not sheets.done and state.at <= sheets.at
 
     def is_coming(self, state: StepState, now: datetime) -> bool:
@@ -416,12 +416,12 @@ class YearCalendar:
         is_waiting = self.waits_for_sheets(state) or self.waits_for_conference(state)
         return not (self.is_optional(state) or is_waiting)
 
-    def present(self, now: datetime) -> StepState | None:
+    def find_current_step(self, now: datetime) -> StepState | None:
         """Return the current step: the first one that is under way or still ahead."""
         waiting = (
             state
             for state in self.steps
-            if not (state.is_settled or self.passed(state, now) or self.waits_for_sheets(state))
+            if not (state.is_settled or self.has_lapsed(state, now) or self.waits_for_sheets(state))
         )
         return next((state for state in waiting if state.link or state.at >= now), None)
 
@@ -436,14 +436,14 @@ class YearCalendar:
             if state.at < now
             and state.step is not YearStep.CROSS
             and not self.waits_for_sheets(state)
-            and not (state.done or state.link or state.is_suggested or self.passed(state, now))
+            and not (state.done or state.link or state.is_suggested or self.has_lapsed(state, now))
         )
 
-    def place(self, state: StepState) -> int:
+    def get_position(self, state: StepState) -> int:
         """Return the step's position in the year, counted from 1."""
         return self.steps.index(state) + 1
 
-    def state(self, step: YearStep) -> StepState:
+    def get_state(self, step: YearStep) -> StepState:
         """Return the state of a step, even of a hidden one."""
         return next(state for state in (*self.steps, *self.hidden) if state.step is step)
 

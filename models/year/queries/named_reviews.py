@@ -87,6 +87,6 @@ def find_conference_to_cancel(
     for step in CONFERENCE_OF:
         planned = find_review_to_move(session, cluster_id, step, now)
         calendar = load_year_calendar(session, cluster_id, planned.year, now)
-        if calendar.can_call_off(step) and calendar.state(step).source is not DateSource.USUAL:
+        if calendar.can_call_off(step) and calendar.get_state(step).source is not DateSource.USUAL:
             distances[YearConference(planned.year, step)] = abs(planned.at - now)
     return min(distances, key=lambda conference: distances[conference], default=None)

@@ -51,7 +51,7 @@ def list_open_conferences(
         return fitting
 
     # Whoever has dated the coming conference means to move it, not to add next year's.
-    if calendar.is_dated(calendar.state(current.step)) and calendar.is_ahead(current.step, now):
+    if calendar.is_dated(calendar.get_state(current.step)) and calendar.is_ahead(current.step, now):
         return [current]
     following = load_year_calendar(session, cluster_id, year + 1, now)
     return _list_fitting(following, day, is_closing=False) or [current]
@@ -65,13 +65,13 @@ def _list_fitting(calendar: YearCalendar, day: date, *, is_closing: bool) -> lis
 
     days = {step: get_local_date(at) for step, at in calendar.plan.items()}
     fits = {YearStep.YEAR_REVIEW: True}
-    if not (is_closing or calendar.state(YearStep.YEAR_REPORT).link):
+    if not (is_closing or calendar.get_state(YearStep.YEAR_REPORT).link):
         # The sheets' own day may be counted from a launch that was mistaken for a review.
-        sheets = calendar.state(YearStep.MID_REPORT)
+        sheets = calendar.get_state(YearStep.MID_REPORT)
         fits = {
             YearStep.SIGNING: day < get_local_date(sheets.usual_at) and not sheets.link,
             YearStep.MID_REVIEW: day < days[YearStep.GUIDANCE],
             YearStep.YEAR_REVIEW: day > days[YearStep.MID_REVIEW],
         }
-    steps = (step for step in fits if fits[step] and not calendar.state(step).done)
+    steps = (step for step in fits if fits[step] and not calendar.get_state(step).done)
     return [YearConference(calendar.year, step) for step in steps]

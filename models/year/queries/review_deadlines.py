@@ -13,7 +13,7 @@ from models.meetings.tables import Meeting, MeetingKind
 from models.scoring.queries.sheet_deadlines import compute_late_limit, get_sheet_deadline
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode, Sheet
-from models.shared.dates import end_of_working_day
+from models.shared.dates import compute_working_day_end
 from models.shared.tables import fetch_prepared
 from models.shared.years import YearKind
 from models.year.queries.calendar_rows import CALLED, DATES, Rows, load_records
@@ -205,6 +205,6 @@ def find_deadline(
     )
     explained_by = getattr(period, "explained_by", None)  # only a row knows its sheets' limits
     if stage is Milestone.TABLE and explained_by and at < explained_by:
-        at = end_of_working_day(explained_by, 1)  # opening sooner would cut that time short
+        at = compute_working_day_end(explained_by, 1)  # opening sooner would cut that time short
         return min(at, schedule.find_next_meeting(since) or at)
     return at

@@ -47,7 +47,7 @@ def is_year_over(records: YearRecords, cluster_id: int, year: int, now: datetime
         return False
 
     current = pick_current_review(records, cluster_id, get_local_date(now))
-    return calendar.state(YearStep.DOSSIER).done or year < current.year
+    return calendar.get_state(YearStep.DOSSIER).done or year < current.year
 
 
 def find_year_range(session: Session, cluster_id: int, today: date) -> tuple[int, int]:

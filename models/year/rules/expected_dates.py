@@ -5,8 +5,8 @@ from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 
 from models.shared.dates import (
+    compute_working_day_end,
     count_days_between,
-    end_of_working_day,
     find_working_day_by,
     find_working_day_from,
     get_local_date,
@@ -64,11 +64,11 @@ class GivenDates:
     known_since: Mapping[YearStep, datetime] = field(default_factory=dict)
     """When a meeting got its day, if that was not expected all along."""
 
-    def has(self, step: YearStep) -> bool:
+    def has_date(self, step: YearStep) -> bool:
         """Say whether a step has a date of the cluster's own."""
         return step in self.fixed or step in self.inherited
 
-    def stays(self, step: YearStep, *, fits: bool) -> bool:
+    def keeps_date(self, step: YearStep, *, fits: bool) -> bool:
         """Say whether a step keeps its date: a chosen one always, an inherited one if it fits."""
         return step in self.fixed or (step in self.inherited and fits)
 
@@ -80,10 +80,10 @@ class GivenDates:
 def derive_dates(given: GivenDates) -> dict[YearStep, datetime]:
     """Return the dates that follow from the conferences, which themselves never move."""
     dates = _derive_sheets_due(given, YearStep.MID_REPORT, YearStep.MID_REVIEW)
-    if not given.has(YearStep.YEAR_REVIEW) and YearStep.YEAR_REPORT not in given.inherited:
+    if not given.has_date(YearStep.YEAR_REVIEW) and YearStep.YEAR_REPORT not in given.inherited:
         return dates
 
-    prepares = given.has(YearStep.PREPARATORY) and given.precedes(
+    prepares = given.has_date(YearStep.PREPARATORY) and given.precedes(
         YearStep.PREPARATORY, YearStep.YEAR_REVIEW
     )
     meeting = YearStep.PREPARATORY if prepares else YearStep.YEAR_REVIEW
@@ -98,7 +98,9 @@ def _derive_sheets_due(
     given: GivenDates, sheets: YearStep, meeting: YearStep
 ) -> dict[YearStep, datetime]:
     """Count the sheets' deadline back from the meeting that agrees their scores."""
-    if not given.has(meeting) or given.stays(sheets, fits=given.precedes(sheets, meeting)):
+    if not given.has_date(meeting) or given.keeps_date(
+        sheets, fits=given.precedes(sheets, meeting)
+    ):
         return {}
 
     starts_at = compute_meeting_start(given.plan[meeting])
@@ -114,13 +116,13 @@ def _derive_scoring_steps(
     """Put the guidance before the sheets' deadline, and the appraisal after it."""
     plan = given.plan
     schedule = Schedule(compute_meeting_start(plan[meeting]))
-    usual_end = end_of_working_day(due_at, DAYS_TO_APPRAISE)
+    usual_end = compute_working_day_end(due_at, DAYS_TO_APPRAISE)
     appraised_by = schedule.fit_deadline(Milestone.APPRAISAL, usual_end, due_at)
 
     dates = {
         step: appraised_by
         for step in (YearStep.APPRAISAL, YearStep.CROSS, YearStep.PREPARATORY)
-        if not given.stays(step, fits=due_at < plan[step] <= plan[meeting])
+        if not given.keeps_date(step, fits=due_at < plan[step] <= plan[meeting])
     }
     if YearStep.GUIDANCE not in given.fixed and plan[YearStep.GUIDANCE] > due_at:
         dates[YearStep.GUIDANCE] = due_at
@@ -133,7 +135,7 @@ def _derive_closing_steps(given: GivenDates, *, prepares: bool) -> dict[YearStep
     meeting = YearStep.PREPARATORY if prepares else YearStep.YEAR_REVIEW
 
     dates = {}
-    if not given.stays(YearStep.DOSSIER, fits=given.precedes(meeting, YearStep.DOSSIER)):
+    if not given.keeps_date(YearStep.DOSSIER, fits=given.precedes(meeting, YearStep.DOSSIER)):
         dates[YearStep.DOSSIER] = place_dossier(
             plan, given.year, has_preparatory=prepares, year_kind=given.year_kind
         )

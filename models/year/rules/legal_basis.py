@@ -21,7 +21,7 @@ class Law:
     from_on: date = date.min
     to_on: date = date.max
 
-    def holds(self, day: date) -> bool:
+    def is_in_force(self, day: date) -> bool:
         """Return whether the text is in force on that day."""
         return self.from_on <= day <= self.to_on
 
@@ -97,7 +97,7 @@ class Expired:
 
 def list_usual_basis(day: date) -> tuple[str, ...]:
     """Return the default citations for a paper of that day: the laws then in force."""
-    return tuple(law.words for law in LAWS if law.words and law.holds(day))
+    return tuple(law.words for law in LAWS if law.words and law.is_in_force(day))
 
 
 def find_expired_laws(lines: Sequence[str], day: date) -> tuple[Expired, ...]:

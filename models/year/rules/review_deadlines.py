@@ -11,9 +11,9 @@ from markupsafe import Markup
 
 from models.criteria.rules.points import compute_end_of_grace
 from models.shared.dates import (
+    compute_day_end,
+    compute_working_day_end,
     count_days_between,
-    end_of_day,
-    end_of_working_day,
     get_local_date,
     is_working,
 )
@@ -80,7 +80,7 @@ def propose_deadlines(
     if 2 * len(days) >= sum(USUAL_DAYS[milestone] for milestone in first.onwards):
         shares = _share_slots(days, first.onwards)
         if Milestone.LATE in shares:
-            shares[Milestone.LATE] = end_of_day(get_local_date(shares[Milestone.LATE]))
+            shares[Milestone.LATE] = compute_day_end(get_local_date(shares[Milestone.LATE]))
         return shares
     stages = [milestone for milestone in first.onwards if milestone is not Milestone.LATE]
     for slots, needed in (
@@ -95,7 +95,7 @@ def propose_deadlines(
 
 def plan_late_sheets(due_at: datetime) -> datetime:
     """Return until when late sheets are usually taken."""
-    return end_of_working_day(due_at, USUAL_DAYS[Milestone.LATE])
+    return compute_working_day_end(due_at, USUAL_DAYS[Milestone.LATE])
 
 
 def fit_late_sheets(
@@ -110,7 +110,7 @@ def fit_late_sheets(
     until = min(wanted, max(share, plan_late_sheets(since)))
     while until > since and not propose_deadlines(meeting_at, until, Milestone.APPRAISAL):
         day = get_local_date(until) - timedelta(days=1)
-        until = end_of_day(day) if day > get_local_date(due_at) else due_at
+        until = compute_day_end(day) if day > get_local_date(due_at) else due_at
     return until
 
 
@@ -203,7 +203,7 @@ class Schedule:
             at = min(usual, shared.get(milestone, meeting_at))
         if milestone is not Milestone.OBJECTIONS or meeting_at is None:
             return at
-        full_day = end_of_working_day(since, 1)
+        full_day = compute_working_day_end(since, 1)
         is_short = (
             at < make_moment_at_hour(get_local_date(full_day), time(_EVENING[0]))
             and full_day < meeting_at

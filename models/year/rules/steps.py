@@ -9,9 +9,9 @@ from markupsafe import Markup
 
 from models.shared.dates import (
     ZONE,
+    compute_day_end,
+    compute_working_day_end,
     count_days_between,
-    end_of_day,
-    end_of_working_day,
     find_working_day_by,
     find_working_day_from,
     get_local_date,
@@ -90,7 +90,7 @@ class UsualDate:
     years: int = 0
     asked: bool = False
 
-    def on(self, year: int) -> date:
+    def compute_day(self, year: int) -> date:
         """Return the step's default day for that emulation year."""
         return date(year + self.years, self.month, self.day)
 
@@ -119,18 +119,18 @@ def compute_usual_moment(
     step: YearStep, year: int, year_kind: YearKind = YearKind.CALENDAR
 ) -> datetime:
     """Return the step's default deadline: the end of its usual day."""
-    return end_of_day(year_kind.get_usual_day(step, year))
+    return compute_day_end(year_kind.get_usual_day(step, year))
 
 
 def compute_usual_working_moment(step: YearStep, year: int, year_kind: YearKind) -> datetime:
     """Return the end of the step's usual day, or of the last working day before it."""
-    return end_of_day(find_working_day_by(year_kind.get_usual_day(step, year)))
+    return compute_day_end(find_working_day_by(year_kind.get_usual_day(step, year)))
 
 
 def compute_meeting_start(at: datetime) -> datetime:
     """Return when a meeting on a step's date begins: at the usual hour, unless one was given."""
     day = get_local_date(at)
-    return make_moment_at_hour(day) if at == end_of_day(day) else at
+    return make_moment_at_hour(day) if at == compute_day_end(day) else at
 
 
 def is_usual(step: YearStep, year: int, at: datetime, year_kind: YearKind) -> bool:
@@ -147,7 +147,7 @@ NEWCOMERS_HAVE = timedelta(days=14)
 
 def compute_unit_deadline(at: datetime, joined_on: date) -> datetime:
     """Return a step's deadline for a unit that joined on that day; a newcomer's may be later."""
-    return max(at, end_of_day(joined_on + NEWCOMERS_HAVE))
+    return max(at, compute_day_end(joined_on + NEWCOMERS_HAVE))
 
 
 DAYS_TO_APPRAISE = 8
@@ -162,7 +162,7 @@ def compute_appraisal_deadline(closed_at: datetime, chosen: datetime | None) -> 
     """
     if chosen is not None and chosen > closed_at:
         return chosen
-    return end_of_working_day(closed_at, DAYS_TO_APPRAISE)
+    return compute_working_day_end(closed_at, DAYS_TO_APPRAISE)
 
 
 # -- what follows what -------------------------------------------------------------------------
@@ -229,7 +229,7 @@ def compute_allowed_days(year: int, step: YearStep, year_kind: YearKind) -> tupl
     """
     first_day = year_kind.get_first_day(year)
     if step is YearStep.HANDOVER:
-        return first_day, year_kind.end_of_month(year + 1, LAST_MONTH)
+        return first_day, year_kind.compute_month_end(year + 1, LAST_MONTH)
     return first_day, year_kind.get_closing_season(year)[1]
 
 
@@ -239,7 +239,7 @@ def parse_in_year(text: str, now: datetime, year: int, year_kind: YearKind) -> d
     Raises what `parse_moment` raises.
     """
     moment = parse_moment(text, now)
-    begins = end_of_day(year_kind.get_last_day(year - 1))
+    begins = compute_day_end(year_kind.get_last_day(year - 1))
     if moment > begins:
         return moment
     try:
@@ -357,8 +357,8 @@ def place_dossier(plan: Plan, year: int, *, has_preparatory: bool, year_kind: Ye
         return usual
     review = plan[YearStep.YEAR_REVIEW]
     handover = plan[YearStep.HANDOVER]
-    last = end_of_day(compute_allowed_days(year, YearStep.DOSSIER, year_kind)[1])
-    at = min(end_of_working_day(review, DAYS_FOR_DOSSIER), last)
+    last = compute_day_end(compute_allowed_days(year, YearStep.DOSSIER, year_kind)[1])
+    at = min(compute_working_day_end(review, DAYS_FOR_DOSSIER), last)
     return min(at, handover) if count_days_between(review, handover) > 0 else at
 
 

@@ -47,7 +47,7 @@ def play_settings(play):
         )
     )
     do(lambda s: pins.store_pin(s, "token", "hash", play.now))
-    device = devices.hash_of_token("token")
+    device = devices.hash_token("token")
     address = {"endpoint": "https://web.push.apple.com/a", "p256dh": "", "auth": ""}
     do(lambda s: s.add(PushSubscription(device=device, since=play.now, **address)))
     shown = device[: logins.SHOWN]

@@ -58,7 +58,7 @@ def _filled(folder):
     from bot.timing.clock import system_clock
     from models.scoring.actions import period
     from models.scoring.tables import PeriodCode
-    from models.shared.dates import end_of_day, get_local_date
+    from models.shared.dates import compute_day_end, get_local_date
     from tests.bench import clusters as bench_clusters
 
     database = Database(f"sqlite:///{folder / 'bench.db'}")
@@ -74,7 +74,7 @@ def _filled(folder):
         )
         session.flush()
         me = _head(session, now)
-        due = end_of_day(get_local_date(now) + timedelta(days=7))
+        due = compute_day_end(get_local_date(now) + timedelta(days=7))
         code = PeriodCode.YEAR_END
         return period.open_period(session, me, 1, year, code, due, 10, now)
 

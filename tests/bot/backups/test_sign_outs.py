@@ -134,7 +134,7 @@ def end_seat(office, session, now):
 
 
 def withdraw_administrator(office, session, _now):
-    withdraw_key(session, devices.hash_of_token(office.admin))
+    withdraw_key(session, devices.hash_token(office.admin))
 
 
 def hand_on_telegram(office, session, now):

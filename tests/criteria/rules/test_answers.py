@@ -59,18 +59,18 @@ def test_json_holds_decimals_as_text_and_leaves_out_what_was_not_stated():
     ],
 )
 def test_an_answer_is_complete_when_points_follow_from_it(code, answer, complete):
-    assert is_complete(SMALL.item(code), answer) is complete
+    assert is_complete(SMALL.get_item(code), answer) is complete
 
 
 @pytest.mark.parametrize("code", CODES)
 def test_an_empty_answer_is_never_refused_and_never_complete(code):
-    check_answer(SMALL.item(code), Answer())
+    check_answer(SMALL.get_item(code), Answer())
 
-    assert not is_complete(SMALL.item(code), Answer())
+    assert not is_complete(SMALL.get_item(code), Answer())
 
 
 def test_an_assigned_target_completes_an_answer():
-    assert is_complete(SMALL.item("tasks"), Answer(actual=exact("7")), exact("8"))
+    assert is_complete(SMALL.get_item("tasks"), Answer(actual=exact("7")), exact("8"))
 
 
 @pytest.mark.parametrize(
@@ -89,4 +89,4 @@ def test_an_assigned_target_completes_an_answer():
 )
 def test_an_answer_made_by_buttons_is_checked_the_same_way(code, answer, kind):
     with pytest.raises(kind):
-        check_answer(SMALL.item(code), answer)
+        check_answer(SMALL.get_item(code), answer)

@@ -20,7 +20,7 @@ from tests.scoring.rules.unit_scores_helpers import make_unit_scores
 def points(document, **typed):
     """The unit's final points for what it typed, item by item."""
     table = read_table(document)
-    answers = {code: parse_answer(table.item(code), text) for code, text in typed.items()}
+    answers = {code: parse_answer(table.get_item(code), text) for code, text in typed.items()}
     return sum_sheet(table, answers).final
 
 
@@ -89,7 +89,7 @@ def test_an_incomplete_item_is_a_fault(kind, most, own, code):
 
 def test_appraised_points_lie_between_the_lowest_and_the_highest():
     document = document_of(("a", "subtract", 3, {"violations": [FALSE], "below_zero": 4}))
-    item = read_table(document).item("a")
+    item = read_table(document).get_item("a")
 
     assert parse_given_points(item, "−2,5 điểm") == Decimal("-2.5")
     assert compute_item_points(item, Answer(counts={"sai": 1})).points == -2

@@ -31,7 +31,7 @@ def test_items_stand_in_the_order_of_the_document():
 def test_an_item_is_found_by_its_code_and_belongs_to_a_part():
     table = small_table()
 
-    assert table.item("leader").kind is RuleKind.TARGET_LEADER
+    assert table.get_item("leader").kind is RuleKind.TARGET_LEADER
     assert table.get_part("leader") is table.sections[0]
     assert table.get_part("I.1") is table.sections[0]
     assert table.get_part("T.2") is table.deductions
@@ -39,7 +39,7 @@ def test_an_item_is_found_by_its_code_and_belongs_to_a_part():
 
 def test_an_unknown_code_is_a_key_error():
     with pytest.raises(KeyError):
-        small_table().item("nowhere")
+        small_table().get_item("nowhere")
     with pytest.raises(KeyError):
         small_table().get_part("nowhere")
 
@@ -50,7 +50,7 @@ def test_numbers_are_exact_decimals_however_they_are_written():
     for written in (7.5, "7.5", "7,5"):
         waves["params"]["per_unit"] = written
 
-        assert read_table(document).item("waves").per_unit == Decimal("7.5")
+        assert read_table(document).get_item("waves").per_unit == Decimal("7.5")
 
 
 def test_a_parameter_may_stand_under_params_or_beside_the_maximum():
@@ -62,10 +62,10 @@ def test_a_parameter_may_stand_under_params_or_beside_the_maximum():
 
 
 def test_without_english_words_the_vietnamese_stand_for_both():
-    item = small_table().item("plan")
+    item = small_table().get_item("plan")
 
     assert item.name_en == item.name_vi == "Kế hoạch năm"
-    assert small_table().item("level").tiers[0].en == "Excellent"
+    assert small_table().get_item("level").tiers[0].en == "Excellent"
 
 
 def test_texts_are_kept_in_one_form():
@@ -85,7 +85,7 @@ def test_null_is_the_same_as_left_out():
     assert table.tie_breakers == ()
     assert table.ballot.secret
     assert table.honours[0].count == 1
-    assert table.item("met").na_allowed is False
+    assert table.get_item("met").na_allowed is False
 
 
 def test_deductions_without_a_cap_may_take_all_that_their_items_can():
@@ -96,6 +96,6 @@ def test_deductions_without_a_cap_may_take_all_that_their_items_can():
 
 
 def test_only_violations_that_no_log_counts_are_counted_by_the_unit():
-    report = small_table().item("report")
+    report = small_table().get_item("report")
 
     assert [violation.code for violation in report.counted] == ["missing_doc"]

@@ -174,7 +174,7 @@ def test_evidence_may_be_required_where_a_unit_can_send_any_of_what_is_listed():
     both, automatic = changed(small_document(), (*REPORT, "evidence_required"), True), ["E2"]
 
     assert check_table(both) == []
-    assert read_table(both).item("report").evidence_required
+    assert read_table(both).get_item("report").evidence_required
     assert codes(changed(both, (*REPORT, "evidence"), automatic)) == ["evidence_not_sendable"]
 
 

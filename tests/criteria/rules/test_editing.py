@@ -97,7 +97,7 @@ def test_an_impossible_edit_says_why(steps, refusal):
 def test_a_note_is_shown_with_the_item_above_until_it_is_scored_again():
     noted = edited("I.3, note")
 
-    assert read_table(noted).item("I.2").name_vi == "Cải cách (Tiếp dân)"
+    assert read_table(noted).get_item("I.2").name_vi == "Cải cách (Tiếp dân)"
     assert compare_tables(imported(), edited("I.3, item", noted)).nothing
 
 
@@ -210,7 +210,7 @@ def test_a_table_moves_to_another_year_with_its_title_and_deadlines():
     table = read_table(settings.move_to_year(imported(sections=[dated], title_vi=title), 2027))
 
     assert table.title_vi == title.replace("năm 2026", "năm 2027")
-    assert str(table.item("I.1").due) == "2027-11-15"
+    assert str(table.get_item("I.1").due) == "2027-11-15"
 
 
 def test_other_points_of_an_item_change_no_setting():

@@ -9,7 +9,7 @@ from models.criteria.rules.kinds.target_leader import compute_leader_points
 from tests.criteria.rules.answer_strategies import AMOUNTS
 from tests.criteria.rules.criteria_tables import small_table
 
-LEADER = small_table().item("leader")
+LEADER = small_table().get_item("leader")
 
 
 def d(text):

@@ -31,7 +31,9 @@ WITH_BONUS = HEADINGS + PARTS + TOTAL + CAPPED_BONUS
 
 def score(data, typed):
     table = read_table(data)
-    return sum_sheet(table, {code: parse_answer(table.item(code), x) for code, x in typed.items()})
+    return sum_sheet(
+        table, {code: parse_answer(table.get_item(code), x) for code, x in typed.items()}
+    )
 
 
 def edit(data, code, change, typed=""):
@@ -90,7 +92,9 @@ def test_an_item_that_is_not_assigned_is_no_deduction():
 
 @pytest.mark.parametrize("cell", ["5", "-5"])
 def test_a_filled_sheet_may_write_a_deduction_without_its_sign(cell):
-    assert read_points(read_table(read(BLOCKS)).item("1.2.1"), cell) == Answer(points=Decimal(-5))
+    assert read_points(read_table(read(BLOCKS)).get_item("1.2.1"), cell) == Answer(
+        points=Decimal(-5)
+    )
 
 
 def test_bonuses_that_share_a_cap_stay_rows_of_their_own():

@@ -119,7 +119,7 @@ def test_stated_points_keep_their_limit_and_replace_no_comparison(item, text, re
 
 def test_stated_points_need_their_evidence_and_lose_what_the_system_counts():
     table = small_table()
-    item = table.item("report")
+    item = table.get_item("report")
     answers = {item.code: parse_answer(item, f"{item.max} điểm")}
     (late,) = (violation for violation in item.violations if violation.auto_from)
 

@@ -40,7 +40,7 @@ TIMES = st.integers(0, 1000)
 
 
 def read(code, text, assigned_target=None, table=SMALL):
-    return parse_answer(table.item(code), text, assigned_target)
+    return parse_answer(table.get_item(code), text, assigned_target)
 
 
 def refusal(code, text, assigned_target=None):
@@ -72,7 +72,7 @@ def test_points_are_typed_as_they_are_said_and_are_what_counts(text):
     answer = read("free", text, table=POINTS)
 
     assert answer == Answer(actual=exact("7.5"))
-    assert compute_item_points(POINTS.item("free"), answer).points == exact("7.5")
+    assert compute_item_points(POINTS.get_item("free"), answer).points == exact("7.5")
 
 
 @pytest.mark.parametrize("text", ["20,01", "7/10", "-1", "nhiều", "7,555"])
@@ -107,7 +107,7 @@ def test_another_target_than_the_assigned_one_is_refused():
 
 
 def test_a_target_set_by_the_table_is_refused_otherwise_unless_it_is_a_percentage():
-    document_target = sample_table().item("I.3.3")
+    document_target = sample_table().get_item("I.3.3")
 
     assert parse_answer(document_target, "45/50").target == 50
     assert refusal("tasks", "7/8", exact("9")).target == 9
@@ -162,7 +162,7 @@ def test_an_unknown_or_ambiguous_level_is_refused(text):
 
 
 def test_the_number_of_a_level_comes_before_points():
-    union = sample_table().item("II.2.3")  # 8, 6 and 0 points
+    union = sample_table().get_item("II.2.3")  # 8, 6 and 0 points
 
     assert parse_answer(union, "3").tier == 3
     assert parse_answer(union, "6").tier == 2
@@ -251,7 +251,7 @@ def only_automatic():
     report = {"code": "auto", "name_vi": "x", "kind": "subtract", "max": 200}
     section = {"code": "I", "name_vi": "x", "max": 200}
     children = [{**report, "violations": [document]}]
-    return small_table(sections=[{**section, "children": children}]).item("auto")
+    return small_table(sections=[{**section, "children": children}]).get_item("auto")
 
 
 def test_an_automatic_count_cannot_be_typed():
@@ -262,7 +262,7 @@ def test_an_automatic_count_cannot_be_typed():
     with pytest.raises(CountedByTheSystem):
         parse_answer(item, "3")
     with pytest.raises(CountedByTheSystem):
-        check_answer(SMALL.item("report"), Answer(counts={"late_day": 3}))
+        check_answer(SMALL.get_item("report"), Answer(counts={"late_day": 3}))
 
 
 @pytest.mark.parametrize("text", ["không giao", "Khong giao chi tieu", "KGCT", "na", "N/A"])
@@ -319,7 +319,7 @@ def test_a_bad_text_is_refused_by_every_item(code, text, kinds):
     ],
 )
 def test_a_result_can_be_typed_as_it_is_displayed(text, actual, target):
-    item = replace(SMALL.item("leader"), unit="tỷ đồng")
+    item = replace(SMALL.get_item("leader"), unit="tỷ đồng")
 
     assert parse_answer(item, text) == Answer(Decimal(actual), Decimal(target))
 
@@ -331,7 +331,7 @@ def test_any_text_is_an_answer_that_stands_the_check_or_a_refusal(code, text):
     except Refusal:
         return
 
-    check_answer(SMALL.item(code), answer)
+    check_answer(SMALL.get_item(code), answer)
     assert deserialize_answer(serialize_answer(answer)) == answer
 
 
@@ -353,7 +353,7 @@ def test_a_target_in_the_items_own_unit_must_be_the_tables():
     document = {"code": "index", "name_vi": "x", "kind": "proportional", "max": 200}
     child = {**document, "unit": "điểm", "params": {"target": 100}}
     section = {"code": "I", "name_vi": "x", "max": 200, "children": [child]}
-    item = small_table(sections=[section]).item("index")
+    item = small_table(sections=[section]).get_item("index")
 
     assert parse_answer(item, "80/100") == Answer(exact("80"), exact("100"))
     with pytest.raises(TargetGiven):

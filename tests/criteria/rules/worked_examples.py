@@ -25,7 +25,7 @@ def _run(table, example):
     if "section" in example:
         came = [_part_points(table, example["section"], result) for result in results]
     elif "item" in example:
-        came = _item_points(table.item(example["item"]), results)
+        came = _item_points(table.get_item(example["item"]), results)
     else:
         came = [_grade(table, result) for result in results]
     for result, points, wanted in zip(results, came, expected, strict=True):

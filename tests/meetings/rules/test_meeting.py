@@ -20,7 +20,7 @@ from models.meetings.rules import (
     read_start,
     suggest_start_times,
 )
-from models.shared.dates import end_of_day, get_local_date, is_working
+from models.shared.dates import compute_day_end, get_local_date, is_working
 from models.shared.refusals import DateInPast, HiddenCharacters, NotADate, TextTooLong, WhyNeeded
 from models.year.rules.steps import make_moment_at_hour
 
@@ -71,12 +71,12 @@ def test_it_cannot_end_before_it_begins(typed):
 
 
 def test_answers_are_wanted_two_days_before_on_a_working_day():
-    assert compute_usual_answer_deadline(STARTS, NOW) == end_of_day(date(2026, 12, 11)), (
+    assert compute_usual_answer_deadline(STARTS, NOW) == compute_day_end(date(2026, 12, 11)), (
         "not on a Sunday"
     )
     after_tet = make_moment_at_hour(date(2027, 2, 11))
 
-    assert compute_usual_answer_deadline(after_tet, NOW) == end_of_day(date(2027, 2, 3)), (
+    assert compute_usual_answer_deadline(after_tet, NOW) == compute_day_end(date(2027, 2, 3)), (
         "Tết from 4/2 on"
     )
 
@@ -84,7 +84,7 @@ def test_answers_are_wanted_two_days_before_on_a_working_day():
 def test_for_a_meeting_soon_answers_are_wanted_as_late_as_there_is_time():
     assert compute_usual_answer_deadline(
         make_moment_at_hour(date(2026, 11, 10)), NOW
-    ) == end_of_day(date(2026, 11, 9))
+    ) == compute_day_end(date(2026, 11, 9))
     this_noon = NOW + timedelta(hours=3)
 
     assert compute_usual_answer_deadline(this_noon, NOW) == this_noon
@@ -110,7 +110,7 @@ def test_a_new_beginning_takes_the_end_and_the_day_for_answers_along():
     parts = add_implied_changes({MeetingField.STARTS: new}, STARTS, ends_at, NOW)
 
     assert parts[MeetingField.ENDS] == new + timedelta(hours=3)
-    assert parts[MeetingField.ANSWER_BY] == end_of_day(date(2026, 12, 18))
+    assert parts[MeetingField.ANSWER_BY] == compute_day_end(date(2026, 12, 18))
 
     changes = {MeetingField.STARTS: new, MeetingField.ENDS: new + timedelta(hours=1)}
 
@@ -182,7 +182,9 @@ def test_a_reason_is_a_few_words():
 
 def test_each_part_is_read_in_its_own_way():
     assert read_part(MeetingField.STARTS, "15/12", NOW, STARTS) == STARTS
-    assert read_part(MeetingField.ANSWER_BY, "12/12", NOW, STARTS) == end_of_day(date(2026, 12, 12))
+    assert read_part(MeetingField.ANSWER_BY, "12/12", NOW, STARTS) == compute_day_end(
+        date(2026, 12, 12)
+    )
     assert read_part(MeetingField.PLACE, "Hội trường A", NOW, STARTS) == "Hội trường A"
     with pytest.raises(NotADate):
         read_part(MeetingField.ENDS, "trưa", NOW, STARTS)

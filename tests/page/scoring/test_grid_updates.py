@@ -18,7 +18,7 @@ from models.scoring.actions.appraisal import appoint_appraiser, dismiss_appraise
 from models.scoring.actions.cancelling import cancel_period
 from models.scoring.actions.period import move_deadline, return_sheet
 from models.scoring.tables import Sheet
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from tests.databases import CLUSTER
 from tests.documents.sample_files import picture
 from tests.meetings.meetings import HEAD
@@ -170,7 +170,7 @@ async def test_a_seat_that_ends_at_midnight_ends_the_wait(office):
     stage, grid = office.stage, await office.open(role=Role.OFFICER)
     today = get_local_date(stage.clock())
     stage.do(lambda s: s.execute(update(Mandate).filter_by(role=Role.OFFICER).values(to_on=today)))
-    stage.clock.set(end_of_day(today) + timedelta(seconds=1) - SOON)
+    stage.clock.set(compute_day_end(today) + timedelta(seconds=1) - SOON)
     held = await hold(office, grid)
 
     stage.clock.advance(2 * SOON)

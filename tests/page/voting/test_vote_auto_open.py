@@ -109,9 +109,7 @@ async def test_a_browser_that_owes_its_pin_gets_only_the_address(stage):
     async with meeting_in(stage) as hall:
         known, name = hall.tabs[1], hall.room.names[1]
         person_id, now = hall.room.voter(name)[0].id, stage.clock()
-        chat = stage.rows(Device, token_hash=devices.hash_of_token(hall.room.tokens[name]))[
-            0
-        ].user_id
+        chat = stage.rows(Device, token_hash=devices.hash_token(hall.room.tokens[name]))[0].user_id
         stage.do(lambda s: s.add(Pin(person_id=person_id, hashed="-", made_at=now)))
         stage.do(lambda s: devices.sign_in(s, chat, "new", now))
         new = await hall.open_tab("new")

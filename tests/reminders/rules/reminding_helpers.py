@@ -6,10 +6,10 @@ from models.reminders.rules.plan import (
     Recipient,
     ReminderSnapshot,
 )
-from models.shared.dates import ZONE, end_of_day
+from models.shared.dates import ZONE, compute_day_end
 from models.shared.duties import Duty, DutyKind
 
-DUE = end_of_day(date(2026, 11, 13))
+DUE = compute_day_end(date(2026, 11, 13))
 HEAD, UNIT, OTHER = 1, 2, 3
 
 

@@ -22,7 +22,7 @@ from models.reminders.rules.schedule import (
     list_last_call,
     list_reminder_times,
 )
-from models.shared.dates import ZONE, end_of_day, find_working_day_by, get_local_date
+from models.shared.dates import ZONE, compute_day_end, find_working_day_by, get_local_date
 from models.shared.duties import DutyKind
 from tests.reminders.rules.reminding_helpers import UNIT, at, book, sheet
 
@@ -43,9 +43,9 @@ def test_every_chosen_day_after_the_opening_is_reminded():
         due_on = opened_on + timedelta(days=rng.randint(1, 20))
         days = {2, *rng.sample(range(20), rng.randrange(7))}
         duty = replace(
-            sheet(UNIT, end_of_day(due_on)),
+            sheet(UNIT, compute_day_end(due_on)),
             kind=kind,
-            since=end_of_day(opened_on),
+            since=compute_day_end(opened_on),
             is_suggested=rng.choice([True, False]),
         )
         chosen = sorted({find_working_day_by(due_on - timedelta(days=count)) for count in days})

@@ -19,12 +19,17 @@ from models.reminders.rules.schedule import (
     list_reminder_times,
     parse_reminder_schedule,
 )
-from models.shared.dates import end_of_day, find_working_day_by, find_working_day_from, is_working
+from models.shared.dates import (
+    compute_day_end,
+    find_working_day_by,
+    find_working_day_from,
+    is_working,
+)
 from models.shared.duties import DutyKind
 
 HANOI = "Asia/Ho_Chi_Minh"
 SHEET = USUAL[DutyKind.SHEET]
-DUE = end_of_day(date(2026, 11, 13))
+DUE = compute_day_end(date(2026, 11, 13))
 """A Friday."""
 
 
@@ -50,7 +55,7 @@ def test_the_usual_steps_of_a_sheet_before_and_after_its_deadline():
 
 
 def test_a_step_on_a_closed_day_comes_on_the_working_day_before_and_two_become_the_later():
-    monday = end_of_day(date(2026, 11, 16))  # three days before is a Friday, one day a Sunday
+    monday = compute_day_end(date(2026, 11, 16))  # three days before is a Friday, one day a Sunday
 
     assert said(list_reminder_times(ReminderSchedule(SHEET.steps, 0), monday, HANOI))[-2:] == [
         (1, "13/11 09:00"),
@@ -59,7 +64,7 @@ def test_a_step_on_a_closed_day_comes_on_the_working_day_before_and_two_become_t
 
 
 def test_no_reminder_falls_in_tet_for_a_deadline_right_after_it():
-    due = end_of_day(date(2027, 2, 12))  # 6 February 2027 is the first day of the year
+    due = compute_day_end(date(2027, 2, 12))  # 6 February 2027 is the first day of the year
     days = [day for day, _ in said(list_reminder_times(SHEET, due, HANOI)) if day >= 0]
     holidays = {date(2027, 2, day) for day in range(4, 11)}
 

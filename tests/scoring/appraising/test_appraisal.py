@@ -668,7 +668,7 @@ async def test_every_screen_says_the_same_last_day_of_the_appraisal(stage, plann
         year = load_year_calendar(session, cluster, 2026, stage.clock())
         owed = load_own_duties(session, way.head(session), stage.clock())
         due = next(duty.due_at for duty in owed if duty.kind is DutyKind.APPRAISAL)
-        return year.state(YearStep.APPRAISAL).at, due
+        return year.get_state(YearStep.APPRAISAL).at, due
 
     in_calendar, in_duty = stage.do(work)
 

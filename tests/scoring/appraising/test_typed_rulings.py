@@ -69,8 +69,8 @@ async def test_a_sheet_is_appraised_in_sentences(stage):
     await head.tap(SAVE)
     table = stage.do(lambda session: load_period_criteria(session, stage.period())).table
     assert list_points(stage, way) == {
-        "I.2.2": (table.item("I.2.2").max - 5, "số liệu chưa khớp"),
-        "I.1.3": (table.item("I.1.3").max - 2, "báo cáo chậm"),
+        "I.2.2": (table.get_item("I.2.2").max - 5, "số liệu chưa khớp"),
+        "I.1.3": (table.get_item("I.1.3").max - 2, "báo cáo chậm"),
         "I.2.1": (18, "thiếu hai minh chứng"),
     }
 

@@ -5,7 +5,7 @@ from datetime import timedelta
 from models.scoring.actions import cross_round
 from models.scoring.actions import cross_scores as act
 from models.scoring.tables import CrossRound, CrossTask
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from tests.scoring.way import PeriodDriver
 
 UNITS = ("Cục Thuế", "Cục Thống kê", "Kho bạc", "Ngân hàng", "Cục Hải quan",
@@ -32,7 +32,7 @@ class Round:
     def open(self, pairs, per_unit=1, days=7):
         def work(session):
             now, sheets = self.stage.clock(), self.way.sheets(session)
-            due_at = end_of_day(get_local_date(now + timedelta(days=days)))
+            due_at = compute_day_end(get_local_date(now + timedelta(days=days)))
             units = [(sheets[a].unit_id, sheets[b].unit_id) for a, b in pairs]
             head = self.way.head(session)
             cross_round.open_round(session, head, self.period_id, per_unit, due_at, units, now)

@@ -4,7 +4,7 @@ from datetime import UTC, date, datetime, timedelta
 
 from models.scoring.actions.period import open_period
 from models.scoring.tables import PeriodCode, Sheet
-from models.shared.dates import end_of_day
+from models.shared.dates import compute_day_end
 from tests.databases import CLUSTER
 from tests.people.units_helpers import Units
 from tests.scoring.short_table_helpers import adopt_short_table
@@ -37,7 +37,7 @@ class ChangingCluster(Units):
     def open_scoring(self, day=date(2027, 1, 5), code=PeriodCode.YEAR_END):
         """Open a period of 2026 on a day, with ten days for the sheets; return its driver."""
         move_clock(self.stage, day)
-        due_at = end_of_day(day + timedelta(days=10))
+        due_at = compute_day_end(day + timedelta(days=10))
         now = self.stage.clock()
         period_id = self.stage.do(
             lambda s: open_period(s, self.head(s), self.cluster_id, 2026, code, due_at, 0, now)

@@ -8,7 +8,7 @@ import pytest
 from models.scoring.actions.deadline_extension import grant_time
 from models.scoring.actions.period import move_deadline
 from models.scoring.tables import Sheet
-from models.shared.dates import end_of_day
+from models.shared.dates import compute_day_end
 from tests.people.consents import actor, seat
 
 
@@ -28,7 +28,7 @@ async def test_a_unit_hears_only_of_changes_to_its_own_deadline(either_stage, mo
     [sheet] = stage.rows(Sheet, unit_id=seat(extended).unit_id)
 
     async def set_deadline(action, row_id, day, *reason):
-        due_at = end_of_day(date(2026, 11, day))
+        due_at = compute_day_end(date(2026, 11, day))
         stage.do(lambda session: action(session, head, row_id, due_at, *reason, stage.clock()))
         await stage.later(minutes=1)
 

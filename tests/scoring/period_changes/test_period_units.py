@@ -14,7 +14,7 @@ from models.scoring.queries.period_units import PlannedPeriod, list_period_units
 from models.scoring.refusals import SheetsAwaited
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import PeriodCode, Sheet, SheetState
-from models.shared.dates import end_of_day
+from models.shared.dates import compute_day_end
 from models.voting.rules.motion import MotionKind
 from models.year.queries.half_years import HalfYear
 from tests.people.units_helpers import ADD, END, MERGE
@@ -53,7 +53,7 @@ def test_the_units_are_the_members_on_the_last_day_or_today(flat, code, today, h
     before = [unit.unit_id for unit in cluster.list_members()]
     cluster.change_from(JULY, MERGE, LEAVER, "Dự trữ", name=NEWCOMER)
     after = [unit.unit_id for unit in cluster.list_members()]
-    due_at = end_of_day(date(2026, 6, 28))
+    due_at = compute_day_end(date(2026, 6, 28))
     period = PlannedPeriod(cluster.cluster_id, 2026, PeriodCode(code), due_at)
 
     units = flat.do(lambda session: list_period_units(session, period, today))
@@ -146,7 +146,7 @@ def test_a_closed_period_of_an_earlier_release_does_not_wait_for_a_leaver(flat):
 
 def test_a_closed_period_waits_for_a_leaver_to_which_the_head_gives_time(flat):
     way, sheet = close_without_leavers_sheet(flat)
-    as_head(way, grant_time, sheet.id, end_of_day(date(2027, 1, 20)), "Đơn vị nộp bổ sung")
+    as_head(way, grant_time, sheet.id, compute_day_end(date(2027, 1, 20)), "Đơn vị nộp bổ sung")
 
     with pytest.raises(SheetsAwaited):
         way.open()

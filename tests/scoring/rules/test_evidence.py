@@ -14,8 +14,8 @@ from models.scoring.rules.evidence import (
     asks_decision,
     clean_file_name,
     get_link_host,
+    hash_link,
     is_public_link,
-    link_key,
     list_asked_formats,
     list_asked_types,
     make_decision_key,
@@ -299,7 +299,7 @@ def test_only_a_page_that_everybody_can_reach_is_public(url, public):
     ],
 )
 def test_one_page_is_known_again(same):
-    assert link_key(same) == link_key("https://bao.vn/tin")
+    assert hash_link(same) == hash_link("https://bao.vn/tin")
 
 
 @pytest.mark.parametrize(
@@ -312,7 +312,7 @@ def test_one_page_is_known_again(same):
     ],
 )
 def test_another_page_is_another(other):
-    assert link_key(other) != link_key("https://bao.vn/tin")
+    assert hash_link(other) != hash_link("https://bao.vn/tin")
 
 
 @given(st.text(max_size=200))
@@ -323,7 +323,7 @@ def test_any_text_is_parsed_as_a_link_or_refused(text):
         return
 
     assert get_link_host(url)
-    assert len(link_key(url)) == 64
+    assert len(hash_link(url)) == 64
     is_public_link(url)  # it must not raise
 
 
@@ -346,16 +346,16 @@ def test_a_long_name_keeps_its_ending():
 def test_the_unit_is_asked_for_what_the_system_does_not_have():
     table = sample_table()
 
-    assert [evidence_type.code for evidence_type in list_asked_types(table, table.item("B.4"))] == [
-        "M18"
-    ]
-    assert asks_decision(table, table.item("B.4"))
-    assert not asks_decision(table, table.item("I.1.1"))
+    assert [
+        evidence_type.code for evidence_type in list_asked_types(table, table.get_item("B.4"))
+    ] == ["M18"]
+    assert asks_decision(table, table.get_item("B.4"))
+    assert not asks_decision(table, table.get_item("I.1.1"))
 
 
 def test_a_format_is_asked_for_where_every_document_has_one():
     table = sample_table()
-    both = table.item("I.1.1")
+    both = table.get_item("I.1.1")
     anything = replace(table.evidence_types["M04"], formats=())
 
     assert list_asked_formats(table, both) == ("pdf", "xlsx")

@@ -60,19 +60,19 @@ def test_matches_are_one_to_one_and_a_table_matches_itself():
         )
         matches = match_items(old, new)
         assert len(set(matches.values())) == len(matches)
-        assert all(old.item(a).name_vi == new.item(b).name_vi for a, b in matches.items())
+        assert all(old.get_item(a).name_vi == new.get_item(b).name_vi for a, b in matches.items())
         assert match_items(old, old) == {code: code for code in old.codes}
 
 
 def test_a_level_is_kept_by_its_words():
-    old = SAMPLE.item("I.2.1")
+    old = SAMPLE.get_item("I.2.1")
     new = replace(old, tiers=old.tiers[1:])
     assert carry_answer(old, new, Answer(tier=2), None) == Answer(tier=1)
     assert carry_answer(old, new, Answer(tier=1), None) is None
 
 
 def test_a_violation_is_kept_by_its_words():
-    old = SAMPLE.item("I.2.3")
+    old = SAMPLE.get_item("I.2.3")
     first, second = old.counted[:2]
     new = replace(old, violations=(replace(second, code=first.code),))
     assert carry_answer(old, new, Answer(counts={second.code: 2}), None).counts == {first.code: 2}
@@ -80,7 +80,7 @@ def test_a_violation_is_kept_by_its_words():
 
 
 def test_a_result_outlives_another_maximum_but_given_points_do_not():
-    measured, answer = SAMPLE.item("I.1.1"), Answer(Decimal(8))
+    measured, answer = SAMPLE.get_item("I.1.1"), Answer(Decimal(8))
     given = replace(measured, kind=RuleKind.POINTS)
     assert carry_answer(measured, replace(measured, max=Decimal(20)), answer, None) == answer
     assert carry_answer(given, replace(given, max=Decimal(20)), answer, None) is None

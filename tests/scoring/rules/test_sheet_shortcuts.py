@@ -85,7 +85,10 @@ def test_a_claim_is_worth_the_standard_points_and_never_a_figure():
     assert {code for code, claim in claims.items() if claim is None} == asked
     assert len(claims) - len(asked) == 19
     for code in claims.keys() - asked:
-        assert compute_item_points(table.item(code), claims[code]).points == table.item(code).max
+        assert (
+            compute_item_points(table.get_item(code), claims[code]).points
+            == table.get_item(code).max
+        )
 
-    beyond = replace(table.item("I.2.1"), parameters={"highest": 70})
+    beyond = replace(table.get_item("I.2.1"), parameters={"highest": 70})
     assert propose_full_marks(beyond) is None

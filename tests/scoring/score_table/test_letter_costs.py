@@ -12,7 +12,7 @@ from handlers.toolkit.i18n import translator
 from models.scoring.queries.period import parse_agreed_table
 from models.scoring.queries.score_table.published import list_open_places
 from models.scoring.tables import Period
-from models.shared.common_facts import sharing_common_facts
+from models.shared.common_facts import share_common_facts
 from models.shared.messaging_tables import Letter
 from tests.scoring.score_table.agreeing_helpers import under_review
 from tests.scoring.score_tables import score_table
@@ -104,7 +104,7 @@ async def test_a_common_fact_is_shared_only_inside_its_block(stage):
 
     def work(session):
         load = partial(list_open_places, session, session.get_one(Period, way.period_id))
-        with sharing_common_facts(session):
+        with share_common_facts(session):
             first, second = load(), load()
         return first is second, first is load(), first == load()
 

@@ -103,7 +103,7 @@ def go_by_parts(unit, truth, short, rng):
     for part in unit.look().loaded.table.sections:
         confirm_beside_colleague(unit, part.code, truth, short, rng)
     assert any(state.batch for state in unit.look().items.values())
-    for state in unit.look().missing():
+    for state in unit.look().list_missing_items():
         unit.answer(unit.me, state.item.code, truth[state.item.code])
 
 

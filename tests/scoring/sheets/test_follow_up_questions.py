@@ -159,7 +159,7 @@ async def test_bonuses_and_penalties_are_asked_for_after_the_last_item(stage):
 def test_an_answer_that_is_put_together_reads_back_as_its_parts():
     path = SAMPLES / "criteria" / "co-quan-trung-uong.yaml"
     table, rng = read_table(read_criteria(path, translator("vi"))), Random(1)  # noqa: S311
-    counted, measured = table.item("I.1.3"), table.item("I.1.4")
+    counted, measured = table.get_item("I.1.3"), table.get_item("I.1.4")
     for _ in range(200):
         amount, times = Decimal(rng.randrange(100_000)) / 100, rng.randrange(50)
         counts = {counted.counted[0].code: times}

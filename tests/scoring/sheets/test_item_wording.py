@@ -32,7 +32,7 @@ def table():
     ],
 )
 def test_an_answer_is_read_back_as_it_was_asked(table, code, answer, text):
-    assert format_answer(table.item(code), answer, translator("vi")) == text
+    assert format_answer(table.get_item(code), answer, translator("vi")) == text
 
 
 @pytest.mark.parametrize(
@@ -45,7 +45,7 @@ def test_an_answer_is_read_back_as_it_was_asked(table, code, answer, text):
     ],
 )
 def test_a_rule_names_what_is_counted_and_whether_it_is_taken_off(table, code, every, text):
-    item = table.item(code)
+    item = table.get_item(code)
     item = replace(item, parameters={**item.parameters, "per_unit": Decimal(2), "every": every})
 
     assert explain_scoring(SimpleNamespace(item=item), translator("vi")).startswith(text)

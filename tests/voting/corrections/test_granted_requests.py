@@ -163,7 +163,7 @@ async def test_a_unit_leaves_without_a_rank_by_consent(stage):
     way.open()
     room = SparseSitting(stage)
     change = UnitRequest(ChangeKind.END, date(2026, 11, 30), room.unit("Kho bạc"), unranked=True)
-    store_ranking_request(room, "unrank", request=change.to_json())
+    store_ranking_request(room, "unrank", request=change.serialize())
 
     await confirm_from_home(deputy)
 

@@ -11,7 +11,7 @@ from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import Account, Office, OfficeTerm
 from models.record.tables import RecordEntry
 from models.shared.audit import Audit
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.shared.messaging_tables import Card, Letter
 from models.shared.refusals import DateInPast, ReasonNeeded, TextTooLong
 from models.voting.actions import counting
@@ -552,7 +552,7 @@ async def test_an_end_of_day_stays_an_end_of_day(stage):
     await head.tap("Hết hôm nay")
     await head.tap("🗳 Mở bỏ phiếu")
 
-    assert sitting.motion(motion).closes_at == end_of_day(get_local_date(stage.clock()))
+    assert sitting.motion(motion).closes_at == compute_day_end(get_local_date(stage.clock()))
 
     await head.tap("Nội dung 1")
     await head.tap("Thêm")

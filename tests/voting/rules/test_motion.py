@@ -80,7 +80,7 @@ def test_options_come_back_as_they_were_stored():
 
 @given(thresholds, st.integers(0, 60), st.integers(0, 60))
 def test_a_share_is_reached_by_as_many_votes_as_are_needed(threshold, votes, size):
-    assert threshold.reached(votes, size) == (votes >= threshold.count_needed(size))
+    assert threshold.is_reached(votes, size) == (votes >= threshold.count_needed(size))
 
 
 @pytest.mark.parametrize(
@@ -188,7 +188,7 @@ def test_words_carry_no_marks():
     ],
 )
 def test_a_preset_holds_on_the_days_of_its_rule(code, day, holds):
-    assert PRESETS[code].holds(day) is holds
+    assert PRESETS[code].is_in_force(day) is holds
 
 
 def test_presets_are_shares_of_the_roll_under_their_own_codes():

@@ -5,7 +5,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from models.shared.dates import count_days_between, end_of_day, get_local_date
+from models.shared.dates import compute_day_end, count_days_between, get_local_date
 from models.shared.years import YearKind
 from models.year.rules.steps import (
     FOLLOWERS,
@@ -42,7 +42,7 @@ def test_the_usual_year_is_in_order_and_inside_its_days():
 def test_a_usual_date_is_the_end_of_its_day_in_any_year(year, step):
     usual = USUAL[step]
 
-    assert compute_usual_moment(step, year) == end_of_day(
+    assert compute_usual_moment(step, year) == compute_day_end(
         date(year + usual.years, usual.month, usual.day)
     )
 

@@ -66,7 +66,7 @@ def _find_todays_meeting(facts: Facts) -> str | None:
     if is_head and not (facts.coming and get_local_date(facts.coming.starts_at) == turn.today):
         calendar = load_year_calendar(turn.session, facts.cluster, facts.year, turn.now)
         for step, kind in MEETING_OF.items():
-            state = calendar.state(step)
+            state = calendar.get_state(step)
             if not state.done and get_local_date(state.at) == turn.today:
                 return pack("chair.new", facts.cluster, kind.value)
     return pack("chair.show", facts.chaired) if facts.chaired else None

@@ -39,7 +39,7 @@ _CITED_LENGTH = 120
 def _load_named_vote(turn: Turn, motion_id: int, unit_id: int) -> Vote:
     """Load a named vote that the reader has cast. Raises NotForYou for any other."""
     state = load_ballot(turn.session, turn.me, motion_id, turn.now)
-    line = state.line(unit_id)
+    line = state.get_line(unit_id)
     if state.secret or not (line.mine and line.voted):
         raise NotForYou
     return state, line

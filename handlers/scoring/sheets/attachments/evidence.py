@@ -99,13 +99,13 @@ def _find_own_item_code(turn: Turn, sheet_id: int, number: int) -> str:
 
 def _list_pieces(turn: Turn, sheet: SheetDetails, code: str) -> tuple[Piece, ...]:
     return tuple(
-        filter(sheet.shows, list_evidence_pieces(turn.session, sheet.status.sheet_id, code))
+        filter(sheet.shows_piece, list_evidence_pieces(turn.session, sheet.status.sheet_id, code))
     )
 
 
 def _load_sheet_of(turn: Turn, piece: Piece) -> tuple[OpenSheet, SheetDetails]:
     opened, sheet = _load_own_sheet(turn, piece.sheet_id)
-    if not sheet.shows(piece):
+    if not sheet.shows_piece(piece):
         raise EnteredByProxy
     return opened, sheet
 
@@ -390,7 +390,11 @@ def pack_removal(turn: Turn, sheet_id: int, on_screen: str) -> str:
         fresh = list_last_sent(turn, sheet_id)
         if fresh and fresh[-1] in pieces:
             return pack("evidence.remove", fresh[-1].evidence_id, fresh[0].evidence_id)
-    ids = [piece.evidence_id for piece in pieces if sheet.shows(piece) and sheet.may_change(piece)]
+    ids = [
+        piece.evidence_id
+        for piece in pieces
+        if sheet.shows_piece(piece) and sheet.may_change(piece)
+    ]
     return pack("evidence.drop", max(ids)) if ids else ""
 
 
@@ -537,7 +541,7 @@ def send_file_to_reviewer(turn: Turn, evidence_id: int) -> Screen:
     """Send one file of evidence to a reviewer."""
     piece = _load_piece(turn, evidence_id)
     opened, sheet = _load_for_reviewer(turn, piece.sheet_id)
-    if not sheet.shows(piece):
+    if not sheet.shows_piece(piece):
         raise NotForYou
     page = (_find_position(turn, piece) - 1) // view.SENT_AT_ONCE
     screen = _render_reviewer_list(turn, opened, sheet, piece.code, page)

@@ -277,7 +277,7 @@ def name_required_formats(view: SheetDetails, state: ItemState, t: Translator) -
 
 def warn_other_format(table: CriteriaTable, piece: Piece, t: Translator) -> Markup:
     """Mention that another format is required. A photo of a paper is as good as its PDF."""
-    formats = list_asked_formats(table, table.item(piece.code))
+    formats = list_asked_formats(table, table.get_item(piece.code))
     is_scan = piece.kind is EvidenceKind.IMAGE and "pdf" in formats
     if not formats or is_scan or FORMATS[piece.kind] in formats:
         return NO_WORDS

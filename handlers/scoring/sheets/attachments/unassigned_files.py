@@ -223,7 +223,7 @@ def _render_question(
         return unassigned_files_view.offer_as_signed_copy(sheet, files, turn.t, takes_yes=takes_yes)
     if not (open_items or papers):
         raise explain_closed_sheet(sheet.status)
-    is_answering = any(origin) or (sheet.status.editable and sheet.missing())
+    is_answering = any(origin) or (sheet.status.editable and sheet.list_missing_items())
     is_returned = sheet.status.editable and sheet.status.returned_why
     papers_lead = not (is_answering or is_returned or find_questioned_items(turn, sheet))
     return unassigned_files_view.ask_item(

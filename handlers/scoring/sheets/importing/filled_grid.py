@@ -241,7 +241,7 @@ def _offer_items(
 ) -> GridControl:
     labels = {SKIP: str(t("Ignore"))}
     labels |= {
-        code: to_plain_text(name_with_number(table.item(code), table.item(code).name_vi))
+        code: to_plain_text(name_with_number(table.get_item(code), table.get_item(code).name_vi))
         for code in codes
     }
     if row is None:

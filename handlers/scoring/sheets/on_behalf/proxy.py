@@ -32,7 +32,7 @@ from handlers.toolkit.field_kinds import OwnDraft
 from handlers.toolkit.screen import File, Screen, join_lines
 from handlers.toolkit.turn import Turn
 from models.criteria.rules.table import CriteriaTable
-from models.people.access import Right, seat_in
+from models.people.access import Right, get_seat
 from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions.sheets import proxy as act
@@ -57,7 +57,7 @@ def show_units(turn: Turn, period_id: int, page: int = 0) -> Screen:
     """List the units for which a sheet can be entered or corrected."""
     period = access.load_period(turn.session, turn.me, period_id, Right.PREPARE)
     overview = load_board(turn.session, period, turn.me, turn.now, turn.today)
-    own_unit_id = seat_in(turn.me, period.cluster_id).unit_id
+    own_unit_id = get_seat(turn.me, period.cluster_id).unit_id
     return view.list_units(overview, page, turn.t, own_unit_id, takes_files=not turn.by_zalo)
 
 

@@ -56,7 +56,7 @@ def render_checklist(turn: Turn, sheet: SheetDetails) -> Screen:
 
 def _list_full_marks(sheet: SheetDetails) -> list[Claim]:
     """Return the claims of the items without an answer, where they mean full marks."""
-    return [x for x in list_claims(sheet, sheet.missing()) if not x.answer.not_assigned]
+    return [x for x in list_claims(sheet, sheet.list_missing_items()) if not x.answer.not_assigned]
 
 
 @on.act("sheet.full", light=True, concludes=Work.SHEET)

@@ -282,7 +282,7 @@ def render_checklist(
 def list_answer_warnings(view: SheetDetails, t: Translator) -> Iterator[Entry]:
     """Warn of items without an answer, and of answers that look like slips."""
     sheet_id = view.status.sheet_id
-    if missing := view.missing():
+    if missing := view.list_missing_items():
         part = pack("sheet.part", sheet_id, find_part_index(view, missing[0].item.code))
         row = warn(warn_missing(view, t), t("View"), part, _join_codes(missing, t))
         yield replace(row, short=t("Unanswered items"))
@@ -365,7 +365,7 @@ def offer_signed_copy(view: SheetDetails, t: Translator) -> Button:
 
 def _offer_submission(view: SheetDetails, t: Translator) -> Rows:
     sheet_id = view.status.sheet_id
-    missing = view.missing()
+    missing = view.list_missing_items()
     shown = convert_to_hundredths(view.points)  # only the total that was shown may be submitted
     if missing:
         label = t("▶️ Complete %(code)s", code=cite_item(missing[0].item.label, t))
@@ -383,7 +383,7 @@ def _offer_approval(view: SheetDetails, leader: str, t: Translator) -> Rows:
     if view.status.handed_up_at is not None:
         return ()
     label = t("📨 To %(leader)s for approval", leader=address_as_comrade(leader, t))
-    style = "" if view.missing() else "primary"
+    style = "" if view.list_missing_items() else "primary"
     send = button(label, "approval.hand", sheet_id, convert_to_hundredths(view.points), style=style)
     return ((send,),)
 

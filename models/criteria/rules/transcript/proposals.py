@@ -17,7 +17,7 @@ from models.criteria.rules.table import CriteriaTable, Item, read_table
 from models.criteria.rules.transcript.entries import IMPORTED, list_siblings, remove_rule
 from models.criteria.rules.transcript.scoring import find_points
 from models.criteria.rules.transcript.wording import (
-    count_per_price,
+    count_events_per_price,
     lacks_gain,
     lacks_loss,
     parse_deduction,
@@ -107,7 +107,7 @@ def _is_guessed(item: Item) -> bool:
 
 def _contradicts_wording(item: Item) -> bool:
     if item.kind is RuleKind.SUBTRACT:
-        return any(loss.every == 1 < count_per_price(loss.vi) for loss in item.violations)
+        return any(loss.every == 1 < count_events_per_price(loss.vi) for loss in item.violations)
     priced = [rule for rule in split_clauses(item.name_vi) if item.per_unit in find_points(rule)]
     earns = item.kind is RuleKind.COUNT and any(map(parse_deduction, priced))
-    return earns or (item.every == 1 and any(count_per_price(rule) > 1 for rule in priced))
+    return earns or (item.every == 1 and any(count_events_per_price(rule) > 1 for rule in priced))

@@ -11,7 +11,7 @@ from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.transcript.model import Direction, Line, Times
 from models.criteria.rules.transcript.wording import (
     Priced,
-    count_per_price,
+    count_events_per_price,
     find_total_limit,
     has_other_numbers,
     is_degree,
@@ -244,7 +244,7 @@ def goes_beyond(words: str) -> bool:
 
 def write_every(rule: str) -> dict[str, int]:
     """Write for how many events a sentence's price is, unless it is for each."""
-    return {"every": every} if (every := count_per_price(rule)) > 1 else {}
+    return {"every": every} if (every := count_events_per_price(rule)) > 1 else {}
 
 
 def _build_violations(losses: Sequence[Priced]) -> Mapping[str, Any]:

@@ -330,7 +330,7 @@ def note_loss(words: str) -> str:
     return f"{words} (điểm trừ)" if lacks_loss(words) else words
 
 
-def count_per_price(clause: str) -> int:
+def count_events_per_price(clause: str) -> int:
     """Return for how many events a price is: 5 for “Cứ 5 bài được 1 điểm”."""
     match = _PER.search(clause)
     return (_NUMBER_WORDS.get(match[1].lower()) or int(match[1]) or 1) if match else 1

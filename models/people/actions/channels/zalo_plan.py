@@ -16,7 +16,7 @@ from models.shared.channel_status import (
     count_error,
     list_errors,
 )
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.shared.messaging_tables import Inbox
 from models.shared.tables import insert_new
 
@@ -65,7 +65,7 @@ def report_nearly_spent(session: Session, now: datetime) -> None:
     first_day = get_local_date(now).replace(day=1)
     enqueue_channel_warning(session, _BOT.value, f"{NEARLY_SPENT}:{first_day}", now, NEARLY_SPENT)
 
-    last_month_ended = end_of_day(first_day - timedelta(days=1))
+    last_month_ended = compute_day_end(first_day - timedelta(days=1))
     if NEARLY_SPENT not in list_reported_limits(session, since=last_month_ended):
         count_error(session, _BOT.value, CallError(_CALL, NEARLY_SPENT), now)
 

@@ -26,7 +26,7 @@ def draw_account_number(rng: Random) -> int:
     return PAGE_NUMBERS + 8 * rng.randrange(2**48)
 
 
-def hash_of_token(token: str) -> str:
+def hash_token(token: str) -> str:
     """Hash a browser's token for storage."""
     return hashlib.sha256(token.encode()).hexdigest()
 
@@ -38,7 +38,7 @@ def sign_in(session: Session, user_id: int, token: str, now: datetime, kind: str
     unused for too long.
     """
     session.execute(delete(Device).where(col(Device.seen_at) < now - LASTS))
-    hashed = hash_of_token(token)
+    hashed = hash_token(token)
     session.add(Device(token_hash=hashed, user_id=user_id, made_at=now, seen_at=now, kind=kind))
 
 
@@ -46,13 +46,13 @@ def find_signed_in_account(session: Session, token: str, now: datetime) -> int |
     """Return the account that this browser is signed in to, and record its use once an hour."""
     device = _find_signed_in(session, token, now)
     if device and now - device.seen_at > NOTED_EVERY:
-        execute_write(session, _NOTE_USE, token=hash_of_token(token), now=now)
+        execute_write(session, _NOTE_USE, token=hash_token(token), now=now)
     return device.user_id if device else None
 
 
 def select_signed_in(session: Session, tokens: Collection[str], now: datetime) -> set[str]:
     """Return the tokens that are signed in, and record their use once an hour."""
-    by_hash = {hash_of_token(token): token for token in tokens}
+    by_hash = {hash_token(token): token for token in tokens}
     rows = fetch_prepared(session, _ALL_SIGNED_IN, tokens=list(by_hash), oldest=now - LASTS)
     for row in rows:
         if now - row.seen_at > NOTED_EVERY:
@@ -83,13 +83,13 @@ _NOTE_USE = update(Device).where(_HAS_TOKEN).values(seen_at=bindparam("now"))
 
 
 def _find_signed_in(session: Session, token: str, now: datetime) -> Row[Any] | None:
-    rows = fetch_prepared(session, _SIGNED_IN, token=hash_of_token(token))
+    rows = fetch_prepared(session, _SIGNED_IN, token=hash_token(token))
     return next((row for row in rows if row.seen_at >= now - LASTS), None)
 
 
 def sign_out(session: Session, user_id: int, token: str, *, others: bool) -> None:
     """Sign this browser out of a person's page, or with `others` all browsers but this one."""
-    this = col(Device.token_hash) == hash_of_token(token)
+    this = col(Device.token_hash) == hash_token(token)
     mine = delete(Device).where(col(Device.user_id) == user_id)
     session.execute(mine.where(~this if others else this))
     invalidate_screens(session, make_chat_topic(user_id))

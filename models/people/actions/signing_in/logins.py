@@ -13,7 +13,7 @@ from models.people.access import Actor
 from models.people.actions.channels.notification_addresses import remove_address, set_zalo_address
 from models.people.actions.signing_in.devices import (
     draw_account_number,
-    hash_of_token,
+    hash_token,
     sign_out_browser,
     take_code,
 )
@@ -193,7 +193,7 @@ def notify_of_lost_login(session: Session, person_id: int, number: int, now: dat
 
 def notify_of_new_browser(session: Session, number: int, token: str, now: datetime) -> None:
     """Tell a person, once for each browser, that a code or PIN opened their page there."""
-    browser = hash_of_token(token)[:SHOWN]
+    browser = hash_token(token)[:SHOWN]
     people = session.exec(select(Account.person_id).where(Account.user_id == number)).all()
     enqueue_letters(session, now, "new-way", browser, people, browser=browser, page=number)
 

@@ -15,7 +15,7 @@ from sqlmodel import Session, col, select
 from models.people.access import Actor
 from models.people.actions.consent import ask_consent
 from models.people.actions.joining import accept_invitation, ask_to_return
-from models.people.actions.signing_in.devices import draw_account_number, hash_of_token
+from models.people.actions.signing_in.devices import draw_account_number, hash_token
 from models.people.actions.signing_in.invitation_codes import hash_code
 from models.people.actions.signing_in.logins import ensure_page_account
 from models.people.outbox import enqueue_letters, invalidate_screens
@@ -137,7 +137,7 @@ def _find_signed_in_person(session: Session, token: str) -> tuple[Device, int] |
         select(Device, Account.person_id)
         .join(Account, col(Account.user_id) == Device.user_id)
         .where(
-            Device.token_hash == hash_of_token(token),
+            Device.token_hash == hash_token(token),
             col(Device.until).is_(None),
             Account.channel == "page",  # an index begins with it
         )
@@ -158,7 +158,7 @@ def needs_pin(session: Session, token: str, now: datetime, since: datetime | Non
     """
     return any(
         browser.made_at >= (since or max(browser.pin_made_at, now - SETTLED))
-        for browser in fetch_prepared(session, _UNPROVED, token=hash_of_token(token))
+        for browser in fetch_prepared(session, _UNPROVED, token=hash_token(token))
     )
 
 
@@ -202,7 +202,7 @@ def record_pin_entry(session: Session, token: str, now: datetime) -> None:
     """Record that the right PIN was entered in this browser, which is then not asked again."""
     session.execute(
         update(Device)
-        .where(col(Device.token_hash) == hash_of_token(token))
+        .where(col(Device.token_hash) == hash_token(token))
         .values(proved_at=now, tries=0)
     )
     if pin := load_stored_pin(session, token):

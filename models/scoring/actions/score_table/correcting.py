@@ -27,7 +27,7 @@ from models.scoring.refusals import NoReopening
 from models.scoring.tables import Agreed, Appraisal, Exchange, Reopening, ScoreChange
 from models.scoring.visibility import build_reader
 from models.shared import audit_verbs
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.shared.text import require_reason
 
 
@@ -199,7 +199,9 @@ def undo_change(
     period = opened.period
     key = (change.sheet_id, change.code)
     if period.stage.is_fixed:
-        stage_changes.unlock_table(session, me, period, "", end_of_day(get_local_date(now)), now)
+        stage_changes.unlock_table(
+            session, me, period, "", compute_day_end(get_local_date(now)), now
+        )
     else:
         begin_version(session, period, now)
     later = session.exec(

@@ -10,7 +10,7 @@ from models.people.queries.members import Speaker, list_review_speakers
 from models.people.refusals import NotForYou
 from models.people.tables import Cluster, Role
 from models.scoring.access import OpenSheet
-from models.scoring.actions.sheets.sheet import lock_sheet_for_editing, sum_up
+from models.scoring.actions.sheets.sheet import lock_sheet_for_editing, update_sheet_totals
 from models.scoring.refusals import LeaderApproves, NotAwaitingApproval, SheetEmpty
 from models.shared.audit import write_audit_entry
 from models.shared.dates import get_local_date
@@ -72,7 +72,7 @@ def request_leader_approval(session: Session, me: Actor, sheet_id: int, now: dat
     leader = find_approver(session, me, desk.found, now)
     if leader is None:
         return ""
-    if sum_up(desk).answered == 0:
+    if update_sheet_totals(desk).answered == 0:
         raise SheetEmpty
     if desk.sheet.handed_up_at is None:
         desk.sheet.handed_up_at = now

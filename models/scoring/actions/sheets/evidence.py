@@ -18,7 +18,11 @@ from models.people.outbox import invalidate_screens
 from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions.period_helpers import log_change
-from models.scoring.actions.sheets.sheet import LockedSheet, require_editable_sheet, sum_up
+from models.scoring.actions.sheets.sheet import (
+    LockedSheet,
+    require_editable_sheet,
+    update_sheet_totals,
+)
 from models.scoring.queries.sheet_deadlines import check_item_due
 from models.scoring.queries.sheets.sheet import load_sheet_table
 from models.scoring.refusals import EvidenceFull, EvidenceGone, SheetHandedIn, UnknownItem
@@ -29,7 +33,7 @@ from models.scoring.rules.evidence import (
     accepts_late_evidence,
     clean_file_name,
     get_link_host,
-    link_key,
+    hash_link,
     make_decision_key,
     names_document,
     parse_decision,
@@ -125,7 +129,13 @@ def attach_link(
     """
     url = parse_link(typed)
     return attach_file(
-        session, me, sheet_id, code, NewEvidence(EvidenceKind.LINK, link_key(url), url=url), "", now
+        session,
+        me,
+        sheet_id,
+        code,
+        NewEvidence(EvidenceKind.LINK, hash_link(url), url=url),
+        "",
+        now,
     )
 
 
@@ -353,7 +363,7 @@ def _list_current_evidence(session: Session, sheet_id: int, code: str) -> list[E
 def _update_totals(desk: LockedSheet, code: str) -> None:
     """Update the sheet's totals if the item's points depend on evidence."""
     if code in desk.loaded.evidence_required:
-        sum_up(desk)
+        update_sheet_totals(desk)
 
 
 def _set_decision(row: Evidence, decision: Decision) -> None:

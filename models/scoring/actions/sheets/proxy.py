@@ -25,7 +25,7 @@ from models.scoring.actions.sheets.approval import require_approval
 from models.scoring.actions.sheets.sheet import (
     LockedSheet,
     lock_sheet_for_editing,
-    sum_up,
+    update_sheet_totals,
     write_entry,
 )
 from models.scoring.actions.sheets.sheet_files import Files, set_files
@@ -76,8 +76,8 @@ class Received:
     notes: Mapping[str, str] = field(default_factory=dict)
 
     @classmethod
-    def from_json(cls, data: Mapping[str, Any]) -> Self:
-        """Read what `to_json` has returned."""
+    def deserialize(cls, data: Mapping[str, Any]) -> Self:
+        """Read what `serialize` has returned."""
         answers = {code: deserialize_answer(answer) for code, answer in data["answers"].items()}
         return cls(answers, date.fromisoformat(data["on"]), data["files"], data["notes"])
 
@@ -269,7 +269,7 @@ def discard_entry(session: Session, me: Actor, open_sheet: OpenSheet, now: datet
     sheet.late_days = 0
     sheet.computed = {}
     loaded = load_sheet_table(session, open_sheet, draft=True)
-    sum_up(
+    update_sheet_totals(
         LockedSheet(
             session=session,
             me=me,

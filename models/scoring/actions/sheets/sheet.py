@@ -139,7 +139,7 @@ def require_editable_sheet(
     )
 
 
-def sum_up(desk: LockedSheet, rows: SheetRows | None = None) -> Totals:
+def update_sheet_totals(desk: LockedSheet, rows: SheetRows | None = None) -> Totals:
     """Add up the sheet's answers, update its cached totals, and return the totals."""
     sheet = desk.sheet
     rows = rows or load_sheet_rows(desk.session, sheet.id)
@@ -301,7 +301,7 @@ def answer_if_clear(
 
 
 def _find_item(locked: LockedSheet, key: str) -> Item:
-    item = locked.loaded.find(key)
+    item = locked.loaded.find_item(key)
     if item is None:
         raise UnknownItem(key)
     return item
@@ -374,7 +374,7 @@ def enter_note(desk: LockedSheet, item: Item, text: str) -> bool:
 def finish_entering(desk: LockedSheet) -> SheetRows:
     """Add the sheet up after any number of entries, have its screens redrawn, return its rows."""
     rows = load_sheet_rows(desk.session, desk.sheet.id)
-    sum_up(desk, rows)
+    update_sheet_totals(desk, rows)
     invalidate_screens(
         desk.session,
         make_sheet_topic(desk.sheet.id),
@@ -412,7 +412,7 @@ def list_losses(
 def _find_loss(
     locked: LockedSheet, entries: Mapping[str, Entry], key: str, text: str
 ) -> Loss | None:
-    item = locked.loaded.find(key)
+    item = locked.loaded.find_item(key)
     entry = entries.get(item.code) if item else None
     if item is None or entry is None or entry.answer is None:
         return None

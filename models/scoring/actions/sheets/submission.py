@@ -30,7 +30,11 @@ from models.scoring.actions.period_helpers import (
 )
 from models.scoring.actions.sheets.approval import require_approval
 from models.scoring.actions.sheets.evidence import include_late_evidence
-from models.scoring.actions.sheets.sheet import LockedSheet, require_editable_sheet, sum_up
+from models.scoring.actions.sheets.sheet import (
+    LockedSheet,
+    require_editable_sheet,
+    update_sheet_totals,
+)
 from models.scoring.actions.sheets.superseding import (
     Entries,
     drop_outdated_appraisals,
@@ -115,7 +119,7 @@ def submit_sheet(session: Session, me: Actor, sheet_id: int, now: datetime) -> s
 
     require_approval(session, me, open_sheet, now)
     locked = require_editable_sheet(session, me, open_sheet, now)
-    totals = sum_up(locked)
+    totals = update_sheet_totals(locked)
     if totals.answered == 0:
         raise SheetEmpty
 

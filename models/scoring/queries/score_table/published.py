@@ -15,7 +15,7 @@ from models.scoring.queries.score_table.ranking import compute_unfiltered_score_
 from models.scoring.queries.score_table.reopening import was_published_again
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
-from models.shared.common_facts import common_fact
+from models.shared.common_facts import mark_common_fact
 
 
 @dataclass(frozen=True, slots=True)
@@ -84,7 +84,7 @@ def find_agreed_result(
     return Decimal(entry["final"]), entry["rank"] if has_ranks else None
 
 
-@common_fact
+@mark_common_fact
 def list_open_places(
     session: Session, period: Period
 ) -> Sequence[tuple[int, Decimal | None, int | None]]:

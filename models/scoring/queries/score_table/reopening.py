@@ -177,7 +177,7 @@ def find_consent_request(session: Session, period: Period, request: Reopening) -
             return consent
     asker = load_actor(session, request.by, get_local_date(request.at))
     change = describe_request(session, asker, period, request)
-    return ConsentRequest.from_change(change, request.at)
+    return ConsentRequest.make_for_change(change, request.at)
 
 
 def describe_request(

@@ -222,7 +222,7 @@ class SheetDetails:
             item, stage, handed_in=handed_in, told=status.told
         )
 
-    def shows(self, piece: Piece) -> bool:
+    def shows_piece(self, piece: Piece) -> bool:
         """Return whether evidence belongs in this view; a proxy entry hides the draft's."""
         return piece.code in self.items and (piece.later or self.status.proxy is None)
 
@@ -234,7 +234,7 @@ class SheetDetails:
         """Return the items of a top-level part, in order."""
         return tuple(item for item in self.items.values() if item.part == part)
 
-    def missing(self) -> tuple[ItemState, ...]:
+    def list_missing_items(self) -> tuple[ItemState, ...]:
         """Return the items that count and have no complete answer."""
         return tuple(self.items[code] for code in self.totals.missing)
 
@@ -252,7 +252,7 @@ class SheetDetails:
             and asks_decision(self.loaded.table, state.item)
         )
 
-    def after(self, code: str) -> ItemState | None:
+    def find_next_item(self, code: str) -> ItemState | None:
         """Return the next unanswered item after `code`, wrapping around; those put off last."""
         order = list(self.items)
         start = order.index(code) + 1

@@ -20,7 +20,7 @@ def note_correction(
     """Note a correction of a vote. The caller has checked the right and any consent."""
     session.flush()  # the refresh would drop the caller's changes to the motion
     session.refresh(motion, with_for_update=True)  # two corrections at once must both be kept
-    motion.corrections = [*motion.corrections, correction.to_json()]
+    motion.corrections = [*motion.corrections, correction.serialize()]
     codes = map_unit_codes(session, [correction.unit_id, correction.confirmed_by])
     new_id = correction.new_motion_id
     facts = {

@@ -63,7 +63,7 @@ def _change_ranking(session: Session, asker: Actor, request: ConsentRequest, now
     if (period.stage, period.version) != (Stage.REVIEW, details["version"]):
         raise RequestOutdated
     if is_leaving:
-        change = UnitRequest.from_json(details["request"])
+        change = UnitRequest.deserialize(details["request"])
         change_units(session, asker, cluster_id, change, now, request)
     else:
         take_ranking_step(session, asker, details, now)
@@ -80,7 +80,7 @@ def take_ranking_step(session: Session, me: Actor, asked: Mapping[str, Any], now
     entries = list(zip(asked["sheets"], asked["seen"], strict=True))
     sheet_id, seen = entries[0]
     if step is RankingStep.ENTER_SHEET:
-        received = proxy.Received.from_json(asked["received"])
+        received = proxy.Received.deserialize(asked["received"])
         proxy.enter_sheet(session, me, sheet_id, received, seen, now)
     elif step is RankingStep.REMOVE_SHEET:
         proxy.remove_entry(session, me, sheet_id, seen, now)

@@ -15,7 +15,7 @@ from models.people.rules.consent import ANSWER_DAYS, ConsentKind
 from models.people.rules.unit_change import UnitRequest
 from models.people.tables import ConsentRequest, Mandate
 from models.scoring.actions.stage_changes import confirm_reopening
-from models.shared.dates import end_of_working_day, get_local_date
+from models.shared.dates import compute_working_day_end, get_local_date
 from models.voting.actions.agenda import appoint_proxy
 from models.voting.actions.corrections.cancelling import cancel_votes, withdraw_honour
 from models.voting.actions.corrections.named_requests import make_named_change
@@ -69,7 +69,7 @@ def _carry_out(session: Session, me: Actor | None, request: ConsentRequest, now:
                 session, asker, details["session"], unit_id, request.person_id, now, request
             )
         case ConsentKind.UNITS:
-            change = UnitRequest.from_json(details)
+            change = UnitRequest.deserialize(details)
             change_units(session, asker, request.cluster_id, change, now, request)
         case ConsentKind.RESTART:
             restart_cluster(session, asker, request.cluster_id, now, request)
@@ -89,7 +89,7 @@ def _change_decision(
         case ConsentKind.CORRECTION if details["points_of"]:
             confirm_correction(session, confirmer, details["period"], details["reopening"], now)
         case ConsentKind.CORRECTION:
-            until = end_of_working_day(now, ANSWER_DAYS)
+            until = compute_working_day_end(now, ANSWER_DAYS)
             confirm_reopening(session, confirmer, details["period"], until, now)
         case _:
             make_named_change(session, asker, request, now)

@@ -56,7 +56,7 @@ def change_units(
     """
     access.require_right(me, cluster_id, Right.RUN)
     latest = lock_unit_changes(session, cluster_id)
-    if latest and latest.request == request.to_json():
+    if latest and latest.request == request.serialize():
         return latest
     effects = check_change(session, me, cluster_id, request, now)
     if request.leaving:
@@ -68,7 +68,7 @@ def change_units(
             units=list(request.unit_ids),
             mandate_id=None,
             person_id=me.person_id if gains else None,
-            details=request.to_json(),
+            details=request.serialize(),
         )
         require_consent(session, seats, now, consent)
     last_seat = session.exec(select(func.max(Mandate.id))).one() or 0
@@ -89,7 +89,7 @@ def change_units(
     change = UnitChange(
         cluster_id=cluster_id,
         unit_id=unit_id,
-        request=request.to_json(),
+        request=request.serialize(),
         names=list(effects.names),
         edits=edits,
         at=now,
@@ -117,7 +117,7 @@ def undo_change(session: Session, me: Actor, change_id: int, now: datetime) -> U
     today = get_local_date(now)
     if lock_unit_changes(session, cluster_id) is not change or is_built_on(session, change):
         raise ChangeBuiltOn
-    request = UnitRequest.from_json(change.request)
+    request = UnitRequest.deserialize(change.request)
     joined = {
         unit for unit, _, who in list_past_holders(session, cluster_id) if who != me.person_id
     }
@@ -220,7 +220,7 @@ def _announce_change(
     )
     settle_agreement(session, me, cluster_id, now)
     align_sheets(session, cluster_id, now)
-    request = UnitRequest.from_json(change.request)
+    request = UnitRequest.deserialize(change.request)
     if request.kind is ChangeKind.RENAME:
         old, new = (request.name, change.names[0]) if undone else (change.names[0], request.name)
         facts = {"old": {"name": old}, "new": {"name": new}, "from": request.day.isoformat()}

@@ -62,5 +62,5 @@ def announce_closing(session: Session, me: Actor, conference: Conference, now: d
 def _make_params(session: Session, meeting: Meeting) -> dict[str, Any]:
     """Return the parameters of a message about a meeting that carries the last checkpoint."""
     head = find_chain_head(session, meeting.cluster_id, meeting.year)
-    checkpoint = head.to_params() if head else {}
+    checkpoint = head.make_params() if head else {}
     return {"meeting": meeting.id, "cluster": meeting.cluster_id, **checkpoint}

@@ -15,7 +15,7 @@ from models.meetings.actions.past_meeting import (
 )
 from models.meetings.queries.past_meeting import Occasion
 from models.meetings.tables import REVIEWED, Meeting
-from models.people.access import draft_key
+from models.people.access import make_draft_key
 from models.people.outbox import silence_letters
 from models.pledges.actions.agreement import publish_agreement, record_signed_page
 from models.pledges.rules.agreement import read_contents
@@ -26,7 +26,7 @@ from models.scoring.actions.score_table.review import record_agreed_points
 from models.scoring.actions.stage_changes import close_and_open_table
 from models.scoring.refusals import ChangeNeedsApproval, OwnUnit
 from models.scoring.tables import Period
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.shared.refusals import UnknownButton
 from models.voting.actions.agenda import ensure_session
 from models.voting.actions.conferences.conference import (
@@ -76,7 +76,7 @@ def record_write_up(recorder: Recorder, occasion: Occasion, draft: WriteUp) -> M
     me = recorder.me
     now = recorder.now
     lock_past_meeting(session, me, occasion)
-    key = draft_key(me, draft.draft_id)
+    key = make_draft_key(me, draft.draft_id)
     if recorded := find_recorded_meeting(session, occasion.cluster_id, key):
         return recorded
 
@@ -138,7 +138,7 @@ def present_table(recorder: Recorder, period: Period, draft: WriteUp) -> list[Po
     """
     session = recorder.session
     now = recorder.now
-    close_and_open_table(session, recorder.me, period.id, end_of_day(get_local_date(now)), now)
+    close_and_open_table(session, recorder.me, period.id, compute_day_end(get_local_date(now)), now)
     forget_sheets(session)
     if period.stage.is_fixed:
         return list(draft.changes)

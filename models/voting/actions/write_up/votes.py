@@ -9,7 +9,7 @@ from models.people.actions.audit_log import log_action
 from models.people.queries.members import list_member_units
 from models.people.rules.consent import ANSWER_DAYS
 from models.shared.audit_verbs import SLIPS_ENTERED
-from models.shared.dates import end_of_working_day, get_local_date
+from models.shared.dates import compute_working_day_end, get_local_date
 from models.voting.actions.conferences.voting_method import apply_manner
 from models.voting.actions.opening import open_motions
 from models.voting.actions.show_of_hands import enter_hand, enter_hands_in_all
@@ -88,7 +88,7 @@ def _open_votes(
         recorder.me,
         motions[0].session_id,
         {motion.id: motion.version for motion in motions},
-        end_of_working_day(now, ANSWER_DAYS),
+        compute_working_day_end(now, ANSWER_DAYS),
         now,
         recorder.rng,
         by_hands=manner is Manner.HANDS,

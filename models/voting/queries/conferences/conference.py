@@ -25,7 +25,7 @@ from models.pledges.queries.agreement import (
 from models.pledges.tables import Agreement
 from models.record.rules import hash_value
 from models.scoring.tables import Period, TableVersion
-from models.shared.common_facts import common_fact
+from models.shared.common_facts import mark_common_fact
 from models.shared.dates import get_local_date
 from models.shared.tables import select_columns
 from models.voting.queries.agenda import is_outlasting_question
@@ -176,7 +176,7 @@ class Conference:
         return next((step for step in self.steps if step.kind == kind), None)
 
 
-@common_fact
+@mark_common_fact
 def load_conference(
     session: Session, meeting: Meeting, now: datetime, *, has_page: bool = True
 ) -> Conference:

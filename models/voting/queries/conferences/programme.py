@@ -15,7 +15,7 @@ from models.dossier.rules.paper_details import REPORT_TEXTS
 from models.meetings.tables import REVIEWED, Meeting, MeetingKind
 from models.scoring.queries.period import find_period
 from models.scoring.tables import Period
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.voting.queries.motion import find_repetition
 from models.voting.rules.conference import SPOKEN_STEPS, StepKind, classify_motion, order_steps
 from models.voting.tables import Motion, MotionState, ReviewSession
@@ -76,7 +76,7 @@ def find_report_cutoff(session: Session, meeting_id: int) -> datetime | None:
     """Return the end of a meeting's day, if the cluster's report was presented there."""
     meeting = session.get_one(Meeting, meeting_id)
     is_presented = StepKind.REPORT in meeting.held_steps
-    return end_of_day(get_local_date(meeting.starts_at)) if is_presented else None
+    return compute_day_end(get_local_date(meeting.starts_at)) if is_presented else None
 
 
 def list_motions(session: Session, **of_sessions: int | None) -> Sequence[Motion]:

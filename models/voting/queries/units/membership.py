@@ -36,7 +36,7 @@ from models.scoring.queries.score_table.departures import (
 )
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Sheet, SheetState
-from models.shared.dates import end_of_day, get_local_date
+from models.shared.dates import compute_day_end, get_local_date
 from models.shared.refusals import UnknownButton
 from models.shared.text import fold_text
 from models.voting.refusals import UnitIsVoting
@@ -163,7 +163,7 @@ def _list_active_days(
     )
     # An absent unit can still be taken off the roll of today's meeting, whose quorum it blocks.
     over = col(Meeting.closed_at).is_not(None) | (
-        col(Meeting.starts_at) <= end_of_day(today - _DAY)
+        col(Meeting.starts_at) <= compute_day_end(today - _DAY)
     )
     meetings = session.exec(
         select(Meeting.starts_at)
@@ -180,13 +180,13 @@ def _list_active_days(
 
 def is_built_on(session: Session, change: UnitChange) -> bool:
     """Return whether the cluster has voted, met or ranked since, or the new unit has acted."""
-    request = UnitRequest.from_json(change.request)
+    request = UnitRequest.deserialize(change.request)
     unit_id = change.unit_id
     if request.unranked and has_agreed_table_with_unranked_unit(
         session, change.cluster_id, request.leaving
     ):
         return True
-    since = max(change.at, end_of_day(request.day - _DAY))
+    since = max(change.at, compute_day_end(request.day - _DAY))
     traces = [
         select(Motion.id)
         .where(Motion.cluster_id == change.cluster_id, col(Motion.opened_at) >= since)
@@ -211,7 +211,7 @@ def find_leaver(
 ) -> tuple[str, date] | None:
     """Find a unit that a change ends between two moments; return its name and its last day."""
     for change in list_changes(session, cluster_id):
-        request = UnitRequest.from_json(change.request)
+        request = UnitRequest.deserialize(change.request)
         if request.leaving and get_local_date(now) < request.day <= get_local_date(until):
             return change.names[0], request.day - _DAY
     for unit_id, member in load_memberships(session, cluster_id).items():  # as a roster ends them

@@ -9,7 +9,7 @@ from tests.criteria.rules.own_rows import HEADINGS, PARTS, TOTAL, find, list_unu
 
 def score(data, answers):
     """The points that typed answers earn together."""
-    items = {code: read_table(data).item(code) for code in answers}
+    items = {code: read_table(data).get_item(code) for code in answers}
     return sum(
         compute_item_points(x, parse_answer(x, answers[code])).points for code, x in items.items()
     )

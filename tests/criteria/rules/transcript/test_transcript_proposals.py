@@ -111,7 +111,7 @@ def test_a_rule_in_brackets_belongs_to_the_deduction_above_it():
 def test_a_penalty_for_every_three_counts_full_threes_and_survives_the_workbook():
     data = read_rule("Cứ 3 lượt đi muộn trừ 1 điểm")
     copy = read_criteria_workbook(write_criteria_workbook(data)).data
-    item = read_table(copy).item("I.1")
+    item = read_table(copy).get_item("I.1")
 
     assert check_table(copy) == []
     assert [compute_item_points(item, parse_answer(item, times)).points for times in "2356"] == [

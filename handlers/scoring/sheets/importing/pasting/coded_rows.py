@@ -111,7 +111,7 @@ def find_coded_answers(text: str, table: CriteriaTable) -> CodedRows | None:
 
 
 def _is_only_result(table: CriteriaTable, code: str, value: str) -> bool:
-    item = table.item(code)
+    item = table.get_item(code)
     try:
         read_points(item, value)
     except Refusal:

@@ -205,7 +205,7 @@ def _counts_columns(row: Cells) -> bool:
 
 
 def _build_columns(purposes: list[str], labels: Cells) -> Columns:
-    def places(purpose: str) -> list[int]:
+    def list_places(purpose: str) -> list[int]:
         return [at for at, column_purpose in enumerate(purposes) if column_purpose == purpose]
 
     # “Trừ tối đa” is the price itself, unless another column has that.
@@ -214,31 +214,31 @@ def _build_columns(purposes: list[str], labels: Cells) -> Columns:
             purposes[at] = LIMIT
         elif _DEDUCTION_RULES.fullmatch(fold_text(label)) and MINUS not in purposes:
             purposes[at] = MINUS  # “Cách trừ điểm” gives its prices their direction
-    points = places(POINTS)
+    points = list_places(POINTS)
     likely = [at for at in points if vocabulary.MAXIMUM.search(fold_text(labels[at]))]
     given = [at for at in points if not vocabulary.FILLED_IN.search(fold_text(labels[at]))]
     first = next(iter(likely or given or points), None)
     spare = [at for at in given if at != first]
-    texts = [at for at in places(TEXT) if first is None or at < max([first, *spare])] or places(
-        TEXT
-    )[:1]
+    texts = [
+        at for at in list_places(TEXT) if first is None or at < max([first, *spare])
+    ] or list_places(TEXT)[:1]
     # Reports list shares too; only beside criteria are they weights.
     weights = [
-        at for at in places(WEIGHT) if texts or vocabulary.WEIGHT.search(fold_text(labels[at]))
+        at for at in list_places(WEIGHT) if texts or vocabulary.WEIGHT.search(fold_text(labels[at]))
     ]
     return Columns(
-        number=next(iter(places(NUMBER)), None),
+        number=next(iter(list_places(NUMBER)), None),
         texts=tuple(texts),
         points=first,
-        how=tuple(sorted({*places(HOW), *places(LIMIT), *places(TEXT)} - {*texts})),
-        proof=next(iter(places(PROOF)), None),
-        scorer=next(iter(places(SCORER)), None),
-        plus=next(iter(places(PLUS)), None),
-        minus=next(iter(places(MINUS)), None),
+        how=tuple(sorted({*list_places(HOW), *list_places(LIMIT), *list_places(TEXT)} - {*texts})),
+        proof=next(iter(list_places(PROOF)), None),
+        scorer=next(iter(list_places(SCORER)), None),
+        plus=next(iter(list_places(PLUS)), None),
+        minus=next(iter(list_places(MINUS)), None),
         spare=tuple(spare),
         labels=tuple(labels),
         weight=next(iter(weights), None),
-        limits=tuple(places(LIMIT)),
+        limits=tuple(list_places(LIMIT)),
     )
 
 
