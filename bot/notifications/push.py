@@ -21,7 +21,7 @@ from bot.sending.channel import (
     VapidKey,
     convert_network_error,
 )
-from bot.timing.clock import system_clock
+from bot.timing.clock import Clock, system_clock
 from models.people.rules.push_endpoints import is_known_endpoint
 
 if TYPE_CHECKING:
@@ -59,11 +59,13 @@ class WebPusher:
         self,
         public_url: str,
         contact: str,
+        clock: Clock,
         transport: "httpx.AsyncBaseTransport | None" = None,
     ) -> None:
         self._contact = contact or f"postmaster@{urlsplit(public_url).hostname}"
         self._tokens = dict[tuple[str | None, str], tuple[float, str]]()
         """For each push service and key: when its authorization was signed, and its text."""
+        self._clock = clock
         self._transport = transport
 
     @cached_property
@@ -99,7 +101,7 @@ class WebPusher:
             raise ChatUnreachable
         if status in _THROTTLED or answer.is_server_error:
             raise RateLimited(
-                read_retry_after(answer.headers.get("Retry-After", ""), system_clock())
+                read_retry_after(answer.headers.get("Retry-After", ""), self._clock())
             )
         if not answer.is_success:
             reason = _REASON.search(answer.text[:200])
@@ -117,10 +119,12 @@ class WebPusher:
         sealer = WebPush(
             key.private_pem.encode(), key.public_pem.encode(), self._contact, ttl=KEPT_SECONDS
         )
+        now = self._clock().timestamp()
+        # The library adds this to the PC's own time, and its constructor takes no correction.
+        sealer.expiration = 2 * TOKEN_SECONDS + round(now - system_clock().timestamp())
         sealed = sealer.get(json.dumps(dict(message.payload), ensure_ascii=False), target)
         headers = {name: str(value) for name, value in sealed.headers.items()}
         service = (urlsplit(message.endpoint).hostname, key.public_pem)
-        now = system_clock().timestamp()
         signed_at, token = self._tokens.get(service, (0.0, ""))
         if signed_at <= now < signed_at + TOKEN_SECONDS:
             headers["authorization"] = token

@@ -233,7 +233,7 @@ async def _serve(
     quota = Quota(config.zalo_bot_monthly)
     chats = ZaloChats(database, clock, address, notifiers, quota)
     pusher = (
-        WebPusher(config.public_url, contact=config.choose_push_contact())
+        WebPusher(config.public_url, config.choose_push_contact(), clock)
         if config.offers_push
         else None
     )

@@ -2,6 +2,8 @@
 
 import json
 import re
+import time
+from types import SimpleNamespace
 from urllib.parse import urlsplit
 
 import pytest
@@ -14,11 +16,13 @@ from starlette.responses import Response
 from bot.backups.database_copy import move_into
 from bot.database import Database
 from bot.notifications.push import BUSY_SECONDS, read_retry_after
+from bot.timing.clock import system_clock
 from models.installation_status import load_overview
 from models.people.actions.signing_in import devices
 from models.people.queries.push import find_application_server_key
 from models.people.rules.push_endpoints import is_known_endpoint
 from models.people.tables import Device, PushSubscription, Role
+from tests.bot.service_clock_helpers import ahead_or_behind
 from tests.browser import open_browser
 from tests.notifications.push_helpers import join_with_push, pushing, report_shown, subscribe
 from tests.notifications.push_service import decode, decrypt
@@ -165,6 +169,18 @@ async def test_a_subscription_ends(stage, service, how):
 
     assert not stage.rows(PushSubscription, device=device.token_hash)
     assert device.token_hash[: devices.SHOWN] not in str(subscription.messages)
+
+
+@ahead_or_behind
+async def test_a_token_is_valid_by_the_corrected_clock(stage, service, monkeypatch, error):
+    pc = SimpleNamespace(time=lambda: time.time() + error.total_seconds())
+    monkeypatch.setattr("webpush.vapid.time", pc)
+    monkeypatch.setattr("bot.notifications.push.system_clock", lambda: system_clock() + error)
+    visitor = await Visitor(stage, service.url).joins("Kho bạc", role=Role.OFFICER)
+
+    subscription = await subscribe(stage, service, visitor)
+
+    assert len(subscription.messages) == 1  # the service takes only a valid token
 
 
 async def test_bad_subscriptions_are_refused_and_trials_are_paced(stage, service):
