@@ -9,9 +9,8 @@ from sqlmodel import Session, col, select
 from models.people.access import Actor, Right, has_right
 from models.people.outbox import invalidate_screens
 from models.people.tables import Cluster, Unit
-from models.record.rules import CHECKED_TIMES, FIRST, hash_entry, serialize_canonically
+from models.record.rules import FIRST, hash_entry, serialize_canonically
 from models.record.tables import RecordEntry
-from models.shared.tables import select_columns
 from models.shared.topic_names import make_cluster_topic
 
 
@@ -23,26 +22,18 @@ def append_entry(
     facts: Mapping[str, Any],
     now: datetime,
     me: Actor | None = None,
+    *,
+    deadline: datetime | None = None,
 ) -> RecordEntry:
     """Add an entry to the cluster's record of a year, chained to the last one.
 
     Call it late in the transaction: it locks the chain until the end. If the clock has been put
-    back, the entry gets the time of the last one.
+    back, the entry gets the time of the last one, unless that would miss its `deadline`.
     """
-    # Whoever adds to the cluster's record waits here, so that no number is given twice.
-    code = session.execute(
-        select_columns(Cluster.code)
-        .where(col(Cluster.id) == cluster_id)
-        .with_for_update(key_share=True)
-    ).scalar_one()
-    last = session.exec(
-        select(RecordEntry)
-        .where(RecordEntry.cluster_id == cluster_id, RecordEntry.year == year)
-        .order_by(col(RecordEntry.seq).desc())
-        .limit(1)
-    ).first()
+    code = _lock_chain(session, cluster_id)
+    last = _find_last_entry(session, cluster_id, year)
     before, seq = (last.hash, last.seq + 1) if last else (FIRST, 1)
-    at = max(now, last.at) if last and kind not in CHECKED_TIMES else now
+    at = _choose_time(last, now, deadline)
     body = serialize_canonically(
         {
             "seq": seq,
@@ -66,6 +57,32 @@ def append_entry(
     session.add(entry)
     invalidate_screens(session, make_cluster_topic(cluster_id), but=me.chat if me else None)
     return entry
+
+
+def reserve_entry_time(
+    session: Session, cluster_id: int, year: int, now: datetime, deadline: datetime
+) -> datetime:
+    """Lock the chain, and return the time of its next entry, for facts that must repeat it."""
+    _lock_chain(session, cluster_id)
+    return _choose_time(_find_last_entry(session, cluster_id, year), now, deadline)
+
+
+def _choose_time(last: RecordEntry | None, now: datetime, deadline: datetime | None) -> datetime:
+    # Verifiers refuse an entry that misses its deadline, and no clock may move an announced one.
+    if last is None or (deadline is not None and last.at >= deadline):
+        return now
+    return max(now, last.at)
+
+
+def _lock_chain(session: Session, cluster_id: int) -> str:
+    """Wait for others who add to the cluster's record, and return the cluster's code."""
+    query = select(Cluster.code).where(Cluster.id == cluster_id)
+    return session.exec(query.with_for_update(key_share=True)).one()
+
+
+def _find_last_entry(session: Session, cluster_id: int, year: int) -> RecordEntry | None:
+    entries = select(RecordEntry).filter_by(cluster_id=cluster_id, year=year)
+    return session.exec(entries.order_by(col(RecordEntry.seq).desc()).limit(1)).first()
 
 
 def _describe_actor(

@@ -12,8 +12,6 @@ FORMAT = "thidua-record-1"
 """The format name of an exported record."""
 SHORT = 16
 """How many hexadecimal digits of a hash are posted and printed."""
-CHECKED_TIMES = frozenset({"opened", "extended", "voter-admitted", "paper"})
-"""The kinds of entry that verifiers would refuse with a later time than their own."""
 
 
 def serialize_canonically(value: Any) -> str:

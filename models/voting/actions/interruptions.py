@@ -98,7 +98,7 @@ def _extend_for_gap(session: Session, motion: Motion, gap: Gap, people: Sequence
 
     # Verifiers allow no extension after the end, so it takes effect when the gap began.
     began = min(gap.since, missed - _SECOND)
-    record_extension(session, None, motion, closes_at, began)
+    record_extension(session, None, motion, closes_at, began, is_backdated=True)
     write_audit_entry(
         session,
         began,
@@ -223,7 +223,7 @@ def extend_held_votes(session: Session, me: Actor, motion_id: int, now: datetime
     for motion in motions:
         _, missed = _get_times(motion)
         # Verifiers allow no extension after the end; the audit log has the time of her decision.
-        record_extension(session, me, motion, closes_at, missed - _SECOND)
+        record_extension(session, me, motion, closes_at, missed - _SECOND, is_backdated=True)
         log_action(session, me, motion.cluster_id, f"motion:{motion.id}", "held-vote-extended", now)
         tell_of_extension(session, me, motion, closes_at, now)
 

@@ -10,7 +10,7 @@ from models.people.access import Actor, Right
 from models.people.actions.audit_log import log_action
 from models.people.outbox import enqueue_letters, recheck_reminders
 from models.people.queries.members import map_unit_codes
-from models.record.actions import append_entry
+from models.record.actions import append_entry, reserve_entry_time
 from models.record.rules import hash_value, serialize_canonically
 from models.shared.audit_verbs import LAST_CALL_ANNOUNCED
 from models.voting.actions.open_votes import invalidate_motion_screens
@@ -67,16 +67,18 @@ def _shorten_vote(
 ) -> None:
     codes = map_unit_codes(session, [unit.unit_id for unit in vote.roll if unit.person_id])
     earlier = read_recorded_manifest(motion)
-    manifest = continue_manifest(earlier, codes.values(), now)
-    motion.last_call_manifest = serialize_canonically(manifest)
-    motion.closes_at = choose_last_call_end(now)
-
     year = find_year(session, motion)
+    closes_at = choose_last_call_end(now)
+    recorded_at = reserve_entry_time(session, motion.cluster_id, year, now, closes_at)
+    manifest = continue_manifest(earlier, codes.values(), recorded_at, closes_at)
+    motion.last_call_manifest = serialize_canonically(manifest)
+    motion.closes_at = closes_at
+
     ballot_id = manifest["ballot"]
     ending = {"ballot": earlier["ballot"], "why": CONTINUED + ballot_id}
     append_entry(session, motion.cluster_id, year, "void", ending, now, me)
     opening = {"ballot": ballot_id, "manifest": manifest, "manifest_hash": hash_value(manifest)}
-    append_entry(session, motion.cluster_id, year, "opened", opening, now, me)
+    append_entry(session, motion.cluster_id, year, "opened", opening, now, me, deadline=closes_at)
 
     silent = [unit.unit_id for unit in vote.roll if not (unit.voted or unit.excluded)]
     before = {"closes_at": vote.closes_at.isoformat(), "silent": silent}

@@ -129,15 +129,26 @@ def extend_vote(
 
 
 def record_extension(
-    session: Session, me: Actor | None, motion: Motion, closes_at: datetime, now: datetime
+    session: Session,
+    me: Actor | None,
+    motion: Motion,
+    closes_at: datetime,
+    now: datetime,
+    *,
+    is_backdated: bool = False,
 ) -> None:
-    """Move a locked vote's closing time, and write that into the record."""
+    """Move a locked vote's closing time, and write that into the record.
+
+    A backdated extension took effect at an earlier `now`, which its entry keeps.
+    """
+    old_end = None if motion.form is VotingForm.PAPER else motion.closes_at
+    deadline = now if is_backdated else old_end
     motion.closes_at = closes_at
     motion.held_until = None
     motion.unheard_units = []
     year = find_year(session, motion)
     facts = {"ballot": get_ballot_id(motion), "closes_at": closes_at.isoformat()}
-    append_entry(session, motion.cluster_id, year, "extended", facts, now, me)
+    append_entry(session, motion.cluster_id, year, "extended", facts, now, me, deadline=deadline)
 
 
 def record_unheard_units(session: Session, motion: Motion, kind: str, now: datetime) -> None:

@@ -23,7 +23,10 @@ def choose_last_call_end(now: datetime) -> datetime:
 
 
 def continue_manifest(
-    manifest: Mapping[str, Any], with_voters: Collection[str], now: datetime
+    manifest: Mapping[str, Any],
+    with_voters: Collection[str],
+    opened_at: datetime,
+    closes_at: datetime,
 ) -> dict[str, Any]:
     """Return the manifest that takes over at a last call.
 
@@ -41,8 +44,8 @@ def continue_manifest(
         "ballot": seal + suffix,
         "motion": motion_id + suffix,
         "roll": roll,
-        "opened_at": now.isoformat(),
-        "closes_at": choose_last_call_end(now).isoformat(),
+        "opened_at": opened_at.isoformat(),
+        "closes_at": closes_at.isoformat(),
     }
 
 

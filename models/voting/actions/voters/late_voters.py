@@ -38,8 +38,7 @@ def admit_late_voter(session: Session, cluster_id: int, person_id: int, now: dat
         sitting = session.get_one(ReviewSession, motion.session_id)
         for unit in list_electorate(session, sitting, now):
             if unit.person_id == person_id and _put_on_roll(session, motion, unit):
-                facts = {"ballot": get_ballot_id(motion), "unit": unit.code}
-                append_entry(session, cluster_id, sitting.year, "voter-admitted", facts, now)
+                _record_admission(session, motion, sitting.year, unit, now)
                 _announce_admission(session, motion, unit, now)
                 # A notice that began without this voter must not run out against them.
                 withdraw_request(session, motion.id)
@@ -62,6 +61,14 @@ def _put_on_roll(session: Session, motion: Motion, unit: VotingUnit) -> bool:
     note = VoterNote(unit.code, unit.short_name, "", proxy=False, shares_with="", late=True)
     motion.voter_notes = [*motion.voter_notes, note._asdict()]
     return True
+
+
+def _record_admission(
+    session: Session, motion: Motion, year: int, unit: VotingUnit, now: datetime
+) -> None:
+    facts = {"ballot": get_ballot_id(motion), "unit": unit.code}
+    end = motion.closes_at
+    append_entry(session, motion.cluster_id, year, "voter-admitted", facts, now, deadline=end)
 
 
 def _announce_admission(session: Session, motion: Motion, unit: VotingUnit, now: datetime) -> None:
