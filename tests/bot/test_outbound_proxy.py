@@ -158,12 +158,12 @@ async def test_the_doctor_says_that_socks_is_not_supported(env_file):
 
 
 MALFORMED = [
-    "127.0.0.1:3128:lan:secret",
-    "http://lan:secret#1@127.0.0.1:3128",
-    "http://lan:12/secret@127.0.0.1:3128",
-    "http://lan:secret@127.0.0.1:99999",
-    "http://lan:secret",
-    "ftp://lan:secret@127.0.0.1",
+    "127.0.0.1:3128:lan:m4tkhau",
+    "http://lan:m4tkhau#1@127.0.0.1:3128",
+    "http://lan:12/m4tkhau@127.0.0.1:3128",
+    "http://lan:m4tkhau@127.0.0.1:99999",
+    "http://lan:m4tkhau",
+    "ftp://lan:m4tkhau@127.0.0.1",
 ]
 
 
@@ -181,7 +181,7 @@ async def test_a_malformed_proxy_is_reported_without_its_password(
 
     assert not findings[check].good
     assert find_proxy("https://zalo.invalid") is None
-    assert "secret" not in f"{findings} {caplog.text}"
+    assert "m4tkhau" not in f"{findings} {caplog.text}"
 
 
 @pytest.mark.parametrize(
