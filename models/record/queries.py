@@ -5,16 +5,17 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import func
+from sqlalchemy import ColumnElement
 from sqlmodel import Session, col, select
 
 from models.record.rules import SHORT
 from models.record.tables import RecordEntry
-from models.shared.messaging_tables import IS_WAITING, Letter
+from models.shared.messaging_tables import Letter, LetterState
 from models.shared.tables import select_columns
 
 MEETING_CHECKPOINT = "meeting-checkpoint"
 """The kind of letter, and of post, that calls a meeting over and gives its checkpoint."""
+_POSTS_WITH_CHECKPOINT = ("ballot-counted", "ranking", "meeting-summary", MEETING_CHECKPOINT)
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,19 +53,37 @@ def has_entry_since(session: Session, cluster_id: int, year: int, since: datetim
     return session.exec(entries.where(RecordEntry.at >= since).limit(1)).first() is not None
 
 
-def is_table_covered(session: Session, cluster_id: int, year: int) -> bool:
-    """Say whether a result's or a coming meeting's checkpoint covers the last locked table."""
-    locks = select(func.max(RecordEntry.seq)).where(
-        RecordEntry.cluster_id == cluster_id,
-        RecordEntry.year == year,
-        RecordEntry.kind == "table-agreed",
+def is_entry_covered(session: Session, entry: RecordEntry) -> bool:
+    """Say whether members and groups have a checkpoint that covers an entry, or are promised one.
+
+    A group's letter stands for the members' too: it is queued even if there is no group.
+    """
+    posts = select(Letter).where(
+        Letter.cluster_id == entry.cluster_id,
+        col(Letter.kind).in_(_POSTS_WITH_CHECKPOINT),
+        col(Letter.params)["year"].as_integer() == entry.year,
     )
-    locked_in = session.exec(locks).one() or 0
-    is_result = col(Letter.kind) == "ballot-counted"
-    is_coming = (col(Letter.kind) == MEETING_CHECKPOINT) & IS_WAITING
-    posts = select(Letter).where(Letter.cluster_id == cluster_id, is_result | is_coming)
-    return any(
-        post.kind == MEETING_CHECKPOINT or post.params["seq"] >= locked_in
-        for post in session.exec(posts)
-        if post.params.get("year") == year
-    )
+    return any(_covers_entry(session, post, entry) for post in session.exec(posts).all())
+
+
+def _covers_entry(session: Session, post: Letter, entry: RecordEntry) -> bool:
+    if post.kind == MEETING_CHECKPOINT:
+        if post.state is LetterState.WAITING:
+            return True  # it is read from the record when it leaves
+        # A meeting that has recorded nothing sends none.
+        is_sent = col(Letter.state) == LetterState.SENT
+        was_sent = _has_meeting_letter(session, post, MEETING_CHECKPOINT, is_sent)
+        return was_sent and entry.at <= post.not_before
+    if post.kind == "meeting-summary":
+        # The members' checkpoint is that of the write-up, which may be long before the closing.
+        is_later = col(Letter.params)["seq"].as_integer() >= entry.seq
+        return _has_meeting_letter(session, post, "written-up", is_later)
+    return int(post.params["seq"]) >= entry.seq
+
+
+def _has_meeting_letter(
+    session: Session, post: Letter, kind: str, condition: ColumnElement[bool]
+) -> bool:
+    """Say whether a letter of that kind, about the same meeting as a post, meets a condition."""
+    has_key = col(Letter.key).startswith(f"{kind}:{post.params['meeting']}:")
+    return session.exec(select(Letter.id).where(has_key, condition).limit(1)).first() is not None

@@ -62,20 +62,22 @@ def write_call(turn: Turn, params: Params) -> Screen | None:
     is_reminder = params.get("is_reminder")
     is_card = is_in_telegram(turn) and not is_reminder
     notes = list_voter_lines(find_opening_notes(session, params["agenda"], params["opening"]), t)
+    # No call is queued with a checkpoint any more, but an edit must keep one that was posted.
+    ending = join_paragraphs(notes, format_queued_checkpoint(turn, params))
     outlasts_voting = is_card or params.get("is_edit")
     if not votes:
-        return _render_ended_call(turn, opened, notes) if outlasts_voting else None
+        return _render_ended_call(turn, opened, ending) if outlasts_voting else None
     if votes[0].is_restored:
         title = format_title(votes[0].group_title or votes[0].title, votes[0].round, t)
         stopped = join_lines(title, explain_restored_vote(t))
-        return Screen(join_paragraphs(stopped, notes)) if outlasts_voting else None
+        return Screen(join_paragraphs(stopped, ending)) if outlasts_voting else None
     objections = not is_reminder and _invite_objections(turn, votes)
     shows_turnout = is_card or any(vote.voted for vote in votes)
     text = join_paragraphs(
         join_lines(view.describe_call(votes, _choose_size(turn), t), objections),
         shows_turnout and view.describe_turnout(votes, t),
         not is_in_telegram(turn) and _say_where_to_vote(turn, votes),
-        notes,
+        ending,
     )
     choices = view.list_choice_buttons(votes[0], t) if is_card and len(opened) == 1 else ()
     rows = choices or view.link_to_ballot(votes, turn.bot_name, t)
@@ -83,7 +85,7 @@ def write_call(turn: Turn, params: Params) -> Screen | None:
     return Screen(text, (*rows, *scores), thread=_find_topic(turn, params))
 
 
-def _render_ended_call(turn: Turn, votes: Sequence[VoteProgress], notes: Markup) -> Screen:
+def _render_ended_call(turn: Turn, votes: Sequence[VoteProgress], ending: Markup) -> Screen:
     """Render a call without its buttons. The results have a post of their own.
 
     A count that is annulled with another one has no such post, and is told here.
@@ -99,7 +101,7 @@ def _render_ended_call(turn: Turn, votes: Sequence[VoteProgress], notes: Markup)
         view.describe_call(votes, view.IN_TELEGRAM, t),
         bold(t("Voting has ended")),
         view.describe_results(annulled, view.IN_TELEGRAM, t),
-        notes,
+        ending,
     )
     return Screen(text)
 
@@ -148,7 +150,7 @@ def _say_where_to_vote(turn: Turn, votes: Sequence[VoteProgress]) -> Markup:
 
 
 def format_queued_checkpoint(turn: Turn, params: Params) -> Markup:
-    """Format the checkpoint of a post with a result or a ranking; nothing if it has none."""
+    """Format the checkpoint that was queued with a post; nothing if it has none."""
     head = read_checkpoint(params)
     return small(describe_checkpoint(head, turn.today, turn.t)) if head else Markup()
 

@@ -22,7 +22,7 @@ from models.people.queries.members import (
 )
 from models.people.rules.consent import ConsentState
 from models.record.actions import append_entry
-from models.record.queries import find_chain_head, is_table_covered
+from models.record.queries import find_chain_head, is_entry_covered
 from models.record.rules import hash_value
 from models.record.tables import RecordEntry
 from models.scoring import access
@@ -134,23 +134,31 @@ def record_step(
     transaction. `version` names that table if the period has got a new one since, and `more` are
     further facts of the entry.
     """
-    agreed = session.get(TableVersion, (period.id, version or period.version))
-    facts = _describe_version(period, parse_agreed_table(agreed.content)) if agreed else {}
-    if facts and _is_recorded(session, period, facts):
+    facts = _describe_agreed_version(session, period, version or period.version)
+    if _find_table_entry(session, period, facts):
         append_entry(
             session, period.cluster_id, period.year, kind, {**facts, **(more or {})}, now, me
         )
 
 
-def _is_recorded(session: Session, period: Period, facts: Mapping[str, Any]) -> bool:
-    bodies = session.exec(
-        select(RecordEntry.body).where(
-            RecordEntry.cluster_id == period.cluster_id,
-            RecordEntry.year == period.year,
-            RecordEntry.kind == "table-agreed",
-        )
-    ).all()
-    return any(facts.items() <= json.loads(body)["facts"].items() for body in bodies)
+def _describe_agreed_version(session: Session, period: Period, version: int) -> dict[str, Any]:
+    agreed = session.get(TableVersion, (period.id, version))
+    return _describe_version(period, parse_agreed_table(agreed.content)) if agreed else {}
+
+
+def _find_table_entry(
+    session: Session, period: Period, facts: Mapping[str, Any]
+) -> RecordEntry | None:
+    """Find the entry that has recorded the agreed table which these facts describe."""
+    if not facts:
+        return None
+    locks = select(RecordEntry).where(
+        RecordEntry.cluster_id == period.cluster_id,
+        RecordEntry.year == period.year,
+        RecordEntry.kind == "table-agreed",
+    )
+    entries = session.exec(locks).all()
+    return next((x for x in entries if facts.items() <= json.loads(x.body)["facts"].items()), None)
 
 
 def _describe_version(period: Period, content: Mapping[str, Any]) -> dict[str, Any]:
@@ -561,10 +569,13 @@ def _announce_stage(
 
 def _make_checkpoint_params(session: Session, period: Period) -> dict[str, Any]:
     """Return the parameters of the checkpoint of a published ranking that no other covers."""
-    record = period.cluster_id, period.year
-    if period.stage is not Stage.PUBLISHED or is_table_covered(session, *record):
+    if period.stage is not Stage.PUBLISHED:
         return {}
-    head = find_chain_head(session, *record)
+    facts = _describe_agreed_version(session, period, period.version)
+    entry = _find_table_entry(session, period, facts)
+    if entry is None or is_entry_covered(session, entry):
+        return {}  # no checkpoint can cover a table that is older than the record
+    head = find_chain_head(session, period.cluster_id, period.year)
     return head.make_params() if head else {}
 
 
