@@ -22,7 +22,14 @@ from bot.sending.letter_threads import (
     take_over_message,
 )
 from bot.sending.page_letters import find_page_letter_id, store_page_letter
-from bot.sending.retired_letters import is_watched, render_retired_call, stop_watching, watch_call
+from bot.sending.retired_letters import (
+    is_check_due,
+    is_watched,
+    pause_checks,
+    render_retired_call,
+    stop_watching,
+    watch_call,
+)
 from bot.sending.screen_json import serialize_screen
 from bot.system.logs import log_error
 from handlers.intents.letter_replies import list_reply_routes
@@ -307,9 +314,8 @@ def claim_outdated_letters(
     Those that quiet hours hold back are written on their readers' pages here, and need no sending.
     """
     # Calls come last, because most of them turn out to need no edit.
-    stale = (
-        select(Letter).where(Letter.stale).order_by(col(Letter.kind).in_(on.list_calling_letters()))
-    )
+    is_call = col(Letter.kind).in_(on.list_calling_letters())
+    stale = select(Letter).where(Letter.stale, ~is_call | is_check_due(now)).order_by(is_call)
     rows = _lock_unheld_letters(session, stale, now, EDITS_AT_ONCE)
     blank = _make_blank_turn(session, now, rng, bot_name, page)
     unsent = [letter for letter in rows if _is_held_for_quiet_hours(blank, letter)]
@@ -400,6 +406,8 @@ def _prepare_edit(blank: Turn, letter: Letter) -> OutgoingLetter | None:
     if turn is None or screen is None:
         letter.stale = False
         letter.open = is_watched(letter) and bool(turn and turn.is_seated and letter.message_id)
+        if letter.open and letter.state is LetterState.SENT:
+            pause_checks(letter, blank.now)
         return None
     letter.held_until = turn.now + HOLD
     tells = [list(duty) for duty in screen.tells]

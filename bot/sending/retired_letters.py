@@ -1,10 +1,11 @@
 """A letter that calls for something loses its buttons once its matter has ended.
 
 Its own writer says when: by returning None, as it would before sending. So each such letter is
-written again whenever its cluster changes, and once a day.
+written again when its cluster changes, at most twice a minute, and once a day.
 """
 
 from collections.abc import Collection
+from datetime import datetime, timedelta
 
 from markupsafe import Markup
 from sqlalchemy import ColumnElement, update
@@ -17,10 +18,12 @@ from handlers.toolkit.route import is_home
 from handlers.toolkit.screen import Screen
 from handlers.toolkit.turn import Turn
 from models.people.tables import Mandate
-from models.shared.messaging_tables import Letter
+from models.shared.messaging_tables import IS_WAITING, Letter
 
 _SHOWN = "shown_text"
 """The parameter that keeps what the reader has, until the letter is retired."""
+_CHECK_PAUSE = timedelta(seconds=30)
+"""Between two checks of a call. At a roll call, each unit's answer would check everybody's."""
 
 
 def watch_call(letter: Letter, screen: Screen) -> None:
@@ -37,6 +40,20 @@ def is_watched(letter: Letter) -> bool:
 def stop_watching(letter: Letter) -> None:
     """Forget the text of a letter that has been retired."""
     letter.params = {name: value for name, value in letter.params.items() if name != _SHOWN}
+
+
+def pause_checks(letter: Letter, now: datetime) -> None:
+    """Have the next changes wait for one common check of a call that has been found true."""
+    letter.not_before = now + _CHECK_PAUSE
+
+
+def is_check_due(now: datetime) -> ColumnElement[bool]:
+    """Return the condition that a letter is in no pause between its checks.
+
+    A pause that ends too far ahead began before the clock stepped back, and is ignored.
+    """
+    ends_at = col(Letter.not_before)
+    return IS_WAITING | (ends_at <= now) | (ends_at > now + _CHECK_PAUSE)
 
 
 def render_retired_call(turn: Turn, letter: Letter) -> Screen | None:

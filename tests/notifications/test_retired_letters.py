@@ -4,6 +4,7 @@ from datetime import timedelta
 
 import pytest
 
+from bot.sending import outbox
 from models.meetings.actions import rollcall
 from models.shared.messaging_tables import Letter
 from models.voting.actions.open_votes import extend_vote
@@ -37,7 +38,7 @@ async def test_an_extension_is_retired_by_the_count(either_stage):
     sitting.cast_all(motion, *["yes"] * 8)
     sitting.close_early(motion)
     await stage.later(seconds=2)
-    await stage.later(seconds=2)
+    await stage.later(seconds=30)
 
     retired = read_letter(stage, member, "ballot-remind")
     assert retired == (f"{RETIRED}\n\n{text}", ["🏠 Trang chính"])
@@ -58,7 +59,37 @@ async def test_a_roll_call_stays_until_it_ends(stage, is_closed):
     if is_closed:
         meeting.by(rollcall.end_meeting, meeting.id)
     await stage.later(days=0 if is_closed else 1, seconds=2)
-    await stage.later(seconds=2)
+    await stage.later(seconds=30)
 
     text, labels = read_letter(stage, member, "roll-open")
     assert (text.startswith(RETIRED), labels) == (True, ["🏠 Trang chính"])
+
+
+async def test_a_run_of_changes_checks_a_call_at_its_start_and_once_afterwards(
+    either_stage, monkeypatch
+):
+    stage = either_stage
+    await stage.head()
+    member = await stage.joins("Hải quan")
+    meeting = call_roll(stage)
+    for _ in range(3):
+        await stage.later(seconds=31)
+    checks = []
+    render = outbox.render_retired_call
+
+    def note_check(turn, letter):
+        checks.append(letter.chat_id)
+        return render(turn, letter)
+
+    monkeypatch.setattr(outbox, "render_retired_call", note_check)
+
+    for unit in ("Kho bạc", "Thống kê", "Ngân hàng", "Hải quan"):
+        meeting.by(rollcall.mark_unit_present, meeting.id, meeting.unit(unit), 0)
+        await stage.later(seconds=2)
+        await stage.later(seconds=2)
+    assert checks.count(member.chat.id) == 1
+
+    await stage.later(seconds=30)
+
+    assert checks.count(member.chat.id) == 2
+    assert read_letter(stage, member, "roll-open")[0].startswith(RETIRED)
