@@ -35,7 +35,15 @@ from models.scoring.rules.appraiser_replies import (
     parse_appraisal_command,
 )
 from models.shared.text import fold_text
-from models.shared.vocabulary import MILD, OPENING, POLITE, Grade, grade_answer, strip_courtesies
+from models.shared.vocabulary import (
+    FIRM_YES,
+    MILD,
+    OPENING,
+    POLITE,
+    Grade,
+    grade_answer,
+    strip_courtesies,
+)
 from models.voting.rules.motion import NO
 from models.voting.rules.typed_choice import read_opinion
 
@@ -70,7 +78,7 @@ def serve_yes_or_no(turn: Turn, place: TypingPlace) -> TypedPress | Screen | Non
         return TypedPress(trials[0].to)
     if sentence.find(_GO_AHEAD):  # “thôi” before an order only ends the hesitating
         sentence = sentence.drop("^(?:mà )?thôi")
-    if sentence.find("đồng ý|đúng|xác nhận"):
+    if sentence.find(FIRM_YES):
         sentence = sentence.drop("cảm ơn")
     order = f"{_GO_AHEAD}|thì|nộp" if place.route.startswith("sheet.check") else _GO_AHEAD
     if rest.find("^(?:gửi|nộp)$|send") and (main is None or main.to.startswith("sheet.rest")):

@@ -5,7 +5,7 @@ from enum import StrEnum
 
 from handlers.toolkit.i18n import Translator
 from models.shared.text import fold_text
-from models.shared.vocabulary import COURTESIES, list_words
+from models.shared.vocabulary import BESIDE_COMMAND, list_words
 
 
 class Word(StrEnum):
@@ -62,7 +62,7 @@ _TYPED = {
     Word.PRESENT: "trinh|present",
     Word.ADJOURN: "be mac|adjourn",
 }
-_PARTICLE = re.compile(f"{COURTESIES}|vang|ừ|ok|đi|di|luôn")
+_PARTICLE = re.compile(BESIDE_COMMAND)
 
 
 def parse_control_word(text: str) -> Word | None:

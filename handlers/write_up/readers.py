@@ -19,6 +19,7 @@ from handlers.toolkit.grammar.sentence import Sentence
 from models.criteria.rules.settings import Honour
 from models.people.queries.members import MemberUnit
 from models.shared.text import fold_text
+from models.shared.vocabulary import ENDING, OPENING, PLAIN_NO, PLAIN_YES
 from models.voting.refusals import (
     HandsNotRead,
     HonoursNotRead,
@@ -33,12 +34,12 @@ from models.voting.rules.write_up import HallMatter
 
 Members = Sequence[MemberUnit]
 
-_COURTESIES = "[,;:]|dạ|vâng|ạ|à|nhé|em|please"
+_COURTESIES = f"[,;:]|{OPENING}|{ENDING}|à|em|please"
 _NOT_YET = (
     "^(?:(?:chưa|không(?= (?:bầu|ký|xét|trình)))"
     "(?: (?:bầu|ký|xét|trình|thông qua|quyết định)(?: khen| giao ước)?)?|để sau|not yet|later)$"
 )
-_SIGNED = "^(?:có|rồi|yes|(?:có |đã )?ký(?: rồi)?)$"
+_SIGNED = f"^(?:{PLAIN_YES}|rồi|(?:có |đã )?ký(?: rồi)?)$"
 _OFFICES = {
     HallMatter.HEAD: "(?:cụm |khối )?trưởng(?: cụm| khối)?|head",
     HallMatter.DEPUTY: "(?:cụm |khối )?phó(?: cụm| khối)?|deputy",
@@ -47,9 +48,8 @@ _NOMINEES = Vocabulary({office.value: words for office, words in _OFFICES.items(
 _UNSIGNED = Vocabulary({"unsigned": "(?:chưa|không) ký|not signed"}, NAMES_ONLY.no_exception)
 _NO_HONOUR = re.compile(r"(?:khong|bo|thoi|no|none)(?: (?:co|duoc|khen|thuong|honour))*")
 _HONOUR_FILLERS = {
+    *fold_text(ENDING).split("|"),
     "da",
-    "a",
-    "nhe",
     "them",
     "cho",
     "duoc",
@@ -74,7 +74,7 @@ def read_whether_signed(text: str) -> bool | None:
     sentence = Sentence.read(text).drop(_COURTESIES)
     if sentence.find(_SIGNED):
         return True
-    return False if sentence.find("^(?:không|no)$") or says_not_yet(text) else None
+    return False if sentence.find(f"^(?:{PLAIN_NO})$") or says_not_yet(text) else None
 
 
 def _read_states(
@@ -234,7 +234,7 @@ def _mark_slips(sentence: Sentence, blank: str, *, is_choice: bool) -> Sentence:
         **(
             {}
             if is_choice
-            else {NO: f"{HANDS.states[NO]}|không|no", YES: f"{HANDS.states[YES]}|yes"}
+            else {NO: f"{HANDS.states[NO]}|{PLAIN_NO}", YES: f"{HANDS.states[YES]}|yes"}
         ),
     }
     for mark, pattern in patterns.items():

@@ -8,8 +8,8 @@ import re
 from unicodedata import normalize
 
 from models.shared.refusals import TitleInName
-from models.shared.text import match_any
-from models.shared.vocabulary import ENDING, OPENING, THANKS
+from models.shared.text import fold_text, match_any
+from models.shared.vocabulary import CLOSING, ENDING, OPENING, THANKS
 
 JOB_TITLE = re.compile(
     r"(?:(?:phó|quyền|tổng) )*(?:giám đốc|chủ tịch|bí thư|chánh (?:văn phòng|thanh tra|án)"
@@ -33,7 +33,7 @@ _LEAD_IN = re.compile(
     re.IGNORECASE,
 )
 _COURTESY = re.compile(f"(?:[ ,]+(?:{ENDING}|nhá|(?:xin )?(?:{THANKS})))+[.! ]*$")
-_MAYBE_COURTESY = re.compile(r"[ ,]+(?:a|nha|nhe|nghen|đây)[.! ]*$")
+_MAYBE_COURTESY = re.compile(f"[ ,]+(?:{fold_text(CLOSING)}|đây)[.! ]*$")
 _FORM_OF_ADDRESS = re.compile(f"(?:{match_any('anh|chị|ông|bà|cô|bác|thầy|em')}|chú|cháu) +")
 """Without their accents, the last two are the family names Chu and Châu."""
 _WORDS_OF_A_FULL_NAME = 3

@@ -20,16 +20,32 @@ COURTESIES = f"{PARTICLES}|tôi|toi|em|cháu"
 PERSON = "tôi|mình|em|anh|chị|cô|chú|bác|cháu|bạn|bot|đồng chí"
 POLITE = f",|;|{ENDING}|em|cháu|anh|chị|bot|thế|vậy|đấy|đó|cứ|đi|luôn|giúp|cho|tôi|mình|please"
 """All that may stand beside a short answer or order, and changes nothing."""
-THANKS = "cảm ơn|cám ơn|thanks|thank you"
+PLEASE = "làm ơn|vui lòng|please|kindly"
+VIETNAMESE_THANKS = "cảm ơn|cám ơn"
+THANKS = f"{VIETNAMESE_THANKS}|thanks|thank you"
+ONLY_THANKS = "(ok |vâng |xin )?cảm ơn( nhiều| bot| em| bạn| đồng chí)?|thanks?( you)?|tks"
+"""A whole message that thanks."""
+BESIDE_COMMAND = f"{COURTESIES}|vang|ừ|ok|đi|di|luôn"
+"""All that may stand beside a word which presses a button."""
 OK = "ok|oke|okay|ừ"
 MILD = f"{OPENING}|{OK}|ừm|uh|ờ|được|rồi|yes|yeah|yep"
 PLAIN_YES = "có|yes"
+PLAIN_NO = "không|no"
+FIRM_YES = "đồng ý|đúng|xác nhận"
 APPROVING = "đồng ý|nhất trí|tán thành"
 AGREEING = f"{APPROVING}|thống nhất"
 """With a word that also names many communes and schools."""
 _RIGHT = "đúng|phải|chuẩn|chính xác"
 _NO = "(?:không|ko)(?: phải| đúng)?|chưa đúng|sai(?: rồi)?|no"
 _NONE = "(?:không|ko) có|none"
+
+# For readers that compare single words, and have removed the diacritics.
+BARE_YES = frozenset(fold_text(PLAIN_YES).split("|"))
+BARE_NO = frozenset(fold_text(f"{PLAIN_NO}|ko|chưa").split("|"))
+BARE_OPENINGS = frozenset({"da", "alo", "oi", "a", "bot", "hey", "vay", "u", "um"})
+BARE_ENDINGS = frozenset(
+    {"a", "ah", "ak", "nhe", "nha", "nhi", "voi", "vay", "ha", "ne", "oi", "di"}
+)
 
 
 class Grade(Flag):

@@ -6,6 +6,8 @@ import pytest
 
 from bot.turns.zalo_chat.keywords import PlainAnswer, read_answer
 from handlers.intents.parsing.grammar import grade_reply
+from handlers.write_up.readers import read_whether_signed
+from models.criteria.rules.kinds.binary import read_met
 from models.scoring.rules.appraiser_replies import is_confirmation
 from models.shared.vocabulary import Grade, is_agreement, is_unmistakable
 from models.voting.rules.typed_choice import find_named_choice, read_opinion
@@ -68,3 +70,12 @@ def test_a_question_or_a_double_denial_is_neither_yes_nor_no(reply):
 )
 def test_only_an_unmistakable_yes_acts_in_zalo(reply, joins):
     assert is_unmistakable(reply) is joins
+
+
+@pytest.mark.parametrize(
+    ("reply", "is_yes"),
+    [("có", True), ("yes", True), ("không", False), ("chưa", False), ("no", False)],
+)
+def test_a_plain_yes_or_no_answers_a_question_about_a_fact(reply, is_yes):
+    assert read_met(reply) is is_yes
+    assert read_whether_signed(f"dạ {reply} ạ") is is_yes

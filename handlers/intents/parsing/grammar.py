@@ -6,7 +6,17 @@ from enum import Enum, auto
 from handlers.toolkit.grammar.normalization import Words
 from handlers.toolkit.grammar.sentence import Sentence
 from models.shared.text import fold_text
-from models.shared.vocabulary import MILD, OPENING, PLAIN_YES, POLITE, Grade, grade_answer
+from models.shared.vocabulary import (
+    FIRM_YES,
+    MILD,
+    ONLY_THANKS,
+    OPENING,
+    PLAIN_NO,
+    PLAIN_YES,
+    POLITE,
+    Grade,
+    grade_answer,
+)
 
 LONGEST_ANSWER = 60
 
@@ -33,10 +43,8 @@ _CONTROLS = {
     # A closing “giúp” has been dropped as a courtesy.
     ControlWord.HELP: r"tro( giup)?|giup( do| toi)?|huong dan|(toi )?khong hieu|help( me)?",
     ControlWord.HOME: r"(ve |quay ve )?(trang|man hinh) (chu|chinh|dau)|menu|(go )?home",
-    ControlWord.THANKS: r"(ok |vang |xin )?cam on( nhieu| bot| em| ban| dong chi)?"
-    r"|thanks?( you)?|tks"
-    r"|tam biet|bye",
-    ControlWord.YES_OR_NO: fold_text(f"{MILD}|có|không|chưa|no|đúng( rồi)?|xác nhận|đồng ý"),
+    ControlWord.THANKS: fold_text(f"{ONLY_THANKS}|tạm biệt|bye"),
+    ControlWord.YES_OR_NO: fold_text(f"{MILD}|{PLAIN_YES}|{PLAIN_NO}|chưa|đúng rồi|{FIRM_YES}"),
 }
 _CONTROL = re.compile("|".join(f"(?P<{x.name}>{words})" for x, words in _CONTROLS.items()))
 _QUESTION = re.compile(

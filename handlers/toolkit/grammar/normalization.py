@@ -4,6 +4,7 @@ import re
 from collections.abc import Container, Iterable
 
 from models.shared.text import fold_text, is_syllable
+from models.shared.vocabulary import BARE_ENDINGS, BARE_OPENINGS, PLEASE
 
 Words = tuple[str, ...]
 
@@ -35,12 +36,10 @@ _SPELT_OUT = {
 }
 _POLITE = re.compile(
     r"\b(?:(?:xin |vui long |lam on )?cho (?:toi |minh |em |anh |chi |tui )?(?:hoi|biet)|xin hoi"
-    r"|(?:bot|ad|admin|em|anh|chi|ban|dong chi) oi|vui long|lam on|(?<=. )cam on(?: nhieu)?"
+    r"|(?:bot|ad|admin|em|anh|chi|ban|dong chi) oi|(?<=. )cam on(?: nhieu)?"
     r"|(?<=. )(?:giup|gium|dum)(?: toi| minh(?! chung)| em| anh| chi| tui)?"
-    r"|please|pls|plz|kindly|could you|can you|would you|tell me)\b"
+    rf"|{fold_text(PLEASE)}|pls|plz|could you|can you|would you|tell me)\b"
 )
-_OPENING = frozenset({"da", "alo", "oi", "a", "bot", "hey", "vay", "u", "um"})
-_CLOSING = frozenset({"a", "ah", "ak", "nhe", "nha", "nhi", "voi", "vay", "ha", "ne", "oi", "di"})
 _SYNONYMS = {
     "khoi truong": "cum truong",
     "truong khoi": "cum truong",
@@ -105,10 +104,10 @@ def drop_courtesies(words: Iterable[str]) -> Words:
     remaining = text.split()
     while (
         len(remaining) > 1
-        and remaining[0] in _OPENING
+        and remaining[0] in BARE_OPENINGS
         and remaining[1] not in ("nop", "gui", "cham", "bo")
     ):
         del remaining[0]  # “dạ”, unless it is the “đã” of “đã nộp”
-    while len(remaining) > 1 and remaining[-1] in _CLOSING:
+    while len(remaining) > 1 and remaining[-1] in BARE_ENDINGS:
         del remaining[-1]
     return tuple(remaining)

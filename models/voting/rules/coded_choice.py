@@ -16,6 +16,7 @@ from models.shared.vocabulary import (
     AGREEING,
     CLOSING,
     OPENING,
+    VIETNAMESE_THANKS,
     Grade,
     grade_answer,
     is_agreement,
@@ -38,7 +39,7 @@ _ADDRESSEE = (
     "|(?:cụm|khối)(?: trưởng)?|chủ tọa|lãnh đạo|bot)"
 )
 _COURTESY = (
-    f"(?:xin |kính )?(?:gửi|thưa|chào|báo cáo|cảm ơn|cám ơn)(?: {_ADDRESSEE})*(?: nhiều)?"
+    f"(?:xin |kính )?(?:gửi|thưa|chào|báo cáo|{VIETNAMESE_THANKS})(?: {_ADDRESSEE})*(?: nhiều)?"
     f"|trân trọng|kính báo|xin lỗi|dạ vâng|dạ|{CLOSING}|{_PRONOUN}|thanks|please"
 )
 _BODY = "(?:ubnd|xã|phường|(?:nhà )?trường|đơn vị|cơ quan|(?:chi )?cục|sở|trung tâm|công ty|bên)"

@@ -6,11 +6,12 @@ from models.criteria.rules.kinds.rule import Rule, Target, Times, Working, cap_p
 from models.criteria.rules.terms import Terms
 from models.shared.points import ZERO, strip_hidden_characters
 from models.shared.text import fold_text
+from models.shared.vocabulary import BARE_NO, BARE_YES
 
-_YES = frozenset({"dat", "da dat", "d", "co", "1", "yes", "y", "met", "true"})
+_YES = BARE_YES | {"dat", "da dat", "d", "1", "y", "met", "true"}
 _YES |= {"hoan thanh", "x", "✓", "✔", "✅"}
-_NO = frozenset({"khong dat", "chua dat", "kd", "cd", "khong", "chua", "0", "no", "n", "not met"})
-_NO |= {"khong hoan thanh", "chua hoan thanh", "ko", "ko dat", "false"}
+_NO = BARE_NO | {"khong dat", "chua dat", "kd", "cd", "0", "n", "not met"}
+_NO |= {"khong hoan thanh", "chua hoan thanh", "ko dat", "false"}
 _NO |= {"chua dau", "khong dau", "chua dat dau", "khong dat dau", "van chua", "van chua dat"}
 
 

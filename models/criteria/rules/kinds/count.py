@@ -26,8 +26,9 @@ from models.shared.document_validation import (
 )
 from models.shared.points import ZERO
 from models.shared.text import fold_text
+from models.shared.vocabulary import BARE_NO, BARE_YES
 
-_HAPPENED = {"co": 1, "x": 1, "yes": 1, "khong": 0, "ko": 0, "chua": 0, "no": 0}
+_HAPPENED = dict.fromkeys((*BARE_YES, "x"), 1) | dict.fromkeys(BARE_NO, 0)
 
 
 def check_price_within_maximum(path: Path, node: Mapping[Any, Any]) -> Iterator[Fault]:
