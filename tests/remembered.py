@@ -19,6 +19,8 @@ from operator import attrgetter
 
 from sqlalchemy.util import LRUCache
 
+from models.shared.shared_reads import _VERSIONS
+
 MOST = 120
 """States kept, of about a megabyte each: those that were wanted last."""
 STATEFUL_PARTS = (
@@ -155,6 +157,7 @@ def _restore_database(stage, content, random_state):
         source.deserialize(content)
         source.backup(connection.driver_connection)
     stage.rng.setstate(random_state)
+    _VERSIONS.pop(stage.database.engine, None)  # their numbers will be given out again
 
 
 def _read_files(stage):

@@ -30,7 +30,7 @@ from models.reminders.actions.due_reminders import (
     set_alarms,
 )
 from models.reminders.actions.last_ballots import send_last_ballots
-from models.shared.common_facts import share_common_facts
+from models.shared.shared_reads import share_reads
 
 PAUSE = 0.05
 """Seconds between two edits, to stay within Telegram's rate limit."""
@@ -123,7 +123,7 @@ class ReminderJobs:
         return asyncio.get_running_loop().time() < self._not_before
 
     def _claim_outdated(self, session: Session) -> list[OutgoingLetter]:
-        with share_common_facts(session):
+        with share_reads(session):
             return claim_outdated_letters(
                 session, self._clock(), self._rng, self._channel.username, page=self._address
             )

@@ -23,6 +23,7 @@ from bot.timing.clock import Clock
 from handlers.toolkit.i18n import choose_translator
 from handlers.toolkit.turn import Turn
 from models.shared.channel_status import record_send_error
+from models.shared.shared_reads import share_reads
 
 
 class PushSender:
@@ -73,7 +74,8 @@ class PushSender:
             chat_id=0,
             page=self._address,
         )
-        return push_queue.claim_due_pushes(blank)
+        with share_reads(session):
+            return push_queue.claim_due_pushes(blank)
 
     async def _send_and_record(
         self, pusher: Pusher, claimed: push_queue.OutgoingPush, key: VapidKey

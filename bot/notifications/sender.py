@@ -39,6 +39,7 @@ from models.people.actions.channels.notification_addresses import refresh_addres
 from models.people.tables import AddressKind, AddressProblem
 from models.reminders.actions.notifications import mark_not_notified
 from models.shared.channel_status import record_send_error
+from models.shared.shared_reads import share_reads
 
 LEASE_NAME = "bells"
 """Stored, so it must match that of an older process during an upgrade."""
@@ -112,7 +113,8 @@ class NotificationSender:
             session, LEASE_NAME, self._holder, now
         ):
             return []
-        return self._queue.claim_due(session, now, AT_ONCE)
+        with share_reads(session):
+            return self._queue.claim_due(session, now, AT_ONCE)
 
     async def _send_batch(self, batch: Sequence[OutgoingNotification]) -> None:
         by_kind = defaultdict[AddressKind, list[OutgoingNotification]](list)

@@ -18,7 +18,7 @@ from bot.timing.clock import Clock
 from bot.turns.events import Event
 from handlers.toolkit.turn import Turn
 from models.people.actions.signing_in import devices
-from models.shared.tables import is_sharing_reads, share_reads
+from models.shared.shared_reads import is_in_snapshot, share_reads
 
 T = TypeVar("T")
 
@@ -26,7 +26,7 @@ T = TypeVar("T")
 @contextmanager
 def roll_back_afterwards(session: Session) -> Iterator[None]:
     """Undo all that the block writes."""
-    if is_sharing_reads(session):  # a snapshot keeps no write either
+    if is_in_snapshot(session):  # a snapshot keeps no write either
         yield
         return
     savepoint = session.begin_nested()
@@ -44,7 +44,7 @@ def reading_snapshot(session: Session) -> Iterator[None]:
             stack.enter_context(roll_back_afterwards(session))
         else:
             session.execute(text("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY"))
-        stack.enter_context(share_reads(session))
+        stack.enter_context(share_reads(session, is_snapshot=True))
         yield
 
 

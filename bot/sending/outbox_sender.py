@@ -28,8 +28,8 @@ from bot.sending.write_batch import BatchWriter
 from bot.system.logs import log_error
 from bot.timing.clock import Clock
 from models.people.tables import identify_channel
-from models.shared.common_facts import share_common_facts
 from models.shared.messaging_tables import LetterState
+from models.shared.shared_reads import share_reads
 
 # -- rate limits ----------------------------------------------------------------------------------
 # Messages to Telegram are limited to 25/s overall, 1/s per chat and 20/min per group.
@@ -185,7 +185,7 @@ class LetterSender:
         now = self._clock()
         if not take_lease(session, SENDING, self._holder, now):
             return []
-        with share_common_facts(session):
+        with share_reads(session):
             return claim_due_letters(
                 session, now, self._rng, self._channel.username, AT_ONCE, self._address, but
             )

@@ -1,11 +1,10 @@
 """What every table shares: naming of constraints, short-string enums, points in hundredths."""
 
-from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from collections.abc import Sequence
 from dataclasses import fields
 from decimal import Decimal
 from enum import StrEnum
-from functools import cache
+from functools import cache, partial
 from typing import TYPE_CHECKING, Any, get_type_hints
 
 from sqlalchemy import (
@@ -22,7 +21,6 @@ from sqlalchemy import (
     Select,
     TypeDecorator,
     bindparam,
-    event,
     insert,
     literal_column,
     select,
@@ -33,6 +31,7 @@ from sqlmodel import Session, SQLModel
 
 from models.shared.points import convert_from_hundredths, convert_to_hundredths
 from models.shared.prepared_statements import Change, Query, execute_change, fetch_rows
+from models.shared.shared_reads import is_in_snapshot, read_once
 
 # Set before the first table is defined: migrations can only alter constraints that have names.
 SQLModel.metadata.naming_convention = {
@@ -182,44 +181,16 @@ TODAY = bindparam("today", type_=Date())
 """`CLUSTERS`, `YEARS` and `TODAY` are parameters that many prepared statements share."""
 
 
-_SHARED_READS = "shared_reads"
-
-
 def fetch_prepared(session: Session, statement: Query, **values: Any) -> Sequence[Row[Any]]:
     """Run a prebuilt SELECT without the ORM and return its rows; for reads in every turn.
 
     The session is flushed first, as before an ORM query.
     """
     session.flush()
-    shared: dict[Any, Sequence[Row[Any]]] | None = session.info.get(_SHARED_READS)
-    if shared is None:
+    if not is_in_snapshot(session):
         return fetch_rows(session.connection(), statement, values)
-    key = statement, repr(values)
-    if key not in shared:
-        shared[key] = fetch_rows(session.connection(), statement, values)
-    return shared[key]
-
-
-@contextmanager
-def share_reads(session: Session) -> Iterator[None]:
-    """Have prepared statements and `Session.get` read nothing twice while no row changes."""
-    loaded = []  # the session itself forgets an object that nobody holds
-
-    def hold(_session: Session, row: object) -> None:
-        loaded.append(row)
-
-    session.info[_SHARED_READS] = {}
-    event.listen(session, "loaded_as_persistent", hold)
-    try:
-        yield
-    finally:
-        event.remove(session, "loaded_as_persistent", hold)
-        del session.info[_SHARED_READS]
-
-
-def is_sharing_reads(session: Session) -> bool:
-    """Tell whether the session is inside `share_reads`."""
-    return _SHARED_READS in session.info
+    load = partial(fetch_rows, session.connection(), statement, values)
+    return read_once(session, (statement, repr(values)), load)
 
 
 def execute_write(session: Session, statement: Change, **values: Any) -> int:

@@ -20,7 +20,7 @@ from handlers.voting.wording.step_words import describe_attendance
 from handlers.voting.wording.write_up_words import (
     describe_decisions,
     describe_signatures,
-    list_own_ranks,
+    list_ranks,
 )
 from models.meetings.queries.meeting import load_meeting, may_in_meeting
 from models.meetings.queries.past_meeting import identify_occasion
@@ -134,7 +134,7 @@ def _render_notice(turn: Turn, conference: Conference, checkpoint: ChainHead | N
         join_lines(*describe_decisions(turn, conference)),
         signatures and Markup("{}: {}").format(t("Emulation agreement"), signatures),
         join_lines(
-            list_own_ranks(turn, conference, own),
+            list_ranks(turn, conference, own),
             hands and t("Your unit's hand was entered in favour, except where it is named above."),
             any(unit.unit_id in own for unit in away)
             and t(

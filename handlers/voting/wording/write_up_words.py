@@ -1,14 +1,12 @@
 """What a written-up meeting has decided, in the words of its read-back, letters and post."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import replace
-from decimal import Decimal
 
 from markupsafe import Markup
 
 from handlers.honours.honour_words import format_honour_name
-from handlers.scoring.score_table.stage_changes import load_scores
 from handlers.toolkit.formatting import office_name
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.screen import join_lines, shorten_names
@@ -188,35 +186,28 @@ def _list_agreed(
     return [Markup("{}. {}.").format(names.get(term.unit_id, ""), agreed)]
 
 
-def list_ranks(turn: Turn, conference: Conference) -> Markup:
-    """Give the ranks and points of a table that the units can see."""
+def list_ranks(
+    turn: Turn, conference: Conference, unit_ids: Collection[int] | None = None
+) -> Markup:
+    """Give the ranks and points of these units, or of all, in a table that the units can see."""
+    t = turn.t
     period = conference.period
     if period is None or not period.stage.is_open:
         return Markup()
-    rows = load_scores(turn, period).rows
-    return _join_ranks(turn, [(row.short_name, row.final, row.rank) for row in rows])
-
-
-def list_own_ranks(turn: Turn, conference: Conference, unit_ids: Collection[int]) -> Markup:
-    """Give the ranks and points of the reader's units in a table that they can see."""
-    period = conference.period
-    if period is None or not period.stage.is_open or not unit_ids:
-        return Markup()
-    names = map_unit_names(turn.session, [*unit_ids], turn.today)
     places = [
-        (names[unit_id][1], total, rank)
+        (unit_id, total, rank)
         for unit_id, total, rank in list_open_places(turn.session, period)
-        if unit_id in unit_ids
+        if rank and total is not None and (unit_ids is None or unit_id in unit_ids)
     ]
-    return _join_ranks(turn, places)
-
-
-def _join_ranks(turn: Turn, places: Iterable[tuple[str, Decimal | None, int | None]]) -> Markup:
-    t = turn.t
+    names = map_unit_names(turn.session, [unit_id for unit_id, _, _ in places], turn.today)
     return Markup("; ").join(
-        t("%(unit)s %(points)s, rank %(rank)s", unit=name, points=t.points(points), rank=rank)
-        for name, points, rank in places
-        if rank and points is not None
+        t(
+            "%(unit)s %(points)s, rank %(rank)s",
+            unit=names[unit_id][1],
+            points=t.points(total),
+            rank=rank,
+        )
+        for unit_id, total, rank in places
     )
 
 

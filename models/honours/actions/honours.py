@@ -3,7 +3,6 @@
 A unit is never said to have received an honour before the decision's number is recorded.
 """
 
-import json
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date, datetime
@@ -45,7 +44,7 @@ from models.people.queries.members import list_other_people, list_review_people,
 from models.people.refusals import ChairNeedsVote
 from models.people.tables import Cluster
 from models.record.actions import append_entry
-from models.scoring.queries.period import find_agreed_version, find_period
+from models.scoring.queries.period import find_agreed_version, find_period, read_agreed_table
 from models.scoring.rules.evidence import Decision
 from models.scoring.tables import PeriodCode
 from models.shared.audit import Audit
@@ -276,7 +275,7 @@ def _find_place(session: Session, row: HonourProposal) -> tuple[int | None, int 
     agreed = find_agreed_version(session, row.cluster_id, row.year)
     if agreed is None:
         return None, None
-    units = json.loads(agreed[1].content)["units"]
+    units = read_agreed_table(session, agreed[1])["units"]
     return agreed[0].id, next((unit["rank"] for unit in units if unit["unit"] == row.unit_id), None)
 
 

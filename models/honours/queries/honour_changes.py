@@ -174,7 +174,7 @@ class _Comparison:
     def _list_suggested(self, version: TableVersion) -> set[Pair]:
         """List what the ranks of one version suggest; its ties go to the proposed units."""
         if version.version not in self._suggested:
-            ground = replace(self._ground, contenders=list_contenders(version))
+            ground = replace(self._ground, contenders=list_contenders(self._session, version))
             decided = dict.fromkeys(self._standing, True)
             suggestion = suggest_by_ranks(self._session, self._key, ground, version, decided)
             self._suggested[version.version] = set(suggestion.codes.items())
@@ -187,7 +187,7 @@ class _Comparison:
         return self._has_present_ranks(self._find_version(self._find_decision_time(row)))
 
     def _has_present_ranks(self, version: TableVersion) -> bool:
-        return set(list_contenders(version)) == set(self._ground.contenders)
+        return set(list_contenders(self._session, version)) == set(self._ground.contenders)
 
     def _find_version(self, moment: datetime) -> TableVersion:
         earlier = [version for version in self._versions if version.at <= moment]

@@ -24,7 +24,7 @@ from models.honours.tables import HonourProposal, HonourState, NamedHonour
 from models.people.tables import Cluster
 from models.scoring.queries.period import find_period
 from models.scoring.tables import PeriodCode
-from models.shared.common_facts import mark_common_fact
+from models.shared.shared_reads import mark_common_fact
 from models.voting.rules.motion import MotionKind
 from models.voting.tables import Motion, ReviewSession
 

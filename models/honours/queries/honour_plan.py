@@ -23,7 +23,7 @@ from models.honours.tables import HonourChoice, HonourProposal
 from models.meetings.tables import REVIEWED, Meeting, MeetingKind
 from models.people.queries.members import map_unit_names
 from models.people.tables import Cluster
-from models.scoring.queries.period import find_agreed_version, parse_agreed_table
+from models.scoring.queries.period import find_agreed_version, read_agreed_table
 from models.scoring.queries.score_table.departures import map_departures
 from models.scoring.tables import PeriodCode, TableVersion
 from models.shared.dates import get_local_date
@@ -332,7 +332,7 @@ def _list_rows(
     stands: Mapping[Pair, Stand],
     proposals: Sequence[HonourProposal],
 ) -> Iterator[PlanRow]:
-    units = parse_agreed_table(version.content)["units"]
+    units = read_agreed_table(session, version)["units"]
     finals = {unit["unit"]: unit["final"] for unit in units}
     contenders = {contender.unit_id: contender for contender in ground.contenders}
     ranks = {unit_id: None for unit_id, _ in stands} | {x: y.rank for x, y in contenders.items()}

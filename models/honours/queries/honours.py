@@ -29,7 +29,7 @@ from models.people.access import Actor, Right, has_right
 from models.people.queries.members import map_unit_names
 from models.people.refusals import NotYourCluster
 from models.people.tables import Cluster, Membership
-from models.scoring.queries.period import find_agreed_version, find_period, parse_agreed_table
+from models.scoring.queries.period import find_agreed_version, find_period, read_agreed_table
 from models.scoring.tables import PeriodCode, TableVersion
 from models.shared.dates import compute_day_end, get_local_date
 from models.shared.tables import copy_fields, select_columns
@@ -125,14 +125,14 @@ def load_proposal_basis(
     if agreed_table is None:
         raise NoAgreedTable
     period, kept = agreed_table
-    content = parse_agreed_table(kept.content)
+    content = read_agreed_table(session, kept)
     listed = list_honours(session, cluster_id, year)
     criteria = session.get_one(CriteriaSet, content["criteria"])
     table = get_cached_table(session, criteria.id, criteria.content_hash).table
     return ProposalBasis(
         period_id=period.id,
         table=replace(table, honours=listed.honours),
-        contenders=list_contenders(kept),
+        contenders=list_contenders(session, kept),
         votes=map_years_votes(session, cluster_id, year, as_of),
         quotas=load_quotas(session, cluster_id, year),
         source=listed.source,
@@ -140,9 +140,9 @@ def load_proposal_basis(
     )
 
 
-def list_contenders(version: TableVersion) -> tuple[Contender, ...]:
+def list_contenders(session: Session, version: TableVersion) -> tuple[Contender, ...]:
     """List the units of an agreed score table."""
-    return tuple(_read_contender(unit) for unit in parse_agreed_table(version.content)["units"])
+    return tuple(_read_contender(unit) for unit in read_agreed_table(session, version)["units"])
 
 
 def _read_contender(stored: Mapping[str, Any]) -> Contender:

@@ -22,9 +22,9 @@ from models.people.rules.consent import ANSWER_DAYS
 from models.record.rules import hash_value
 from models.shared import audit_verbs
 from models.shared.audit import Audit
-from models.shared.common_facts import mark_common_fact
 from models.shared.dates import compute_working_day_end, get_local_date
 from models.shared.messaging_tables import Card
+from models.shared.shared_reads import mark_common_fact
 from models.shared.tables import CLUSTERS, copy_fields, fetch_prepared, select_columns
 from models.voting.queries.conferences.presence import map_stays_of_others
 from models.voting.queries.decisions import replaces_result

@@ -12,8 +12,8 @@ from handlers.toolkit.i18n import translator
 from models.scoring.queries.period import parse_agreed_table
 from models.scoring.queries.score_table.published import list_open_places
 from models.scoring.tables import Period
-from models.shared.common_facts import share_common_facts
 from models.shared.messaging_tables import Letter
+from models.shared.shared_reads import share_reads
 from tests.scoring.score_table.agreeing_helpers import under_review
 from tests.scoring.score_tables import score_table
 from tests.scoring.way import PeriodDriver
@@ -55,7 +55,7 @@ async def test_the_letters_of_the_publication_read_the_agreed_table_once(stage):
 
     assert ["990" in phone.text for phone in phones] == [False, True, False]
     assert list_reads(statements, "entry") == []
-    assert len(list_reads(statements, "tableversion")) == 1
+    assert sum("tableversion.content" in sql for sql in statements) == 1
     assert parse_agreed_table.cache_info().misses == 1
 
 
@@ -104,7 +104,7 @@ async def test_a_common_fact_is_shared_only_inside_its_block(stage):
 
     def work(session):
         load = partial(list_open_places, session, session.get_one(Period, way.period_id))
-        with share_common_facts(session):
+        with share_reads(session):
             first, second = load(), load()
         return first is second, first is load(), first == load()
 

@@ -11,11 +11,11 @@ from sqlmodel import Session, col, select
 from models.people.queries.members import map_unit_names
 from models.scoring.queries.period import load_agreed_units
 from models.scoring.queries.progress_board import load_period_criteria
-from models.scoring.queries.score_table.ranking import compute_unfiltered_score_table, is_ranked
+from models.scoring.queries.score_table.ranking import is_ranked, rank_open_table
 from models.scoring.queries.score_table.reopening import was_published_again
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
-from models.shared.common_facts import mark_common_fact
+from models.shared.shared_reads import mark_common_fact
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,7 +91,7 @@ def list_open_places(
     """List the unit ids, totals and ranks in a table that is open to the units, the best first."""
     if period.stage.is_fixed and (units := load_agreed_units(session, period.id)):
         return [(unit["unit"], _read_total(unit), unit["rank"]) for unit in units]
-    _, _, ranking = compute_unfiltered_score_table(session, period)
+    ranking = rank_open_table(session, period).ranking
     return [(standing.unit_id, standing.final, standing.rank) for standing in ranking.standings]
 
 
@@ -100,9 +100,9 @@ def _read_total(unit: Mapping[str, Any]) -> Decimal | None:
 
 
 def _list_places(session: Session, period: Period, today: date) -> tuple[PublishedPlace, ...]:
-    scores, _, ranking = compute_unfiltered_score_table(session, period)
+    table, _, ranking = rank_open_table(session, period)
     names = map_unit_names(session, [standing.unit_id for standing in ranking.standings], today)
-    has_ranks = is_ranked(scores.declared.loaded.table, period)
+    has_ranks = is_ranked(table, period)
     places = [
         PublishedPlace(
             names[standing.unit_id][1], standing.final, standing.rank if has_ranks else None

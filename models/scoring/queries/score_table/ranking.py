@@ -1,12 +1,12 @@
 """Build the score table for a reader, take its snapshot, and load objections to it."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime
 from decimal import Decimal
 from fractions import Fraction
 from functools import cached_property
-from typing import Any
+from typing import Any, NamedTuple
 
 from sqlalchemy import ColumnElement
 from sqlmodel import Session, col
@@ -50,7 +50,10 @@ from models.scoring.tables import (
 from models.scoring.visibility import Reader
 from models.shared.dates import get_local_date
 from models.shared.points import round_half_up
+from models.shared.shared_reads import read_version_once
 from models.shared.tables import copy_fields, select_columns
+from models.shared.topic_names import make_cluster_topic
+from models.shared.topic_versions import count_changes
 
 Changed = Mapping[tuple[int, str], Decimal]
 """Hypothetical agreed points for a preview: (sheet id, item code) -> points."""
@@ -142,6 +145,28 @@ def compute_unfiltered_score_table(
     with_honours = _suggests_honours(session, period)
     ranking = rank_cluster(scores.declared.loaded.table, units, with_honours=with_honours)
     return scores, units, ranking
+
+
+class RankedScores(NamedTuple):
+    """A period's criteria table, and its units' scores and ranking with no layer hidden."""
+
+    table: CriteriaTable
+    units: Sequence[UnitScores]
+    ranking: Ranking
+
+
+def rank_open_table(session: Session, period: Period) -> RankedScores:
+    """Rank a table that is open to the units. The letters about one version rank it once."""
+
+    def rank_units() -> RankedScores:
+        scores, units, ranking = compute_unfiltered_score_table(session, period)
+        return RankedScores(scores.declared.loaded.table, units, ranking)
+
+    # Each change of an open table begins a version. The cluster's count also covers the targets of
+    # a table that an earlier release has opened without freezing them.
+    changes = count_changes(session, [make_cluster_topic(period.cluster_id)])
+    version = ("ranking", period.id, period.stage, period.version, changes)
+    return read_version_once(session, version, rank_units)
 
 
 def _suggests_honours(session: Session, period: Period) -> bool:

@@ -25,8 +25,8 @@ from models.pledges.queries.agreement import (
 from models.pledges.tables import Agreement
 from models.record.rules import hash_value
 from models.scoring.tables import Period, TableVersion
-from models.shared.common_facts import mark_common_fact
 from models.shared.dates import get_local_date
+from models.shared.shared_reads import mark_common_fact
 from models.shared.tables import select_columns
 from models.voting.queries.agenda import is_outlasting_question
 from models.voting.queries.conferences.programme import (
