@@ -1,7 +1,6 @@
 """Count what is left to be written in by hand in a drafted paper."""
 
 import re
-from collections.abc import Mapping
 from typing import Any
 
 from handlers.toolkit.screen import File
@@ -23,6 +22,6 @@ def shorten_dots(text: str) -> str:
 def _count(part: Any) -> int:
     if isinstance(part, str):
         return len(_DOTS.findall(part))
-    if isinstance(part, Mapping):
-        return 1 if part.get("block") == "blank" else _count(list(part.values()))
+    if isinstance(part, dict):
+        return 1 if part.get("block") == "blank" else sum(map(_count, part.values()))
     return sum(map(_count, part)) if isinstance(part, list | tuple) else 0

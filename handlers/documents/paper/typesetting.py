@@ -111,7 +111,9 @@ def convert_to_json_value(value: object, convert: Callable[[str], str] = unescap
         return convert(value)
     if isinstance(value, bytes):
         return list(value)
-    if isinstance(value, Mapping):
+    if isinstance(value, int):  # before the abstract classes, which are slow to test for
+        return value
+    if isinstance(value, dict | Mapping):
         return {key: convert_to_json_value(element, convert) for key, element in value.items()}
     if isinstance(value, Sequence):
         return [convert_to_json_value(element, convert) for element in value]

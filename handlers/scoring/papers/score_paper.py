@@ -121,9 +121,13 @@ def _list_shown(table: ScoreTable, part: Group) -> list[Group | Item]:
 
 def _list_unannexed_reasons(table: ScoreTable, t: Translator) -> list[str]:
     """List why points were changed where no annex says it, as of a total without items."""
-    annexed = {reason for part in _list_annexed(table) for reason in _list_reasons(table, part, t)}
-    reasons = (reason for part in table.table.parts for reason in _list_reasons(table, part, t))
-    return [reason for reason in dict.fromkeys(reasons) if reason not in annexed]
+    annexed = _list_annexed(table)
+    others = [part for part in table.table.parts if part not in annexed]
+    reasons = [reason for part in others for reason in _list_reasons(table, part, t)]
+    if not reasons:
+        return []
+    told = {reason for part in annexed for reason in _list_reasons(table, part, t)}
+    return [reason for reason in dict.fromkeys(reasons) if reason not in told]
 
 
 def _format_annex_reference(table: ScoreTable, number: str, t: Translator) -> str:
@@ -225,7 +229,7 @@ def _build_annex_cell(table: ScoreTable, item: TableItem | None, t: Translator) 
 
 
 def _list_annex_notes(table: ScoreTable, part: Group, t: Translator) -> list[str]:
-    items = [item for row in table.rows for code, item in row.items.items() if code in part.codes]
+    items = [row.items[code] for row in table.rows for code in part.codes if code in row.items]
     notes = []
     if len(_list_units(table, part)) < len(table.rows):
         notes.append(t("Units without points for these items are not listed."))

@@ -400,9 +400,12 @@ class PeriodSheets:
 
     def list_blank_parts(self, sheet: Sheet) -> frozenset[str]:
         """Return the codes of the period's optional parts that the unit left wholly blank."""
+        optional = self.loaded.table.get_optional_parts(self.period.code)
+        if not optional:
+            return optional
         part_of = self.get_criteria(sheet).part_of
         begun = {part_of[code] for code in self.get_answers(sheet) if code in part_of}
-        return self.loaded.table.get_optional_parts(self.period.code) - begun
+        return optional - begun
 
     def compute_fine(self, sheet: Sheet) -> Decimal:
         """Return the deduction for lateness; zero if the criteria table deducts it itself."""

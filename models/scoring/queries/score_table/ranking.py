@@ -5,7 +5,6 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime
 from decimal import Decimal
 from fractions import Fraction
-from functools import cached_property
 from typing import Any, NamedTuple
 
 from sqlalchemy import ColumnElement
@@ -309,11 +308,34 @@ def _compute_total_of_layer(table: CriteriaTable, unit: UnitScores, layer: Layer
     return compute_layer_total(table, replace(unit, layers=together), Layer.SELF)
 
 
-class _RowItems(Mapping[str, TableItem]):
-    """A row's items, built at their first use: most screens show only the totals.
+@dataclass(frozen=True, slots=True)
+class _ItemFacts:
+    """What a row's items are built from. A paper reads it after the transaction has ended."""
 
-    It holds no database row, because a paper reads it after the transaction has ended.
-    """
+    sheet_id: int
+    unit: UnitScores
+    finals: Mapping[str, Decimal]
+    agreed: Mapping[str, Decimal]
+    last_reasons: Mapping[str, str]
+    layer_reasons: Mapping[tuple[int, str], Mapping[Layer, str]]
+    gaps: Mapping[str, PeriodGap | None]
+
+    def build_item(self, code: str) -> TableItem:
+        layers = {x: points[code] for x, points in self.unit.layers.items() if code in points}
+        if code in self.agreed:
+            layers[Layer.AGREED] = self.agreed[code]
+        return TableItem(
+            layers=layers,
+            final=self.finals.get(code),
+            not_assigned=code in self.unit.not_assigned,
+            why=self.last_reasons.get(code, ""),
+            reasons=self.layer_reasons.get((self.sheet_id, code), {}),
+            gap=self.gaps.get(code),
+        )
+
+
+class _RowItems(Mapping[str, TableItem]):  # noqa: PLW1641 - no mapping has a hash
+    """A row's items, each built at its first use: most screens show only the totals."""
 
     def __init__(
         self, scores: PeriodScores, sheet: Sheet, unit: UnitScores, standing: Standing
@@ -321,34 +343,24 @@ class _RowItems(Mapping[str, TableItem]):
         is_told = Layer.STANDING in unit.layers
         is_agreed = _has_agreed(scores) and Layer.AGREED in unit.layers
         has_gaps = is_of_periods(scores.declared.period) and unit.submitted
-        self._sheet_id = sheet.id
-        self._unit = unit
-        self._codes = (unit.collapsed or scores.declared.loaded.table).codes
-        self._finals = standing.points
-        self._agreed = standing.points if is_agreed else {}
-        self._last_reasons = scores.reasons.get(sheet.id, {}) if is_told else {}
-        self._layer_reasons = scores.layer_reasons if is_told else {}
-        self._gaps = {x: _find_gap(scores, sheet, x) for x in self._codes} if has_gaps else {}
-
-    @cached_property
-    def _items(self) -> dict[str, TableItem]:
-        return {code: self._build_item(code) for code in self._codes}
-
-    def _build_item(self, code: str) -> TableItem:
-        layers = {x: points[code] for x, points in self._unit.layers.items() if code in points}
-        if code in self._agreed:
-            layers[Layer.AGREED] = self._agreed[code]
-        return TableItem(
-            layers=layers,
-            final=self._finals.get(code),
-            not_assigned=code in self._unit.not_assigned,
-            why=self._last_reasons.get(code, ""),
-            reasons=self._layer_reasons.get((self._sheet_id, code), {}),
-            gap=self._gaps.get(code),
+        codes = (unit.collapsed or scores.declared.loaded.table).codes
+        self._items: dict[str, TableItem | None] = dict.fromkeys(codes)
+        self._facts = _ItemFacts(
+            sheet_id=sheet.id,
+            unit=unit,
+            finals=standing.points,
+            agreed=standing.points if is_agreed else {},
+            last_reasons=scores.reasons.get(sheet.id, {}) if is_told else {},
+            layer_reasons=scores.layer_reasons if is_told else {},
+            gaps={x: _find_gap(scores, sheet, x) for x in codes} if has_gaps else {},
         )
 
     def __getitem__(self, code: str) -> TableItem:
-        return self._items[code]
+        item = self._items[code]
+        if item is None:
+            item = self._facts.build_item(code)
+            self._items[code] = item
+        return item
 
     def __contains__(self, code: object) -> bool:
         return code in self._items
@@ -358,6 +370,12 @@ class _RowItems(Mapping[str, TableItem]):
 
     def __len__(self) -> int:
         return len(self._items)
+
+    def __eq__(self, other: object) -> bool:
+        """Build no item if the facts are the same: each of an officer's acts compares all rows."""
+        if isinstance(other, _RowItems) and (self._facts, [*self]) == (other._facts, [*other]):
+            return True
+        return super().__eq__(other)
 
 
 def _find_gap(scores: PeriodScores, sheet: Sheet, code: str) -> PeriodGap | None:
