@@ -33,6 +33,12 @@ def unpack(payload: str) -> tuple[str, tuple[str, ...]]:
     return name, tuple(args)
 
 
+def read_subject_id(route: str) -> int:
+    """Return a route's first argument: the id of the motion, meeting or sheet that it is about."""
+    _, (subject, *_) = unpack(route)
+    return int(subject)
+
+
 def get_route_name(route: str) -> str:
     """Return a route without its arguments."""
     return route.partition(":")[0]

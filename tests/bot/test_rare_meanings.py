@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from bot.turns.zalo_chat.option_keys import Option
 from bot.turns.zalo_chat.stored_prompt import Prompt
 from models.reminders.requested import OWN_REMINDER
 from models.shared.messaging_tables import Card, Letter, LetterState
@@ -53,7 +54,7 @@ async def test_a_held_letter_for_what_zalo_cannot_carry_refers_to_the_page(stage
 
     def offer_download(session):
         held = session.get_one(Card, card.chat_id)
-        options = {"B": ["record.take:1:2026", "Tải nhật ký"]}
+        options = {"B": Option("record.take:1:2026", "Tải nhật ký")}
         held.screen = replace(Prompt.from_stored(held.screen), options=options).store_in(
             held.screen
         )

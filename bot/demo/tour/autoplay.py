@@ -90,7 +90,7 @@ class Helper:
         if step is not TourStep.HAND_IN:
             return step
         prompt = await self.zalo.glance()
-        routes = (route for route, _ in prompt.options.values())
+        routes = (option.route for option in prompt.options.values())
         return "on-sheet" if choose_route(routes, ("sheet.rest", *TO_SUBMIT)) else step
 
     # -- leading to a step's screens --------------------------------------------------------------

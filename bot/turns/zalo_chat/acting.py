@@ -25,6 +25,7 @@ from bot.turns.zalo_chat.meeting_questions import (
     name_question,
     render_question,
 )
+from bot.turns.zalo_chat.option_keys import Option
 from bot.turns.zalo_chat.stored_prompt import Prompt, load_prompt
 from handlers.home import zalo_view as view
 from handlers.intents.readers.voting.unchanged_screens import warn_of_no_vote
@@ -48,8 +49,8 @@ def perform_meaning(  # noqa: C901, PLR0911 - one case for each meaning
             return screen
         case Press(route):
             return _press_button(turn, event, card, route, label="")
-        case Choose(route, label):
-            return _follow_option(turn, event, card, route, label)
+        case Choose(option):
+            return _follow_option(turn, event, card, option)
         case CarryOut(order, prompt):
             return _carry_out_order(turn, event, card, order, prompt)
         case CastVotes(ballots, votes):
@@ -77,16 +78,17 @@ def _press_button(turn: Turn, event: Event, card: Card, route: str, label: str) 
     return handle_event(turn, make_press(event, card, route), card).screen
 
 
-def _follow_option(turn: Turn, event: Event, card: Card, route: str, label: str) -> Screen:
+def _follow_option(turn: Turn, event: Event, card: Card, option: Option) -> Screen:
     """Press an option's button, and skip the screens that would only cost a message.
 
     A list of ballots is replaced by the first open ballot, and the receipt of an answer at a
     meeting comes with the next question.
     """
+    route = option.route
     name = get_route_name(route)
-    if name == "ballot.list" and label and (ballot := render_question(turn, route)):
+    if name == "ballot.list" and option.label and (ballot := render_question(turn, route)):
         return ballot
-    screen = _press_button(turn, event, card, route, label)
+    screen = _press_button(turn, event, card, route, option.label)
     if name not in on.ROUTES and name_question(route):
         return ask_next_question(turn, route, screen, load_prompt(card).waiting)
     return screen
@@ -94,8 +96,7 @@ def _follow_option(turn: Turn, event: Event, card: Card, route: str, label: str)
 
 def _carry_out_order(turn: Turn, event: Event, card: Card, order: Order, prompt: Prompt) -> Screen:
     """Press the button of a verb, and keep the receipt in case the verb comes again."""
-    route, label = prompt.options[order.word]
-    screen = _follow_option(turn, event, card, route, label)
+    screen = _follow_option(turn, event, card, prompt.options[order.word])
     verbs.record_receipt(turn, card, prompt, order, screen)
     return screen
 

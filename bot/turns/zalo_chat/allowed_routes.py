@@ -16,7 +16,7 @@ from handlers.home.home import show_home
 from handlers.home.papers.mailing import ask_address, can_mail
 from handlers.home.papers.substitutes import lacks_paper, map_substitutes, say_who_has_files
 from handlers.routing_tables import on
-from handlers.toolkit.route import HOME, get_route_name, is_home, unpack
+from handlers.toolkit.route import HOME, get_route_name, is_home, read_subject_id
 from handlers.toolkit.screen import Screen, join_lines, join_paragraphs
 from handlers.toolkit.turn import Turn
 from models.people.tables import MailedPaper
@@ -33,7 +33,7 @@ BINDING = frozenset(name for name in OFFERED - on.ROUTES.keys() if not on.get_tr
 That is every act that is not declared `light`, so a new one is safe by default.
 """
 
-_BALLOT = re.compile(r"ballot\.(\w+):([0-9]{1,9})(?::|$)")
+_BALLOT = re.compile(r"ballot\.(?P<step>\w+):(?P<id>[0-9]{1,9})(?::|$)")
 
 
 def is_offered(session: Session, route: str) -> bool:
@@ -49,7 +49,7 @@ def is_binding(route: str) -> bool:
 def is_secret_ballot(session: Session, route: str) -> bool:
     """Say whether a route belongs to the ballot or the receipt of a secret vote."""
     match = _BALLOT.match(route)
-    return match is not None and match[1] != "list" and is_secret(session, int(match[2]))
+    return match is not None and match["step"] != "list" and is_secret(session, int(match["id"]))
 
 
 def invites_secret_choice(session: Session, route: str) -> bool:
@@ -57,7 +57,9 @@ def invites_secret_choice(session: Session, route: str) -> bool:
     match = _BALLOT.match(route)
     if match is None:
         return False
-    return (has_open_secret if match[1] == "list" else is_open_secret)(session, int(match[2]))
+    return (has_open_secret if match["step"] == "list" else is_open_secret)(
+        session, int(match["id"])
+    )
 
 
 def list_linked_routes(text: str, page: str) -> list[str]:
@@ -70,8 +72,8 @@ def refer_to_secret_ballot(turn: Turn, route: str) -> Screen:
     """Return the link to a secret ballot, with its question and deadline while it is open."""
     try:
         match = _BALLOT.match(route)
-        if match and match[1] != "list":
-            state = load_ballot(turn.session, turn.me, int(match[2]), turn.now)
+        if match and match["step"] != "list":
+            state = load_ballot(turn.session, turn.me, int(match["id"]), turn.now)
             if state.takes_ballots(turn.now):
                 return Screen(
                     view.render_secret_ballot_notice([state], turn.page, turn.t), route=route
@@ -84,7 +86,7 @@ def refer_to_secret_ballot(turn: Turn, route: str) -> Screen:
 def refer_to_page(turn: Turn, title: str, route: str, origin: str) -> Screen:
     """Return a screen with the link to a route in the web app, and a way back to `origin`."""
     if match := is_secret_ballot(turn.session, route) and _BALLOT.match(route):
-        return refer_to_secret_ballot(turn, f"ballot.show:{match[2]}")
+        return refer_to_secret_ballot(turn, f"ballot.show:{match['id']}")
     back = origin if is_offered(turn.session, origin) else HOME
     url = view.build_screen_url(turn.page, route)
     screen = view.refer_to_page(title, url, back, turn.t, turn.me.seat)
@@ -138,7 +140,7 @@ def restrict_to_zalo(turn: Turn, screen: Screen, origin: str) -> Screen:
     elif is_public and not on.get_traits(screen.route).needs:
         return drop_page_buttons(turn, screen)
     elif get_route_name(screen.route) == "sheet.downloads" and not turn.page and can_mail(turn):
-        shown = ask_address(turn, MailedPaper.SHEET, int(unpack(screen.route)[1][0]))
+        shown = ask_address(turn, MailedPaper.SHEET, read_subject_id(screen.route))
     else:
         title = screen.layout.title if screen.layout and is_public else ""
         shown = refer_to_page(turn, title, screen.route, origin)

@@ -9,6 +9,7 @@ from bot.turns.events import Event
 from bot.turns.meaning import Press, Say
 from bot.turns.zalo_chat.ballot_replies import BallotReply, TypedVote
 from bot.turns.zalo_chat.keywords import Order
+from bot.turns.zalo_chat.option_keys import Option
 from bot.turns.zalo_chat.stored_prompt import Prompt
 from handlers.toolkit.advertised import Advertised
 
@@ -17,8 +18,7 @@ from handlers.toolkit.advertised import Advertised
 class Choose:
     """A letter, figure, word or code chooses an option of a message."""
 
-    route: str
-    label: str
+    option: Option
 
 
 @dataclass(frozen=True, slots=True, repr=False)

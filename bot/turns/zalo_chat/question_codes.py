@@ -7,6 +7,7 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from itertools import chain, count, product
+from typing import NamedTuple
 
 from handlers.toolkit.screen import Screen
 from handlers.toolkit.turn import Turn
@@ -25,7 +26,7 @@ _PREFIX_LETTERS = "BFGHJKLMNPQRSTXZ"
 _PREFIXES = tuple(map("".join, product(_PREFIX_LETTERS, repeat=3)))
 _SLOT_SECONDS = 180
 """A restore's time, in slots of this length, chooses its prefix. Prefixes recur after 8.5 days."""
-_BALLOT = re.compile(r"ballot\.(?!list)\w+:([0-9]+):([0-9]+)")
+_BALLOT = re.compile(r"ballot\.(?!list)\w+:(?P<motion>[0-9]+):(?P<unit>[0-9]+)")
 _CODE = re.compile(
     r"(?<![^\W0-9])(?P<letter>[A-Z]+)[ .]?(?P<number>[0-9]{1,2})(?![0-9/:]|[.,][0-9])",
     re.IGNORECASE,
@@ -44,6 +45,13 @@ class Code:
     end: int
 
 
+class UnitVote(NamedTuple):
+    """A unit's vote on a motion."""
+
+    motion_id: int
+    unit_id: int
+
+
 @dataclass(frozen=True, slots=True)
 class Question:
     """A question that has a code for each answer."""
@@ -55,15 +63,15 @@ class Question:
     ended_at: float = 0
 
     @property
-    def vote(self) -> tuple[int, int] | None:
+    def vote(self) -> UnitVote | None:
         """The motion and the unit, if the question is a ballot."""
         return read_vote(self.answers[0])
 
 
-def read_vote(route: str) -> tuple[int, int] | None:
+def read_vote(route: str) -> UnitVote | None:
     """Return the motion and the unit of a route that belongs to a unit's ballot; else None."""
     match = _BALLOT.match(route)
-    return (int(match[1]), int(match[2])) if match else None
+    return UnitVote(int(match["motion"]), int(match["unit"])) if match else None
 
 
 def is_polled_ballot(turn: Turn, screen: Screen) -> bool:
@@ -119,7 +127,7 @@ def choose_code_letter(
             return letter
     vote = read_vote(answers[0])
     pool = BALLOT_LETTERS if vote else OTHER_LETTERS
-    start = (vote[0] - 1) % len(pool) if vote else 0
+    start = (vote.motion_id - 1) % len(pool) if vote else 0
     longer = ("".join(x) for length in count(2) for x in product(pool, repeat=length))
     letters = (prefix + letter for letter in chain(pool[start:], pool[:start], longer))
     return next(letter for letter in letters if letter not in questions)
@@ -136,7 +144,7 @@ def release_codes(turn: Turn, questions: Mapping[str, Question]) -> dict[str, Qu
     kept = {}
     for letter, question in questions.items():
         ended_at = question.ended_at or turn.now.timestamp()
-        if question.vote and question.vote[0] in running:
+        if question.vote and question.vote.motion_id in running:
             kept[letter] = question
         elif ended_at > (turn.now - CODES_RESERVED_FOR).timestamp():
             kept[letter] = replace(question, ended_at=ended_at)

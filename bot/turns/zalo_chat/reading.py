@@ -32,7 +32,7 @@ from bot.turns.zalo_chat.meaning import (
     Show,
     ZaloMeaning,
 )
-from bot.turns.zalo_chat.option_keys import MORE, is_light
+from bot.turns.zalo_chat.option_keys import MORE, Option, is_light
 from bot.turns.zalo_chat.question_codes import find_codes, is_code
 from bot.turns.zalo_chat.replies import WORDS, is_late, uses_own_key
 from bot.turns.zalo_chat.stored_prompt import Prompt, load_prompt
@@ -299,7 +299,7 @@ def _read_code(reply: _Reply) -> Choose | None:
     routes_by_number = dict(enumerate(questions[code.letter].answers, 1))
     if code.number not in routes_by_number:
         raise NoSuchChoice
-    return Choose(routes_by_number[code.number], label="")
+    return Choose(Option(routes_by_number[code.number]))
 
 
 def _refuse_double(reply: _Reply) -> None:
@@ -339,15 +339,16 @@ def _read_option(reply: _Reply) -> Choose | Say | None:
             return None
         raise NoSuchChoice
 
-    route, label = prompt.options[key]
+    option = prompt.options[key]
+    route = option.route
     if route == MORE:
         return Say(dialogs.show_more(turn, card, prompt)) if prompt.more or prompt.details else None
     is_yes = read_answer(reply.text) is PlainAnswer.YES
     if is_yes and prompt.is_covered and turn.is_seated and is_light(route):
         return _ask_to_read_again(turn, card)
     if allowed_routes.is_binding(route):
-        return Say(dialogs.read_act_back(turn, card, route, label))
-    return Choose(route, label)
+        return Say(dialogs.read_act_back(turn, card, route, option.label))
+    return Choose(option)
 
 
 def _read_named_act(reply: _Reply) -> Say | None:
@@ -408,10 +409,12 @@ def _decline_plain_answer(reply: _Reply) -> Say | None:
 def _point_to_code(turn: Turn, prompt: Prompt, answer: PlainAnswer) -> Markup:
     """Say that a yes or no has done nothing, and which code it stands for, except in a vote."""
     refusal = prompt.get_route(PlainAnswer.NO)
-    for code, (route, label) in prompt.options.items():
+    for code, option in prompt.options.items():
+        route = option.route
         fits = route == refusal if answer is PlainAnswer.NO else on.get_traits(route).coded
         if fits and is_code(code):
-            return view.say_nothing_done(turn.t) + " " + view.point_to_code(code, label, turn.t)
+            pointer = view.point_to_code(code, option.label, turn.t)
+            return view.say_nothing_done(turn.t) + " " + pointer
     return view.say_nothing_done(turn.t)
 
 
