@@ -10,8 +10,8 @@ from sqlmodel import Session
 
 from handlers.intents.classifier.models import SURE, classify, find_joint
 from handlers.intents.definitions import load_intents
-from handlers.intents.parsing.grammar import is_question
 from handlers.intents.parsing.reminders import read_reminder_request
+from handlers.intents.parsing.sentence_types import is_question
 from handlers.intents.parsing.splitting import LIKELY
 from handlers.intents.request import LONGEST
 from handlers.toolkit import advertised

@@ -13,7 +13,7 @@ from datetime import datetime, timedelta
 
 from bot.sending.screen_json import restore_buttons
 from handlers.intents.conversation_keys import hash_typed_text
-from handlers.intents.parsing.grammar import ControlWord, match_control_phrase
+from handlers.intents.parsing.sentence_types import ControlWord, match_control_phrase
 from handlers.intents.request import extract_meaningful_words
 from handlers.toolkit.route import is_ballot_route
 from handlers.toolkit.screen import Screen

@@ -8,8 +8,8 @@ from markupsafe import Markup
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.follow_ups import LastQuestion, recall_exchange
 from handlers.intents.interpretation import Request
-from handlers.intents.parsing import grammar
-from handlers.intents.parsing.grammar import ControlWord
+from handlers.intents.parsing import sentence_types
+from handlers.intents.parsing.sentence_types import ControlWord
 from handlers.intents.replies import (
     ScreenOpening,
     compose_reply,
@@ -191,7 +191,10 @@ def _skip_question(turn: Turn, place: TypingPlace) -> str | Screen:
         if action.to.startswith("sheet.later:"):
             return postpone_item(turn, *map(int, unpack(action.to)[1]))
     for link in place.buttons:
-        if grammar.match_control_phrase(extract_meaningful_words(link.label)) is ControlWord.SKIP:
+        if (
+            sentence_types.match_control_phrase(extract_meaningful_words(link.label))
+            is ControlWord.SKIP
+        ):
             return link.to
 
     screen = place.redraw()

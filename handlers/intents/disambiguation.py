@@ -9,7 +9,7 @@ from handlers.intents.commands.vote_question import VOTE_VERB, cut_off_order
 from handlers.intents.definitions import load_intents
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import FILLERS, speaks_of_self
-from handlers.intents.parsing import grammar
+from handlers.intents.parsing import sentence_types
 from handlers.intents.parsing.periods import PERIOD
 from handlers.intents.parsing.unknown_names import mark_unknown_name
 from handlers.intents.rulebook.subjects import find_item_subject
@@ -87,7 +87,9 @@ def choose_neighbour(facts: Facts, sentence: Sentence, intent: str) -> str:
     if intent == "announce" and _names_only_results(sentence):
         intent = "next_stage" if facts.look_up("run") else "ranking"
     intent = _choose_by_subject(facts, sentence, intent)
-    choose = _choose_among_questions if grammar.is_question(sentence) else _choose_among_orders
+    choose = (
+        _choose_among_questions if sentence_types.is_question(sentence) else _choose_among_orders
+    )
     return _choose_by_state(facts, sentence, choose(facts, sentence, intent))
 
 
@@ -130,7 +132,7 @@ def _choose_by_state(facts: Facts, sentence: Sentence, intent: str) -> str:
             return "objection_deadline"
         case "unit" | "status" | "points" if sentence.find(f"(?:xem|mở)(?: bảng)?(?: của)? {UNIT}"):
             is_mine = any(map(facts.waiting.find_sheet, sentence.list_values(UNIT)))
-            intent = "appraise" if is_mine and not grammar.is_question(sentence) else intent
+            intent = "appraise" if is_mine and not sentence_types.is_question(sentence) else intent
         case "leaders" | "ranking" if sentence.find("lại(?: cả| toàn bộ)? bảng") and facts.unsent:
             intent = intent if list_concepts(sentence) & {"rank", "table"} else "score"
         case "next_stage":
@@ -169,7 +171,7 @@ def _orders_vote(facts: Facts, sentence: Sentence, intent: str) -> bool:
     """Say whether the head wants a new vote. Which one is for the review's state to offer."""
     if intent not in ("vote", *_MATTERS_OF_VOTES) or not facts.look_up("run"):
         return False
-    if grammar.is_question(sentence) or not speaks_of_voting(sentence):
+    if sentence_types.is_question(sentence) or not speaks_of_voting(sentence):
         return False
     if _is_about_running_vote(facts, sentence, intent):
         return False

@@ -8,7 +8,7 @@ from dataclasses import replace
 from typing import Literal
 
 from handlers.intents.conversation_keys import DISPUTED, Conversation, drop_keys
-from handlers.intents.parsing import grammar
+from handlers.intents.parsing import sentence_types
 from handlers.intents.request import LONGEST
 from handlers.toolkit.grammar.sentence import Sentence
 from handlers.toolkit.on import is_about
@@ -89,4 +89,4 @@ def _may_correct(text: str) -> bool:
     sentence = Sentence.read(text)
     if sentence.find(_OBJECTS):
         return True
-    return bool(find_leftovers([text])) and not grammar.is_question(sentence)
+    return bool(find_leftovers([text])) and not sentence_types.is_question(sentence)

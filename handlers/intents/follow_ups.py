@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from handlers.intents.definitions import load_intents
 from handlers.intents.facts import Facts
-from handlers.intents.parsing import grammar
+from handlers.intents.parsing import sentence_types
 from handlers.intents.parsing.periods import PERIOD
 from handlers.toolkit.grammar.examples import ITEM, UNIT
 from handlers.toolkit.grammar.sentence import Sentence
@@ -139,7 +139,7 @@ def continues_last(sentence: Sentence, last: LastQuestion) -> bool:
         names_another
         and (asks_for_subject or is_linked)
         and len(rest.tokens) <= 2 * _ELLIPTIC_WORDS + 1
-        and not grammar.asks_for_facts(rest)
+        and not sentence_types.asks_for_facts(rest)
     )
 
 

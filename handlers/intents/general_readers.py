@@ -22,7 +22,7 @@ from handlers.intents.open_command import (
     serve_beside_slot,
     serve_on_card,
 )
-from handlers.intents.parsing import grammar
+from handlers.intents.parsing import sentence_types
 from handlers.intents.parsing.slots import exclude_leavers, mark_slots
 from handlers.intents.parsing.splitting import read_message
 from handlers.intents.readers.voting.orders_after_vote import ABOUT_CHOICE, is_order_after_vote
@@ -53,12 +53,12 @@ def serve_control_word(turn: Turn, place: TypingPlace) -> Reply | None:
     """Obey a word such as “back” or “help”; None for any other text, or if it is an answer here."""
     control = _match_control_word(turn.text)
     if control is None and place.is_at_announcement and is_giving_up(turn.text):
-        control = grammar.ControlWord.CANCEL
+        control = sentence_types.ControlWord.CANCEL
     return handle_control_word(turn, place, control) if control else None
 
 
-def _match_control_word(text: str) -> grammar.ControlWord | None:
-    return grammar.match_control_phrase(extract_meaningful_words(text))
+def _match_control_word(text: str) -> sentence_types.ControlWord | None:
+    return sentence_types.match_control_phrase(extract_meaningful_words(text))
 
 
 def find_labelled_link(turn: Turn, place: TypingPlace) -> str:
@@ -95,7 +95,7 @@ def serve_any_request(turn: Turn, place: TypingPlace) -> Reply | None:
     if place.asks:
         return None
     words = extract_meaningful_words(turn.text)
-    is_control = grammar.match_control_phrase(words) is not None
+    is_control = sentence_types.match_control_phrase(words) is not None
     return _serve_request(turn, place, words, is_control=is_control)
 
 
@@ -125,7 +125,9 @@ def _serve_request(turn: Turn, place: TypingPlace, words: Words, *, is_control: 
 
 
 def _warn_if_meant_as_vote(turn: Turn, place: TypingPlace, request: Request, reply: Reply) -> Reply:
-    may_be_vote = place.awaits_vote and not grammar.is_question(Sentence.read(turn.text[:LONGEST]))
+    may_be_vote = place.awaits_vote and not sentence_types.is_question(
+        Sentence.read(turn.text[:LONGEST])
+    )
     if may_be_vote and isinstance(reply, Screen):
         return warn_of_no_vote(turn, reply)
     return warn_of_unused_opinion(turn, request, reply)
@@ -162,7 +164,7 @@ def _serve_request_at_receipt(turn: Turn, place: TypingPlace) -> Reply | None:
 
 def _asks_about_other_matter(turn: Turn, request: Request) -> bool:
     """Say whether a question has a reply or choices, and nothing to do with how she voted."""
-    is_asked = request.is_answered or grammar.is_question(Sentence.read(turn.text[:LONGEST]))
+    is_asked = request.is_answered or sentence_types.is_question(Sentence.read(turn.text[:LONGEST]))
     has_reply = request.offers or request.barred
     if not (is_asked and has_reply and ABOUT_CHOICE.isdisjoint(request.intents)):
         return False

@@ -20,7 +20,7 @@ from handlers.intents.follow_ups import (
     keeps_previous_period,
     speaks_of_self,
 )
-from handlers.intents.parsing import grammar, names
+from handlers.intents.parsing import names, sentence_types
 from handlers.intents.parsing.english_points import find_stated_points
 from handlers.intents.parsing.periods import PERIOD, read_period_key, split_period_key
 from handlers.intents.parsing.slots import THEM, exclude_leavers, mark_slots
@@ -144,7 +144,7 @@ class Request:
 def read_as_intent(facts: Facts, sentence: Sentence, last: LastQuestion, intent: str) -> Request:
     """Read a sentence as if its intent were known. What it names is noted in `facts`."""
     plain = Request(text=sentence.typed)
-    is_question = grammar.is_question(sentence)
+    is_question = sentence_types.is_question(sentence)
     if not is_question and (
         proposal := link_proposal(facts, sentence, last, intent)
         or _link_stated_points(facts, sentence, last, intent)
@@ -161,7 +161,7 @@ def read_as_intent(facts: Facts, sentence: Sentence, last: LastQuestion, intent:
     if intent in _OF_MEMBERS | _TO_UNITS and not sentence.find(EVERYBODY):
         sentence = mark_unknown_name(sentence)
     command, leftovers = read_command(facts, sentence, last, intent)
-    guide = link_guide(facts, intent) if grammar.asks_how(sentence) else None
+    guide = link_guide(facts, intent) if sentence_types.asks_how(sentence) else None
     asks_of_stand_in = (is_question or guide) and not command and sentence.find(_STAND_IN)
     if (intent == "substitute" or asks_of_stand_in) and facts.sitting:
         # It is too late to answer the invitation, and the rules do not say what to do now.
@@ -171,7 +171,7 @@ def read_as_intent(facts: Facts, sentence: Sentence, last: LastQuestion, intent:
     if command and not (guide and command.is_blank):
         offers = _offer_command(facts, command, intent)
         *_, ending = sentence.split(",|;")
-        is_asked = grammar.is_question(ending.drop(_IF_OF_ORDER)) and not (
+        is_asked = sentence_types.is_question(ending.drop(_IF_OF_ORDER)) and not (
             command.text or ending.typed.endswith(_SOFTENING) or ending.find(_ASKS_POLITELY)
         )
         return replace(
@@ -252,7 +252,7 @@ def _quote_after_item(sentence: Sentence) -> str:
     is_statement = (
         address and (address["sign"] or len(rest.tokens) >= _MIN_STATEMENT_TOKENS) and rest.tokens
     )
-    return rest.typed_with_rest if is_statement and not grammar.is_question(rest) else ""
+    return rest.typed_with_rest if is_statement and not sentence_types.is_question(rest) else ""
 
 
 def _offer_command(facts: Facts, command: Command, intent: str) -> tuple[Button, ...]:
@@ -290,7 +290,9 @@ def _note_slots(facts: Facts, sentence: Sentence, last: LastQuestion, intent: st
     facts.named_meeting = "" if kind == MeetingKind.THEMATIC else kind
     if intent == "change_meeting":
         facts.coming = facts.find_meeting_to_move(find_meeting_kind(sentence))
-    facts.asks_if_done = grammar.is_question(sentence) and bool(sentence.find("chưa|giải trình"))
+    facts.asks_if_done = sentence_types.is_question(sentence) and bool(
+        sentence.find("chưa|giải trình")
+    )
     facts.withdraws_objection = intent == "objections" and takes_objection_back(sentence)
     implied_key = last.period if leans else ""
     key = read_period_key(sentence) if sentence.find(PERIOD) else implied_key

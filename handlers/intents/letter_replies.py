@@ -10,7 +10,7 @@ from typing import assert_never
 from handlers.home.typed_codes import is_meant_as_code
 from handlers.intents.commands.command import Verb
 from handlers.intents.follow_ups import LastQuestion
-from handlers.intents.parsing import grammar
+from handlers.intents.parsing import sentence_types
 from handlers.intents.parsing.splitting import read_message
 from handlers.intents.request import LONGEST, extract_meaningful_words
 from handlers.scoring.sheets.typed_lines import MAX_TYPED_LENGTH
@@ -96,7 +96,10 @@ def _has_no_other_use(turn: Turn) -> bool:
         return False
 
     words = extract_meaningful_words(turn.text)
-    is_control = grammar.match_control_phrase(words) not in (None, grammar.ControlWord.YES_OR_NO)
-    if is_control or grammar.is_question_or_command(turn.text, words):
+    is_control = sentence_types.match_control_phrase(words) not in (
+        None,
+        sentence_types.ControlWord.YES_OR_NO,
+    )
+    if is_control or sentence_types.is_question_or_command(turn.text, words):
         return False
     return not read_message(turn, turn.text, LastQuestion())[0].is_understood

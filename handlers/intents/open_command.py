@@ -19,7 +19,7 @@ from handlers.intents.facts import Facts
 from handlers.intents.fields.unconfirmed_text import read_draft
 from handlers.intents.follow_ups import LastQuestion
 from handlers.intents.interpretation import Request
-from handlers.intents.parsing import grammar
+from handlers.intents.parsing import sentence_types
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.parsing.splitting import read_message
 from handlers.intents.repair_requests import find_repair
@@ -162,7 +162,7 @@ def serve_on_card(turn: Turn, place: TypingPlace, requests: list[Request]) -> Re
 
 
 def _is_for_bot(turn: Turn, request: Request) -> bool:
-    is_asked = grammar.is_question(Sentence.read(turn.text[:LONGEST]))
+    is_asked = sentence_types.is_question(Sentence.read(turn.text[:LONGEST]))
     return bool(request.remark or request.is_refusal or is_asked)
 
 
@@ -246,7 +246,7 @@ def _fills_slot(turn: Turn, command: Command, asked: str) -> bool:
         or len(turn.text) > _LONGEST_NAMED
     ):
         return False
-    if grammar.is_question(Sentence.read(turn.text)):
+    if sentence_types.is_question(Sentence.read(turn.text)):
         return False
     filled = fill_slot(Facts(turn), command, CommandSlot(asked), turn.text)
     return bool(getattr(filled, asked) != getattr(command, asked) or filled.days != command.days)

@@ -5,7 +5,7 @@ from datetime import date
 from handlers.intents.answering.guides import rank_passages
 from handlers.intents.classifier.models import classify, find_joint
 from handlers.intents.definitions import load_intents
-from handlers.intents.parsing import grammar, reminders
+from handlers.intents.parsing import reminders, sentence_types
 from handlers.intents.parsing.slots import mark_names_and_times
 from handlers.toolkit.grammar.sentence import Sentence
 from models.scoring.rules.appraiser_replies import parse_appraisal_command
@@ -16,8 +16,8 @@ def preload_indexes(today: date) -> None:
     load_intents()
     sentence = mark_names_and_times("xin gia hạn đến 17h thứ sáu, và nhắc họ nộp", (), today)
     parse_appraisal_command(sentence.typed)
-    grammar.is_question(sentence)
-    grammar.asks_how(sentence)
+    sentence_types.is_question(sentence)
+    sentence_types.asks_how(sentence)
     find_joint(sentence)
     classify(sentence)
     rank_passages(sentence)

@@ -7,7 +7,7 @@ from handlers.intents.conference_days import link_conference_day
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import FILLERS, speaks_of_self
 from handlers.intents.interpretation import Request
-from handlers.intents.parsing import grammar
+from handlers.intents.parsing import sentence_types
 from handlers.intents.parsing.periods import PERIOD
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.replies import ScreenOpening
@@ -117,7 +117,7 @@ def _has_better_reading(facts: Facts, sentence: Sentence, request: Request) -> b
     return bool(
         is_known_phrase
         or sentence.find(ITEM)
-        or (request.is_answered and grammar.is_question(sentence))
+        or (request.is_answered and sentence_types.is_question(sentence))
         or (request.intents == ("my_name",) and speaks_of_self(sentence))
     )
 

@@ -12,7 +12,7 @@ from handlers.intents.disambiguation import STATES_CHOICE, choose_neighbour
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import LastQuestion, continues_last, find_follow_up
 from handlers.intents.interpretation import Request, read_as_intent
-from handlers.intents.parsing import grammar
+from handlers.intents.parsing import sentence_types
 from handlers.intents.parsing.periods import PERIOD
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.period_requests import asks_to_open_review
@@ -84,7 +84,9 @@ def _guess_intents(facts: Facts, sentence: Sentence, last: LastQuestion) -> list
         )  # elders say “để chú … đã”
     guesses = classify(wording, last.question)
     factors = {last.intent: SEQUEL_WEIGHT} if continues_last(sentence, last) else {}
-    if grammar.is_refusal(extract_meaningful_words(sentence.typed)) and sentence.find(_NEGATIONS):
+    if sentence_types.is_refusal(extract_meaningful_words(sentence.typed)) and sentence.find(
+        _NEGATIONS
+    ):
         of_self = (
             () if sentence.find(f"{UNIT}|{EVERYBODY}") else ("quiet", "excuse", "later", "skip")
         )

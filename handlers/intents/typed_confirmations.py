@@ -17,7 +17,11 @@ from handlers.intents.disputed_proposals import is_disputed, read_back_again
 from handlers.intents.facts import Facts
 from handlers.intents.fields.unconfirmed_text import get_kind
 from handlers.intents.fields.unconfirmed_text_view import APPEND, CONFIRM
-from handlers.intents.parsing.grammar import LONGEST_ANSWER, ControlWord, match_control_phrase
+from handlers.intents.parsing.sentence_types import (
+    LONGEST_ANSWER,
+    ControlWord,
+    match_control_phrase,
+)
 from handlers.intents.request import extract_meaningful_words
 from handlers.toolkit import on
 from handlers.toolkit.field_kinds import ForOthers

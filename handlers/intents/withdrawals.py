@@ -1,7 +1,7 @@
 """Recognise the words by which somebody takes back what has just been read back to her."""
 
 from handlers.intents.follow_ups import FILLERS
-from handlers.intents.parsing.grammar import ControlWord, match_control_phrase
+from handlers.intents.parsing.sentence_types import ControlWord, match_control_phrase
 from handlers.intents.request import LONGEST, extract_meaningful_words
 from handlers.toolkit.grammar.sentence import Sentence
 from models.scoring.rules.appraiser_replies import ends_by_keeping, is_only_keeping, restores_points

@@ -5,7 +5,7 @@ from random import Random
 import pytest
 
 from handlers.intents.definitions import load_intents
-from handlers.intents.parsing import grammar
+from handlers.intents.parsing import sentence_types
 from handlers.intents.request import extract_meaningful_words
 from handlers.toolkit.grammar.examples import load_matcher
 from handlers.toolkit.grammar.normalization import strip_telex_vni_keys
@@ -49,7 +49,7 @@ def test_any_text_is_ranked_with_scores_between_0_and_1():
     ],
 )
 def test_refusals_are_told_from_words_that_look_alike(text, expected):
-    assert grammar.is_refusal(extract_meaningful_words(text)) is expected
+    assert sentence_types.is_refusal(extract_meaningful_words(text)) is expected
 
 
 @pytest.mark.parametrize(

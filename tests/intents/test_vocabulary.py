@@ -5,7 +5,7 @@ from random import Random
 import pytest
 
 from bot.turns.zalo_chat.keywords import PlainAnswer, read_answer
-from handlers.intents.parsing.grammar import grade_reply
+from handlers.intents.parsing.sentence_types import grade_reply
 from handlers.write_up.readers import read_whether_signed
 from models.criteria.rules.kinds.binary import read_met
 from models.scoring.rules.appraiser_replies import is_confirmation

@@ -6,7 +6,7 @@ from functools import cache
 from handlers.home.guide_passages import Passage, load_passages
 from handlers.intents.definitions import load_intents
 from handlers.intents.facts import Facts
-from handlers.intents.parsing import grammar
+from handlers.intents.parsing import sentence_types
 from handlers.intents.reply_view import render_reply
 from handlers.toolkit import on
 from handlers.toolkit.formatting import small
@@ -63,7 +63,7 @@ def rank_passages(sentence: Sentence) -> list[Match]:
 
 def search_guides(facts: Facts, sentence: Sentence) -> Button | None:
     """Return the button to the passage that a question resembles, if one does."""
-    if not grammar.is_question(sentence):
+    if not sentence_types.is_question(sentence):
         return None
     alike = (int(match.intent) for match in rank_passages(sentence) if match.score >= ALIKE)
     index = next((index for index in alike if _is_for(facts, load_passages()[index])), None)

@@ -21,7 +21,7 @@ from handlers.intents.commands.slot_filling import (
 from handlers.intents.definitions import load_intents
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import FILLERS, OWN_UNIT, LastQuestion
-from handlers.intents.parsing import grammar
+from handlers.intents.parsing import sentence_types
 from handlers.intents.parsing.names import STRANGER
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.rulebook.subjects import find_item_subject
@@ -150,7 +150,7 @@ def _change_place(facts: Facts, command: Command, sentence: Sentence) -> Command
     wording = Wording.read(sentence, "change_meeting")
     place = wording.quote(FreeTextKind.PLACE)
     frame = wording.frame
-    if (match := sentence.find(_MEETS_AT)) and not grammar.is_question(sentence):
+    if (match := sentence.find(_MEETS_AT)) and not sentence_types.is_question(sentence):
         named = sentence.extract(match, "place")
         # In “họp ở thư viện, phòng hội đồng đang sửa” the tagger may take either for the place.
         if not place.startswith(named.typed) and not named.list_typed(*TIMES):
@@ -203,7 +203,7 @@ def _rename_meeting(command: Command, sentence: Sentence) -> Command | None:
     """Apply a text that only says what the meeting is: “họp giao ban”, “là họp sơ kết”."""
     rest = sentence.drop(f"^(?:(?:{FILLERS}|{_CORRECTING}|tên|đây|ghi|cuộc) )+")
     is_only_name = rest.find("^(?:họp|hội nghị)") and not rest.find("|".join(("ở|tại", *TIMES)))
-    if not is_only_name or grammar.is_question(sentence):
+    if not is_only_name or sentence_types.is_question(sentence):
         return None
     kind = find_meeting_kind(rest)
     name = find_meeting_name(rest)
@@ -221,7 +221,7 @@ def _asks_nothing_new(
     awaits_reason = (
         CommandSlot.TEXT not in slots and not command.text and command.verb is not Verb.REMIND
     )
-    is_asked = grammar.is_question(sentence)
+    is_asked = sentence_types.is_question(sentence)
     if len(rest.tokens) > (1 if awaits_reason else _LOOSE_WORDS) or is_asked:
         return False
     if Sentence.read(sentence.text).find(_DENIED):

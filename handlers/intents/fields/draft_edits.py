@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from handlers.intents.current_screen import TypingPlace
 from handlers.intents.fields.unconfirmed_text import get_kind, read_draft, submit_edited_draft
-from handlers.intents.parsing import grammar
+from handlers.intents.parsing import sentence_types
 from handlers.toolkit.field_kinds import OwnValue
 from handlers.toolkit.grammar.sentence import Sentence
 from handlers.toolkit.screen import Screen
@@ -32,7 +32,7 @@ def edit_draft(turn: Turn, place: TypingPlace) -> Screen | None:
     sentence = Sentence.read(turn.text)
     order = (adding := sentence.find(_ADDING)) or sentence.find(_REPLACING)
     rest = sentence.cut(sentence.locate(order)[1]) if order else None
-    if not (rest and rest.tokens) or grammar.is_question(rest):
+    if not (rest and rest.tokens) or sentence_types.is_question(rest):
         return None
     text = f"{read_draft(turn, place.asks) if adding else ''}\n{rest.typed_with_rest}".strip()
     return submit_edited_draft(replace(turn, text=text), place.route, place.asks)

@@ -4,7 +4,7 @@ import re
 
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import LastQuestion
-from handlers.intents.parsing import grammar
+from handlers.intents.parsing import sentence_types
 from handlers.intents.rulebook.subjects import find_item_subject
 from handlers.scoring.sheets.answer_confirmation_view import OR
 from handlers.scoring.sheets.loading import load_sheet
@@ -34,7 +34,7 @@ _STATES_VALUE = r"[0-9]\S*|thành|là|đạt|được|sang|xếp loại|nửa đ
 
 def is_correction(sentence: Sentence) -> bool:
     """Say whether a sentence begins by taking back what was just said: “à nhầm, 36”."""
-    return bool(sentence.find(r"^(?:\S+ ){0,3}nhầm")) and not grammar.is_question(sentence)
+    return bool(sentence.find(r"^(?:\S+ ){0,3}nhầm")) and not sentence_types.is_question(sentence)
 
 
 def is_supposed(sentence: Sentence) -> bool:

@@ -32,8 +32,8 @@ from handlers.intents.fields.unconfirmed_text import (
 from handlers.intents.follow_ups import LastQuestion
 from handlers.intents.interpretation import Request
 from handlers.intents.open_command import may_replace_confirmation
-from handlers.intents.parsing import grammar
-from handlers.intents.parsing.grammar import ControlWord
+from handlers.intents.parsing import sentence_types
+from handlers.intents.parsing.sentence_types import ControlWord
 from handlers.intents.parsing.splitting import read_message
 from handlers.intents.replies import ScreenOpening, compose_reply, keep_text, serve_requests
 from handlers.intents.reply_view import add_reply
@@ -67,7 +67,7 @@ def handle_request_in_open_field(turn: Turn, place: TypingPlace) -> Reply | None
         return None
     sentence = Sentence.read(text[:LONGEST])
     is_asked = len(text) <= LONGEST and sounds_like_question(sentence)
-    if place.is_at_item and grammar.denies_any(sentence):
+    if place.is_at_item and sentence_types.denies_any(sentence):
         is_asked = False
     kind = get_kind(place.asks)
     if not is_asked and isinstance(kind, ForOthers) and kind.claims and kind.claims(text):
@@ -163,7 +163,9 @@ def _weigh_against_field(
 
 def sounds_like_question(sentence: Sentence) -> bool:
     """Say whether a sentence asks, also as “có … không” with a form of address after it."""
-    return grammar.is_question(sentence) or bool(sentence.drop(POLITE).find(r"có(?: \S+)+ không$"))
+    return sentence_types.is_question(sentence) or bool(
+        sentence.drop(POLITE).find(r"có(?: \S+)+ không$")
+    )
 
 
 def _is_try_at_value(text: str, request: Request) -> bool:
@@ -190,7 +192,7 @@ def _serve_at_sheet(turn: Turn, place: TypingPlace, requests: list[Request]) -> 
 def _only_names_other_item(turn: Turn, place: TypingPlace) -> bool:
     """Say whether a text gives no answer but another item's code, which the field would read."""
     codes = list_item_codes(turn.text)
-    if len(codes) != 1 or grammar.is_question(Sentence.read(turn.text[:LONGEST])):
+    if len(codes) != 1 or sentence_types.is_question(Sentence.read(turn.text[:LONGEST])):
         return False
     [code] = codes
     number = Facts(turn).find_item(code[code.lastindex or 0], place.exchange.beside)
@@ -210,8 +212,8 @@ def _is_for_bot(
     if (is_clear and (is_declining or _is_pause(turn, place, request))) or _is_step(turn, place):
         return True
     words = extract_meaningful_words(turn.text)
-    is_addressed = is_asked or grammar.is_question_or_command(turn.text, words)
-    is_order = is_clear and request.is_understood and grammar.is_imperative(words)
+    is_addressed = is_asked or sentence_types.is_question_or_command(turn.text, words)
+    is_order = is_clear and request.is_understood and sentence_types.is_imperative(words)
     if isinstance(kind, OwnValue):
         # A level that the item can take is its answer, unless something is asked about it.
         names_level = place.is_at_item and not any(map(str.isdigit, turn.text))

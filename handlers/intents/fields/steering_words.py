@@ -5,7 +5,7 @@ import re
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.fields.unconfirmed_text import takes_content
-from handlers.intents.parsing.grammar import grade_reply
+from handlers.intents.parsing.sentence_types import grade_reply
 from handlers.intents.replies import ScreenOpening
 from handlers.intents.request import LONGEST
 from handlers.toolkit.grammar.sentence import Sentence

@@ -8,7 +8,7 @@ import re
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from handlers.intents.parsing import grammar
+from handlers.intents.parsing import sentence_types
 from handlers.intents.parsing.english_reminders import WordedReminder, split_reminder
 from handlers.intents.parsing.names import OFFICE_HOLDER, STRANGER, mark_units
 from handlers.intents.parsing.several_times import Shortened, shorten_counts, shorten_times
@@ -304,7 +304,7 @@ def _read_parts(
                 return _read_immediate(addressed)
             named = addressed
         if named.drop(f"^{TIME_PHRASE}").find(_ADDRESSEES):
-            if grammar.is_yes_no_question(after):
+            if sentence_types.is_yes_no_question(after):
                 return None
             return _read_for_units(mark_units(before, load_units()), verb, named)
         is_for_me = bool(
@@ -357,13 +357,17 @@ def _read_own(
 ) -> ReminderRequest | None:
     """Read the writer's own reminder. “Nhắc tôi” may also ask to be told something now."""
     is_direct = _is_direct(before)
-    if not before.find(TIME) and after.find(f"^{times.AHEAD}") and grammar.is_question(after):
+    if (
+        not before.find(TIME)
+        and after.find(f"^{times.AHEAD}")
+        and sentence_types.is_question(after)
+    ):
         return None  # “nhắc tôi ngày hết hạn khi nào”
     is_time_near = before.find(_TIME_BEFORE_VERB) or after.find(f"^{TIME_PHRASE}")
     when, before, after = _take_time(before, after)
     words = _quote_words(after)
     is_timed = bool(when.tokens) and not when.find(times.VAGUE)
-    is_question = grammar.is_question(after) or grammar.asks_for_facts(before)
+    is_question = sentence_types.is_question(after) or sentence_types.asks_for_facts(before)
     if verb.find(_ALARM) and not verb.find("nhắc"):
         is_request = is_timed and is_direct and not is_question
     elif verb.find("^(?:đặt|tạo|hẹn|set)"):
@@ -439,7 +443,7 @@ def _is_pause(words: Sentence) -> bool:
 
 def read_pause(sentence: Sentence) -> Sentence | None:
     """Return the time in “thôi để mai làm tiếp”; None for a text that puts no work off."""
-    if not sentence.find(_GOING_ON) or grammar.is_question(sentence):
+    if not sentence.find(_GOING_ON) or sentence_types.is_question(sentence):
         return None
     timed = mark_all_times(sentence)
     match = timed.find(TIME_PHRASE)

@@ -8,7 +8,7 @@ from handlers.intents.commands.vote_question import cut_off_order
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import LastQuestion, recall_exchange
 from handlers.intents.interpretation import Request, read_as_intent
-from handlers.intents.parsing import grammar
+from handlers.intents.parsing import sentence_types
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.request import LONGEST, extract_meaningful_words, read_as_request
 from handlers.toolkit.formatting import capitalise
@@ -137,7 +137,7 @@ def _read_pair(facts: Facts, sentence: Sentence, last: LastQuestion) -> list[Req
     start = sentence.cut(0, joint)
     rest = sentence.cut(joint)
     is_list = start.find(f"{UNIT}$") and rest.find(f"^(?:và|với|and) {UNIT}")
-    if is_list or (rest.find("^nếu") and not grammar.is_question(rest.cut(1))):
+    if is_list or (rest.find("^nếu") and not sentence_types.is_question(rest.cut(1))):
         return []  # a condition belongs to the request before it
     # Without the rest of the text, a dictated message ends where the second request begins.
     start = replace(
@@ -146,7 +146,7 @@ def _read_pair(facts: Facts, sentence: Sentence, last: LastQuestion) -> list[Req
     first = read_as_request(facts.renew(), start, last)
     second = read_as_request(facts.renew(), rest, recall_request(first, last))
     is_bare_vote_order = second.intents == ("quick_vote",) and second.is_sure and not second.command
-    if is_bare_vote_order and grammar.is_question(start) and not first.is_understood:
+    if is_bare_vote_order and sentence_types.is_question(start) and not first.is_understood:
         return []  # the question is what she wants the vote on
     both = (first, second)
     if {"announce", "quick_vote"}.intersection(first.intents):  # its text may look like a request
@@ -168,7 +168,7 @@ def _read_questions(facts: Facts, sentence: Sentence, last: LastQuestion) -> lis
     questions = [
         part
         for part in sentence.split(_BETWEEN_QUESTIONS)
-        if len(part.tokens) >= _SHORTEST_QUESTION and grammar.is_question(part)
+        if len(part.tokens) >= _SHORTEST_QUESTION and sentence_types.is_question(part)
     ]
     if len(questions) <= 1 or whole.command:
         return [whole]

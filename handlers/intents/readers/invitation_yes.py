@@ -2,7 +2,7 @@
 
 from handlers.intents.current_screen import TypingPlace
 from handlers.intents.facts import Facts
-from handlers.intents.parsing.grammar import is_plain_yes
+from handlers.intents.parsing.sentence_types import is_plain_yes
 from handlers.intents.replies import render_route
 from handlers.intents.typed_confirmations import say_nothing_done
 from handlers.toolkit.screen import Screen

@@ -7,7 +7,7 @@ import re
 
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.facts import Facts
-from handlers.intents.parsing import grammar
+from handlers.intents.parsing import sentence_types
 from handlers.intents.replies import ScreenOpening, pass_on_dictated
 from handlers.intents.rulebook.subjects import find_item_subject
 from handlers.toolkit.grammar.examples import ITEM, UNIT
@@ -38,7 +38,9 @@ def serve_question_to_unit(facts: Facts, place: TypingPlace, sentence: Sentence)
         words = turn.text.partition(sentence.list_typed(UNIT)[0])[2]
         draft = pass_on_dictated(turn, link, re.sub(r"^\W*(?:xem )?", "", words))
         return draft or ScreenOpening(link, is_explicit=True)
-    if not (sentence.find("trả lời") and grammar.is_question(sentence)) or sentence.find("họp"):
+    if not (sentence.find("trả lời") and sentence_types.is_question(sentence)) or sentence.find(
+        "họp"
+    ):
         return None
     appraisal = load_appraisal(turn.session, turn.me, sheet.sheet_id, turn.now)
     questions = [
@@ -69,7 +71,7 @@ def serve_appraised_unit(facts: Facts, sentence: Sentence) -> Reply | None:
     None for other texts.
     """
     turn = facts.turn
-    is_asked = grammar.is_question(sentence)
+    is_asked = sentence_types.is_question(sentence)
     if not (facts.sheet and facts.sent) or facts.appraises or sentence.find(UNIT):
         return None
     appraisal = load_own_appraisal(turn.session, turn.me, facts.sheet, turn.now)

@@ -12,7 +12,7 @@ from handlers.intents.facts import Facts
 from handlers.intents.fields.item_answers import is_supposed
 from handlers.intents.fields.unconfirmed_text import submit_text
 from handlers.intents.follow_ups import FILLERS, OWN_UNIT
-from handlers.intents.parsing import grammar
+from handlers.intents.parsing import sentence_types
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.replies import ScreenOpening, pass_on_dictated
 from handlers.intents.request import LONGEST, extract_meaningful_words
@@ -48,7 +48,7 @@ def propose_named_cuts(turn: Turn, place: TypingPlace) -> Reply | None:
     if (is_busy and not is_in_field) or not (facts.look_up("appraisal") and facts.criteria):
         return None
     statement = mark_slots(facts, GROUNDS.split(turn.text)[0][:LONGEST])
-    is_asked = grammar.expects_answer(Sentence.read(turn.text[:LONGEST]))
+    is_asked = sentence_types.expects_answer(Sentence.read(turn.text[:LONGEST]))
     if is_asked or is_supposed(statement) or statement.find("giải trình"):
         return None
     units = [*dict.fromkeys(statement.list_values(UNIT))]
@@ -108,7 +108,9 @@ def _states_result(clause: Clause) -> bool:
     A result is a percentage or, for an item that counts violations, any figure.
     """
     words = extract_meaningful_words(clause.text)
-    is_request = grammar.is_imperative(words) or grammar.is_question_or_command(clause.text, words)
+    is_request = sentence_types.is_imperative(words) or sentence_types.is_question_or_command(
+        clause.text, words
+    )
     is_counted = clause.items[0].counted and not Sentence.read(clause.text).find("ngày|hạn|nhắc")
     return bool(re.search("[0-9]" if is_counted else "[0-9] ?%", clause.value)) and not is_request
 

@@ -3,7 +3,7 @@
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.facts import Facts
-from handlers.intents.parsing.grammar import is_plain_yes
+from handlers.intents.parsing.sentence_types import is_plain_yes
 from handlers.intents.replies import ScreenOpening
 from handlers.intents.typed_confirmations import TypedPress
 from handlers.scoring.appraising.explanations_view import is_item_open_for_explanation

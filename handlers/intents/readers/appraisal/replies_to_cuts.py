@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import OWN_UNIT
-from handlers.intents.parsing import grammar
+from handlers.intents.parsing import sentence_types
 from handlers.intents.replies import ScreenOpening, pass_on_dictated
 from handlers.intents.request import extract_meaningful_words
 from handlers.intents.rulebook.subjects import find_item_subject, list_subjects
@@ -43,7 +43,7 @@ def serve_reply_to_cuts(facts: Facts, place: TypingPlace, sentence: Sentence) ->
     is_at_result = place.route.startswith("explaining.") or last.question == "rule-changed"
     is_of_others = last.appraised_sheet or last.dispute or last.units
     is_of_others = is_of_others or any(map(facts.waiting.find_sheet, sentence.list_values(UNIT)))
-    is_asked = grammar.expects_answer(sentence) or sentence.find("được không$")
+    is_asked = sentence_types.expects_answer(sentence) or sentence.find("được không$")
     if is_of_others or is_asked or not (facts.sheet and facts.told):
         return None
     is_of_result = is_at_result or sentence.find(f"{ITEM}|mục|kết quả|điểm|giải trình")
@@ -88,7 +88,9 @@ def _find_contested(
 def _states_fact(sentence: Sentence) -> bool:
     """Say whether a sentence has a figure or speaks of the writer's unit, and is no request."""
     words = extract_meaningful_words(sentence.typed)
-    is_request = grammar.is_imperative(words) or grammar.is_question_or_command("", words)
+    is_request = sentence_types.is_imperative(words) or sentence_types.is_question_or_command(
+        "", words
+    )
     return bool(sentence.find(rf"[0-9]\S*|{OWN_UNIT}")) and not is_request
 
 
@@ -98,7 +100,7 @@ def accept_cuts(facts: Facts, place: TypingPlace, sentence: Sentence) -> Reply |
     is_accepted = sentence.find(_ACCEPTS) and not (has_figure or sentence.find(_CONTESTS))
     # While a vote is open, “tôi đồng ý” (I agree) may be somebody's choice.
     is_choice = facts.votes and not place.route.startswith("explaining.")
-    if not (is_accepted and facts.told) or is_choice or grammar.expects_answer(sentence):
+    if not (is_accepted and facts.told) or is_choice or sentence_types.expects_answer(sentence):
         return None
     agreeing = [action for action in place.actions if action.to.startswith("explaining.accept")]
     if agreeing and not (sentence.find(ITEM) or find_item_subject(facts, sentence)):

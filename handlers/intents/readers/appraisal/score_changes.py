@@ -5,7 +5,7 @@ from dataclasses import replace
 from handlers.intents.current_screen import TypingPlace
 from handlers.intents.facts import Facts
 from handlers.intents.fields.item_answers import is_supposed
-from handlers.intents.parsing import grammar
+from handlers.intents.parsing import sentence_types
 from handlers.intents.request import LONGEST
 from handlers.intents.score_sentence import ScoreSentence, read_score_sentence
 from handlers.scoring.score_table.correcting import preview_ruling
@@ -39,7 +39,7 @@ def serve_score_change(turn: Turn, place: TypingPlace) -> Screen | None:
         return None
     sentence = Sentence.read(BECAUSE.split(turn.text, maxsplit=1)[0])
     is_explicit = bool(sentence.find(_CHANGING))
-    if grammar.is_question(sentence) or is_supposed(sentence):
+    if sentence_types.is_question(sentence) or is_supposed(sentence):
         return None
     facts = Facts(turn)
     shown = None

@@ -2,7 +2,7 @@
 
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import TypingPlace
-from handlers.intents.parsing import grammar
+from handlers.intents.parsing import sentence_types
 from handlers.intents.request import LONGEST
 from handlers.scoring.sheets.sheet_routes import is_sheet_step
 from handlers.toolkit.grammar.sentence import Sentence
@@ -42,4 +42,4 @@ def _says_done(text: str) -> bool:
 
 
 def _goes_on(text: str) -> bool:
-    return _says_done(text) or grammar.grade_reply(text).is_only(Grade.ACKNOWLEDGING)
+    return _says_done(text) or sentence_types.grade_reply(text).is_only(Grade.ACKNOWLEDGING)

@@ -10,7 +10,7 @@ from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.facts import Facts
 from handlers.intents.fields.unconfirmed_text import render_question
-from handlers.intents.parsing import grammar
+from handlers.intents.parsing import sentence_types
 from handlers.intents.parsing.splitting import read_message
 from handlers.intents.replies import ScreenOpening, render_route
 from handlers.intents.reply_view import add_reply, render_reply
@@ -74,7 +74,7 @@ def serve_item_beside_evidence(turn: Turn, place: TypingPlace) -> Reply | None:
         return ScreenOpening(button("", "evidence.show", *args), is_explicit=True)
 
     request = read_message(turn, turn.text, place.exchange)[0]
-    if request.is_understood or grammar.is_question(Sentence.read(turn.text[:LONGEST])):
+    if request.is_understood or sentence_types.is_question(Sentence.read(turn.text[:LONGEST])):
         return None
     question = _link_question(item, pack("sheet.item", *args, *TO_EDIT), turn.t)
     evidence = [link for link in request.offers if link.to == pack("evidence.show", *args)]

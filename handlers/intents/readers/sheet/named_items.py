@@ -14,7 +14,7 @@ from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.facts import Facts
 from handlers.intents.fields.item_answers import PROPOSING, is_correction, is_supposed, read_figures
 from handlers.intents.follow_ups import recall_exchange
-from handlers.intents.parsing import grammar
+from handlers.intents.parsing import sentence_types
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.parsing.splitting import read_message
 from handlers.intents.replies import ScreenOpening
@@ -157,7 +157,7 @@ def _is_asked(sentence: Sentence) -> bool:
     is_alike = _ENDS_LIKE_QUESTION.search(sentence.typed)
     statement = sentence.drop("(?:à|sao)$") if is_alike else sentence
     statement = statement.drop("^không có ai")
-    return grammar.expects_answer(statement) or grammar.asks_how(sentence)
+    return sentence_types.expects_answer(statement) or sentence_types.asks_how(sentence)
 
 
 def _may_state_results(place: TypingPlace, sentence: Sentence) -> bool:

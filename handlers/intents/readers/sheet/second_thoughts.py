@@ -10,7 +10,7 @@ from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.facts import Facts
 from handlers.intents.fields.item_answers import PROPOSING, is_supposed, read_figures
 from handlers.intents.fields.unconfirmed_text import get_kind, is_readable, read_draft, submit_text
-from handlers.intents.parsing import grammar
+from handlers.intents.parsing import sentence_types
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.parsing.splitting import read_message
 from handlers.intents.replies import ScreenOpening
@@ -204,7 +204,7 @@ def _has_other_matter(turn: Turn, place: TypingPlace) -> bool:
     names_item = facts.criteria and find_item_names(turn.text, facts.criteria.table.items)
     if names_item or sentence.find(f"{ITEM}|{UNIT}"):
         return True
-    if grammar.is_question(sentence) or is_supposed(sentence):
+    if sentence_types.is_question(sentence) or is_supposed(sentence):
         return True
     request = read_message(turn, turn.text, place.exchange)[0]
     return request.is_understood and _OF_FIGURES.isdisjoint(request.intents)

@@ -6,7 +6,7 @@ shown.
 """
 
 from handlers.intents.current_screen import Reply, TypingPlace
-from handlers.intents.parsing import grammar
+from handlers.intents.parsing import sentence_types
 from handlers.intents.replies import ScreenOpening
 from handlers.intents.typed_confirmations import TypedPress, point_to_button
 from handlers.scoring.sheets.next_step import find_page, pack_step
@@ -79,7 +79,9 @@ def _offer_rest(turn: Turn, place: TypingPlace) -> Reply | None:
 
     Such loose words must not be read as a new answer to an item that is already saved.
     """
-    if not may_give_rest_full_marks(turn.text) or grammar.is_question(Sentence.read(turn.text)):
+    if not may_give_rest_full_marks(turn.text) or sentence_types.is_question(
+        Sentence.read(turn.text)
+    ):
         return None
 
     sheet = load_own_sheet_details(turn.session, turn.me, int(unpack(place.asks)[1][0]), turn.now)

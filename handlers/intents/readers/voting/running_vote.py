@@ -10,7 +10,7 @@ from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import LastQuestion
 from handlers.intents.interpretation import read_as_intent
-from handlers.intents.parsing import grammar
+from handlers.intents.parsing import sentence_types
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.readers.voting.vote_steps import (
     FILLERS,
@@ -88,7 +88,7 @@ def _read_order(facts: Facts, shown_route: str) -> StepOrder | None:
         is_at_vote = has_no_draft or opens_blank_ballot(shown_route)
         return order if is_at_vote and not may_be_own_choice and facts.look_up("run") else None
 
-    is_control_word = grammar.match_control_phrase(extract_meaningful_words(text))
+    is_control_word = sentence_types.match_control_phrase(extract_meaningful_words(text))
     if is_control_word and not has_no_draft:
         return None
 
@@ -163,7 +163,7 @@ def accept_offered_vote(turn: Turn, place: TypingPlace) -> Reply | None:
     offers = [x for x in place.buttons if x.role == "entry" and x.to.startswith("voting.")]
     if place.route != "ask.offer" or place.is_covered or not offers:
         return None
-    if not grammar.grade_reply(turn.text).is_only(Grade.CONFIRMING):
+    if not sentence_types.grade_reply(turn.text).is_only(Grade.CONFIRMING):
         return None
 
     if len(offers) == 1:

@@ -8,7 +8,7 @@ from handlers.intents.commands.vote_terms import read_ordered_terms
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import LastQuestion
-from handlers.intents.parsing import grammar
+from handlers.intents.parsing import sentence_types
 from handlers.intents.parsing.splitting import read_message
 from handlers.intents.repair_requests import find_repair
 from handlers.intents.request import LONGEST, extract_meaningful_words
@@ -116,7 +116,9 @@ def _is_other_request(turn: Turn) -> bool:
         asks_for_screen = bool(request.offers) and bool(sentence.find(_SHOWING))
         return request.is_settled or asks_for_screen or find_repair(turn, request) is not None
 
-    is_addressed = grammar.is_question_or_command(turn.text, words) or grammar.is_imperative(words)
+    is_addressed = sentence_types.is_question_or_command(
+        turn.text, words
+    ) or sentence_types.is_imperative(words)
     is_aside = request.remark is Remark.THANKS or (
         request.remark is Remark.LATER and request.is_clear
     )

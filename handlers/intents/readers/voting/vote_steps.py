@@ -10,7 +10,7 @@ from enum import Enum, auto
 
 from handlers.intents.commands.free_text import COUNTED_UNITS, EVERYBODY
 from handlers.intents.disambiguation import STATES_CHOICE, list_concepts
-from handlers.intents.parsing import grammar
+from handlers.intents.parsing import sentence_types
 from handlers.intents.parsing.names import STRANGER
 from handlers.intents.parsing.unknown_names import mark_unknown_name
 from handlers.intents.request import extract_meaningful_words
@@ -130,7 +130,7 @@ _OTHER_MATTERS = _OF_SCORES | {
 def read_step_order(sentence: Sentence, votes: Sequence[VoteProgress]) -> StepOrder | None:
     """Return the step that a sentence with marked slots orders; None if it orders none."""
     sentence = sentence.drop(_REASON)
-    is_question = grammar.is_question(sentence) and not sentence.find(_POLITE_QUESTION)
+    is_question = sentence_types.is_question(sentence) and not sentence.find(_POLITE_QUESTION)
     is_choice_or_dictation = sentence.find(f"{STATES_CHOICE}|{_CODE}|:")
     if is_question or is_choice_or_dictation:
         return None
@@ -243,7 +243,7 @@ def _leads_elsewhere(clause: Sentence, *, is_vote_named: bool) -> bool:
     """Say whether a further clause is another request, or names what the order is really about."""
     if not _list_matters(clause):
         return False
-    return not is_vote_named or grammar.is_imperative(extract_meaningful_words(clause.typed))
+    return not is_vote_named or sentence_types.is_imperative(extract_meaningful_words(clause.typed))
 
 
 def _list_matters(words: Sentence) -> set[str]:
