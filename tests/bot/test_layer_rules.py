@@ -26,7 +26,7 @@ OF_ONE_SUBJECT = (
     "handlers/intents/readers",
 )
 """These serve one feature each, and so may know its routes."""
-MOST_ROUTE_TESTS = 52
+MOST_ROUTE_TESTS = 51
 """Lower this when you remove one. For a new question, declare a trait or name the question."""
 
 
