@@ -421,10 +421,17 @@ def _point_to_code(turn: Turn, prompt: Prompt, answer: PlainAnswer) -> Markup:
 def _ask_for_number(reply: _Reply) -> Say | None:
     """Ask for a line's number after a plain answer to “is there any of these?” above a list."""
     prompt = reply.prompt
-    if not read_answer(reply.text) or prompt.find_act() or not prompt.begins_with_refusal:
+    if not read_answer(reply.text) or prompt.find_act() or not _suggests_no(reply.card, prompt):
         return None
     screen = render_card_route(reply.turn, reply.card)
     return Say(screen.with_notice(view.ask_for_number(reply.turn.t)))
+
+
+def _suggests_no(card: Card, prompt: Prompt) -> bool:
+    """Say whether a screen's main button is its “no”, such as “None, continue”."""
+    refusal = prompt.get_route(PlainAnswer.NO)
+    main = [button.to for button in restore_buttons(card.screen) if button.style == "primary"]
+    return bool(refusal) and refusal in main
 
 
 def _read_advertised_word(reply: _Reply) -> ZaloMeaning | None:
