@@ -1,13 +1,16 @@
 """A row's label is what every screen and paper prints for its stored code.
 
-It is the code itself, except in a flat table, whose only part has no number for its readers:
-there I.1 is 1.
+It is the code itself, with two exceptions. A flat table's only part has no number for its readers,
+so there I.1 is 1. And a row that is stored as 1.dd has its letter back: 1.đ.
 """
 
+import re
 from collections.abc import Mapping
 from typing import Any
 
 from models.criteria.rules.default_names import ONLY_PART
+
+_LETTER_AFTER_D = re.compile(r"(?<=[.0-9])dd\b")
 
 
 def find_hidden_prefix(data: Mapping[str, Any]) -> str:
@@ -21,4 +24,4 @@ def find_hidden_prefix(data: Mapping[str, Any]) -> str:
 def write_label(code: str, hidden: str) -> str:
     """Drop the `hidden` beginning of a code, unless a letter is left, which passes for a choice."""
     number = code.removeprefix(hidden)
-    return number if number[:1].isdigit() else code
+    return _LETTER_AFTER_D.sub("đ", number if number[:1].isdigit() else code)

@@ -43,7 +43,7 @@ def table():
 
 def test_a_row_has_its_number_within_the_part_or_else_its_code(table):
     assert " ".join(map(table.write_row_number, table.items)) == (
-        "1 2 3 1 2 3 4 5 1.1 1.2 2.a 2.dd 3.7 IV.a IV.b 1 1-2 B.1 T.1"
+        "1 2 3 1 2 3 4 5 1.1 1.2 2.a 2.đ 3.7 IV.a IV.b 1 1-2 B.1 T.1"
     )
 
 

@@ -134,7 +134,7 @@ async def test_a_unit_and_the_head_type_that_letter_in_a_pair(stage):
     await head.send("I.1.đ=25")
 
     assert [entry.code for entry in stage.rows(Entry)] == ["I.1.dd"]
-    assert "⚠️ 1.dd: chưa lấy “25”" in head.card
+    assert "⚠️ 1.đ: chưa lấy “25”" in head.card
 
 
 @pytest.mark.in_ci
@@ -157,3 +157,18 @@ async def test_the_head_types_no_points_into_the_row_before_a_marked_vowel(stage
     await head.send(f"I.1.{letter}=15")
 
     assert ("“15”" not in head.card) is is_found
+
+
+async def test_an_entry_for_a_unit_names_no_part_of_a_flat_table(stage):
+    way = open_own_table(stage, Owner(PLAIN).data)
+    head = await stage.head()
+
+    await head.tap_data(f"proxy.show:{way.sheet_of(UNIT)}")
+    assert "I=100" not in head.card
+
+    await head.send("50 30 10")
+    assert "1=20" in head.card
+
+    await head.send("1=50\n2=40")
+    assert "1. Thu ngân sách" in head.card
+    assert "Phần I" not in head.card

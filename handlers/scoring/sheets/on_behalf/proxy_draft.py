@@ -143,15 +143,16 @@ def split_typed_points(table: CriteriaTable, text: str) -> list[tuple[str, str]]
 
     Raises NotTypedPoints.
     """
+    example = table.sections[0] if len(table.parts) > 1 else table.items[0]
     if totals := _TOTALS.fullmatch(fold_text(text)):
         figures = [figure.rstrip(",") for figure in totals[1].replace(";", " ").split()]
         if len(figures) == 1:
             return [(WHOLE, figures[0])]
         if len(figures) in (len(table.sections), len(table.parts)):
             return [(part.code, figure) for part, figure in zip(table.parts, figures, strict=False)]
-        raise NotTypedPoints(table.sections[0].code)
+        raise NotTypedPoints(example.label)
     entries = _BETWEEN_PAIRS.split(_PREFIX.sub("", normalize("NFC", text)))
     pairs = [_PAIR.fullmatch(" ".join(entry.split())) for entry in entries if entry.strip()]
     if not all(pairs):
-        raise NotTypedPoints(table.sections[0].code)
+        raise NotTypedPoints(example.label)
     return [(pair[1], pair[2]) for pair in pairs if pair]

@@ -46,7 +46,7 @@ from models.criteria.rules.table import CriteriaTable
 from models.scoring.queries.progress_board import Board
 from models.scoring.queries.sheets.sheet import SheetDetails, SheetStatus
 from models.scoring.rules.stages import Stage
-from models.scoring.rules.totals_only import WHOLE, collapse_parts, list_scorable
+from models.scoring.rules.totals_only import collapse_parts, list_scorable
 from models.scoring.tables import PeriodCode
 from models.shared.dates import get_local_date
 from models.shared.topic_names import make_board_topic
@@ -214,7 +214,7 @@ def _explain_typing(table: CriteriaTable, t: Translator) -> Details:
         f"{section.code}={section.max.normalize():f}" for section in table.sections[:3]
     )
     text = join_lines(
-        t("Each part: <code>%(example)s</code>", example=parts),
+        len(table.parts) > 1 and t("Each part: <code>%(example)s</code>", example=parts),
         t("Each item, a line each: <code>%(example)s</code>", example=_format_example(table)),
     )
     return Details(t("Type parts or items"), text)
@@ -258,8 +258,9 @@ def _list_warnings(
 
 
 def _list_points(view: SheetDetails, draft: ProxyDraft, t: Translator) -> Iterator[Entry]:
-    if WHOLE not in view.items:
-        for part in view.loaded.table.parts:
+    parts = view.loaded.table.parts
+    if len(parts) > 1:  # an only part would repeat the total
+        for part in parts:
             yield make_part_entry(view, part, t)
     # Of a long table, only what is not full points is worth a look.
     full = _find_full_items(view, draft) if len(draft.answers) > LINES_SHOWN else set()
