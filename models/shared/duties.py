@@ -58,7 +58,7 @@ class Duty:
     is_suggested: bool = False
     """Whether `due_at` is only expected or advised, and so is no deadline."""
     is_done_by_vote: bool = False
-    """Whether opening a vote does it. It is never overdue."""
+    """Whether opening a vote does it. Its date is then only suggested."""
     is_left_over: bool = False
     """Whether its deadline has passed and its review has ended. It can still be done."""
     reminder_days: tuple[date, ...] | None = None
@@ -70,12 +70,12 @@ class Duty:
 
     def is_overdue(self, now: datetime) -> bool:
         """Say whether its deadline has passed, and still matters. A suggested date is none."""
-        is_binding = not (self.is_done_by_vote or self.is_suggested or self.is_left_over)
+        is_binding = not (self.is_suggested or self.is_left_over)
         return is_binding and now > self.due_at
 
     def is_late_advice(self, now: datetime) -> bool:
         """Say whether it is advice on the way to the vote, and its day has passed."""
-        return self.is_done_by_vote and self.is_suggested and now > self.due_at
+        return self.is_done_by_vote and now > self.due_at
 
     @property
     def is_expected(self) -> bool:

@@ -265,6 +265,18 @@ async def test_the_advice_to_close_outlasts_an_outage_and_is_not_repeated(stage,
     assert "Chốt tự chấm điểm" not in later
 
 
+async def test_home_gives_the_day_to_close_as_expected_like_its_reminder(stage):
+    head = await stage.head()
+    set_conference(stage, date(2026, 12, 18))
+    PeriodDriver(stage).submit_all()
+    await stage.later(minutes=1)
+    await head.send("/start")
+
+    assert head.card.startswith("Chốt tự chấm điểm")
+    assert "Dự kiến: thứ Tư 25/11" in head.card
+    assert "23:59 ngày 25/11" not in head.card
+
+
 def test_no_vote_is_advised_if_no_unit_has_submitted(stage):
     PeriodDriver(stage)
     jump_to(stage, 2026, 12, 4)

@@ -352,6 +352,7 @@ def _iterate_period_duties(survey: Survey, row: Row[Any]) -> Iterator[Duty]:
             due_at=due_at,
             until=(about.get("appraise_by") or due_at) + ASKED_AFTER,
             about=about,
+            is_suggested=is_done_by_vote,
             is_done_by_vote=is_done_by_vote,
             reminder_days=reminder_days,
         )
@@ -389,10 +390,10 @@ def _find_appraisal_day(schedule: Schedule, closed_at: datetime) -> datetime | N
     return schedule.propose_deadline(Milestone.APPRAISAL, usual, closed_at)
 
 
-def soften_to_advice(duties: Iterable[Duty]) -> Iterator[Duty]:
-    """Yield duties as they are reminded: a step that the vote would also do is only advice."""
+def add_advice_to_appraise(duties: Iterable[Duty]) -> Iterator[Duty]:
+    """Yield duties as they are reminded: closing a review's self-scoring has a second reminder."""
     for duty in duties:
-        yield replace(duty, is_suggested=True) if duty.is_done_by_vote else duty
+        yield duty
         yield from _advise_appraising(duty)
 
 
@@ -410,7 +411,6 @@ def _advise_appraising(closing: Duty) -> Iterator[Duty]:
             due_at=due_at,
             quiet_after=min(due_at, closing.quiet_after or due_at),
             about={**closing.about, "begin": StageToBegin.APPRAISE.value},
-            is_suggested=True,
             reminder_days=(day,),
         )
 
