@@ -221,6 +221,20 @@ async def test_a_deadline_after_the_meeting_is_refused(stage):
     assert not stage.rows(CalendarStep)
 
 
+@pytest.mark.parametrize("route", ["period.move:1", "schedule.day:1:TK:2026"])
+@pytest.mark.parametrize(("due", "late"), [("09/12", "11/12"), ("11/12", "15/12")])
+async def test_a_moved_deadline_has_two_working_days_for_late_sheets(stage, route, due, late):
+    head = await plan(stage, BOTH)
+    await open_scoring(head)
+
+    await head.tap_data(route)
+    await head.send(f"hạn nộp {due}")
+    assert late in head.card
+    await head.tap(head.buttons[0])
+
+    assert read_days(stage) == f"{due} {late} 23/12 25/12"
+
+
 async def test_the_stages_and_late_days_follow_an_open_period(either_stage):
     stage = either_stage
     head = await plan(stage, BOTH)

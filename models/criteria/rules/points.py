@@ -13,7 +13,12 @@ from models.criteria.rules.kinds.rule import Working
 from models.criteria.rules.settings import FULL_MARKS, Scale
 from models.criteria.rules.table import CriteriaTable, Group, Item
 from models.criteria.rules.terms import SUBMISSION_LOG
-from models.shared.dates import compute_day_end, count_days_between, get_local_date
+from models.shared.dates import (
+    compute_day_end,
+    compute_working_day_end,
+    count_days_between,
+    get_local_date,
+)
 from models.shared.points import HUNDREDTH, ZERO, round_half_up, round_points
 
 # -- summing --------------------------------------------------------------------------------------
@@ -273,6 +278,21 @@ def compute_end_of_grace(due_at: datetime, grace_days: int) -> datetime:
     if grace_days == 0:
         return due_at
     return compute_day_end(get_local_date(due_at) + timedelta(days=grace_days))
+
+
+USUAL_LATE_DAYS = 2
+"""The working days for late sheets in a review that is planned by its two dates."""
+
+
+def plan_late_sheets(due_at: datetime) -> datetime:
+    """Return until when late sheets are usually taken."""
+    return compute_working_day_end(due_at, USUAL_LATE_DAYS)
+
+
+def carry_late_days_over(days: int, old_due_at: datetime, due_at: datetime) -> int:
+    """Return the days of grace after a moved deadline. The usual ones stay working days."""
+    is_usual = compute_end_of_grace(old_due_at, days) == plan_late_sheets(old_due_at)
+    return count_days_between(due_at, plan_late_sheets(due_at)) if is_usual else days
 
 
 # -- a whole sheet --------------------------------------------------------------------------------

@@ -6,7 +6,11 @@ from typing import NamedTuple
 
 from sqlmodel import Session
 
-from models.criteria.rules.points import compute_end_of_grace
+from models.criteria.rules.points import (
+    carry_late_days_over,
+    compute_end_of_grace,
+    plan_late_sheets,
+)
 from models.meetings.actions import meeting
 from models.meetings.queries.begun_meeting import can_undo_start
 from models.meetings.queries.meeting import (
@@ -64,7 +68,6 @@ from models.year.rules.review_deadlines import (
     Milestone,
     ScheduleProposal,
     fit_late_sheets,
-    plan_late_sheets,
     propose_deadlines,
     share_later_stages,
 )
@@ -231,7 +234,8 @@ def _plan_sheets(
     if told_until and due_at == known and (period or meeting_at == told.find_next_meeting(now)):
         wanted = max(told_until, due_at)
     elif period:
-        wanted = compute_end_of_grace(due_at, told_days)
+        late_days = carry_late_days_over(told_days, period.due_at, due_at)
+        wanted = compute_end_of_grace(due_at, late_days)
     elif due.typed or kept or told_days:
         wanted = plan_late_sheets(due_at)
     else:

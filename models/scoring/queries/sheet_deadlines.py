@@ -2,7 +2,7 @@
 
 from datetime import datetime
 
-from models.criteria.rules.points import compute_end_of_grace, count_late_days
+from models.criteria.rules.points import carry_late_days_over, compute_end_of_grace, count_late_days
 from models.criteria.rules.table import Item
 from models.scoring.refusals import ItemOver
 from models.scoring.rules.stages import Stage
@@ -34,10 +34,12 @@ def find_late_terms(period: Period, due_at: datetime) -> tuple[int, datetime | N
 
     Late days that end at a fixed moment move along with a deadline that is put off.
     """
-    if period.late_until is None or due_at <= period.due_at:
-        return period.grace_days, period.late_until
+    if period.late_until is None:
+        return carry_late_days_over(period.grace_days, period.due_at, due_at), None
     days = count_days_between(period.due_at, period.late_until)
-    return (days, None) if days > 0 else (period.grace_days, period.late_until)
+    if days <= 0 or due_at <= period.due_at:
+        return period.grace_days, period.late_until
+    return carry_late_days_over(days, period.due_at, due_at), None
 
 
 def compute_sheet_closing(sheet: Sheet, period: Period) -> datetime:

@@ -9,7 +9,7 @@ from itertools import accumulate
 
 from markupsafe import Markup
 
-from models.criteria.rules.points import compute_end_of_grace
+from models.criteria.rules.points import USUAL_LATE_DAYS, compute_end_of_grace, plan_late_sheets
 from models.shared.dates import (
     compute_day_end,
     compute_working_day_end,
@@ -53,7 +53,7 @@ Deadlines = Mapping[Milestone, datetime]
 
 USUAL_DAYS: Mapping[Milestone, int] = {
     Milestone.SCORING: 10,
-    Milestone.LATE: 2,
+    Milestone.LATE: USUAL_LATE_DAYS,
     Milestone.APPRAISAL: 5,
     Milestone.EXPLANATIONS: 3,
     Milestone.TABLE: 1,
@@ -91,11 +91,6 @@ def propose_deadlines(
         if len(slots) >= needed:
             return _share_slots(slots, stages)
     return {}
-
-
-def plan_late_sheets(due_at: datetime) -> datetime:
-    """Return until when late sheets are usually taken."""
-    return compute_working_day_end(due_at, USUAL_DAYS[Milestone.LATE])
 
 
 def fit_late_sheets(

@@ -18,8 +18,14 @@ def read_new_dates(phone):
     return [[int(day) for day in re.findall(r"(\d+)/11/2026", text)] for text in letters]
 
 
-@pytest.mark.parametrize(("moves", "told"), [([18], []), ([22, 18], [[22, 24], [20, 22]])])
-async def test_a_unit_hears_only_of_changes_to_its_own_deadline(either_stage, moves, told):
+LAST_DAYS = {18: 20, 19: 23, 22: 25}
+"""Each deadline's second working day after it; the 24th is a holiday."""
+
+
+@pytest.mark.parametrize(
+    ("moves", "told"), [([18], []), ([22, 18], [[22, 25], [20, 22]]), ([19], [[20, 24]])]
+)
+async def test_a_unit_hears_only_of_changes_to_its_own_dates(either_stage, moves, told):
     stage = either_stage
     head = actor(await stage.head())
     extended = await stage.joins("Kho bạc")
@@ -37,4 +43,4 @@ async def test_a_unit_hears_only_of_changes_to_its_own_deadline(either_stage, mo
         await set_deadline(move_deadline, period_id, day)
 
     assert read_new_dates(extended) == told
-    assert read_new_dates(other) == [[day, day + 2] for day in moves]
+    assert read_new_dates(other) == [[day, LAST_DAYS[day]] for day in moves]
