@@ -3,7 +3,9 @@
 from datetime import timedelta
 
 import pytest
+from sqlalchemy import update
 
+from bot import verify
 from models.honours.tables import HonourProposal
 from models.meetings.actions.meeting import call_meeting, create_draft
 from models.meetings.rules import MeetingField
@@ -18,6 +20,7 @@ from models.voting.tables import Motion, MotionState
 from tests.meetings.meetings import STARTS, Gathering
 from tests.one_person.decided_states import reject_table_without_a_meeting
 from tests.page.visitor import Visitor, served
+from tests.record.record_helpers import exported
 from tests.scoring.way import PeriodDriver
 from tests.voting.write_up.write_up_helpers import (
     CONTENTS,
@@ -164,11 +167,14 @@ async def test_a_meeting_that_was_abandoned_keeps_its_roll(stage):
     assert [len(past.votes.open_votes(motion.id)) for motion in past.motions] == [8]
 
 
-@pytest.mark.parametrize("way", ["Giơ tay, đồng ý hết", "Thống nhất", "Chưa quyết định"])
-async def test_a_table_that_the_units_rejected_is_not_approved_by_a_write_up(stage, way):
+async def enter_rejected_table(stage, way, *, is_vote_later=False):
+    """Write up a meeting that took up a table which a remote vote has rejected."""
     head = await stage.head()
     await reject_table_without_a_meeting(stage)
     meeting = Gathering(stage)
+    if is_vote_later:
+        counted = update(Motion).values(closed_at=STARTS + timedelta(days=1))
+        stage.do(lambda session: session.execute(counted))
     stage.clock.set(ENTERED)
     await stage.later(seconds=40)
     for text in ("đã họp rồi", VENUE, "không ai"):
@@ -180,9 +186,41 @@ async def test_a_table_that_the_units_rejected_is_not_approved_by_a_write_up(sta
 
     if "Ghi cuộc họp như trên" in head.buttons:
         await head.tap("Ghi cuộc họp")
+    return head, meeting
+
+
+@pytest.mark.parametrize(
+    ("way", "is_vote_later"),
+    [("Giơ tay, đồng ý hết", True), ("Thống nhất", False), ("Chưa quyết định", False)],
+)
+async def test_a_rejected_table_is_approved_only_by_a_later_vote(stage, way, is_vote_later):
+    _, meeting = await enter_rejected_table(stage, way, is_vote_later=is_vote_later)
 
     assert (stage.rows(Period)[0].stage, len(stage.rows(Motion))) == (Stage.REVIEW, 1)
     assert (meeting.row.closed_at is not None) is (way == "Chưa quyết định")
+
+
+async def test_the_halls_vote_replaces_a_rejection_once_another_unit_confirms(stage):
+    witness = await stage.joins("Dự trữ")
+    head, meeting = await enter_rejected_table(stage, "Giơ tay, đồng ý hết")
+    rejection, vote = stage.rows(Motion)
+
+    assert (vote.replaces_id, vote.state) == (rejection.id, MotionState.OPEN)
+    assert stage.rows(Period)[0].stage is Stage.REVIEW
+
+    await stage.later(seconds=40)
+    await witness.tap("Đúng")
+    assert stage.rows(Period)[0].stage is Stage.LOCKED
+
+    await stage.later(seconds=40)
+    await head.tap("Ghi tiếp cuộc họp")
+    for _ in ("honours", "offices"):
+        await head.send("chưa")
+    await head.tap("Ghi cuộc họp")
+
+    verify.verify(exported(stage))
+    assert stage.rows(Period)[0].stage is Stage.PUBLISHED
+    assert meeting.row.closed_at is not None
 
 
 async def hold_in_zalo(stage, kind):

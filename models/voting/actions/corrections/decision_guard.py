@@ -51,7 +51,7 @@ from models.voting.rules.score_motion import CHANGE
 from models.voting.rules.strictness import is_weaker
 from models.voting.tables import Motion, MotionState, ReviewSession
 
-_DEFAULT_REASONS = {"vi": "Các đơn vị biểu quyết lại", "en": "The units have voted again"}
+DEFAULT_REASONS = {"vi": "Các đơn vị biểu quyết lại", "en": "The units have voted again"}
 
 
 def guard_decisions(
@@ -86,7 +86,7 @@ def name_replaced_vote(session: Session, motion: Motion, entitled: int, now: dat
     if not is_weaker_vote(session, motion, entitled, get_local_date(now)):
         locale = session.get_one(Cluster, motion.cluster_id).locale
         motion.replaces_id = earlier.id
-        motion.replaces_why = _DEFAULT_REASONS[locale]
+        motion.replaces_why = DEFAULT_REASONS[locale]
 
 
 def _refuse_parallel_votes(session: Session, drafts: Sequence[Motion]) -> None:

@@ -8,15 +8,19 @@ from models.meetings.tables import Meeting
 from models.people.actions.audit_log import log_action
 from models.people.queries.members import list_member_units
 from models.people.rules.consent import ANSWER_DAYS
+from models.people.tables import Cluster
 from models.shared.audit_verbs import SLIPS_ENTERED
 from models.shared.dates import compute_working_day_end, get_local_date
 from models.voting.actions.conferences.voting_method import apply_manner
+from models.voting.actions.corrections.decision_guard import DEFAULT_REASONS
+from models.voting.actions.corrections.revoting import declare_revote
 from models.voting.actions.opening import open_motions
 from models.voting.actions.show_of_hands import enter_hand, enter_hands_in_all
 from models.voting.actions.tellers import put_count
 from models.voting.actions.witnessing import count_or_ask
 from models.voting.actions.write_up.closing import count_agreed_slips
 from models.voting.actions.write_up.recorder import Recorder
+from models.voting.queries.decisions import find_unnamed_vote
 from models.voting.queries.motion import list_roll
 from models.voting.refusals import (
     CountsDoNotAddUp,
@@ -81,6 +85,7 @@ def _open_votes(
     if then != today:
         raise MembersChanged
 
+    _declare_revotes(recorder, meeting, motions)
     apply_manner(session, recorder.me, [motion.id for motion in motions], manner, now)
     open_motions(
         session,
@@ -93,6 +98,17 @@ def _open_votes(
         recorder.rng,
         by_hands=manner is Manner.HANDS,
     )
+
+
+def _declare_revotes(recorder: Recorder, meeting: Meeting, motions: Sequence[Motion]) -> None:
+    """Make each draft a new vote, if the units had voted on its question before the meeting."""
+    session = recorder.session
+    now = recorder.now
+    why = DEFAULT_REASONS[session.get_one(Cluster, meeting.cluster_id).locale]
+    for motion in motions:
+        earlier = find_unnamed_vote(session, motion, get_local_date(now))
+        if earlier and earlier.closed_at and earlier.closed_at < meeting.starts_at:
+            declare_revote(session, recorder.me, motion.id, why, now)
 
 
 def _get_figures(figures: Mapping[str, T], matter: HallMatter, motion: Motion) -> T:
