@@ -98,7 +98,10 @@ def test_only_a_chosen_answer_or_a_compared_figure_is_counted(flat, text, answer
         (["chưa", "còn hai phòng chưa học tập", "xong rồi ạ"], ""),
         (["còn hai phòng", False, True], ""),
         ([True, "đã quán triệt đầy đủ", "chưa"], ""),
-        (["đã quán triệt đầy đủ", "xong rồi ạ"], "đã quán triệt đầy đủ"),
+        (["còn hai phòng chưa học tập", "xong rồi ạ"], ""),
+        (["còn hai phòng chưa học tập", "chưa"], "còn hai phòng chưa học tập"),
+        (["đã quán triệt đầy đủ", True], "đã quán triệt đầy đủ"),
+        ([True, "đã quán triệt đầy đủ", "xong rồi ạ"], "đã quán triệt đầy đủ"),
         ([False, "còn hai phòng", False], "còn hai phòng"),
     ],
 )
@@ -108,6 +111,18 @@ def test_a_remark_ends_with_the_answer_that_it_explained(flat, answers, remark):
         target.report(answer)
 
     assert max(flat.rows(GoalReport), key=lambda row: row.id).said == remark
+
+
+@pytest.mark.parametrize(("text", "typed"), [(WORDED, "còn hai phòng"), (LIMITED, "8")])
+@pytest.mark.parametrize("days", [1, 150])
+def test_a_target_that_is_reached_later_loses_its_earlier_report(flat, text, typed, days):
+    target = Target(flat, text)
+    target.report(typed, flat.clock() - timedelta(days=days))
+    target.report(True)
+
+    assert [(row.done, row.amount, row.said) for row in flat.rows(GoalReport)][1:] == [
+        (True, "", "")
+    ]
 
 
 def test_junes_remark_does_not_explain_the_years_answer(flat):

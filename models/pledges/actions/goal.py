@@ -37,7 +37,9 @@ def report_progress(
     goal = _load_own_goal(session, me, place, key, now)
     verdict = read_verdict(typed) if goal.planned is None else None
     if verdict is not None:
-        set_target_reached(session, me, place, key, now, done=verdict)
+        # Like any typed report, it replaces what was typed without an answer.
+        standing = _apply_verdict(goal, done=verdict, explains=False)
+        _store_progress(session, me, place, goal, standing, now)
         return
 
     standing = read_standing(goal.content, typed)
@@ -52,16 +54,24 @@ def set_target_reached(
 ) -> None:
     """Record whether a target without a figure is reached.
 
-    The unit's remark stays, unless it explained the opposite answer or was written for an earlier
-    review. Otherwise like `report_progress`. Refuses: NotYourCluster, NotAMember, UnknownButton.
+    What the unit has typed today without an answer stays, as its explanation. Otherwise like
+    `report_progress`. Refuses: NotYourCluster, NotAMember, UnknownButton.
     """
     goal = _load_own_goal(session, me, place, key, now)
-    earlier = _get_standing(goal)
-    standing = replace(earlier, done=done, is_under_way=not done)
-    is_reversed = earlier.is_under_way if done else earlier.done
-    if is_reversed or goal.is_awaited:
-        standing = replace(standing, said="")
+    is_of_today = goal.told is not None and get_local_date(goal.told.at) == get_local_date(now)
+    standing = _apply_verdict(goal, done=done, explains=is_of_today)
     _store_progress(session, me, place, goal, standing, now)
+
+
+def _apply_verdict(goal: Goal, *, done: bool, explains: bool) -> GoalStanding:
+    """Return a target's standing with an answer, and without words that may contradict it.
+
+    The last report's figure and remark stay if they were given for this review with the same
+    answer. Without an answer they tell of work under way, unless the report `explains` this one.
+    """
+    fits = goal.done == done or (explains and not goal.has_verdict)
+    kept = _get_standing(goal) if fits and not goal.is_awaited else GoalStanding()
+    return replace(kept, done=done, is_under_way=not done)
 
 
 def attach_progress_file(
