@@ -11,6 +11,7 @@ from sqlmodel import Session, col, select
 from models.people.access import Actor, Right, list_own_unit_ids
 from models.people.tables import Person
 from models.shared.audit import Audit
+from models.shared.shared_reads import mark_common_fact
 from models.voting.queries.motion import list_units_present_now, load_motion
 from models.voting.queries.open_votes import OnRoll, VoteBoard, load_vote_board
 from models.voting.refusals import NoHands
@@ -88,6 +89,7 @@ def load_show_of_hands(session: Session, me: Actor, motion_id: int, now: datetim
     return ShowOfHands(board, read_options(motion.options), hands, there, agenda.meeting_id)
 
 
+@mark_common_fact
 def load_hands(session: Session, motion_ids: Sequence[int]) -> dict[int, dict[int, Hand]]:
     """Map each motion to its hands by unit."""
     query = (
