@@ -410,6 +410,7 @@ def _prepare_edit(blank: Turn, letter: Letter) -> OutgoingLetter | None:
             pause_checks(letter, blank.now)
         return None
     letter.held_until = turn.now + HOLD
+    letter.attempts += 1
     tells = [list(duty) for duty in screen.tells]
     stored = serialize_screen(screen)
     page = _find_page_chat(chats)
@@ -434,7 +435,7 @@ def record_letter_edits(session: Session, letters: Iterable[OutgoingLetter], now
     clusters = set()
     for edit in edits:
         letter = session.get_one(Letter, edit.letter_id)
-        letter.stale = False
+        letter.stale = letter.attempts == 0  # `mark_letters_outdated` has come in between
         letter.held_until = None
         letter.open = bool(edit.tells)
         letter.tells = edit.tells

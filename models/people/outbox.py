@@ -11,7 +11,7 @@ from datetime import datetime
 from functools import lru_cache
 from typing import Any
 
-from sqlalchemy import BigInteger, Insert, bindparam, case, update
+from sqlalchemy import BigInteger, ColumnElement, Insert, bindparam, case, update
 from sqlmodel import Session, col
 from sqlmodel.sql.sqltypes import UTCDateTime
 
@@ -54,7 +54,7 @@ def note_actor(session: Session, person_id: int | None) -> None:
 @contextmanager
 def silence_letters(session: Session) -> Iterator[None]:
     """Queue none of the block's letters and posts. The caller tells the same in one of her own."""
-    was_silent = _is_silent(session)
+    was_silent = is_silenced(session)
     session.info[_SILENT] = True
     try:
         yield
@@ -62,13 +62,14 @@ def silence_letters(session: Session) -> Iterator[None]:
         session.info[_SILENT] = was_silent
 
 
-def _is_silent(session: Session) -> bool:
+def is_silenced(session: Session) -> bool:
+    """Say whether the session is inside `silence_letters`."""
     return bool(session.info.get(_SILENT))
 
 
 def _insert_letters(session: Session, rows: list[dict[str, Any]]) -> int:
     """Insert the letters whose keys are free, and return how many."""
-    return 0 if _is_silent(session) else insert_all_new(session, Letter, rows)
+    return 0 if is_silenced(session) else insert_all_new(session, Letter, rows)
 
 
 def _mark_own_letter(
@@ -258,7 +259,7 @@ def enqueue_group_post(
 
     A post with the same kind and key is queued only once.
     """
-    if not _is_silent(session) and list_linked_clusters(session, [cluster_id]):
+    if not is_silenced(session) and list_linked_clusters(session, [cluster_id]):
         insert_new(
             session,
             GroupPost,
@@ -324,4 +325,11 @@ def outdate_letters(session: Session, kind: str, key: object) -> None:
     """Have the sent letters of that kind and key rewritten, whoever has received them."""
     has_key = col(Letter.key).startswith(f"{kind}:{key}:", autoescape=True)
     is_sent = col(Letter.state) == LetterState.SENT
-    session.execute(update(Letter).where(has_key, is_sent).values(stale=True))
+    mark_letters_outdated(session, has_key, is_sent)
+
+
+def mark_letters_outdated(session: Session, *conditions: ColumnElement[bool]) -> None:
+    """Have these letters rewritten, even if an earlier edit of them is on its way."""
+    # The new text has had no attempt yet; by that the earlier edit learns that it is not the last.
+    marking = update(Letter).where(*conditions).values(stale=True, attempts=0)
+    session.execute(marking.execution_options(synchronize_session=False))

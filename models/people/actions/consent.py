@@ -9,13 +9,17 @@ from dataclasses import asdict, replace
 from datetime import datetime, timedelta
 from typing import Any
 
-from sqlalchemy import update
 from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor
 from models.people.actions.seat_notices import has_joined
-from models.people.outbox import enqueue_letter_at, enqueue_letters, invalidate_screens
+from models.people.outbox import (
+    enqueue_letter_at,
+    enqueue_letters,
+    invalidate_screens,
+    mark_letters_outdated,
+)
 from models.people.queries.consent import (
     awaits_seconding,
     compute_answer_deadline,
@@ -355,5 +359,5 @@ def _redraw_request(session: Session, request: ConsentRequest) -> None:
         for person_id in people
         for kind in ("consent-asked", "consent-overdue")
     ]
-    session.execute(update(Letter).where(col(Letter.key).in_(keys)).values(stale=True))
+    mark_letters_outdated(session, col(Letter.key).in_(keys))
     invalidate_screens(session, make_cluster_topic(cluster_id), make_duties_topic(cluster_id))

@@ -8,7 +8,7 @@ from sqlalchemy import ColumnElement, update
 from sqlmodel import Session, col, select
 
 from models.meetings.actions.checkpoint import promise_checkpoint
-from models.people.outbox import make_group_key
+from models.people.outbox import make_group_key, mark_letters_outdated
 from models.people.tables import Mandate
 from models.record.queries import find_chain_head
 from models.shared.messaging_tables import Letter, LetterState
@@ -203,5 +203,5 @@ def outdate_result_letters(session: Session, motions: Sequence[Motion]) -> None:
 
 
 def _outdate_sent(session: Session, *conditions: ColumnElement[bool]) -> None:
-    sent = update(Letter).where(*conditions, col(Letter.message_id).is_not(None))
-    session.execute(sent.values(stale=True).execution_options(synchronize_session=False))
+    is_rendered = col(Letter.message_id).is_not(None) | col(Letter.held_until).is_not(None)
+    mark_letters_outdated(session, *conditions, is_rendered)
