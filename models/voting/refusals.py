@@ -741,6 +741,15 @@ class MembersChanged(Refusal):
     )
 
 
+@dataclass(eq=False)
+class VotedSinceMeeting(Refusal):
+    title: str
+    words = (
+        "The units have voted on “%(title)s” since the meeting began, and that result stands. "
+        "Please mark this matter “Not decided yet”, or correct the meeting's time."
+    )
+
+
 class HonoursTied(Refusal):
     words = "Some units are tied for an honour. Please say which of them the meeting chose."
 

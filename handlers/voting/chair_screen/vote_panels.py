@@ -417,24 +417,29 @@ def announce_results(context: StepContext, motions: list[Motion]) -> Markup:
     decisions = [result for result in results if not result.is_consultative]
     if len(decisions) <= 1 or len(description.striptags()) <= _MAX_NOTICE_LENGTH:
         return join_lines(t("Latest result:"), description)
-    passed = sum(result.passed for result in decisions)
-    summary = t(
-        "Latest results: <b>%(passed)s/%(all)s passed</b>", passed=passed, all=len(decisions)
-    )
+    summary = t("Latest results: <b>%(outcome)s</b>", outcome=_count_outcomes(results, t))
     return join_lines(summary, Markup("<blockquote expandable>{}</blockquote>").format(description))
+
+
+def _count_outcomes(results: Sequence[Result], t: Translator) -> Markup:
+    """Say how many of several votes have passed. A void one has neither passed nor failed."""
+    counted = [result for result in results if result.state is not MotionState.VOID]
+    decisions = [result for result in counted if not result.is_consultative]
+    outcomes = []
+    if decisions:
+        passed = sum(result.passed for result in decisions)
+        outcomes.append(t("%(passed)s/%(all)s passed", passed=passed, all=len(decisions)))
+    elif counted:
+        outcomes.append(t("%(count)s polls ended", count=len(counted)))
+    if void := len(results) - len(counted):
+        outcomes.append(t("%(count)s void", count=void))
+    return Markup(", ").join(outcomes)
 
 
 def _summarize_results(results: Sequence[Result], t: Translator) -> Markup:
     """Give the outcome without the questions, and say if it may not stand."""
-    decisions = [result for result in results if not result.is_consultative]
-    if len(results) == 1:
-        outcome = abbreviate_outcome(results[0], t)
-    elif decisions:
-        passed = sum(result.passed for result in decisions)
-        outcome = t("%(passed)s/%(all)s passed", passed=passed, all=len(decisions))
-    else:
-        outcome = t("%(count)s polls ended", count=len(results))
-
+    is_single = len(results) == 1
+    outcome = abbreviate_outcome(results[0], t) if is_single else _count_outcomes(results, t)
     summary = t("Last vote: <b>%(outcome)s</b>", outcome=outcome)
     if any(result.objections or result.disputes for result in results):
         return Markup("{} ({})").format(summary, t("disputed"))

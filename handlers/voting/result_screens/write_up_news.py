@@ -30,7 +30,7 @@ from models.pledges.queries.agreement import may_lead_signing
 from models.record.queries import ChainHead, find_chain_head, read_checkpoint
 from models.scoring.queries.score_table.reopening import find_waiting_reopening
 from models.shared.refusals import UnknownButton
-from models.voting.actions.write_up.closing import awaits_entry, confirm_write_up
+from models.voting.actions.write_up.closing import awaits_entry, awaits_units, confirm_write_up
 from models.voting.queries.conferences.conference import (
     Conference,
     find_awaited_vote,
@@ -38,8 +38,10 @@ from models.voting.queries.conferences.conference import (
 )
 from models.voting.queries.conferences.scoring_session import list_meeting_changes
 from models.voting.queries.motion import find_repetition
+from models.voting.queries.provisional_results import list_provisional
 from models.voting.queries.results import load_motion_results
 from models.voting.queries.show_of_hands import OwnHand, list_own_hands
+from models.voting.queries.tellers import load_paper_counts
 from models.voting.queries.witnessing import hash_hand_lists
 from models.voting.queries.write_up import (
     find_last_entry,
@@ -97,6 +99,12 @@ def write_notice(turn: Turn, params: Mapping[str, Any]) -> Screen:
     return _render_notice(turn, conference, read_checkpoint(params))
 
 
+@on.follow_up("written-up")
+def update_notice(turn: Turn, params: Mapping[str, Any], _told: object) -> Screen:
+    """Rewrite a unit's message, so that it asks only for what still has to be confirmed."""
+    return write_notice(turn, params)
+
+
 @on.letter("write-up-state", daytime=True)
 def write_state_letter(turn: Turn, params: Mapping[str, Any]) -> Screen:
     """Tell the head that her write-up has closed its meeting, or waits for her."""
@@ -148,7 +156,7 @@ def _render_notice(turn: Turn, conference: Conference, checkpoint: ChainHead | N
     layout = Layout(
         meeting.title,
         context=describe_days(turn, conference),
-        status=Status(t("Waiting for confirmation"), "waiting") if is_waiting else None,
+        status=_name_awaited(turn, conference) if is_waiting else None,
         body=body,
         footnote=describe_checkpoint(checkpoint, turn.today, t),
         question=t("Is that what you saw in the hall?") if answers else "",
@@ -157,6 +165,12 @@ def _render_notice(turn: Turn, conference: Conference, checkpoint: ChainHead | N
     if hands and not answers:
         dispute = button(t("That is not how we voted"), "hands.mine", hands[0].motion.session_id)
     return compose(layout, make_rows(*answers, dispute, _offer_signing(turn, conference)))
+
+
+def _name_awaited(turn: Turn, conference: Conference) -> Status:
+    if awaits_units(turn.session, conference, turn.now):
+        return Status(turn.t("Waiting for another unit to confirm"), "waiting")
+    return Status(turn.t("Waiting for the head to go on"), "waiting")
 
 
 def _list_own_hands(turn: Turn, conference: Conference) -> list[OwnHand]:
@@ -262,6 +276,7 @@ def _explain_waiting(turn: Turn, conference: Conference) -> tuple[Markup, Button
     session = turn.session
     lists = list_meeting_hands(session, conference.meeting_id, turn.now)
     ends = [hand_list.notice_ends_at for hand_list in lists if hand_list.notice_ends_at]
+    slips = map_waiting_slips(session, conference.meeting_id)
     period = conference.period
     request = find_waiting_reopening(session, period.id) if period else None
     body = join_lines(
@@ -273,12 +288,27 @@ def _explain_waiting(turn: Turn, conference: Conference) -> tuple[Markup, Button
             "meeting is closed without a witness.",
             day=t.day(max(ends), turn.now),
         ),
-        bool(map_waiting_slips(session, conference.meeting_id))
-        and t("Two units that attended have to confirm the slips. The rest is asked afterwards."),
+        any(hand_list.asked_at and hand_list.replaces_result for hand_list in lists)
+        and t("One other unit that attended has to confirm the hands that replace a result."),
+        *dict.fromkeys(_explain_slips(turn, motion_id) for motion_id in slips),
         request
         and t("A second office has to confirm the changed points. The rest is asked afterwards."),
     )
     if period and request:
         return body, button(t("See the request"), "agreeing.second", period.id)
     vote = find_awaited_vote(session, conference)
+    if not body:  # it waits for a vote that was not written up
+        meeting = conference.meeting
+        vote = vote or list_provisional(session, meeting.cluster_id, meeting.year)[0]
+        body = t("The meeting is closed once “%(title)s” has its final result.", title=vote.title)
     return body, button(t("See the vote"), "voting.show", vote.id) if vote else None
+
+
+def _explain_slips(turn: Turn, motion_id: int) -> Markup:
+    t = turn.t
+    counts = load_paper_counts(turn.session, turn.me, motion_id, turn.now)
+    if counts.units > 1 and not counts.agreed:
+        return t("The tellers' figures differ. Whoever has miscounted has to correct them.")
+    if counts.units == 1:
+        return t("One more unit that attended has to confirm the slips.")
+    return t("Two units that attended have to confirm the slips. The rest is asked afterwards.")

@@ -43,9 +43,11 @@ def find_written_up_meeting(session: Session, session_id: int) -> Meeting | None
     return meeting if meeting and is_written_up(meeting) and not meeting.closed_at else None
 
 
-def list_unclosed_write_ups(session: Session) -> list[int]:
-    """List the ids of all clusters' meetings that were written up and still wait for something."""
+def list_unclosed_write_ups(session: Session, cluster_id: int | None = None) -> list[int]:
+    """List the ids of the written-up meetings that still wait, of one cluster or of all."""
     query = select(Meeting.id).filter_by(is_held_on_paper=True, closed_at=None, cancelled_at=None)
+    if cluster_id is not None:
+        query = query.filter_by(cluster_id=cluster_id)
     return [*session.exec(query.where(col(Meeting.roll_opened_at).is_not(None)))]
 
 

@@ -30,7 +30,7 @@ async def test_results_and_closing_are_in_sight_with_the_next_action(stage, tmp_
                 await expect(page.locator(f"#card {selector}").first).to_be_in_viewport(ratio=0.99)
             await page.screenshot(path=tmp_path / f"{picture}.png")
 
-        for together, outcome in ((1, "đạt, 9/9 phiếu"), (3, "3/3 đạt")):
+        for together, outcome in ((1, "đạt, 9/9 phiếu"), (3, "3/3 nội dung đạt")):
             stage.clock.advance(timedelta(seconds=10))
             motion_ids = [room.add(form=VotingForm.OPEN, title=TITLE) for _ in range(together)]
             room.open()

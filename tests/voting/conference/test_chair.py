@@ -456,7 +456,7 @@ async def test_the_sum_of_many_results_leaves_out_a_poll(election):
     await election.tap("Kiểm phiếu")
 
     if election.phone.stage.by_page:
-        assert election.text.startswith("Vừa rồi: 3/3 đạt\n\n")
+        assert election.text.startswith("Vừa rồi: 3/3 nội dung đạt\n\n")
     else:
         assert election.text.startswith("Kết quả vừa rồi: 3/3 nội dung đạt")
         assert "7/1" in election.card.screen["notice"]

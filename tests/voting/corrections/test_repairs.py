@@ -69,6 +69,7 @@ async def test_a_vote_opened_by_mistake_is_cancelled_and_the_step_asks_afresh(st
         assert "Lý do: Mở nhầm biểu quyết" in paper
 
 
+@pytest.mark.by_page_too
 async def test_votes_that_were_opened_together_by_mistake_are_cancelled_together(stage):
     hall = await reach_honours(stage, percents=DISTINCT)
     await hall.follow("Mở bình xét")
@@ -77,6 +78,8 @@ async def test_votes_that_were_opened_together_by_mistake_are_cancelled_together
 
     assert not hall.open_motions
     assert "Mở bình xét 3" in hall.action
+    assert "không có giá trị" in hall.text
+    assert "0/3" not in hall.text
 
 
 async def test_a_vote_that_may_be_decided_is_cancelled_only_with_the_deputy(stage):

@@ -200,6 +200,17 @@ async def test_a_rejected_table_is_approved_only_by_a_later_vote(stage, way, is_
     assert (meeting.row.closed_at is not None) is (way == "Chưa quyết định")
 
 
+async def test_a_vote_since_the_meeting_stands_and_the_head_is_told_how_to_go_on(stage):
+    head, meeting = await enter_rejected_table(stage, "Giơ tay, đồng ý hết", is_vote_later=True)
+    assert "Sau giờ họp, các đơn vị đã biểu quyết" in head.card
+
+    await head.tap("Bảng điểm")
+    await head.tap("Chưa quyết định")
+    await head.tap("Ghi cuộc họp")
+
+    assert meeting.row.closed_at == stage.clock()
+
+
 async def test_the_halls_vote_replaces_a_rejection_once_another_unit_confirms(stage):
     witness = await stage.joins("Dự trữ")
     head, meeting = await enter_rejected_table(stage, "Giơ tay, đồng ý hết")

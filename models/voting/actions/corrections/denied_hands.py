@@ -21,7 +21,7 @@ from models.voting.actions.open_votes import (
     record_void,
 )
 from models.voting.actions.vote_messages import outdate_result_letters, outdate_witness_requests
-from models.voting.actions.write_up.letters import notify_head
+from models.voting.actions.write_up.letters import notify_head, outdate_notices
 from models.voting.queries.motion import list_session_motions
 from models.voting.queries.provisional_results import list_dependents
 from models.voting.queries.witnessing import HandList
@@ -68,6 +68,7 @@ def annul_denied_vote(
         annulled = _annul_with_dependents(session, me, motion, hand_list, unit_id, now)
     steps = {classify_motion(vote.kind, vote.subject) for vote in annulled}
     meeting.skipped_steps = [step for step in meeting.skipped_steps if step not in steps]
+    outdate_notices(session, meeting)
     notify_head(session, meeting, now)
 
 

@@ -13,11 +13,13 @@ from models.people.outbox import (
 )
 from models.scoring.queries.score_table.reopening import find_waiting_reopening
 from models.shared.dates import get_local_date
+from models.shared.refusals import Refusal
 from models.voting.actions.conferences.conference import close_meeting
 from models.voting.actions.counting import close_early
 from models.voting.actions.tellers import put_count
 from models.voting.actions.witnessing import confirm_hands, settle_unattended_results
-from models.voting.actions.write_up.letters import announce_closing, notify_head
+from models.voting.actions.write_up.changed_votes import pop_changed_clusters
+from models.voting.actions.write_up.letters import announce_closing, notify_head, outdate_notices
 from models.voting.ballot_sealing import Keys, NoKeys
 from models.voting.queries.conferences.conference import (
     Conference,
@@ -29,6 +31,7 @@ from models.voting.queries.witnessing import hash_hand_lists
 from models.voting.queries.write_up import (
     find_last_entry,
     list_meeting_hands,
+    list_unclosed_write_ups,
     load_confirmation,
     map_waiting_slips,
 )
@@ -57,7 +60,22 @@ def confirm_write_up(
             put_count(session, me, motion_id, figures, now)
         if lists := confirmation.lists:
             confirm_hands(session, keys, me, lists[0].session_id, hash_hand_lists(lists), now)
+    outdate_notices(session, meeting)
     _continue_for_head(session, meeting, now)
+
+
+def continue_write_ups(session: Session, now: datetime) -> None:
+    """Go on with the write-ups of the clusters whose votes this transaction has changed.
+
+    Who: every turn after its handler, and the scheduler after a count. A write-up that cannot go
+    on stays as it is, and undoes nothing else.
+    """
+    for cluster_id in sorted(pop_changed_clusters(session)):
+        for meeting_id in list_unclosed_write_ups(session, cluster_id):
+            meeting = session.get_one(Meeting, meeting_id, with_for_update=True)
+            outdate_notices(session, meeting)
+            with suppress(Refusal), session.begin_nested():
+                _continue_for_head(session, meeting, now)
 
 
 def settle_write_up(session: Session, meeting_id: int, now: datetime) -> None:
@@ -88,7 +106,7 @@ def _continue_for_head(session: Session, meeting: Meeting, now: datetime) -> Non
         count_agreed_slips(session, head, meeting, now)
     close_if_settled(session, head, meeting, now)
     conference = load_conference(session, meeting, now)
-    if meeting.closed_at or not _awaits_units(session, conference, now):
+    if meeting.closed_at or not awaits_units(session, conference, now):
         notify_head(session, meeting, now)
 
 
@@ -106,7 +124,7 @@ def holds_up_matters(session: Session, conference: Conference) -> bool:
     return is_changing or find_awaited_vote(session, conference) is not None
 
 
-def _awaits_units(session: Session, conference: Conference, now: datetime) -> bool:
+def awaits_units(session: Session, conference: Conference, now: datetime) -> bool:
     """Say whether the next step is a witness's, a teller's or a second office's."""
     lists = list_meeting_hands(session, conference.meeting_id, now)
     if any(hand_list.asked_at is None for hand_list in lists):  # a unit has objected
@@ -115,8 +133,12 @@ def _awaits_units(session: Session, conference: Conference, now: datetime) -> bo
 
 
 def awaits_entry(session: Session, conference: Conference) -> bool:
-    """Say whether a written-up meeting has matters that the head can enter now."""
-    return bool(_list_steps_to_enter(conference)) and not holds_up_matters(session, conference)
+    """Say whether the head can go on with a write-up: to enter matters, or only to close it."""
+    if holds_up_matters(session, conference):
+        return False
+    meeting = conference.meeting
+    has_matters = bool(_list_steps_to_enter(conference))
+    return has_matters or not list_provisional(session, meeting.cluster_id, meeting.year)
 
 
 def _list_steps_to_enter(conference: Conference) -> list[StepKind]:

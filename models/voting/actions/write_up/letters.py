@@ -3,7 +3,7 @@
 from datetime import datetime
 from typing import Any
 
-from sqlmodel import Session
+from sqlmodel import Session, col
 
 from models.elections.queries.election import find_elected_unit, find_term_of_vote
 from models.meetings.tables import Meeting
@@ -11,10 +11,12 @@ from models.people.access import Actor
 from models.people.outbox import (
     enqueue_daytime_letters,
     enqueue_group_letter,
+    mark_letters_outdated,
 )
 from models.people.queries.members import list_other_people, list_reachable_people
 from models.record.queries import find_chain_head
 from models.shared.dates import get_local_date
+from models.shared.messaging_tables import Letter
 from models.voting.queries.conferences.conference import (
     Conference,
     find_won_elections,
@@ -33,6 +35,12 @@ def notify_units(session: Session, me: Actor, meeting: Meeting, now: datetime) -
     enqueue_daytime_letters(session, now, "written-up", key, people, **params)
 
 
+def outdate_notices(session: Session, meeting: Meeting) -> None:
+    """Have the units' messages rewritten, also those that only their pages show yet."""
+    has_key = col(Letter.key).startswith(f"written-up:{meeting.id}:")
+    mark_letters_outdated(session, has_key)
+
+
 def notify_head(session: Session, meeting: Meeting, now: datetime) -> None:
     """Tell who wrote a meeting up that it is closed or waits for her, once for each state."""
     entry = find_last_entry(session, meeting.id)
@@ -44,6 +52,7 @@ def notify_head(session: Session, meeting: Meeting, now: datetime) -> None:
 def announce_closing(session: Session, me: Actor, conference: Conference, now: datetime) -> None:
     """Queue the group's one post, and the letters to the units that the meeting has elected."""
     meeting = conference.meeting
+    outdate_notices(session, meeting)
     params = _make_params(session, meeting)
     enqueue_group_letter(
         session, now, "meeting-summary", str(meeting.id), meeting.cluster_id, **params

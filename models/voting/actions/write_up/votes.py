@@ -28,6 +28,7 @@ from models.voting.refusals import (
     MembersChanged,
     NotAnElector,
     TellerOnBallot,
+    VotedSinceMeeting,
 )
 from models.voting.rules.motion import YES, Method, choose_method, list_choices, read_options
 from models.voting.rules.paper_count_and_lots import (
@@ -55,7 +56,8 @@ def enter_votes(
 ) -> None:
     """Open a matter's drafts together, enter what the hall voted, and count what can be counted.
 
-    Who: the head. Refuses: FiguresNeeded, MembersChanged, and what the live actions refuse.
+    Who: the head. Refuses: FiguresNeeded, MembersChanged, VotedSinceMeeting, and what the live
+    actions refuse.
     """
     if not motions:
         return
@@ -107,8 +109,11 @@ def _declare_revotes(recorder: Recorder, meeting: Meeting, motions: Sequence[Mot
     why = DEFAULT_REASONS[session.get_one(Cluster, meeting.cluster_id).locale]
     for motion in motions:
         earlier = find_unnamed_vote(session, motion, get_local_date(now))
-        if earlier and earlier.closed_at and earlier.closed_at < meeting.starts_at:
-            declare_revote(session, recorder.me, motion.id, why, now)
+        if earlier is None or earlier.closed_at is None:
+            continue
+        if earlier.closed_at >= meeting.starts_at:
+            raise VotedSinceMeeting(earlier.title)
+        declare_revote(session, recorder.me, motion.id, why, now)
 
 
 def _get_figures(figures: Mapping[str, T], matter: HallMatter, motion: Motion) -> T:
