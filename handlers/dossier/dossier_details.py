@@ -12,6 +12,7 @@ from handlers.toolkit import on
 from handlers.toolkit.field_kinds import OwnDraft, OwnValue, is_name, is_plain_value
 from handlers.toolkit.forms_view import add_form_faults
 from handlers.toolkit.screen import Screen
+from handlers.toolkit.steering import require_name
 from handlers.toolkit.turn import Turn
 from models.dossier.actions.paper_details import set_detail
 from models.dossier.queries.dossier import list_sent_dossiers, read_details
@@ -137,7 +138,9 @@ def save_typed_dossier_detail(
     """Save a typed detail and ask for the next."""
     details = _load_details(turn, cluster_id, year, code)
     detail = _read_name(details, name)
-    text = strip_name_courtesies(turn.text) if detail is PaperDetail.SECRETARY else turn.text
+    text = turn.text
+    if detail is PaperDetail.SECRETARY:
+        text = strip_name_courtesies(require_name(text))
     return _save_and_go_on(turn, details, detail, text)
 
 

@@ -8,6 +8,7 @@ from sqlmodel import Session
 from handlers.people.listed_units import complete_units
 from handlers.toolkit.forms import Field, Form, make_line_reader
 from handlers.toolkit.i18n import N_, Translator, choose_translator
+from handlers.toolkit.steering import require_name
 from models.admin.actions.clusters import NewCluster, check_units
 from models.admin.refusals import NoSuchOption
 from models.admin.rules.unit_list import ListedRow, ListedUnit, read_list, split_pasted
@@ -132,7 +133,7 @@ FIRST_CLUSTER = Form[ClusterDraft](
     Field(
         "person",
         N_("What is your full name?"),
-        lambda text, _draft, _now: read_name(text),
+        lambda text, _draft, _now: read_name(require_name(text)),
         N_("Your name"),
     ),
 )

@@ -17,6 +17,7 @@ from handlers.toolkit import on
 from handlers.toolkit.field_kinds import ForOthers, OwnDraft, OwnValue, is_name
 from handlers.toolkit.forms_view import add_form_faults, add_missing_notice
 from handlers.toolkit.screen import File, Screen
+from handlers.toolkit.steering import require_name
 from handlers.toolkit.turn import Turn
 from handlers.toolkit.unsaved_input import describe_kept_text
 from models.meetings.actions import invitation_reply as act
@@ -279,7 +280,8 @@ def save_correct_name(turn: Turn, meeting_id: int, unit_id: int) -> Screen:
     """Correct the substitute's name; where that is not possible, propose it as a new answer."""
     session = turn.session
     now = turn.now
-    if substitutes.correct_delegate_name(session, turn.me, meeting_id, unit_id, turn.text, now):
+    name = require_name(turn.text)
+    if substitutes.correct_delegate_name(session, turn.me, meeting_id, unit_id, name, now):
         return show_invitation(turn, meeting_id, unit_id=unit_id)
     return read_substitute_name(turn, meeting_id, unit_id=unit_id)
 

@@ -2,9 +2,11 @@
 
 from dataclasses import dataclass
 
-from handlers.toolkit.forms import Field, Form, make_line_reader
+from handlers.toolkit.forms import Field, Form
 from handlers.toolkit.i18n import N_
+from handlers.toolkit.steering import require_name
 from models.meetings.rules import NAME_LIMIT, clean_reason, clean_substitute_name
+from models.shared.text import clean_line
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,12 +25,12 @@ ANSWER = Form[AnswerDraft](
     Field(
         "name",
         N_("Who comes in the leader's place? Please type the full name."),
-        lambda text, _draft, _now: clean_substitute_name(text),
+        lambda text, _draft, _now: clean_substitute_name(require_name(text)),
     ),
     Field(
         "title",
         N_("What is the title of this person? For example: Deputy Director."),
-        make_line_reader(NAME_LIMIT),
+        lambda text, _draft, _now: clean_line(require_name(text), NAME_LIMIT),
         needed=False,
     ),
     Field(

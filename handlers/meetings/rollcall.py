@@ -13,6 +13,7 @@ from handlers.toolkit.arguments import PageNumber
 from handlers.toolkit.deadlines import parse_deadline
 from handlers.toolkit.field_kinds import ForOthers, OwnDraft, OwnValue, is_name
 from handlers.toolkit.screen import Screen
+from handlers.toolkit.steering import require_name
 from handlers.toolkit.turn import Turn
 from models.meetings.actions import rollcall as act
 from models.meetings.actions.rollcall import NotedStay
@@ -261,7 +262,7 @@ def save_typed_attendee(
     turn: Turn, meeting_id: int, unit_id: int, presence_id: int, append: bool = False
 ) -> Screen:
     """Note the typed name of a unit's attendee; with `append`, beside those already named."""
-    name = strip_name_courtesies(turn.text)
+    name = strip_name_courtesies(require_name(turn.text))
     return _save_attendee(turn, meeting_id, unit_id, presence_id, name, append=append)
 
 

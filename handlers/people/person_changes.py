@@ -16,6 +16,7 @@ from handlers.toolkit import on
 from handlers.toolkit.arguments import PageNumber
 from handlers.toolkit.field_kinds import ForOthers
 from handlers.toolkit.screen import Screen
+from handlers.toolkit.steering import require_name
 from handlers.toolkit.turn import Turn
 from models.meetings.actions.attendee_names import correct_attendee_name
 from models.people.access import Right, holds_right
@@ -33,7 +34,7 @@ from models.voting.queries.voters import find_uncast_ballot
 def ask_if_same_person(turn: Turn, mandate_id: int) -> Screen:
     """Ask whether the typed name corrects this person's or names a successor."""
     cluster_id, speaker, _ = load_managed_seat(turn, mandate_id, Right.RESPELL)
-    name = read_name(turn.text) if turn.text else _read_stored_name(turn)
+    name = read_name(require_name(turn.text)) if turn.text else _read_stored_name(turn)
     note = describe_sent_dossier(turn, cluster_id)
     may_replace = holds_right(turn.me, cluster_id, Right.INVITE)
     return view.ask_if_same_person(speaker, name, turn.t, note, may_replace=may_replace)

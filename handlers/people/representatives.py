@@ -16,6 +16,7 @@ from handlers.toolkit import on
 from handlers.toolkit.arguments import PageNumber
 from handlers.toolkit.field_kinds import OwnValue, is_name
 from handlers.toolkit.screen import Screen
+from handlers.toolkit.steering import require_name
 from handlers.toolkit.turn import Turn
 from models.dossier.queries.dossier import list_sent_dossiers
 from models.people import access
@@ -296,7 +297,7 @@ def _check_role(role: Role) -> None:
 @on.text("people.named", kind=OwnValue(is_name))
 def add_representative(turn: Turn, cluster_id: int, unit_id: int, role: Role) -> Screen:
     """Add a representative with the typed name, or show the one who has it already."""
-    name = read_name(turn.text)
+    name = read_name(require_name(turn.text))
     require_right_to_add(turn.me, cluster_id, unit_id, role)
     find_member_unit(turn, cluster_id, unit_id)
     _check_role(role)

@@ -9,6 +9,7 @@ from handlers.toolkit.layout import Entry, Layout, Status
 from handlers.toolkit.navigation import make_home_row
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import Screen, compose
+from handlers.toolkit.steering import require_name
 from handlers.toolkit.turn import Turn
 from models.people import access
 from models.people.access import Right
@@ -73,7 +74,7 @@ def _say_who_signs(turn: Turn, cluster_id: int, unit_id: int, *, has_officer: bo
 def add_secretary(turn: Turn, cluster_id: int) -> Screen:
     """Add the officer and make the invitation. An officer of that name is shown instead."""
     unit_id, officers = _load_officers(turn, cluster_id)
-    name = read_name(turn.text)
+    name = read_name(require_name(turn.text))
     for officer in officers:
         if fold_text(officer.name) == fold_text(name):
             return show_person(turn, officer.mandate_id)

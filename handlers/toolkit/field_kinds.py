@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from markupsafe import Markup
 
 from handlers.toolkit.deadlines import parse_deadline
+from handlers.toolkit.steering import is_steering_word
 from handlers.toolkit.turn import Turn
 from models.criteria.rules.spoken_answers import strip_wording
 from models.shared.name_parsing import strip_name_courtesies
@@ -31,8 +32,11 @@ def is_plain_value(turn: Turn) -> bool:
 
 
 def is_name(turn: Turn) -> bool:
-    """Say whether the text is a few capitalised words, apart from courtesies."""
+    """Say whether the text is a few capitalised words, apart from courtesies, and no verb."""
     name = strip_name_courtesies(turn.text)
+    if is_steering_word(name):
+        return False
+
     words = name.split()
     return name.istitle() and len(words) in _WORDS_OF_A_NAME and all(map(str.isalpha, words))
 

@@ -9,6 +9,7 @@ from handlers.intents.facts import Facts
 from handlers.intents.score_sentence import read_score_sentence
 from handlers.toolkit.forms import Field, Form, make_line_reader
 from handlers.toolkit.i18n import N_
+from handlers.toolkit.steering import require_name
 from handlers.write_up import readers
 from handlers.write_up.draft import PastMeeting
 from models.honours.queries.honour_plan import Stand
@@ -73,7 +74,7 @@ def _read_start(text: str, _draft: WriteUp, now: datetime) -> datetime:
 
 
 def _read_chair(text: str, _draft: WriteUp, _now: datetime) -> str:
-    name, title = split_name_and_title(text)
+    name, title = split_name_and_title(require_name(text))
     return clean_line(f"{name}, {title}" if title else name, NAME_LIMIT)
 
 

@@ -110,6 +110,12 @@ class TitleInName(Refusal):
     words = "Please send the name first, then a comma and the title: Nguyễn Văn An, Giám đốc"
 
 
+@dataclass(eq=False)
+class NotAName(Refusal):
+    text: str
+    words = "“%(text)s” was not saved. Please write a name or title in full, with capitals."
+
+
 class NothingTyped(Refusal):
     words = "The answer is empty. Please enter it again."
 

@@ -10,6 +10,7 @@ from handlers.toolkit.arguments import PageNumber
 from handlers.toolkit.field_kinds import OwnValue, is_name
 from handlers.toolkit.i18n import translator
 from handlers.toolkit.screen import Screen
+from handlers.toolkit.steering import require_name
 from handlers.toolkit.turn import Turn
 from models.meetings.actions.attendee_names import correct_own_name
 from models.people import access
@@ -78,7 +79,7 @@ def ask_name(turn: Turn) -> Screen:
 @on.text("settings.named", kind=OwnValue(is_name))
 def save_name(turn: Turn) -> Screen:
     """Save the typed name."""
-    correct_own_name(turn.session, turn.me, turn.text, turn.now)
+    correct_own_name(turn.session, turn.me, require_name(turn.text), turn.now)
     return show_home(_reload_person(turn)).with_notice(turn.t("✅ Name saved."))
 
 

@@ -1,21 +1,13 @@
 """Keep a word that steers the bot, such as “xong” or CHỐT 2, out of a paper's contents."""
 
-import re
-
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.fields.unconfirmed_text import takes_content
-from handlers.intents.parsing.sentence_types import grade_reply
 from handlers.intents.replies import ScreenOpening
-from handlers.intents.request import LONGEST
-from handlers.toolkit.grammar.sentence import Sentence
-from handlers.toolkit.reply_words import parse_control_word
 from handlers.toolkit.screen import to_plain_text
+from handlers.toolkit.steering import is_steering_word
 from handlers.toolkit.turn import Turn
 from handlers.voting.conference.chair_routes import is_chair_step
-from models.shared.vocabulary import MILD, POLITE, Grade
-
-_STEERING = "(?:đã )?(?:xong|hết)|(?:à |ghi |gõ |gửi )?nhầm|sai|done|finished|oops|wrong"
 
 
 def decline_steering_word(turn: Turn, place: TypingPlace) -> Reply | None:
@@ -23,7 +15,7 @@ def decline_steering_word(turn: Turn, place: TypingPlace) -> Reply | None:
 
     The question is left, unless it has a way on or holds a text that waits to be saved.
     """
-    if not (takes_content(place.asks) and _is_steering_word(turn.text)):
+    if not (takes_content(place.asks) and is_steering_word(turn.text)):
         return None
 
     notice = turn.t("“%(text)s” was not saved.", text=to_plain_text(turn.text.strip()))
@@ -32,13 +24,3 @@ def decline_steering_word(turn: Turn, place: TypingPlace) -> Reply | None:
     if has_way_on or not ways_back or Conversation.load(turn.kept).proposal:
         return place.redraw().with_notice(notice)
     return ScreenOpening(ways_back[-1], notice, is_explicit=True)
-
-
-def _is_steering_word(text: str) -> bool:
-    if len(text) > LONGEST:
-        return False
-
-    is_verb = parse_control_word(re.sub(r" [0-9]{1,3}\b", "", text, count=1)) is not None
-    is_ok = grade_reply(text).is_only(Grade.ACKNOWLEDGING)
-    words = Sentence.read(text).drop(f"{POLITE}|{MILD}")
-    return is_verb or is_ok or bool(words.find(f"^(?:(?:{_STEERING}) ?)+$"))

@@ -4,8 +4,8 @@ from markupsafe import Markup
 
 from handlers.toolkit.formatting import bold, quote
 from handlers.toolkit.i18n import Translator
-from handlers.toolkit.layout import Layout, Status
-from handlers.toolkit.screen import Rows, Screen, button, compose, join_lines
+from handlers.toolkit.layout import Layout, Status, to_html
+from handlers.toolkit.screen import NO_WORDS, Rows, Screen, button, compose, join_lines
 
 CONFIRM = "ask.confirm"
 APPEND = "ask.append"
@@ -62,6 +62,13 @@ def _cut_middle(text: str) -> str:
     return f"{text[:half]}\n…\n{text[-half:]}"
 
 
+def _recall_question(shown: Layout, t: Translator) -> Markup:
+    """Quote the question that a text would answer, without the advice or list below it."""
+    first_line = to_html(shown.question).partition("\n")[0]
+    asked = Markup(first_line).striptags()  # noqa: S704 - escaped above
+    return t("It would answer: “%(question)s”", question=asked) if asked else NO_WORDS
+
+
 def _cover_question(
     question: Screen, text: str, prompt: Markup, choices: Rows, t: Translator
 ) -> Screen:
@@ -74,7 +81,9 @@ def _cover_question(
         figure=shown.figure,
         body=shown.body,
         entries=tuple(entry for entry in shown.entries if not entry.to),
-        question=join_lines(bold(prompt), t("You have just written:"), typed),
+        question=join_lines(
+            bold(prompt), _recall_question(shown, t), t("You have just written:"), typed
+        ),
         leads_with_question=True,
         section=shown.section,
         placeholder=shown.placeholder,

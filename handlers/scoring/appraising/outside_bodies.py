@@ -9,6 +9,7 @@ from handlers.scoring.appraising import outside_bodies_view as view
 from handlers.toolkit import on
 from handlers.toolkit.field_kinds import ForOthers, OwnValue, is_name
 from handlers.toolkit.screen import Screen
+from handlers.toolkit.steering import require_name
 from handlers.toolkit.turn import Turn
 from models.people.access import Seat
 from models.people.actions import outside_bodies as people_act
@@ -49,7 +50,8 @@ def list_outside_bodies(turn: Turn, cluster_id: int, year: int | None = None) ->
 @on.text("outside.named", kind=OwnValue(is_name))
 def add_outside_body(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Add a body with the typed name, and show it so that its parts can be chosen."""
-    unit_id = people_act.name_body(turn.session, turn.me, cluster_id, year, turn.text, turn.now)
+    name = require_name(turn.text)
+    unit_id = people_act.name_body(turn.session, turn.me, cluster_id, year, name, turn.now)
     return show_outside_body(turn, cluster_id, year, unit_id)
 
 

@@ -93,6 +93,10 @@ class Matcher:
         """Return the intent that has these very words as an example; empty if none has."""
         return self._intents[self._exact[words]] if words in self._exact else ""
 
+    def begins_example(self, words: Words) -> bool:
+        """Say whether some example is these words, or begins with them."""
+        return any(example[: len(words)] == words for example in self._exact)
+
     def has_phrase(self, words: Words) -> bool:
         """Say whether some example or term has each word, and has it after the one before it."""
         are_known = all(word in self._counts for word in words)

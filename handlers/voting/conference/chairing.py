@@ -9,6 +9,7 @@ from handlers.toolkit.field_kinds import OwnValue, is_name
 from handlers.toolkit.layout import Layout
 from handlers.toolkit.reply_words import Word
 from handlers.toolkit.screen import Screen, button, compose, join_lines
+from handlers.toolkit.steering import require_name
 from handlers.toolkit.turn import Turn
 from handlers.voting.chair_screen.acting_chair_view import name_offices
 from handlers.voting.chair_screen.chair_question import asks_for_signer, identify_attendee
@@ -52,7 +53,7 @@ def _is_name_and_title(turn: Turn) -> bool:
 @on.text("chair.signer", kind=OwnValue(_is_name_and_title))
 def record_signer(turn: Turn, meeting_id: int, is_ending: bool) -> Screen:
     """Note who chairs and signs by a typed name and title, and go back to where that was asked."""
-    name, title = split_name_and_title(turn.text)
+    name, title = split_name_and_title(require_name(turn.text))
     name_signer(turn.session, turn.me, meeting_id, name, title, turn.now)
     receipt = turn.t("✅ %(name)s chairs, and signs the papers.", name=name)
     show = show_closing_step if is_ending else show_chair_screen

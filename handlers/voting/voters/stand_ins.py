@@ -10,6 +10,7 @@ from handlers.toolkit import on
 from handlers.toolkit.arguments import PageNumber
 from handlers.toolkit.field_kinds import OwnValue, is_name
 from handlers.toolkit.screen import File, Screen
+from handlers.toolkit.steering import require_name
 from handlers.toolkit.turn import Turn
 from handlers.voting.opening_preview import stand_ins_view as view
 from handlers.voting.voters.absent_voters import make_back_button, show_absent_voter
@@ -79,14 +80,15 @@ def ask_correct_name(turn: Turn, meeting_id: int, unit_id: int, checksum: str) -
 def save_correct_name(turn: Turn, meeting_id: int, unit_id: int, checksum: str) -> Screen:
     """Correct a substitute's name, and show a code again."""
     old_name = _find_name(turn, meeting_id, unit_id, checksum)
-    correct_stand_in_name(turn.session, turn.me, meeting_id, unit_id, old_name, turn.text, turn.now)
-    return _bring_in(turn, meeting_id, unit_id, turn.text)
+    name = require_name(turn.text)
+    correct_stand_in_name(turn.session, turn.me, meeting_id, unit_id, old_name, name, turn.now)
+    return _bring_in(turn, meeting_id, unit_id, name)
 
 
 @on.text("standin.named", kind=OwnValue(is_name))
 def invite_typed_stand_in(turn: Turn, meeting_id: int, unit_id: int) -> Screen:
     """Bring in the person whose name was typed."""
-    return _bring_in(turn, meeting_id, unit_id, turn.text)
+    return _bring_in(turn, meeting_id, unit_id, require_name(turn.text))
 
 
 def _bring_in(turn: Turn, meeting_id: int, unit_id: int, name: str) -> Screen:
