@@ -20,7 +20,7 @@ from models.elections.refusals import TermDays, TwoDaysNeeded
 from models.elections.rules.terms_of_office import MONTHS_AT_MOST, check_term
 from models.people import access
 from models.people.access import Right
-from models.shared.dates import ZONE, get_local_date, parse_moment
+from models.shared.dates import ZONE, get_local_date, parse_moment, parse_next_moment
 from models.shared.refusals import DateInPast, UnknownButton
 from models.voting.tables import Motion, is_set_aside
 
@@ -87,7 +87,7 @@ def take_typed_term(turn: Turn, motion_id: int) -> Screen:
         raise TwoDaysNeeded(usual.from_on, usual.to_on)
     first = parse_moment(parts[0], turn.written)
     try:
-        last = parse_moment(parts[1], first)
+        last = parse_next_moment(parts[1], first)
     except DateInPast:  # the last day is before the first
         raise TermDays(_get_tomorrow(turn), MONTHS_AT_MOST) from None
     days = (get_local_date(first), get_local_date(last))

@@ -42,6 +42,7 @@ from models.meetings.queries.meeting import (
     suggest_repetition,
 )
 from models.meetings.queries.meeting_year import choose_meeting_year
+from models.meetings.queries.past_meeting import Occasion
 from models.meetings.rules import (
     MAY_BE_EMPTY,
     TIMES,
@@ -84,6 +85,19 @@ def ask_meeting_kind_and_start(
         offers = [dated]
         last = replace(last, starts_at=dated) if last else None
     return meeting_view.ask_start_time(cluster_id, kind, year, offers, planned, turn.t, last)
+
+
+@on.show("meeting.past")
+def ask_held_kind(turn: Turn, cluster_id: int) -> Screen:
+    """Ask which kind of meeting is to be written up."""
+    access.require_right(
+        turn.me, cluster_id, Right.MANAGE, access.get_year_to_finish(turn.me, cluster_id)
+    )
+    occasions = [
+        Occasion(cluster_id, kind, choose_meeting_year(turn.session, cluster_id, kind, turn.now), 0)
+        for kind in MeetingKind
+    ]
+    return meeting_view.ask_held_kind(cluster_id, occasions, turn.t)
 
 
 @on.act("meeting.like")

@@ -175,6 +175,17 @@ def ask_meeting_kind(cluster_id: int, t: Translator) -> Screen:
     return compose(layout, rows, route=pack("meeting.new", cluster_id))
 
 
+def ask_held_kind(cluster_id: int, occasions: Sequence[Occasion], t: Translator) -> Screen:
+    """Ask which kind of meeting has been held."""
+    kinds = tuple(
+        Entry(format_meeting_kind(occasion.kind, t), to=offer_write_up(occasion, t).to)
+        for occasion in occasions
+    )
+    layout = Layout(t("Which meeting is it?"), entries=kinds, section=t("Write up the meeting"))
+    rows = (make_back_row(t, "meeting.list", cluster_id),)
+    return compose(layout, rows, route=pack("meeting.past", cluster_id))
+
+
 def ask_start_time(
     cluster_id: int,
     kind: MeetingKind,

@@ -13,7 +13,7 @@ from models.movements.refusals import (
     NotAPercent,
     TooManyReportDays,
 )
-from models.shared.dates import compute_day_end, get_local_date, parse_moment
+from models.shared.dates import compute_day_end, get_local_date, parse_next_moment
 from models.shared.month_names import write_months_as_numbers
 from models.shared.refusals import DateInPast
 
@@ -81,11 +81,11 @@ def parse_day(text: str, now: datetime, not_before: date) -> date:
 
     Raises what `parse_moment` raises, and EndsBeforeStart.
     """
-    day = get_local_date(parse_moment(text, now))
+    day = get_local_date(parse_next_moment(text, now))
     if day >= not_before:
         return day
     try:
-        return get_local_date(parse_moment(text, compute_day_end(not_before)))
+        return get_local_date(parse_next_moment(text, compute_day_end(not_before)))
     except DateInPast:
         raise EndsBeforeStart(not_before) from None
 
@@ -109,7 +109,7 @@ def _parse_later_day(text: str, now: datetime, starts_on: date) -> date:
     try:
         return parse_day(text, now, starts_on)
     except EndsBeforeStart:  # the caller refuses it as DayOutsideMovement
-        return get_local_date(parse_moment(text, now))
+        return get_local_date(parse_next_moment(text, now))
 
 
 def require_within(day: date, first: date, last: date) -> None:

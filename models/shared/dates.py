@@ -62,16 +62,37 @@ def parse_moment(text: str, now: datetime, end_of_day_default: bool = True) -> d
     `2h sáng` and `02:00` are at night. An English month may stand before or after its day
     (`January 20`, `20 Jan 2027`); among numbers the day is always first.
 
-    Without a year it is the next such day, today included; without a day, today. A weekday beside
-    a date must be right. "24h" is the end of its day. Without an hour it is the end of the
-    day, or with `end_of_day_default` off its beginning (and for today, `now`).
+    Without a year it is the next such day, today included, but one that has lately passed is
+    refused. Without a day it is today. A weekday beside a date must be right. "24h" is the end of
+    its day. Without an hour it is the end of the day, or with `end_of_day_default` off its
+    beginning (and for today, `now`).
 
     Raises:
         NotADate, NoSuchDay, DateInPast, DateTooFar (more than two years ahead).
     """
     hour, wording, shown = _split_moment(text)
-    day = _read_day(wording, get_local_date(now), shown)
+    today = get_local_date(now)
+    try:
+        day = _read_day(wording, today, shown, {_read_date: _compute_first_recent_day(today)})
+    except NoSuchDay:  # a weekday beside the date may show that next year is meant
+        day = _read_day(wording, today, shown)
     return _require_within_reach(_resolve_moment(day, hour, now, end_of_day_default), now)
+
+
+def _compute_first_recent_day(today: date) -> date:
+    """Return the first day that has lately passed: a quarter back in this year, at least a month.
+
+    In January, “1/11” is still to come, though “28/12” has just passed.
+    """
+    in_this_year = max(_add_months(today, -3), today.replace(month=1, day=1))
+    return min(in_this_year, _add_months(today, -1))
+
+
+def parse_next_moment(text: str, start: datetime) -> datetime:
+    """Do what `parse_moment` does, where a date may well be almost a year after `start`."""
+    hour, wording, shown = _split_moment(text)
+    day = _read_day(wording, get_local_date(start), shown)
+    return _require_within_reach(_resolve_moment(day, hour, start, end_of_day_default=True), start)
 
 
 def parse_day(text: str, today: date, days_back: int) -> date:

@@ -10,6 +10,7 @@ from models.shared.dates import (
     count_days_between,
     get_local_date,
     parse_moment,
+    parse_next_moment,
 )
 from models.shared.refusals import DateInPast, DateTooFar, NoSuchDay, NotADate, Refusal
 
@@ -138,7 +139,7 @@ def test_an_hour_alone_is_todays():
     ("text", "expected"),
     [
         ("6/11", at(6, 11)),
-        ("5/11", at(5, 11, 2027)),
+        ("5/8", at(5, 8, 2027)),
         ("1/1", at(1, 1, 2027)),
         ("29/2", at(29, 2, 2028)),
     ],
@@ -151,7 +152,28 @@ def test_today_is_vietnams_day():
     just_after_midnight = datetime(2026, 11, 5, 17, 30, tzinfo=UTC)
 
     assert read("hôm nay", just_after_midnight) == at(6, 11)
-    assert read("5/11", just_after_midnight) == at(5, 11, 2027)
+    with pytest.raises(DateInPast):
+        read("5/11", just_after_midnight)
+
+
+@pytest.mark.parametrize(
+    ("text", "passed"),
+    [
+        ("4/1", date(2027, 1, 4)),
+        ("14h thứ Hai 4/1", date(2027, 1, 4)),
+        ("28/12", date(2026, 12, 28)),
+    ],
+)
+def test_a_date_that_has_lately_passed_does_not_become_next_years(text, passed):
+    now = datetime(2027, 1, 6, 3, tzinfo=UTC)
+
+    with pytest.raises(DateInPast) as refusal:
+        read(text, now)
+
+    assert get_local_date(refusal.value.moment) == passed
+    assert read("4/1/2028", now) == at(4, 1, 2028)
+    assert read("thứ Ba 4/1", now) == at(4, 1, 2028)
+    assert read("1/11", now) == at(1, 11, 2027)
 
 
 def test_beginnings_are_read_as_the_start_of_the_day_and_today_as_now():
@@ -248,7 +270,9 @@ def test_a_day_without_a_year_is_the_next_one(now, ahead):
     day = get_local_date(now) + timedelta(days=ahead)
     assume((day.day, day.month) != (29, 2))
 
-    assert parse_moment(f"{day:%d/%m}", now) == compute_day_end(day)
+    assert parse_next_moment(f"{day:%d/%m}", now) == compute_day_end(day)
+    if ahead <= 270:  # a later date would be one that has lately passed
+        assert parse_moment(f"{day:%d/%m}", now) == compute_day_end(day)
 
 
 @given(MOMENTS, st.integers(0, 600))

@@ -16,7 +16,14 @@ from handlers.toolkit.grammar.sentence import Sentence
 from handlers.toolkit.i18n import translator
 from models.movements.rules import parse_days
 from models.people.rules.unit_change import read_effective_day
-from models.shared.dates import ZONE, compute_day_end, get_local_date, parse_moment, parse_past_day
+from models.shared.dates import (
+    ZONE,
+    compute_day_end,
+    get_local_date,
+    parse_moment,
+    parse_next_moment,
+    parse_past_day,
+)
 from models.shared.refusals import NoSuchDay, NotADate
 from tests.tiers import list_seeds
 
@@ -65,8 +72,8 @@ def test_a_date_is_read_in_any_spelling_and_so_is_its_read_back(seed):
         timed = rng.choice([f"{hour:%H:%M} {text}", f"{text} {hour:%H:%M}"])
         moment = datetime.combine(day, hour, ZONE)
 
-        assert parse_moment(text, now) == compute_day_end(day), text
-        assert parse_moment(timed, now) == moment, timed
+        assert parse_next_moment(text, now) == compute_day_end(day), text
+        assert parse_next_moment(timed, now) == moment, timed
         assert parse_moment(ENGLISH.moment(moment), now) == moment
         assert parse_moment(ENGLISH.day(day), now) == compute_day_end(day)
 

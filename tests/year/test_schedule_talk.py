@@ -198,7 +198,12 @@ async def test_a_proposal_that_time_has_overtaken_is_not_adopted(stage):
 
 
 @pytest.mark.parametrize(
-    ("day", "reason"), [("25/12 11:00", "không còn đủ một giờ"), ("20/12", "chưa bắt đầu")]
+    ("day", "reason"),
+    [
+        ("25/12 11:00", "không còn đủ một giờ"),
+        ("20/12", "20/12/2026 đã qua"),
+        ("20/12/2027", "chưa bắt đầu"),
+    ],
 )
 async def test_a_day_that_cannot_be_meant_is_refused(stage, day, reason):
     head = await propose(stage, day)

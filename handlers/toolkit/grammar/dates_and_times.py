@@ -174,18 +174,7 @@ def _find_part_of_day(sentence: Sentence) -> str:
 
 
 def _read_day_at(wording: str, hour: time | None, now: datetime) -> datetime:
-    moment = parse_moment(f"{hour:%H:%M:%S} {wording}" if hour else wording, now)
-    _refuse_passed_date(wording, moment, now)
-    return moment
-
-
-def _refuse_passed_date(wording: str, moment: datetime, now: datetime) -> None:
-    """Read a date without a year that has just passed as this year's, which raises DateInPast."""
-    has_no_year = not re.search(r"20[0-9]{2}|[/-].*[/-]|^(?:cuoi|het) ", fold_text(wording))
-    # In January, “1/11” is still to come, though “28/12” has just passed.
-    is_this_year = get_local_date(moment).year == get_local_date(now).year
-    if has_no_year and moment - now > timedelta(days=335 if is_this_year else 270):
-        parse_moment(f"{get_local_date(moment):%d/%m}/{get_local_date(moment).year - 1}", now)
+    return parse_moment(f"{hour:%H:%M:%S} {wording}" if hour else wording, now)
 
 
 # -- the time of a reminder -----------------------------------------------------------------------

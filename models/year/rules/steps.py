@@ -17,6 +17,7 @@ from models.shared.dates import (
     get_local_date,
     is_working,
     parse_moment,
+    parse_next_moment,
 )
 from models.shared.language import Language
 from models.shared.refusals import Refusal
@@ -238,12 +239,15 @@ def parse_in_year(text: str, now: datetime, year: int, year_kind: YearKind) -> d
 
     Raises what `parse_moment` raises.
     """
-    moment = parse_moment(text, now)
     begins = compute_day_end(year_kind.get_last_day(year - 1))
+    if now > begins:
+        return parse_moment(text, now)
+
+    moment = parse_next_moment(text, now)
     if moment > begins:
         return moment
     try:
-        later = parse_moment(text, begins)
+        later = parse_next_moment(text, begins)
     except Refusal:  # the text names its year
         return moment
     day = get_local_date(moment)

@@ -44,11 +44,13 @@ _MANNERS = {
 
 def serve_chair_request(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
     """Serve one of these orders from the head; None for any other text or writer."""
+    sentence = Sentence.read(turn.text[:LONGEST]).drop(_FILLERS)
+    if place.asks.startswith("schedule.day") and sentence.find(_HELD):
+        return _find_past_meeting(Facts(turn))
     # In a field, “Khai mạc” (opening) may be a line of the programme.
     if place.asks or (place.holds_input and not place.is_ballot):
         return None
 
-    sentence = Sentence.read(turn.text[:LONGEST]).drop(_FILLERS)
     if sentence.find(_START):
         return _find_todays_meeting(Facts(turn))
     if sentence.find(_HELD):
@@ -81,7 +83,7 @@ def _find_past_meeting(facts: Facts) -> str | None:
         return pack("writeup.show", *identify_occasion(meeting))
     if occasion := find_passed_conference(turn.session, facts.cluster, turn.now, ASKED_WITHIN):
         return pack("writeup.show", *occasion)
-    return pack("meeting.new", facts.cluster)
+    return pack("meeting.past", facts.cluster)
 
 
 def _find_manner_button(sentence: Sentence, place: TypingPlace) -> TypedPress | None:
