@@ -34,8 +34,6 @@ MAY_READ_DATES = {
     "models/criteria/rules/editing/settings.py:move_to_year",
     "models/year/queries/current_review.py:list_nearby_years",
     "models/year/rules/expected_dates.py:add_a_year",
-    "models/year/rules/steps.py:UsualDate",
-    "models/year/rules/steps.py:_describe_usual",
     "models/year/rules/steps.py:parse_in_year",
     # They work on a file, without a cluster.
     "bot/commands/import_export.py:criteria_template",

@@ -38,10 +38,6 @@ class HonourList:
     stated: frozenset[str]
     """The codes of the criteria table's honours."""
 
-    def find_honour(self, code: str) -> Honour | None:
-        """Return the honour with this code."""
-        return next((honour for honour in self.honours if honour.code == code), None)
-
 
 @mark_common_fact
 def list_honours(session: Session, cluster_id: int, year: int) -> HonourList:

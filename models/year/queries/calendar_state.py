@@ -24,7 +24,7 @@ from models.year.rules.steps import (
     USUAL,
     DateSource,
     StepMove,
-    UsualDate,
+    UsualStep,
     Who,
     YearStep,
     apply_moves,
@@ -116,7 +116,7 @@ class StepState:
         return self.done or self.is_waived
 
     @property
-    def usual(self) -> UsualDate:
+    def usual(self) -> UsualStep:
         """The step's defaults, which are the same in every year."""
         return USUAL[self.step]
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
-from datetime import MINYEAR, UTC, date, datetime, time, timedelta
+from datetime import UTC, date, datetime, time, timedelta
 from enum import StrEnum
 
 from markupsafe import Markup
@@ -78,22 +78,15 @@ class YearStep(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class UsualDate:
-    """A step's owner, and its default date in a calendar year (`years` after the year itself).
+class UsualStep:
+    """A step's owner, and whether the calendar asks for it.
 
     If `asked`, the calendar itself sends reminders until the step is done. The other steps have
     their own duty elsewhere: a sheet, an appraisal or an invitation to a meeting.
     """
 
-    month: int
-    day: int
     who: Who
-    years: int = 0
-    asked: bool = False
-
-    def compute_day(self, year: int) -> date:
-        """Return the step's default day for that emulation year."""
-        return date(year + self.years, self.month, self.day)
+    asked: bool
 
 
 _BY_UNITS = (YearStep.REGISTRATION, YearStep.MID_REPORT, YearStep.YEAR_REPORT, YearStep.CROSS)
@@ -107,13 +100,12 @@ _ASKED = (
 )
 
 
-def _describe_usual(step: YearStep) -> UsualDate:
-    day = YearKind.CALENDAR.get_usual_day(step, MINYEAR)
+def _describe_usual(step: YearStep) -> UsualStep:
     who = Who.UNITS if step in _BY_UNITS else Who.HEAD
-    return UsualDate(day.month, day.day, who, years=day.year - MINYEAR, asked=step in _ASKED)
+    return UsualStep(who, asked=step in _ASKED)
 
 
-USUAL: Mapping[YearStep, UsualDate] = {step: _describe_usual(step) for step in YearStep}
+USUAL: Mapping[YearStep, UsualStep] = {step: _describe_usual(step) for step in YearStep}
 
 
 def compute_usual_moment(

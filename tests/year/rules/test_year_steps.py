@@ -10,7 +10,6 @@ from models.shared.years import YearKind
 from models.year.rules.steps import (
     FOLLOWERS,
     LATER,
-    USUAL,
     StepMove,
     YearStep,
     apply_moves,
@@ -38,12 +37,12 @@ def test_the_usual_year_is_in_order_and_inside_its_days():
     assert all(earlier <= after for earlier, after in pairwise(PLAN.values()))
 
 
-@given(st.integers(2000, 2100), STEPS)
-def test_a_usual_date_is_the_end_of_its_day_in_any_year(year, step):
-    usual = USUAL[step]
+@given(st.integers(-20, 70), STEPS)
+def test_a_usual_date_is_the_end_of_the_same_day_in_any_year(years_later, step):
+    day = get_local_date(compute_usual_moment(step, 2026))
 
-    assert compute_usual_moment(step, year) == compute_day_end(
-        date(year + usual.years, usual.month, usual.day)
+    assert compute_usual_moment(step, 2026 + years_later) == compute_day_end(
+        day.replace(year=day.year + years_later)
     )
 
 
