@@ -14,7 +14,6 @@ MAY_READ_DATES = {
     "handlers/documents/list_workbook/layout.py",
     "handlers/documents/readers/excel.py",
     "handlers/toolkit/i18n.py",
-    "handlers/toolkit/grammar/dates_and_times.py",
     "handlers/reminders/overview_view.py:_Wording",
     "models/scoring/actions/sheets/proxy.py:preview_sheet",
     "models/scoring/rules/evidence.py",

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
-from datetime import UTC, date, datetime, time, timedelta
+from datetime import MINYEAR, UTC, date, datetime, time, timedelta
 from enum import StrEnum
 
 from markupsafe import Markup
@@ -231,11 +231,11 @@ def parse_in_year(text: str, now: datetime, year: int, year_kind: YearKind) -> d
 
     Raises what `parse_moment` raises.
     """
-    begins = compute_day_end(year_kind.get_last_day(year - 1))
-    if now > begins:
-        return parse_moment(text, now)
-
     moment = parse_next_moment(text, now)
+    if moment > compute_day_end(year_kind.get_last_day(year)):
+        return parse_moment(text, now)  # the day that has just passed may be meant
+
+    begins = compute_day_end(year_kind.get_last_day(year - 1))
     if moment > begins:
         return moment
     try:

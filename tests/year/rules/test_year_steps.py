@@ -6,6 +6,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from models.shared.dates import compute_day_end, count_days_between, get_local_date
+from models.shared.refusals import DateInPast
 from models.shared.years import YearKind
 from models.year.rules.steps import (
     FOLLOWERS,
@@ -188,3 +189,13 @@ def test_a_day_is_meant_in_the_year_that_is_planned(text, year, day):
     now = datetime(2026, 11, 21, 3, 0, tzinfo=UTC)
 
     assert get_local_date(parse_in_year(text, now, year, year_kind=YearKind.CALENDAR)) == day
+
+
+def test_in_january_a_day_of_december_belongs_to_the_year_that_is_planned():
+    now = datetime(2027, 1, 5, 3, 0, tzinfo=UTC)
+
+    moment = parse_in_year("15/12", now, 2027, YearKind.CALENDAR)
+
+    assert get_local_date(moment) == date(2027, 12, 15)
+    with pytest.raises(DateInPast):
+        parse_in_year("15/12", now, 2026, YearKind.CALENDAR)
