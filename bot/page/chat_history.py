@@ -3,7 +3,8 @@
 A message is new until it has been on screen in any of its reader's browsers; without JavaScript,
 until her next act. An act folds away only the messages that she has seen. A message that repeats
 her screen is never new, and arrives folded: her own act caused it (`note_actor`), or it is about
-the vote on her screen (`vote_echoes.py`).
+the vote on her screen (`vote_echoes.py`). An earlier vote's result is folded on a later vote's
+screen, where it would be taken for that vote's, and stays new elsewhere.
 
 The page scrolls to a new message, unless she is typing, chairing a meeting, or looking at a ballot
 or a one-time code. The header counts those that wait.
@@ -27,7 +28,7 @@ from bot.network.browser_key import BrowserKey
 from bot.page.channel import FILE_LASTS
 from bot.page.forms import get_form_id
 from bot.page.rendering.tab_view import Bubble, Download, LetterView, View
-from bot.page.vote_echoes import find_echoes
+from bot.page.vote_echoes import find_earlier_results, find_echoes
 from bot.turns.browser_replies import RECENT
 from handlers.routing_tables import on
 from handlers.toolkit import formatting
@@ -87,7 +88,8 @@ def list_letters(
     rows = fetch_prepared(turn.session, letters, chat=turn.chat_id)
     current = [row for row in rows if _is_current(row, last_act)]
     echoes = find_echoes(turn.session, current, route, screen) if screen else set()
-    open_ids = {row.id for row in current} - echoes
+    earlier = find_earlier_results(turn.session, current, route) if screen else set()
+    open_ids = {row.id for row in current} - echoes - earlier
     return [
         LetterView(
             row.id,

@@ -1,4 +1,4 @@
-"""Finds the letters that only repeat what a screen shows of a vote, whoever has caused them."""
+"""Finds the letters that repeat what a screen shows of a vote, or would be misread below it."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -43,9 +43,23 @@ def find_echoes(
             for letter in news
             if letter.kind != _RESULTS and letter.params["agenda"] == int(args[0])
         }
-    if name in _SCREENS_OF_ONE_VOTE and (motion := session.get(Motion, int(args[0]))):
+    if motion := _find_shown_vote(session, route):
         return {letter.id for letter in news if _is_about(session, letter, motion)}
     return set()
+
+
+def find_earlier_results(session: Session, letters: Sequence[Row[Any]], route: str) -> set[int]:
+    """Return the ids of the results that had come before the vote on this screen was opened."""
+    results = [letter for letter in letters if letter.kind == _RESULTS]
+    motion = _find_shown_vote(session, route) if results and route else None
+    if motion is None or motion.opened_at is None:
+        return set()
+    return {letter.id for letter in results if letter.made_at <= motion.opened_at}
+
+
+def _find_shown_vote(session: Session, route: str) -> Motion | None:
+    name, args = unpack(route)
+    return session.get(Motion, int(args[0])) if name in _SCREENS_OF_ONE_VOTE else None
 
 
 def _is_about(session: Session, letter: Row[Any], motion: Motion) -> bool:

@@ -4,7 +4,7 @@ import { dropDraft, keepDraft } from "./drafts.js";
 import { readMessage, sendMessage, startMessages } from "./messages.js";
 import { visit } from "./navigation.js";
 import { removeNote, showNote } from "./notes.js";
-import { findFields, hasMouse, questionOf, talk } from "./screen.js";
+import { findFields, hasMouse, questionOf, readWords, talk } from "./screen.js";
 
 const IME_KEY_CODE = 229;
 const MAX_LINES = 4;
@@ -54,7 +54,7 @@ function noteUnsentText() {
     fields.forEach(dropDraft);
     removeNote(id);
   };
-  const text = fields.map((field) => field.value).join(" · ");
+  const text = fields.map(readWords).join(" · ");
   showNote(id, "draft", { text, actions: { open: () => visit(url), discard } });
 }
 

@@ -3,14 +3,15 @@
 import { dropDraft, keepDraft } from "./drafts.js";
 import { isNavigating, visit } from "./navigation.js";
 import { removeNote, showNote } from "./notes.js";
-import { discard, enqueue, entries, FILE_LOST, watch } from "./outbox.js";
-import { announce, findFields, isTyping, parse, questionOf, show, talk } from "./screen.js";
+import { annotate, discard, enqueue, entries, FILE_LOST, watch } from "./outbox.js";
+import { announce, findFields, isTyping, parse, questionOf, readWords, show, talk } from "./screen.js";
 
 const TOPIC = "chat";
 const delayed = new WeakSet();
 
 const listUnsent = () => entries(TOPIC).filter((entry) => entry.state !== "refused");
 const isForThisScreen = (entry) => entry.meta.question === questionOf();
+const isBallot = (root) => root.querySelector('[data-private] #card [value^="ballot.tap:"]') !== null;
 
 export const isSending = () => listUnsent().some((entry) => entry.state === "sending");
 
@@ -18,7 +19,8 @@ export const isSending = () => listUnsent().some((entry) => entry.state === "sen
 export function readMessage(form) {
   const fields = Object.fromEntries([...new FormData(form)].filter(([, value]) => typeof value === "string"));
   const { url, fileHint } = talk().dataset;
-  return { fields, meta: { question: questionOf(), url, fileHint } };
+  const labels = Object.fromEntries([...form.querySelectorAll("select")].map((each) => [each.name, readWords(each)]));
+  return { fields, meta: { question: questionOf(), url, fileHint, labels } };
 }
 
 export function sendMessage(message, file) {
@@ -49,7 +51,7 @@ function describe(entry, detail = entry.reply?.outcome ? entry.reply.text : "") 
   if (entry.state === "waiting") delayed.add(entry);
   const typed = Object.entries(entry.fields).filter(([name]) => name === "text" || name.startsWith("line."));
   showNote(entry.id, entry.reply === FILE_LOST ? "file-lost" : entry.state, {
-    text: [entry.fileName, ...typed.map(([, value]) => value)].filter(Boolean).join(" · "),
+    text: [entry.fileName, ...typed.map(([name, value]) => entry.meta.labels?.[name] ?? value)].filter(Boolean).join(" · "),
     detail: detail || (entry.fileName && entry.state !== "refused" && entry.meta.fileHint) || "",
     progress: entry.fileName && entry.state === "sending" ? entry.progress : undefined,
     actions: { discard: () => forget(entry), open: () => visit(entry.meta.url).then(() => putBack(entry)) },
@@ -70,11 +72,17 @@ function forgetCorrected(accepted) {
   }
 }
 
+/** Below a vote's receipt, “That message does not count as a vote” would seem to be about the vote. */
+function forgetAttemptedVotes() {
+  for (const entry of entries(TOPIC)) if (entry.meta.ledToBallot) forget(entry);
+}
+
 function onReply(entry, reply) {
   const refused = reply && entry.state === "refused";
   const fresh = reply?.isFragment && parse(reply.text);
   if (!refused) removeNote(entry.id);
   else if (fresh) describe(entry, fresh.querySelector('#log [role="alert"]')?.textContent);
+  if (refused && fresh && !entry.fileName && isBallot(fresh)) annotate(entry, { ledToBallot: true });
   if (!refused && fresh && questionOf(fresh) !== entry.meta.question) forgetCorrected(entry);
   if (!fresh || !mayShowReply(entry)) return;
   // A fast typist is into the next answer before its question appears.
@@ -86,5 +94,6 @@ function onReply(entry, reply) {
 
 export function startMessages() {
   watch(TOPIC, { onChange: describe, onReply });
+  document.addEventListener("page:voting", forgetAttemptedVotes);
   for (const entry of entries(TOPIC)) describe(entry);
 }

@@ -12,8 +12,10 @@ import { isSecondTap, isUnseen, moveConfirmOffFinger, noteAnswer, noteArrival, n
 let latest = null;
 /** The button whose press is on its way, then those that wait. */
 let queue = [];
-/** The labels of the taps that were not taken, by payload. */
-const missed = new Map();
+/** The buttons whose taps were not taken. */
+const missed = new Set();
+/** Those tapped during the press that is on its way. They are named even if its answer removes them. */
+const justMissed = new Set();
 
 export const isNavigating = () => latest !== null || queue.length > 0;
 
@@ -57,6 +59,7 @@ async function press(button, isQueued) {
   const body = new URLSearchParams([...new FormData(button.form), ["to", button.value], ["person", person]]);
   if (isQueued) body.set("queued", "1");
   const onBallot = isPrivate() && button.value.startsWith("ballot.");
+  if (["ballot.tap", "ballot.cast"].includes(nameRoute(button))) announce("page:voting");
   const reply = await navigate(async () => {
     if (!onBallot) await flush(); // what was typed before the press comes before it
     return request("/bam", body);
@@ -72,12 +75,26 @@ async function press(button, isQueued) {
 }
 
 const nameRoute = (button) => button.value.split(":")[0];
-const findOnScreen = ({ value }) => [...talk().querySelectorAll('button[name="to"]')].find((each) => each.value === value);
+const readLabel = (button) => button.textContent.trim();
+const listButtons = () => [...talk().querySelectorAll('button[name="to"]')];
+const findOnScreen = ({ value }) => listButtons().find((each) => each.value === value);
+
+/** A payload holds the version that it saw, so a redrawn button may have another. */
+function findRedrawn(button) {
+  const looksAlike = (each) => nameRoute(each) === nameRoute(button) && readLabel(each) === readLabel(button);
+  return findOnScreen(button) ?? listButtons().find(looksAlike);
+}
 
 function showMissed(...buttons) {
-  for (const button of buttons) missed.set(button.value, button.textContent.trim());
-  if (missed.size) showNote("missed", "tap-missed", { text: [...missed.values()].join("; ") });
+  for (const button of buttons) missed.add(button);
+  const labels = new Set([...missed].map(readLabel));
+  if (missed.size) showNote("missed", "tap-missed", { text: [...labels].join("; ") });
   else removeNote("missed");
+}
+
+function forgetMissed(isOver) {
+  for (const button of [...missed].filter(isOver)) missed.delete(button);
+  showMissed();
 }
 
 function markQueued() {
@@ -101,6 +118,7 @@ async function pressInTurn() {
     }
   } finally {
     queue = [];
+    justMissed.clear();
     markQueued();
     showMissed(...lost);
   }
@@ -113,12 +131,12 @@ function onClick(event) {
   if (isSecondTap(event, button) || queue.some((each) => each.value === button.value)) return;
   const isSameList = queue.length > 0 && nameRoute(button) === nameRoute(queue[0]);
   if (isUnseen(event, button) || (isNavigating() && !isSameList)) {
+    if (queue.length) justMissed.add(button);
     showMissed(button);
     return;
   }
   noteTap(event);
-  missed.delete(button.value);
-  showMissed();
+  forgetMissed((each) => findRedrawn(each)?.value === button.value);
   queue.push(button);
   markQueued();
   if (queue.length === 1) pressInTurn();
@@ -131,6 +149,7 @@ export function startNavigation() {
     missed.clear();
     showMissed();
   });
+  document.addEventListener("page:shown", () => forgetMissed((each) => !justMissed.has(each) && !findRedrawn(each)));
   addEventListener("popstate", () => {
     if (isNavigating() || location.pathname !== talk().dataset.url) visit(location.pathname, { replace: true });
   });

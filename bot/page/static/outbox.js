@@ -58,6 +58,12 @@ export function enqueue({ topic, url, fields, file, meta }) {
   return entry;
 }
 
+/** Add to an entry's `meta`, for later visits too. */
+export function annotate(entry, meta) {
+  entry.meta = { ...entry.meta, ...meta };
+  if (queue.has(entry.id)) save(entry);
+}
+
 export function discard(entry) {
   queue.delete(entry.id);
   storage.remove(FOLDER + entry.id);

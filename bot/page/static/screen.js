@@ -16,6 +16,8 @@ export const talk = () => byId("talk");
 export const isPrivate = () => Boolean(talk()?.hasAttribute("data-private"));
 export const hasMouse = () => !matchMedia("(pointer: coarse)").matches;
 export const findFields = (root = document) => [...root.querySelectorAll(FIELDS)];
+/** What a field shows: its text, or the label of its choice. */
+export const readWords = (field) => (field.value && field.selectedOptions ? field.selectedOptions[0].text : field.value);
 export const announce = (name) => document.dispatchEvent(new Event(name));
 
 /** Identifies the question on a screen, whatever else changes around it. */
