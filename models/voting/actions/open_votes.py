@@ -1,6 +1,6 @@
 """Extend or void an open vote, remind its voters, send its result, draft a further round."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from datetime import datetime, timedelta
 
 from sqlalchemy import delete
@@ -208,10 +208,18 @@ def announce_full_turnout(session: Session, turnout: FullTurnout, now: datetime)
     )
 
 
-def void_vote(session: Session, me: Actor, motion_id: int, why: str, now: datetime) -> None:
+def void_vote(
+    session: Session,
+    me: Actor,
+    motion_id: int,
+    why: str,
+    now: datetime,
+    along_with: Collection[int] = (),
+) -> None:
     """Declare an open vote void, and destroy its envelopes unopened.
 
-    Screens call `taking_back.cancel_votes`, which first asks for any consent that is needed.
+    Screens call `cancelling.cancel_votes`, which first asks for any consent that is needed.
+    `along_with` are the ids of the votes that the same act cancels.
 
     Who: the cluster's head. When: it is not counted yet. Does: puts the reason into the record and
     into a letter to everybody. A second time changes nothing. Refuses: NotForYou, NotYourCluster,
@@ -228,14 +236,14 @@ def void_vote(session: Session, me: Actor, motion_id: int, why: str, now: dateti
     motion.unheard_units = []  # nobody's ballot counts
     declare_void(session, motion, BY_HEAD + reason, now, me)
     # Send the reason now, without waiting for the other votes of its opening.
-    if _has_other_open_votes(session, motion):  # else all of them are being told
+    if _has_other_open_votes(session, motion, along_with):  # else one letter tells of all
         queue_results(session, motion, now, alone=True)
 
 
-def _has_other_open_votes(session: Session, motion: Motion) -> bool:
-    """Return whether a vote that was opened together with this one is still open."""
+def _has_other_open_votes(session: Session, motion: Motion, ending: Collection[int] = ()) -> bool:
+    """Return whether a vote that was opened together with this one stays open."""
     together = list_opened_together(session, motion.session_id, motion.opening)
-    return any(other_motion.state is MotionState.OPEN for other_motion in together)
+    return any(other.state is MotionState.OPEN and other.id not in ending for other in together)
 
 
 def queue_results(

@@ -11,6 +11,7 @@ from models.meetings.tables import Meeting
 from models.people.tables import ConsentRequest, OfficeTerm
 from models.scoring.actions.score_table.correcting import ask_correction
 from models.shared.dates import get_local_date
+from models.shared.messaging_tables import Letter
 from models.voting.actions.open_votes import void_vote
 from models.voting.actions.units.unit_spelling import respell_unit
 from models.voting.tables import Motion, MotionState, ReviewSession
@@ -80,6 +81,8 @@ async def test_votes_that_were_opened_together_by_mistake_are_cancelled_together
     assert "Mở bình xét 3" in hall.action
     assert "không có giá trị" in hall.text
     assert "0/3" not in hall.text
+    # One message tells of all three.
+    assert [x for x in stage.rows(Letter, kind="ballot-results") if "motion" in x.params] == []
 
 
 async def test_a_vote_that_may_be_decided_is_cancelled_only_with_the_deputy(stage):

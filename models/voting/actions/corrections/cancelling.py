@@ -55,7 +55,7 @@ def cancel_votes(
     )
     for motion in running:
         must_be_repeated = motion.void_why == RESTORED
-        void_vote(session, me, motion.id, reason, now)
+        void_vote(session, me, motion.id, reason, now, along_with=motion_ids)
         if not must_be_repeated:
             note_correction(session, me, motion, correction, now)
 
