@@ -4,6 +4,7 @@ import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from decimal import Decimal
 from itertools import groupby, pairwise, takewhile
+from typing import NamedTuple
 
 from handlers.toolkit.grid import Cell, Edit, Paste, Row
 
@@ -18,6 +19,11 @@ Placed = dict[str, dict[str, str]]
 """Values by the keys of their rows, and then by the names of their cells or by ITEM_LINE."""
 _Line = tuple[Row, str | None]
 """A row and the name of one of its values; None where the line must be empty."""
+
+
+class _Figure(NamedTuple):
+    row: Row
+    amount: Decimal
 
 
 def fit_figures(rows: Sequence[Row], paste: Paste, columns: int = 1) -> list[Edit]:
@@ -46,23 +52,36 @@ def _count_headings_above(rows: Sequence[Row], start: int) -> int:
     return len(list(takewhile(lambda row: row.is_heading, reversed(rows[:start]))))
 
 
+def has_subtotals(rows: Sequence[Row], paste: Paste) -> bool:
+    """Say whether a lone column seems to have a figure for each heading too."""
+    is_lone = len(paste.columns) == 1
+    return is_lone and _may_hold_subtotals(rows, _find_cursor(rows, paste), paste.columns[0])
+
+
 def _may_hold_subtotals(rows: Sequence[Row], start: int, cells: Sequence[str]) -> bool:
     """Say whether most headings would get the sum of the items below them, or of those above."""
     amounts = [Decimal(x.replace(",", ".") if _AMOUNT.fullmatch(x) else 0) for x in cells]
     for first in range(start - _count_headings_above(rows, start), start + 1):
-        laid = zip(rows[first:], amounts, strict=False)
-        runs = [[x for _, x in run] for _, run in groupby(laid, lambda pair: pair[0].is_heading)]
+        laid = map(_Figure, rows[first:], amounts)
+        runs = [list(run) for _, run in groupby(laid, lambda figure: figure.row.is_heading)]
         runs = runs if rows[first].is_heading else [[], *runs]
-        above = [(heading[-1:], items) for heading, items in list(pairwise(runs))[::2]]
-        below = [(heading[:1], items) for items, heading in list(pairwise(runs))[1::2]]
+        pairs = list(pairwise(runs))
+        above = [(heads[-1], _select_own(heads[-1], items)) for heads, items in pairs[::2] if heads]
+        below = [(heads[0], items) for items, heads in pairs[1::2]]
         if _add_up(above) or _add_up(below):
             return True
     return False
 
 
-def _add_up(sums: Sequence[tuple[list[Decimal], list[Decimal]]]) -> bool:
+def _select_own(heading: _Figure, items: list[_Figure]) -> list[_Figure]:
+    """Leave out the items that follow a group without being in it, such as I.4 after I.3.2."""
+    own = [item for item in items if item.row.code.startswith(f"{heading.row.code}.")]
+    return own or items
+
+
+def _add_up(sums: Sequence[tuple[_Figure, list[_Figure]]]) -> bool:
     """Say whether most sums are right. One that repeats a single item proves nothing."""
-    hits = [total == [sum(items)] and any(items) for total, items in sums if total and items[1:]]
+    hits = [0 < total.amount == sum(x.amount for x in items) for total, items in sums if items[1:]]
     return 2 * sum(hits) > len(hits)
 
 

@@ -158,6 +158,13 @@ class FileTooLate(Refusal):
     )
 
 
+class FileBeforeScoring(Refusal):
+    words = (
+        "The file was not kept, because none is needed here and self-scoring has not opened yet. "
+        "If it is your sheet or evidence, please send it again then."
+    )
+
+
 class FileBesideQuestion(Refusal):
     words = (
         "The file was not kept, because this question needs none. If it is evidence, send it "

@@ -8,8 +8,9 @@ from handlers.scoring.sheets.cells import combine_cells_into_answer
 from handlers.scoring.sheets.importing.pasting.column import read_pasted_column
 from handlers.scoring.sheets.importing.pasting.recognition import is_column, is_paste
 from handlers.toolkit.grid import NotSavedError, Paste
-from handlers.toolkit.grid_paste import ITEM_LINE, place_column
+from handlers.toolkit.grid_paste import ITEM_LINE, has_subtotals, place_column
 from models.criteria.rules.table import Item
+from models.scoring.refusals import ColumnDoesNotFit
 from models.scoring.rules.column_headings import names_results
 from models.shared.refusals import Refusal
 
@@ -28,8 +29,13 @@ def prepare_paste(grid: SheetGrid, paste: Paste, can_read: CanRead) -> str:
 
     text = paste.text.strip()
     if is_column(text, grid.table):
-        read_pasted_column(text, grid.table)
+        try:
+            read_pasted_column(text, grid.table)
+        except ColumnDoesNotFit:
+            _refuse_subtotals(grid, paste)
+            raise
     elif not is_paste(text, grid.table):
+        _refuse_subtotals(grid, paste)
         raise NotSavedError(
             grid.t(
                 "It is not clear which items these cells belong to. Please copy them together "
@@ -37,6 +43,17 @@ def prepare_paste(grid: SheetGrid, paste: Paste, can_read: CanRead) -> str:
             )
         )
     return text
+
+
+def _refuse_subtotals(grid: SheetGrid, paste: Paste) -> None:
+    """Raise NotSavedError if a column that could not be placed seems to hold subtotals."""
+    if has_subtotals(grid.read_rows(), paste):
+        raise NotSavedError(
+            grid.t(
+                "The column seems to include a subtotal, so it is not clear which item each figure "
+                "belongs to. Please copy it without subtotals, or with the items' names or codes."
+            )
+        )
 
 
 def _place_answers(grid: SheetGrid, paste: Paste, can_read: CanRead) -> dict[str, str]:

@@ -23,9 +23,10 @@ from handlers.toolkit.i18n import translator
 from handlers.toolkit.screen import Screen, button
 from handlers.toolkit.turn import Turn
 from models.people.tables import Mandate, Role
+from models.scoring.refusals import FileBeforeScoring
 from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Inbox
-from models.shared.refusals import FileEmpty, FileNotExpected
+from models.shared.refusals import FileEmpty
 from tests.documents import sample_files as sample
 
 
@@ -206,7 +207,7 @@ async def test_a_file_that_no_screen_expects_is_refused_unfetched(stage):
     phone = await stage.joins("Kho bạc")
     await phone.send_file("a.pdf", sample.pdf())
 
-    assert "không cần gửi tệp" in phone.text
+    assert "không cần gửi tệp và chưa mở đợt tự chấm điểm" in phone.text
     assert not calls(stage, "getFile")
 
 
@@ -338,7 +339,7 @@ async def test_only_a_real_workbook_reaches_its_reader(stage, monkeypatch):
     monkeypatch.setattr(Turn, "parse", lambda _turn, _reader, content: parsed.append(content))
     phone = await stage.joins("Kho bạc")
     await phone.send_file("a.xlsx", sample.docx())
-    assert FileNotExpected().describe(translator("vi")) in phone.text
+    assert FileBeforeScoring().describe(translator("vi")) in phone.text
     await phone.send_file("a.docx", sample.xlsx())
 
     assert parsed == []

@@ -25,6 +25,20 @@ from tests.scoring.way import PeriodDriver
 
 BONUSES = "III | Điểm thưởng | 40\n1 | Có sáng kiến cấp tỉnh | 20\n2 | Có mô hình mới | 20"
 FLAT = "TT | Nội dung | Điểm\n1 | Kế hoạch | 25\n2 | Báo cáo | 25\n3 | Hồ sơ | 25\n4 | Họp | 25"
+NESTED = """TT | Nội dung | Điểm
+I | Chuyên môn | 50
+1 | Kế hoạch | 15
+2 | Giải ngân | 10
+3 | Cải cách | 15
+3.1 | Hồ sơ | 6
+3.2 | Dịch vụ công | 5
+3.3 | Công khai | 4
+4 | Tiết kiệm | 5
+5 | Tiếp dân | 5
+II | Đoàn thể | 50
+1 | Chi bộ | 20
+2 | Công đoàn | 20
+3 | Văn nghệ | 10"""
 ASKS_FOR_COLUMN = "sao chép riêng cột “Tự chấm”"
 COLUMN = "36\r\n27\r\n10\r\n8\r\n9\r\n"
 
@@ -134,6 +148,17 @@ async def test_a_subtotal_that_would_fit_an_item_shifts_no_figure(stage, url):
 
     assert "thuộc mục nào" in await grid.paste("I.1", "9\n4\n5")
     assert load_points(stage) == {}
+
+
+@pytest.mark.parametrize("group", ["15\n6\n5\n4", "5\n2\n2\n1"], ids=["too high", "would fit"])
+async def test_a_groups_subtotal_is_named_as_the_cause(stage, url, group):
+    grid = await open_table(stage, url, criteria=NESTED)
+
+    assert "dòng cộng" in await grid.paste("I.1", f"15\n10\n{group}\n5\n4,5")
+    assert load_points(stage) == {}
+
+    assert await grid.paste("I.2", "10\n6\n5\n4\n3") == ""
+    assert load_points(stage) == {"I.2": 10, "I.3.1": 6, "I.3.2": 5, "I.3.3": 4, "I.4": 3}
 
 
 async def test_a_table_without_parts_is_matched_by_its_numbers(stage, url):

@@ -12,7 +12,12 @@ from models.reports.queries.papers import SheetPaper, list_papers, select_missin
 from models.scoring.queries.appraisal import load_own_appraisal
 from models.scoring.queries.progress_board import find_latest_period, find_sheet_id
 from models.scoring.queries.sheets.sheet import SheetDetails, SheetStatus
-from models.scoring.refusals import FileBesideQuestion, FileNeedsWithdrawal, FileTooLate
+from models.scoring.refusals import (
+    FileBeforeScoring,
+    FileBesideQuestion,
+    FileNeedsWithdrawal,
+    FileTooLate,
+)
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import SheetState
 from models.shared.refusals import FileNotExpected, Refusal
@@ -103,7 +108,14 @@ def explain_unkept_file(turn: Turn, about: str) -> Refusal:
     """Return the refusal of a file that nothing has taken, with what its sender can do."""
     sheet = next(_load_own_sheets(turn, about), None)
     if sheet is None:
-        return FileNotExpected()
+        return FileBeforeScoring() if _awaits_first_period(turn) else FileNotExpected()
     if sheet.status.editable or find_questioned_items(turn, sheet):
         return FileBesideQuestion()
     return explain_closed_sheet(sheet.status)
+
+
+def _awaits_first_period(turn: Turn) -> bool:
+    seat = turn.me.seat
+    if seat is None or seat.unit_id is None:
+        return False
+    return find_latest_period(turn.session, seat.cluster_id) is None
