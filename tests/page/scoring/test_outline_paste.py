@@ -56,7 +56,7 @@ async def test_a_paste_is_one_step_of_undo(stage, head):
 async def test_a_refused_cell_is_named_and_the_others_are_saved_together(stage, head):
     grid = await open_outline(stage, head, 5)
 
-    assert list(await paste(grid, 5, "1")) == [grid.key("I.1")], "its price would not fit"
+    assert list(await paste(grid, 5, "1")) == [grid.key("1")], "its price would not fit"
     assert (read_total(stage), len(stage.rows(DraftRevision))) == (6, 1)
 
     assert len(await paste(await grid.load(), 5, "90000")) == 5, "their sum is too large"

@@ -29,7 +29,10 @@ async def press_next(stage, page):
     """Press the main button, or else the first choice; return its route once all is delivered."""
     main = page.locator("#card .primary")
     choices = page.locator("#card .current :is(.option, li button, .button)")
+    chairs = page.locator('#card [value^="chair.name:"]')
     button = (main if await main.count() else choices).first
+    if await chairs.count():
+        button = chairs.first
     if await page.locator("#card h1", has_text="Ký giao ước").count():
         button = page.get_by_role("button", name="Bỏ qua bước này")
     route = await button.get_attribute("value")

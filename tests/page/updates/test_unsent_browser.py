@@ -159,6 +159,10 @@ async def test_a_code_is_never_stored_and_signing_out_clears_the_rest(page):
     await page.goto("/may")
     async with page.expect_navigation():
         await page.locator('[value="this"]').click()
+    assert len(await read_storage(page)) == 2, "her only device asks first"
+
+    async with page.expect_navigation():
+        await page.locator('[value="last"]').click()
     assert await read_storage(page) == []
 
 
