@@ -12,13 +12,21 @@ from functools import lru_cache
 from typing import Any
 
 from sqlalchemy import BigInteger, ColumnElement, Insert, bindparam, case, update
-from sqlmodel import Session, col
+from sqlmodel import Session, col, select
 from sqlmodel.sql.sqltypes import UTCDateTime
 
 from models.people.queries.delivery_settings import find_quiet_hours_ends
 from models.people.rules.zalo_posts import POST_RULES
 from models.people.tables import Cluster
-from models.shared.messaging_tables import Alarm, GroupPost, Letter, LetterState, Mark, ZaloGroup
+from models.shared.messaging_tables import (
+    IS_WAITING,
+    Alarm,
+    GroupPost,
+    Letter,
+    LetterState,
+    Mark,
+    ZaloGroup,
+)
 from models.shared.tables import (
     CLUSTERS,
     build_insert,
@@ -105,6 +113,16 @@ def enqueue_letter_at(
     """Queue one person's letter to be sent from `not_before` on; False if it is a duplicate."""
     row = _make_letter_row(now, not_before, kind, key, person_id, params)
     return _insert_letters(session, [row]) > 0
+
+
+def release_letters(session: Session, now: datetime, *conditions: ColumnElement[bool]) -> None:
+    """Have the waiting letters that meet the conditions sent now, as caused by this request."""
+    waiting = update(Letter).where(IS_WAITING, *conditions)
+    session.execute(waiting.values(not_before=now).execution_options(synchronize_session=False))
+    if actor := session.info.get("actor"):
+        own = select(Letter).where(IS_WAITING, col(Letter.person_id) == actor, *conditions)
+        for letter in session.exec(own).all():
+            letter.params = dict(_mark_own_letter(session, actor, letter.params))
 
 
 def _make_letter_row(

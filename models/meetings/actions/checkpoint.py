@@ -7,7 +7,12 @@ from sqlmodel import Session, col, select
 
 from models.meetings.rules import LONGEST_MEETING
 from models.meetings.tables import Invitee, Meeting
-from models.people.outbox import enqueue_group_letter_at, enqueue_letter_at, make_group_key
+from models.people.outbox import (
+    enqueue_group_letter_at,
+    enqueue_letter_at,
+    make_group_key,
+    release_letters,
+)
 from models.people.queries.members import list_reachable_people
 from models.record.queries import MEETING_CHECKPOINT
 from models.shared.dates import get_local_date
@@ -33,12 +38,8 @@ def send_checkpoint(session: Session, meeting: Meeting, now: datetime) -> None:
     It is read from the record when it leaves, so it covers the rest of this transaction.
     """
     _enqueue_checkpoint(session, meeting, now, now)
-    letters = update(Letter).where(
-        IS_WAITING,
-        col(Letter.kind) == MEETING_CHECKPOINT,
-        col(Letter.params)["meeting"].as_integer() == meeting.id,
-    )
-    session.execute(letters.values(not_before=now).execution_options(synchronize_session=False))
+    is_of_meeting = col(Letter.params)["meeting"].as_integer() == meeting.id
+    release_letters(session, now, col(Letter.kind) == MEETING_CHECKPOINT, is_of_meeting)
     posts = update(GroupPost).where(
         col(GroupPost.key) == f"{meeting.cluster_id}:{MEETING_CHECKPOINT}:{meeting.id}",
         col(GroupPost.due_at).is_not(None),
