@@ -14,13 +14,13 @@ from bot.system.logs import log_error
 from bot.telegram.trial import TelegramTrial
 from handlers.toolkit.i18n import translator
 from handlers.voting.papers.resolution import list_vote_notes
-from models.people.tables import AddressKind
+from models.people.tables import AddressKind, Cluster
 from models.scoring.tables import Period
 from models.shared.dates import compute_day_end, get_local_date
 from models.shared.messaging_tables import HEARTBEAT, Lease, Letter
 from models.voting.actions.counting import number_count_minutes
 from models.voting.queries.minutes import count_minutes
-from models.voting.queries.record import load_record_entry
+from models.voting.queries.record import load_record_state
 from models.voting.rules.motion import VotingForm
 from models.voting.tables import MotionState
 from tests.kills.absence_helpers import (
@@ -33,7 +33,6 @@ from tests.kills.absence_helpers import (
     without_database,
 )
 from tests.record.record_helpers import checked
-from tests.record.record_votes_helpers import kinds
 from tests.stage import run_jobs
 from tests.voting.room import Room
 from tests.voting.sessions import SessionDriver
@@ -111,8 +110,10 @@ async def test_a_short_cut_extends_a_vote_and_record_and_minutes_say_so(either_s
     await run_for(stage, 20 * MINUTE)
     paper = sitting.by(number_count_minutes, sitting.id)
     minutes = stage.do(lambda s: count_minutes(s, sitting.actor(s, "Cục Thuế"), paper))
-    seq = kinds(stage).index("extended") + 1
-    entry = stage.do(lambda s: load_record_entry(s, sitting.cluster_id_in(s), 2026, seq))
+    record = stage.do(
+        lambda s: load_record_state(s, s.get_one(Cluster, sitting.cluster_id_in(s)), 2026)
+    )
+    (entry,) = [each for each in record.milestones if each.kind == "extended"]
 
     assert sitting.motion(motion).state is MotionState.CLOSED
     assert entry.absent_until - entry.at == timedelta(seconds=20)
