@@ -217,7 +217,7 @@ async def test_a_date_below_a_request_for_more_time_is_read_back(stage):
     await stage.later(days=16)
     await unit.tap_data(f"extension.ask:{sheet_id}")
     await unit.send("Chờ số liệu")
-    await unit.tap("Gửi Cụm trưởng")
+    await unit.tap("Gửi đề nghị")
     await head.send("27/11 14:30")
 
     assert "14:30 ngày 27/11/2026" in head.card

@@ -47,7 +47,7 @@ async def test_lateness_and_reminders_follow_the_time_granted_to_one_unit(either
     await presses(unit, f"sheet.show:{way.sheet_of(UNIT)}")
     await unit.tap("Xin gia hạn")
     await unit.send("Chờ <b>số liệu</b>")
-    await unit.tap("Gửi Cụm trưởng")
+    await unit.tap("Gửi đề nghị")
     await head.tap("Trả lời xin gia hạn")
     await head.send("27/11 14:30")
     await head.tap("✅ Gia hạn")
@@ -91,7 +91,7 @@ async def test_a_request_comes_once_from_the_unit_and_is_declined_once_by_the_he
 
     await from_board(head, UNIT, "Trả lời xin gia hạn", "Không gia hạn")
     assert len(stage.rows(Letter, kind="time-asked")) == 1
-    assert was_told(unit, "không gia hạn")
+    assert was_told(unit, "Đơn vị không được gia hạn")
     assert read_sheet(way) == before
     with pytest.raises(AnsweredAlready):
         as_head(way, decline_time, before.id)
