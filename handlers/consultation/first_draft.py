@@ -36,7 +36,7 @@ def list_criteria_articles(table: CriteriaTable, t: Translator) -> list[Article]
     """Return an article without a key for each criterion: its wording, points and rule."""
     articles = []
     for part in table.parts:
-        heading = f"Phần {part.code}. {t.pick(part.name_vi, part.name_en)}"
+        heading = f"Phần {part.label}. {t.pick(part.name_vi, part.name_en)}"
         for item in part.items:
             points = to_paper_text(
                 t("Up to %(points)s points", points=format_standard_points(item, t))

@@ -146,7 +146,7 @@ def _make_part_entry(part: TablePart, name: str, t: Translator) -> Entry:
         if part.max == UNCAPPED
         else t("%(points)s points", points=t.points(part.max))
     )
-    return Entry(f"{part.code}. {name}", points)
+    return Entry(f"{part.label}. {name}", points)
 
 
 def _add_outline(layout: Layout, state: Outline, t: Translator) -> Layout:

@@ -112,7 +112,7 @@ def render_outline(table: Editable, page: int, t: Translator) -> Screen:
     paging = select_page(table.listed, page, PER_PAGE, "outline.show", table.set_id)
     parts = [
         Button(
-            t("Part %(code)s", code=line.code).unescape(),
+            t("Part %(code)s", code=line.label).unescape(),
             paging.way(position // PER_PAGE),
             role="choice",
         )

@@ -33,7 +33,7 @@ def make_sheet_part_button(
     part: Group, progress: ProgressBar | None, to: str, t: Translator
 ) -> Button:
     """Return a menu line for a part of a sheet; the page adds its name and progress."""
-    label = to_plain_text(t("Part %(code)s", code=part.code))
+    label = to_plain_text(t("Part %(code)s", code=part.label))
     badge = None
     if progress:
         is_done = progress.done == progress.total

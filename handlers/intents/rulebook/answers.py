@@ -239,7 +239,8 @@ def _explain_honours(facts: Facts, table: CriteriaTable) -> Markup:
         "secret_ballot": t("a secret ballot"),
     }
     ties = [
-        steps.get(step.by) or t("part %(code)s", code=step.section) for step in table.tie_breakers
+        steps.get(step.by) or t("part %(code)s", code=table.get_label(step.section or ""))
+        for step in table.tie_breakers
     ]
     grounds = "; ".join(t.pick(ground.vi, ground.en) for ground in table.ineligibility)
     tie_rule = (

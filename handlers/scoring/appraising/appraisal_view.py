@@ -442,7 +442,7 @@ def describe_item(name: str, item: AppraisedItem, t: Translator) -> Entry:
 def _offer_neighbours(view: AppraisalDetails, number: int, t: Translator) -> tuple[Button, ...]:
     sheet_id = view.sheet.status.sheet_id
     routes = [
-        (to_plain_text(t("Part %(code)s", code=part.code)), pack("appraisal.sheet", sheet_id, at))
+        (to_plain_text(t("Part %(code)s", code=part.label)), pack("appraisal.sheet", sheet_id, at))
         for at, part in enumerate(view.sheet.loaded.table.parts)
     ]
     return list_neighbour_buttons(routes, number)

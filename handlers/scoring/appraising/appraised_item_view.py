@@ -201,10 +201,11 @@ def _offer_neighbours(
     part = [other.code for other in view.sheet.loaded.table.parts].index(item.state.part)
     page = find_page_number(item.state, view.sheet.list_in_part(item.state.part), PART_SHOWN)
     numbers = [other.state.number for other in view.items.values()]
+    label = t("Part %(code)s", code=view.sheet.loaded.table.parts[part].label)
     return list_neighbour_buttons(
         [("", pack("appraisal.item", sheet_id, position)) for position in numbers],
         numbers.index(number),
-        button(t("Part %(code)s", code=item.state.part), "appraisal.sheet", sheet_id, part, page),
+        button(label, "appraisal.sheet", sheet_id, part, page),
     )
 
 

@@ -107,7 +107,7 @@ def render_outside_body(state: OutsideScoring, here: BodySummary, t: Translator)
             note=t("in part") if set(list_codes_below(part)) & set(here.codes) else "",
             to=pack("outside.choose", *args, number, int(part.code not in here.codes)),
             heading="" if number else t("Tick the parts that it scores"),
-            short=t("Part %(code)s", code=part.code),
+            short=t("Part %(code)s", code=part.label),
             selected=part.code in here.codes,
         )
         for number, part in enumerate(table.parts if table else ())

@@ -89,7 +89,7 @@ def _offer_other_parts(
     results: SheetResults, parts: Sequence[Group], current: int, t: Translator
 ) -> tuple[tuple[Button, ...], ...]:
     others = [
-        button(t("Part %(code)s", code=part.code), "cross.results", results.sheet_id, number)
+        button(t("Part %(code)s", code=part.label), "cross.results", results.sheet_id, number)
         for number, part in enumerate(parts)
         if number != current
     ]

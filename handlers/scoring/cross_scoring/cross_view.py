@@ -92,10 +92,10 @@ def _offer_quick_entry(task: TaskDetails, t: Translator) -> Details | None:
 def _list_part(task: TaskDetails, part: Group, t: Translator) -> Entry:
     items = task.list_in_part(part.code)
     return Entry(
-        f"{part.code}. {part_name(part, task.loaded.table, t)}",
+        f"{part.label}. {part_name(part, task.loaded.table, t)}",
         f"{sum(item.done for item in items)}/{len(items)}",
         to=pack("cross.task", task.task_id, _find_position(task, part)),
-        short=t("Part %(code)s", code=part.code),
+        short=t("Part %(code)s", code=part.label),
     )
 
 
@@ -231,7 +231,7 @@ def _offer_neighbours(task: TaskDetails, part: Group, t: Translator) -> tuple[Bu
     parts = _list_parts(task)
     routes = [
         (
-            to_plain_text(t("Part %(code)s", code=other.code)),
+            to_plain_text(t("Part %(code)s", code=other.label)),
             pack("cross.task", task.task_id, _find_position(task, other)),
         )
         for other in parts
@@ -303,7 +303,7 @@ def _lay_out_item(task: TaskDetails, scored: CrossItem, t: Translator) -> Layout
     item = scored.state.item
     position = t(
         "Part %(part)s · item %(number)s of %(all)s · at most %(max)s points",
-        part=scored.state.part,
+        part=task.loaded.table.get_label(scored.state.part),
         number=list(task.items).index(item.code) + 1,
         all=len(task.items),
         max=format_highest_points(item, t),
@@ -350,10 +350,11 @@ def _offer_neighbour_items(task: TaskDetails, item: CrossItem, t: Translator) ->
     numbers = [other.state.number for other in task.items.values()]
     part = [other.code for other in task.loaded.table.parts].index(item.state.part)
     page = find_page_number(item, task.list_in_part(item.state.part), PART_SHOWN)
+    label = t("Part %(code)s", code=task.loaded.table.parts[part].label)
     return list_neighbour_buttons(
         [("", pack("cross.item", task.task_id, number)) for number in numbers],
         numbers.index(item.state.number),
-        button(t("Part %(code)s", code=item.state.part), "cross.task", task.task_id, part, page),
+        button(label, "cross.task", task.task_id, part, page),
     )
 
 

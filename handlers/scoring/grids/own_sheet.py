@@ -414,7 +414,7 @@ def _list_presses(view: SheetDetails, state: ItemState, t: Translator) -> Iterat
     if claims := list_claims(view, states):
         label = name_confirmation(claims, t, is_whole=len(claims) == len(states))
         stamps = (claim.stamp for claim in claims)
-        yield _make_press(t("Part %(code)s", code=part.code) + ": " + label, "rest", *stamps)
+        yield _make_press(t("Part %(code)s", code=part.label) + ": " + label, "rest", *stamps)
     if batch := find_latest_batch(states):
         count = sum(other.batch == batch for other in states)
         yield _make_press(t("Undo the %(count)s confirmed items", count=count), "unrest", batch)

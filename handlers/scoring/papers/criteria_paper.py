@@ -64,7 +64,7 @@ def build_criteria_paper(
     for part in table.parts:
         capped = t("%(points)s points", points=format_standard_points(part, t))
         points = to_paper_text(t("No limit").lower() if part.highest == UNCAPPED else capped)
-        paper.heading(f"{part.code}. {t.pick(part.name_vi, part.name_en)} ({points})")
+        paper.heading(f"{part.label}. {t.pick(part.name_vi, part.name_en)} ({points})")
         shown = (row for row in walk_nodes(part) if isinstance(row, Item) or row.is_limited)
         if part.max and part.taken_max:
             paper.say(to_paper_text(_describe_loss_limit(part, t)))

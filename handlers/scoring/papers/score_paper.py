@@ -44,7 +44,7 @@ def build_annexes(table: ScoreTable, number: str, t: Translator) -> list[Data]:
     annexes: list[Data] = [
         {
             "number": t("Annex %(number)s", number=format_roman(position)),
-            "title": f"{part.code}. {t.pick(part.name_vi, part.name_en)}",
+            "title": f"{part.label}. {t.pick(part.name_vi, part.name_en)}",
             "with": _format_annex_reference(table, number, t),
             "columns": [t("Code"), t("Criterion"), t("Max.")],
             "sheets": [
@@ -166,7 +166,7 @@ def _list_part_rows(
     lines = [_build_annex_row(table, node, rows, t) for node in _list_shown(table, part)]
     total = {
         "kind": "sum",
-        "name": t("Total of part %(code)s", code=part.code),
+        "name": t("Total of part %(code)s", code=part.label),
         "max": score_table_words.format_maximum_points(part, t),
         "cells": [
             {"points": score_table_words.format_plain_points(row.by_part.get(part.code), t)}

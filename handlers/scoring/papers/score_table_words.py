@@ -17,6 +17,7 @@ from handlers.scoring.wording.method_words import (
 from handlers.scoring.wording.proxy_words import describe_proxy
 from handlers.toolkit.formatting import format_standard_points, period_of
 from handlers.toolkit.i18n import Translator
+from models.criteria.rules.labels import write_label
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Group, Item
 from models.criteria.rules.terms import UNCAPPED
@@ -160,7 +161,7 @@ def name_part(table: ScoreTable, part: Group, t: Translator) -> str:
     """Name a part for a column's header: "Phần I", "Điểm thưởng"."""
     if part in (table.table.bonus, table.table.deductions):
         return t.pick(part.name_vi, part.name_en)
-    return unescape_text(t("Part %(code)s", code=part.code))
+    return unescape_text(t("Part %(code)s", code=part.label))
 
 
 def sort_by_honour(table: ScoreTable, rows: list[TableRow]) -> list[TableRow]:
@@ -193,7 +194,7 @@ def describe_tiebreak(decided_by: str, t: Translator) -> str:
     """Describe the rule that broke a tie: "section:I" is "more points in part I"."""
     rule, _, argument = decided_by.partition(":")
     descriptions = {
-        "section": t("more points in part %(part)s", part=argument),
+        "section": t("more points in part %(part)s", part=write_label(argument)),
         "deductions": t("fewer deductions"),
         "bonus": t("more bonus points"),
         "secret_ballot": t("secret ballot"),

@@ -77,7 +77,7 @@ def _build_part(view: SheetDetails, part: Group, t: Translator) -> Data:
     sign = "+" if part is table.bonus else "−"
     points = view.totals.by_part[part.code]
     return {
-        "name": f"{part.code}. {t.pick(part.name_vi, part.name_en)}",
+        "name": f"{part.label}. {t.pick(part.name_vi, part.name_en)}",
         "points": (sign if is_extra and points else "") + t.points(points),
         "max": f" / {format_standard_points(part, t)}",
         "rows": []

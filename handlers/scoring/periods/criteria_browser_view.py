@@ -68,7 +68,7 @@ def render_part(
     )
     others = [
         button(
-            t("Part %(code)s", code=other.code), "criteria.read", set_id, number, 0, role="choice"
+            t("Part %(code)s", code=other.label), "criteria.read", set_id, number, 0, role="choice"
         )
         for number, other in enumerate(table.parts)
         if number != place

@@ -39,6 +39,7 @@ from handlers.toolkit.screen import (
     join_paragraphs,
     to_plain_text,
 )
+from models.criteria.rules.labels import write_label
 from models.criteria.rules.settings import Layer
 from models.honours.rules.honours import strip_honour_prefix
 from models.scoring.queries.score_table.scores import ScoreTable, TableItem, TableRow
@@ -316,7 +317,7 @@ def name_tie_break(step: str, t: Translator) -> Markup:
     """Name the rule that decided between units with equal points."""
     criterion, _, argument = step.partition(":")
     if criterion == "section":
-        return t("the points of part %(code)s", code=argument)
+        return t("the points of part %(code)s", code=write_label(argument))
     if criterion == "deductions":
         return t("fewer deductions")
     if criterion == "bonus":

@@ -88,7 +88,7 @@ def tabulate_parts(
     criteria = table.table
     parts = [part.code for part in criteria.sections]
     titles: list[str] = [
-        f"{part.code} /{format_standard_points(part, t)}" for part in criteria.sections
+        f"{part.label} /{format_standard_points(part, t)}" for part in criteria.sections
     ]
     for part, title in ((criteria.bonus, t("Bonus")), (criteria.deductions, t("Deductions"))):
         if part and any(row.by_part.get(part.code) for row in table.rows):

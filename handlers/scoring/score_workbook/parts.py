@@ -175,7 +175,7 @@ class PartWriter:
 
     def _write_header(self) -> None:
         t = self.t
-        title = f"{self.part.code}. {self._name_node(self.part)}"
+        title = f"{self.part.label}. {self._name_node(self.part)}"
         bold = self.look(plain=True, bold=True, font_size=14)
         self.sheet.write_string(0, 0, title, bold)
         subtitle = (
@@ -217,7 +217,7 @@ class PartWriter:
         t = self.t
         foot = self.look(bold=True, bg_color="#EBEBEB")
         points = self.look(bold=True, bg_color="#EBEBEB", num_format=POINTS)
-        names = (t("Total of part %(code)s", code=self.part.code), t("Maximum assigned"))
+        names = (t("Total of part %(code)s", code=self.part.label), t("Maximum assigned"))
         for line, name in enumerate(map(unescape_text, names), start=self.sum_row):
             self.sheet.write_blank(line, CODE, None, foot)
             self.sheet.write_string(line, NAME, name, foot)

@@ -134,7 +134,7 @@ def _confirm_batch(sheet: SheetDetails, parts: Sequence[str], t: Translator) -> 
         "✓ Part %(code)s: %(count)s item confirmed.",
         "✓ Part %(code)s: %(count)s items confirmed.",
         len(parts),
-        code=", ".join(dict.fromkeys(parts)),
+        code=", ".join(map(sheet.loaded.table.get_label, dict.fromkeys(parts))),
     )
 
 

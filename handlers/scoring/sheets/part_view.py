@@ -257,7 +257,7 @@ def offer_step(view: SheetDetails, step: Step, t: Translator) -> Button:
         label = t("Bonuses, penalties")
     else:
         name = (
-            t("part %(code)s", code=view.loaded.table.parts[step.part_index].code)
+            t("part %(code)s", code=view.loaded.table.parts[step.part_index].label)
             if isinstance(step, PartPage)
             else cite_item(step.item.label, t)
         )
@@ -272,7 +272,7 @@ def offer_step(view: SheetDetails, step: Step, t: Translator) -> Button:
 def _offer_adjacent_parts(view: SheetDetails, number: int, t: Translator) -> tuple[Button, ...]:
     table = view.loaded.table
     links = [
-        (to_plain_text(t("Part %(code)s", code=part.code)), pack_step(view, PartPage(index)))
+        (to_plain_text(t("Part %(code)s", code=part.label)), pack_step(view, PartPage(index)))
         for index, part in enumerate(table.parts[: len(table.sections) + 1])
     ]
     return list_neighbour_buttons(links, number)

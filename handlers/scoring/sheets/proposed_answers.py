@@ -116,7 +116,7 @@ def _sum_up_part(view: SheetDetails, answers: Mapping[str, list[Answer]], t: Tra
             total = t.points(sum(filter(None, points), Decimal(0)))
             if has_one_part(view):
                 return t("%(points)s of %(max)s points", points=total, max=t.points(part.max))
-            return t("Part %(code)s", code=part.code) + f": {total}/{t.points(part.max)}"
+            return t("Part %(code)s", code=part.label) + f": {total}/{t.points(part.max)}"
     return ""
 
 

@@ -406,7 +406,7 @@ def offer_next_unanswered(view: SheetDetails, code: str, label: str) -> Button:
 
 def offer_way_back(view: SheetDetails, state: ItemState, t: Translator) -> tuple[Button]:
     """Make the row that leads back to the item's page of its part."""
-    label = "◀️ " + t("Part %(code)s", code=state.part)
+    label = "◀️ " + t("Part %(code)s", code=view.loaded.table.get_label(state.part))
     return make_back_row(
         t, "sheet.part", view.status.sheet_id, *find_page(view, state.item.code), label=label
     )

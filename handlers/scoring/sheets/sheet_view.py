@@ -164,7 +164,7 @@ def make_part_entry(view: SheetDetails, part: Group, t: Translator) -> Entry:
         if part.code not in view.items:
             missing = sum(state.item.code in view.totals.missing for state in items)
             note = t("%(done)s/%(all)s items", done=len(items) - missing, all=len(items))
-    short = t("Part %(code)s", code=part.code)
+    short = t("Part %(code)s", code=part.label)
     name = part_name(part, table, t)
     return Entry(name if part.code == WHOLE else f"{short}. {name}", value, note=note, short=short)
 
@@ -205,18 +205,18 @@ def summarize_part(view: SheetDetails, part: Group, t: Translator) -> Markup:
         sign = "+" if part is view.loaded.table.bonus else "−"
         return t(
             "<b>%(code)s.</b> %(name)s: %(sign)s%(points)s",
-            code=part.code,
+            code=part.label,
             name=name,
             sign=sign,
             points=points,
         )
     if part.code in view.items:  # only its total is known
         return Markup("<b>{}.</b> {}: {}/{}").format(
-            part.code, name, points, format_standard_points(part, t)
+            part.label, name, points, format_standard_points(part, t)
         )
     return t(
         "<b>%(code)s.</b> %(name)s: %(done)s/%(all)s items, %(points)s/%(max)s points",
-        code=part.code,
+        code=part.label,
         name=name,
         done=done,
         all=len(items),

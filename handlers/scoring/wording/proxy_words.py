@@ -48,7 +48,7 @@ def describe_proxy(
     if not totals_only:
         return text
     if table and (parts := list_partial_totals(table)):
-        codes = t.joined([part.code for part in parts])
+        codes = t.joined([part.label for part in parts])
         return text + " " + t("For part %(parts)s only the total was entered.", parts=codes)
     return text + " " + t("Totals were entered in place of items.")
 

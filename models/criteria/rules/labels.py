@@ -1,7 +1,7 @@
 """A row's label is what every screen and paper prints for its stored code.
 
 It is the code itself, with two exceptions. A flat table's only part has no number for its readers,
-so there I.1 is 1. And a row that is stored as 1.dd has its letter back: 1.đ.
+so there I.1 is 1. And a letter that is stored as in Telex is restored: DD.1.ee is Đ.1.ê.
 """
 
 import re
@@ -9,8 +9,10 @@ from collections.abc import Mapping
 from typing import Any
 
 from models.criteria.rules.default_names import ONLY_PART
+from models.criteria.rules.numbering import TELEX
 
-_LETTER_AFTER_D = re.compile(r"(?<=[.0-9])dd\b")
+_LETTERS = {"dd": "đ", "DD": "Đ"} | {spelt: vowel for vowel, spelt in TELEX.items()}
+_SPELT_LETTER = re.compile(rf"(?<![^.0-9])(?:{'|'.join(_LETTERS)})\b")
 
 
 def find_hidden_prefix(data: Mapping[str, Any]) -> str:
@@ -21,7 +23,8 @@ def find_hidden_prefix(data: Mapping[str, Any]) -> str:
     return f"{first['code']}." if is_flat else ""
 
 
-def write_label(code: str, hidden: str) -> str:
+def write_label(code: str, hidden: str = "") -> str:
     """Drop the `hidden` beginning of a code, unless a letter is left, which passes for a choice."""
     number = code.removeprefix(hidden)
-    return _LETTER_AFTER_D.sub("đ", number if number[:1].isdigit() else code)
+    shown = number if number[:1].isdigit() else code
+    return _SPELT_LETTER.sub(lambda spelt: _LETTERS[spelt[0]], shown)

@@ -17,8 +17,8 @@ Data = Mapping[Any, Any]
 
 _CODE = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]*")
 _APART = re.compile(r"[^A-Za-z0-9_-]+")
-_TELEX = {"ă": "aw", "â": "aa", "ê": "ee", "ô": "oo", "ơ": "ow", "ư": "uw"}
-_MARKED_VOWEL = re.compile(rf"(?<![^\W\d])[{''.join(_TELEX)}](?![^\W\d])")
+TELEX = {"ă": "aw", "â": "aa", "ê": "ee", "ô": "oo", "ơ": "ow", "ư": "uw"}
+_MARKED_VOWEL = re.compile(rf"(?<![^\W\d])[{''.join(TELEX)}](?![^\W\d])")
 """Such a letter that stands alone, and so numbers a row."""
 SHORT = 3
 """The longest number that may recur in every part, such as 12, 6a or iii."""
@@ -180,7 +180,7 @@ def convert_to_code(number: str) -> str:
 def spell_as_code(number: str) -> str:
     """Write “đ” and “ê” as in Telex, since “d” and “e” number the rows before them."""
     spelt = unicodedata.normalize("NFC", number).replace("đ", "dd").replace("Đ", "DD")
-    return _MARKED_VOWEL.sub(lambda letter: _TELEX[letter[0]], spelt)
+    return _MARKED_VOWEL.sub(lambda letter: TELEX[letter[0]], spelt)
 
 
 def _strip_group_number(own: str, group: str) -> str:

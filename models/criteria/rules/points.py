@@ -216,8 +216,8 @@ def find_highest_grade(
 class HeldBack:
     """A section or item that is too weak for the grade that a unit's total would give.
 
-    `part` is its code, and `item` says whether it is an item. `percent` is what it reached, rounded
-    down to two decimals so that it never looks sufficient.
+    `part` is its label, and `item` says whether it is an item. `percent` is what it reached,
+    rounded down to two decimals so that it never looks sufficient.
     """
 
     grade: str
@@ -243,7 +243,7 @@ def find_grade_obstacle(
         if weak:
             percent, part = min(weak)
             shown = percent.quantize(HUNDREDTH, ROUND_DOWN)
-            return HeldBack(earned.code, part, shown, needed, item=bool(is_item))
+            return HeldBack(earned.code, table.get_label(part), shown, needed, item=bool(is_item))
     return None
 
 

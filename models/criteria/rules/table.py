@@ -352,7 +352,8 @@ def _read_added_part(data: Data | None) -> Group | None:
         return None
     cap = read_number(data, "max")
     rows = tuple(_read_added_row(row, cap) for row in data["items"])
-    part = Group(data["code"], *_read_both_names(data), cap or ZERO, rows, label=data["code"])
+    label = write_label(data["code"])
+    part = Group(data["code"], *_read_both_names(data), cap or ZERO, rows, label=label)
     bounded = all(item.max for item in part.items)
     return replace(part, max=part.added) if cap is None and bounded else part
 
@@ -362,7 +363,8 @@ def _read_added_row(data: Data, cap: Decimal | None) -> Group | Item:
         return _read_added_item(data, cap)
     own = read_number(data, "max")
     rows = tuple(_read_added_row(child, own or cap) for child in data["children"])
-    return Group(data["code"], *_read_both_names(data), own or ZERO, rows, label=data["code"])
+    label = write_label(data["code"])
+    return Group(data["code"], *_read_both_names(data), own or ZERO, rows, label=label)
 
 
 def _read_added_item(data: Data, cap: Decimal | None) -> Item:

@@ -22,7 +22,7 @@ class SheetOrder(Enum):
 
 # Without their accents “dạ”, “ạ” and “à” would be “đã” and each other, so they go first.
 _COURTESY = re.compile(rf"\b(?:{OPENING}|{CLOSING}|{OK}|em|cháu|giúp|đi|luôn|thì|thế|vậy)\b")
-_PART = re.compile(r"\bph[ầa]n ([ivx]{1,4}|[1-9]|[a-e])\b", re.IGNORECASE)
+_PART = re.compile(r"\bph[ầa]n ([ivx]{1,4}|[1-9]|[a-eđ])\b", re.IGNORECASE)
 _ASKING = re.compile(r"\?|\b(?:à|hả|nhỉ|chứ|sao)\b")
 _THIS_PART = r"(?:cua |trong |o )?phan nay"
 _ALL = (
@@ -102,7 +102,7 @@ def may_give_rest_full_marks(text: str) -> bool:
 
 
 def find_part_in_full(text: str) -> str:
-    """Return the code or the position of the part in “phần IV đạt hết”; else nothing."""
+    """Return the label or the position of the part in “phần IV đạt hết”; else nothing."""
     match = _PART.search(typed := normalize("NFC", text))
     order = match and read_sheet_order(typed.replace(match[0], "phần này"))
     return match[1].upper() if match and order is SheetOrder.ALL_MET else ""

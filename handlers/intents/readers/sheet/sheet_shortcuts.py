@@ -67,7 +67,7 @@ def _confirm_part(turn: Turn, place: TypingPlace) -> Reply | TypedPress | None:
         return None
     sheet = load_own_sheet_details(turn.session, turn.me, int(unpack(place.asks)[1][0]), turn.now)
     for index, part in enumerate(sheet.loaded.table.sections):
-        if name in (part.code, str(index + 1)):
+        if name in (part.label, str(index + 1)):
             lists = (x.to for x in place.actions if get_route_name(x.to) == "sheet.rest")
             shown = next((route for route in lists if unpack(route)[1][1] == str(index)), "")
             return TypedPress(shown) if shown else _show_claims(turn, place, sheet, part.code)

@@ -16,6 +16,7 @@ from handlers.scoring.sheets.importing.filled_table_view import (
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.screen import to_plain_text
 from models.criteria.rules.answers import Answer
+from models.criteria.rules.numbering import spell_as_code
 from models.criteria.rules.readings import parse_points_or_result
 from models.criteria.rules.table import CriteriaTable
 from models.scoring.refusals import NotTypedPoints
@@ -31,7 +32,7 @@ _PAIR = re.compile(r"([^\s=:]{1,20}?)\.?(?: ?[=:] ?| (?=[0-9]))(.+)")
 _BETWEEN_PAIRS = re.compile(
     r"\n|(?:; ?|, | )(?=[^\s=]{1,20} ?[=:])"
     # Without "=" only a code that begins with a letter can be told from one more figure.
-    r"|[;,] ?(?=(?:[IVXivx]{1,5}|[A-Z]{1,4})(?:[0-9.][\w.]{0,15})? [0-9])"
+    r"|[;,] ?(?=(?:[IVXivx]{1,5}|[A-ZĐ]{1,4})(?:[0-9.][\w.]{0,15})? [0-9])"
 )
 _TOTALS = re.compile(r"(?:tong(?: cong| diem)?[=: ]+)?([0-9][0-9.,/; ]*)(?:d|diem)?")
 
@@ -117,7 +118,7 @@ class ProxyDraft(BaseModel):
         failed = FilledTable()
         totals = {fold_text(code): items[code] for code in (WHOLE, *table.caps)}
         for key, text in pairs:
-            item = items.get(key) or totals.get(fold_text(key))
+            item = items.get(key) or totals.get(fold_text(spell_as_code(key)))
             if item is None:
                 failed.unmatched.append((key, text))
                 continue

@@ -211,7 +211,7 @@ def render_draft(
 
 def _explain_typing(table: CriteriaTable, t: Translator) -> Details:
     parts = "; ".join(
-        f"{section.code}={section.max.normalize():f}" for section in table.sections[:3]
+        f"{section.label}={section.max.normalize():f}" for section in table.sections[:3]
     )
     text = join_lines(
         len(table.parts) > 1 and t("Each part: <code>%(example)s</code>", example=parts),

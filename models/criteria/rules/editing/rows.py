@@ -396,7 +396,7 @@ def _read_points_for(at: Cursor, typed: str) -> Decimal:
         raise refusals.RowPointsNeeded
     part = at.find_above(at.line.area, 0) if at.line.area in _ADDED_KINDS else None
     if part and part.points and points > part.points:
-        raise refusals.AbovePartCap(part.code, part.points)
+        raise refusals.AbovePartCap(part.label, part.points)
     return points
 
 
