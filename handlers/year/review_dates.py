@@ -44,7 +44,7 @@ def take_review_dates(
     require_head(turn, cluster_id)
     typed = split_dates(turn.text)
     if typed.due is not None:
-        due_at = _read_deadline(turn, typed.due)
+        due_at = _read_deadline(turn, typed.due, cluster_id, code, year)
         if typed.meeting is None and conference_at is None:
             return show_deadline_alone(turn, cluster_id, due_at, code, year)
     if typed.meeting is not None or conference_at is None:
@@ -62,13 +62,18 @@ def link_both_dates(turn: Turn, cluster_id: int) -> Button | None:
         return None
 
     _, conference_at = _read_meeting(turn, meeting, cluster_id, "", 0)
+    due_at = _read_deadline(turn, due, cluster_id, "", 0)
     label = turn.t("Deadline and meeting date")
-    return button(label, "schedule.which", cluster_id, conference_at, _read_deadline(turn, due))
+    return button(label, "schedule.which", cluster_id, conference_at, due_at)
 
 
-def _read_deadline(turn: Turn, words: str) -> datetime:
+def _read_deadline(turn: Turn, words: str, cluster_id: int, code: str, year: int) -> datetime:
     """Return a deadline in whole minutes, as its button will carry it."""
-    due_at = parse_deadline(words, turn.now)
+    earliest = turn.now
+    if code and year:
+        planned = load_review_date(turn.session, cluster_id, year, _get_step(code), turn.now)
+        earliest = find_earliest_start(turn, words, get_local_date(planned.at))
+    due_at = parse_deadline(words, earliest)
     return decode_moment(encode_moment(due_at)) or due_at
 
 
@@ -77,17 +82,29 @@ def _read_meeting(
 ) -> tuple[int, datetime]:
     """Return a conference's year and its start. Without an hour, it keeps its own."""
     text = rewrite_start(words, turn.now)
-    day = get_local_date(parse_moment(text, turn.now))
-    if code:
-        step = REVIEW_OF[parse_review_code(code)].conference
-        conference = YearConference(year or _find_review_year(turn, cluster_id, step, day), step)
-    else:
-        conference = list_open_conferences(turn.session, cluster_id, day, turn.now)[0]
-
+    conference = _find_conference(turn, text, cluster_id, code, year)
     planned = load_review_date(turn.session, cluster_id, *conference, turn.now)
     earliest = find_earliest_start(turn, text, get_local_date(planned.at)) if code else turn.now
     start = read_start(text, earliest, convert_to_local(planned.at).time())
     return conference.year, start.replace(second=0)  # a button holds whole minutes
+
+
+def _find_conference(
+    turn: Turn, text: str, cluster_id: int, code: str, year: int
+) -> YearConference:
+    """Return the conference that the question names, or else one that fits the typed day."""
+    if code and year:
+        return YearConference(year, _get_step(code))
+
+    day = get_local_date(parse_moment(text, turn.now))
+    if not code:
+        return list_open_conferences(turn.session, cluster_id, day, turn.now)[0]
+    step = _get_step(code)
+    return YearConference(_find_review_year(turn, cluster_id, step, day), step)
+
+
+def _get_step(code: str) -> YearStep:
+    return REVIEW_OF[parse_review_code(code)].conference
 
 
 def _find_review_year(turn: Turn, cluster_id: int, step: YearStep, day: date) -> int:

@@ -69,11 +69,13 @@ def find_earliest_start(turn: Turn, text: str, planned: date) -> datetime:
     if first_day <= turn.today:
         return turn.now
 
+    start = make_moment_at_hour(first_day, time())
     with suppress(Refusal):
         day = parse_day(text, turn.today, days_back=(turn.today - first_day).days)
-        is_a_year_later = day != get_local_date(parse_moment(text, turn.now))
-        if is_a_year_later and day <= planned + _NEAR_PLAN:
-            return make_moment_at_hour(first_day, time())
+        # A wording such as “ngày mai” would name another day if it were read from that start.
+        is_a_date = day == get_local_date(parse_moment(text, start))
+        if is_a_date and day <= planned + _NEAR_PLAN:
+            return start
     return turn.now
 
 

@@ -270,6 +270,15 @@ async def test_the_review_that_she_has_chosen_gets_the_typed_day(new_head, scree
     assert f"Hội nghị tổng kết: {start}" in new_head.card
 
 
+async def test_the_deadline_of_that_review_lies_in_the_coming_december_too(new_head):
+    await new_head.send("/lichnhac")
+    await new_head.send("chọn ngày tổng kết")
+    await new_head.send("nộp 3/12, họp 17/12")
+
+    assert "Tự chấm điểm cuối năm: 23:59 thứ Sáu 03/12" in new_head.card
+    assert "Hội nghị tổng kết: 08:00 thứ Sáu 17/12/2027" in new_head.card
+
+
 async def test_the_calendar_reads_the_day_of_that_review_alike(new_head):
     await presses(new_head, "calendar.move:1:2027:year_review")
     await new_head.send("21/1")
