@@ -5,7 +5,7 @@ from tests.statements import record_statements
 
 async def list_home_statements(stage, phone):
     """Press the home button; return its statements, without those that begin transactions."""
-    await stage.later(seconds=5)
+    await stage.later(minutes=1)  # the checks of open calls are over by then
     await phone.send("/help")
     with record_statements(stage.database.engine) as statements:
         await phone.tap("Trang chính")

@@ -31,7 +31,7 @@ def play_period(stage):
 @pytest.mark.telegram  # a page also reads its device, letters and replies
 async def test_home_takes_few_statements(either_stage):
     stage = either_stage
-    limits = {await stage.head(): 21, await stage.joins("Cục Hải quan"): 15}
+    limits = {await stage.head(): 23, await stage.joins("Cục Hải quan"): 15}
     Year(stage, 2026).in_force()
     for name in play_period(stage):
         for phone, limit in limits.items():

@@ -157,7 +157,8 @@ async def decide_at_conference(stage, people):
     await people[-1].choose("Đúng")
     await wait_for_news(stage)
     await stage.later(minutes=1)
-    if "Ai chủ trì và ký văn bản?" in head.screen:
+    # In Telegram, the letter about her own unit's honour stands below that question.
+    if any("Ai chủ trì và ký văn bản?" in text for text in head.texts[-2:]):
         await head.send("Nguyễn Văn An, Hiệu trưởng")
     await head.choose("Bế mạc")
     await wait_for_news(stage)

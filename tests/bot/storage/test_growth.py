@@ -11,7 +11,7 @@ SMALL = {"mark", "lease", "alarm", "ring", "bell", "device"}
 """Emptied as they are worked off, or a row for each cluster, process or device."""
 LARGEST = {"audit", "entry", "appraisal", "submission", "crossscore", "letter"}
 """Those that have millions of rows in the tenth year: not even a rare screen reads them through."""
-WAITS = "ix_inbox_waiting|ix_letter_waiting|ix_letter_stale|ix_card_behind|ix_card_held"
+WAITS = "ix_inbox_waiting|ix_letter_(?:waiting|stale|open)|ix_card_behind|ix_card_held"
 """Indexes that hold only what waits: those may be read from end to end."""
 SCAN = re.compile(rf"SCAN (\w+)\b(?! USING (?:COVERING )?INDEX (?:{WAITS}))")
 SUBQUERY = re.compile(r"(?:MATERIALIZE|CO-ROUTINE) (\w+)")
