@@ -35,6 +35,15 @@ async def prove_item(installation, user):
     return clerk
 
 
+async def answer_next_item(installation, user):
+    """Return a clerk who has sent a photo for I.4, and has then answered I.6."""
+    _, clerk = await open_scoring(installation, user, COMMUNE_TABLE)
+    await send(clerk, "/tucham", "4", "2")
+    await clerk.send_photo()
+    await send(clerk, "/tucham", "6", "4")
+    return clerk
+
+
 async def fill_sheet(clerk):
     await send(clerk, "/tucham", "I.1=100%\nI.2=100%\nI.4=2")
     await clerk.confirm_part()
@@ -165,23 +174,32 @@ async def test_a_photo_is_moved_by_its_items_name(installation, user):
 
 @in_both_chats
 async def test_a_caption_that_names_another_item_offers_to_move_its_photo(installation, user):
+    clerk = await answer_next_item(installation, user)
+
+    await clerk.send_photo(1, caption="thu gom rác thải")
+    assert list_proved(installation) == ["I.4", "I.6"]
+
+    await clerk.choose("Chuyển ảnh sang I.7")
+    assert list_proved(installation) == ["I.4", "I.7"]
+
+
+@in_both_chats
+async def test_a_later_photo_follows_its_caption(installation, user):
     clerk = await prove_item(installation, user)
 
     await clerk.send_photo(1, caption="thu gom rác thải")
-    assert list_proved(installation) == ["I.6", "I.6"]
 
-    await clerk.choose("Chuyển ảnh sang I.7")
     assert list_proved(installation) == ["I.6", "I.7"]
 
 
 @in_both_chats
 async def test_a_caption_that_names_its_own_item_or_several_suggests_none(installation, user):
-    clerk = await prove_item(installation, user)
+    clerk = await answer_next_item(installation, user)
 
     restore = installation.take_snapshot()
     for caption in ("chuyển đổi số", "thu gom rác thải và giảm nghèo bền vững"):
         await clerk.send_photo(1, caption=caption)
-        assert list_proved(installation) == ["I.6", "I.6"]
+        assert list_proved(installation) == ["I.4", "I.6"]
         assert clerk.is_offered("Chuyển ảnh sang mục khác")
         assert clerk.is_offered("Xóa tệp vừa gửi")  # and not the photo of the earlier receipt
         restore()
@@ -189,7 +207,7 @@ async def test_a_caption_that_names_its_own_item_or_several_suggests_none(instal
 
 @in_both_chats
 async def test_a_caption_that_names_a_document_suggests_no_item(installation, user):
-    clerk = await prove_item(installation, user)
+    clerk = await answer_next_item(installation, user)
 
     restore = installation.take_snapshot()
     for caption in ("Báo cáo số 45/BC-UBND ngày 15/10/2026", "Báo cáo số 45/BC"):
