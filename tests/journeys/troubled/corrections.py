@@ -79,7 +79,7 @@ async def _add_points(review, unit, gain):
     head = review.head
     await take_task(review.stage, head, "Kết quả")
     await choose_from_pages(head, unit.name)
-    await head.choose("I.1")
+    await head.choose("Chuyên môn")
     points = checks.read_points(re.search(rf"({checks.POINTS})/\d+ điểm", head.screen)[1])
     await head.send(f"{points + gain} vì cộng sót điểm")
     await send_points(review)
