@@ -9,6 +9,7 @@ from models.meetings.actions import rollcall
 from models.shared.messaging_tables import Letter
 from models.voting.actions.open_votes import extend_vote
 from models.voting.rules.motion import VotingForm
+from tests.scoring.way import PeriodDriver
 from tests.voting.room import call_roll
 from tests.voting.sessions import SessionDriver
 
@@ -44,6 +45,22 @@ async def test_an_extension_is_retired_by_the_count(either_stage):
     assert retired == (f"{RETIRED}\n\n{text}", ["🏠 Trang chính"])
     [letter] = stage.rows(Letter, kind="ballot-remind", chat_id=member.chat.id)
     assert (letter.open, "shown_text" in letter.params) == (False, False)
+
+
+async def test_the_opening_is_retired_when_self_scoring_is_closed_early(stage):
+    member = await stage.joins("Hải quan")
+    period = PeriodDriver(stage)
+    await stage.later(seconds=2)
+    period.submit_all()
+    await stage.later(seconds=31)
+    assert RETIRED not in read_letter(stage, member, "opened")[0]
+
+    period.close()
+    await stage.later(seconds=2)
+    await stage.later(seconds=30)
+
+    text, labels = read_letter(stage, member, "opened")
+    assert (text.startswith(RETIRED), labels) == (True, ["🏠 Trang chính"])
 
 
 @pytest.mark.parametrize("is_closed", [True, False], ids=["closed", "left open"])

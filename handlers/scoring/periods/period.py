@@ -50,6 +50,7 @@ from models.scoring.queries.sheet_deadlines import (
     get_sheet_deadline,
 )
 from models.scoring.refusals import PeriodExists, PeriodNotInTable
+from models.scoring.rules.stages import Stage
 from models.scoring.tables import REVIEWS, Period, PeriodCode, Sheet
 from models.shared.dates import compute_day_end
 from models.shared.period_days import find_period_days
@@ -404,10 +405,10 @@ def _adapt_to_reader(turn: Turn, period: PeriodState) -> tuple[PeriodState, int 
 
 @on.letter("opened", calls=True)
 def write_opened_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
-    """Announce that the period is open, unless it is over by now, or the reader has a receipt."""
+    """Announce that the period is open, unless it has closed, or the reader has a receipt."""
     period = _load_period(turn, params["period"], right=None)
     has_receipt = params.get("is_own") and params.get("author")
-    if period.over or has_receipt:
+    if period.over or period.stage is not Stage.SCORING or has_receipt:
         return None
     period, sheet_id = _adapt_to_reader(turn, period)
     return view.render_opened_letter(period, sheet_id, turn.t, turn.now)
