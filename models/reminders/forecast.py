@@ -12,9 +12,10 @@ from datetime import datetime, timedelta
 from sqlmodel import Session
 
 from models.autopilot.queries.reviews import (
+    LateDays,
     Opening,
     Review,
-    find_last_grace_days,
+    find_last_late_days,
     list_running_calendars,
     will_pause_opening,
 )
@@ -74,14 +75,15 @@ def _list_unopened_sheets(
     session: Session, cluster_id: int, reviews: Sequence[Review]
 ) -> Iterator[Duty]:
     """Yield the duties that the units will have once the calendar has opened these reviews."""
-    grace_days = find_last_grace_days(session, cluster_id)
+    last_late_days = find_last_late_days(session, cluster_id)
     for review in reviews:
         opening = foresee_opening(review)
         if opening is None:
             continue
 
         year = review.calendar.year
-        grace_days = review.fit_grace_days(grace_days)  # each period takes them from the last
+        grace_days = review.fit_grace_days(last_late_days)
+        last_late_days = LateDays(grace_days, opening.due_at)  # the next period takes them over
         period = PlannedPeriod(cluster_id, year, review.code, opening.due_at)
         for unit_id in list_period_units(session, period, get_local_date(opening.opens_at)):
             yield Duty(

@@ -5,7 +5,7 @@ from datetime import datetime
 from sqlmodel import Session
 
 from models.autopilot.queries.criteria import find_standing_table
-from models.autopilot.queries.reviews import Review, find_last_grace_days
+from models.autopilot.queries.reviews import Review, find_last_late_days
 from models.autopilot.rules import propose_postponement
 from models.autopilot.tables import CalendarNotice
 from models.criteria.actions import add_version, adopt_version
@@ -140,7 +140,7 @@ def open_scoring(review: Review) -> None:
     session = review.session
     calendar = review.calendar
     due_at = review.sheets.at
-    grace_days = review.fit_grace_days(find_last_grace_days(session, calendar.cluster_id))
+    grace_days = review.fit_grace_days(find_last_late_days(session, calendar.cluster_id))
 
     keep_last_table(session, calendar.cluster_id, calendar.year, review.now)
     create_period(

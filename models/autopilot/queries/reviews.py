@@ -20,6 +20,7 @@ from models.autopilot.rules import (
 )
 from models.autopilot.tables import CalendarNotice
 from models.criteria.queries import find_previous_adopted_table, get_cached_table
+from models.criteria.rules.points import carry_late_days_over
 from models.criteria.tables import CriteriaSet
 from models.people.tables import OpeningMode
 from models.scoring.queries.period import find_cancelled, is_self_scored
@@ -55,6 +56,14 @@ class Question(StrEnum):
     """Whether the conference was held and, at year-end, who comes next."""
     NEW_DATE = "new-date"
     """When a conference that was called off will be held."""
+
+
+@dataclass(frozen=True, slots=True)
+class LateDays:
+    """A period's days for late sheets, and the deadline from which they count."""
+
+    days: int
+    due_at: datetime
 
 
 @dataclass(frozen=True, slots=True)
@@ -175,9 +184,11 @@ class Review:
             return False
         return self.awaits_opening and self.table is not None and self.possible_opening is None
 
-    def fit_grace_days(self, last_days: int) -> int:
+    def fit_grace_days(self, last: LateDays | None) -> int:
         """Return how many of the last period's days for late sheets fit before the conference."""
-        return self.calendar.reviews[self.code].fit_grace_days(self.sheets.at, last_days)
+        due_at = self.sheets.at
+        days = carry_late_days_over(last.days, last.due_at, due_at) if last else USUAL_GRACE_DAYS
+        return self.calendar.reviews[self.code].fit_grace_days(due_at, days)
 
     def _find_planned_opening(self) -> datetime:
         usual = find_morning_before(self.sheets.at, UNITS_SCORE)
@@ -275,10 +286,10 @@ def find_last_review_period(session: Session, cluster_id: int) -> Period | None:
     return session.exec(query.order_by(col(Period.id).desc())).first()
 
 
-def find_last_grace_days(session: Session, cluster_id: int) -> int:
-    """Return the days for late sheets that the last review had, or else the default."""
+def find_last_late_days(session: Session, cluster_id: int) -> LateDays | None:
+    """Return the days for late sheets that the last review had."""
     last = find_last_review_period(session, cluster_id)
-    return last.grace_days if last else USUAL_GRACE_DAYS
+    return LateDays(last.grace_days, last.due_at) if last else None
 
 
 def find_unused_period(session: Session, cluster_id: int) -> Period | None:
