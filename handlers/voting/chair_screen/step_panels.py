@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from handlers.elections.record_term_button import make_record_term_button
 from handlers.scoring.score_table.doubtful_honours import warn_of_doubtful_honours
-from handlers.scoring.score_table.undecided_matters import warn_of_undecided_matters
+from handlers.scoring.score_table.undecided_matters import warn_of_undecided_honours
 from handlers.toolkit.formatting import office_name
 from handlers.toolkit.layout import Entry, Layout, Status, warn
 from handlers.toolkit.route import pack
@@ -276,7 +276,7 @@ def _render_closing(context: StepContext) -> Panel:
 def _warn_of_undecided_honours(context: StepContext) -> str:
     """Name the honours without a winner. A vacant office is listed as an unfinished step."""
     period = context.conference.period
-    return warn_of_undecided_matters(context.turn, period, with_offices=False) if period else ""
+    return warn_of_undecided_honours(context.turn, period) if period else ""
 
 
 def _warn_of_doubtful_honours(context: StepContext) -> tuple[Entry, ...]:

@@ -24,6 +24,8 @@ async def test_passed_scores_offer_publishing_beside_the_honours(stage, route):
     assert offers(head, "hen thưởng")
 
     await head.tap(PUBLISH)
+    skipped = "Chưa quyết định: Khen thưởng; Bầu Cụm trưởng năm 2027; Bầu Cụm phó năm 2027."
+    assert skipped in head.card
     await head.tap("📣 Công bố")
 
     assert stage.period().stage is Stage.PUBLISHED
