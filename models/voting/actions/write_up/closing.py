@@ -14,6 +14,7 @@ from models.people.outbox import (
 from models.scoring.queries.score_table.reopening import find_waiting_reopening
 from models.shared.dates import get_local_date
 from models.shared.refusals import Refusal
+from models.shared.savepoint import open_savepoint
 from models.voting.actions.conferences.conference import close_meeting
 from models.voting.actions.counting import close_early
 from models.voting.actions.tellers import put_count
@@ -74,7 +75,7 @@ def continue_write_ups(session: Session, now: datetime) -> None:
         for meeting_id in list_unclosed_write_ups(session, cluster_id):
             meeting = session.get_one(Meeting, meeting_id, with_for_update=True)
             outdate_notices(session, meeting)
-            with suppress(Refusal), session.begin_nested():
+            with suppress(Refusal), open_savepoint(session):
                 _continue_for_head(session, meeting, now)
 
 
