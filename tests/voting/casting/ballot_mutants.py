@@ -74,7 +74,7 @@ def second_officer_votes():
 
 
 def at_least_for_more_than():
-    right_needed, right_reached = Threshold.count_needed, Threshold.reached
+    right_needed, right_reached = Threshold.count_needed, Threshold.is_reached
 
     def lax(threshold):
         return replace(threshold, op=Op.AT_LEAST)
@@ -85,7 +85,7 @@ def at_least_for_more_than():
     )
     stack.enter_context(
         patch.object(
-            Threshold, "reached", lambda self, votes, size: right_reached(lax(self), votes, size)
+            Threshold, "is_reached", lambda self, votes, size: right_reached(lax(self), votes, size)
         )
     )
     return stack
