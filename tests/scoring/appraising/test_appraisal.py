@@ -31,7 +31,6 @@ from tests.scoring.appraising.appraisal_helpers import (
 )
 from tests.scoring.period_changes.steps import WHY, as_head
 from tests.scoring.periods.returning_helpers import returns
-from tests.scoring.sheets.sheet_helpers import go_to, open_overview
 from tests.scoring.sheets.submission_helpers import presses
 from tests.scoring.short_table_helpers import COMPUTED, PLAIN, start_appraisal, start_scoring
 from tests.scoring.way import PeriodDriver
@@ -434,11 +433,12 @@ async def test_a_returned_sheet_is_not_appraised_and_what_changed_waits_again(st
 
     assert "hiện chưa nộp" in head.card
 
-    await go_to(unit, 1)
+    await unit.send("/start")
+    await unit.tap("Sửa bảng")
+    await unit.tap_data(f"sheet.item:{sheet}:1")
     await unit.send("80")
     await unit.tap("Đúng, lưu")
-    await unit.send("/start")
-    await open_overview(unit)
+    await unit.tap_data(f"sheet.show:{sheet}")
     await unit.tap("Kiểm tra và nộp")
     await unit.tap("📤")
 
