@@ -52,7 +52,7 @@ demo: $(BIN)/thidua ## a tour and three clusters in the browser, without a token
 demo-text: $(BIN)/thidua ## the tour in this terminal, without a browser (LANGUAGE=en or vi)
 	@$(BIN)/thidua demo --text$(if $(filter command line,$(origin LANGUAGE)), --language $(LANGUAGE))
 
-run: $(BIN)/thidua ## the bot itself: the page, and Telegram if .env has a TELEGRAM_TOKEN
+run: $(BIN)/thidua ## the bot itself: the page, and each chat whose token is in .env
 	$(if $(filter command line,$(origin PORT)),WEB_LISTEN=127.0.0.1:$(PORT) )$(BIN)/thidua run
 
 # A service cannot write into the checkout, and would compile the source at every start.
