@@ -9,8 +9,10 @@ from pathlib import Path
 
 from PIL import Image, ImageDraw
 from playwright.async_api import expect
+from sqlmodel import update
 
 from bot.page.guides import MANUAL
+from models.shared.messaging_tables import PageLetter
 from tests.criteria.own_tables import DOCX, word_file
 from tests.databases import SqliteTemplate
 from tests.late_starter.late_cluster import CODE, import_late_cluster
@@ -87,6 +89,12 @@ def find_wanted(folder):
     return set(re.findall(r"\]\(([\w-]+)\.png\)", text))
 
 
+def mark_letters_seen(stage):
+    """Keep earlier letters out of the next picture, however fast the story is played."""
+    unseen = update(PageLetter).filter_by(seen_at=None)
+    stage.do(lambda session: session.execute(unseen.values(seen_at=stage.clock())))
+
+
 async def illustrate_guides():
     """Make the Vietnamese pictures."""
     shots = {}
@@ -94,6 +102,7 @@ async def illustrate_guides():
         async with open_fresh_tour() as tour:
             async for name in story(tour):
                 shots[name] = await tour.page.screenshot(style="* { scrollbar-width: none; }")
+                mark_letters_seen(tour.stage)
     for name in find_wanted(MANUAL):
         # Phones load these.
         small = read_picture(shots[name]).quantize(method=Image.Quantize.MAXCOVERAGE)
