@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from typing import assert_never
 
 from handlers.home.typed_codes import is_meant_as_code
+from handlers.intents.answering.small_talk import Remark
 from handlers.intents.commands.command import Verb
 from handlers.intents.follow_ups import LastQuestion
 from handlers.intents.parsing import sentence_types
@@ -89,7 +90,7 @@ def _gives_day_among_words(turn: Turn) -> bool:
 
 
 def _has_no_other_use(turn: Turn) -> bool:
-    """Say whether a text is no request, code or answer for her sheet, and cannot be a vote."""
+    """Say whether a text is no request, pause, code or answer for her sheet, nor a vote."""
     if _states_points(turn) or is_meant_as_code(turn.text):
         return False
     if list_asked_votes(turn.session, turn.me, turn.now):
@@ -102,4 +103,6 @@ def _has_no_other_use(turn: Turn) -> bool:
     )
     if is_control or sentence_types.is_question_or_command(turn.text, words):
         return False
-    return not read_message(turn, turn.text, LastQuestion())[0].is_understood
+    request = read_message(turn, turn.text, LastQuestion())[0]
+    is_pause = request.is_clear and request.remark is Remark.LATER
+    return not (request.is_understood or is_pause)

@@ -211,6 +211,19 @@ async def test_a_reply_to_an_objection_is_read_back(stage):
     assert "chưa đủ minh chứng" in stage.rows(Exchange)[0].answer
 
 
+@pytest.mark.parametrize(
+    ("text", "is_drafted"), [("để tôi xem lại đã", False), ("Minh chứng nộp sau hạn", True)]
+)
+async def test_putting_an_objection_off_drafts_no_answer(stage, text, is_drafted):
+    head, unit = await stage.head(), await stage.joins(UNIT)
+    await objects(unit, await under_review(stage))
+    await stage.later(minutes=5)
+
+    await head.send(text)
+
+    assert ("Giữ nguyên điểm" in head.card) is is_drafted
+
+
 async def test_a_date_below_a_request_for_more_time_is_read_back(stage):
     head, unit = await stage.head(), await stage.joins(UNIT)
     sheet_id = await open_scoring(stage)
