@@ -21,6 +21,8 @@ IDLE_TEXTS = {
 }
 TAKEN_AS_TEXT = "read back as the text that was asked for"
 """Where any text is an answer, such as a venue or a reason, gibberish is no idle message."""
+SIGNER_FIELD = "chair.signer"
+"""It saves a plain name at once, and reads any other words back."""
 DOUBTED_VOTE = "marked her vote as doubted"
 """The one intended effect: the head can see that a voter may have wanted to change her vote."""
 
@@ -76,7 +78,7 @@ class IdleTrials:
         [row] = self.stage.rows(Person, name=person.name)
         [card] = (x for x in self.stage.rows(Card, person_id=row.id) if x.route)
         takes_words = card.asks and not isinstance(get_kind(card.asks), OwnValue)
-        return takes_words or "Biểu quyết việc gì?" in person.screen
+        return takes_words or card.asks.startswith(SIGNER_FIELD) or _asks_in_words(person.screen)
 
     async def _try_pair(self, person, text, keys, expected):
         before = read_facts(self.stage)
@@ -124,6 +126,11 @@ class IdleTrials:
         self.stage.clock.advance(READING)
         await message.deliver()
         return Outcome(read_facts(self.stage), drop_counters(message.person.screen))
+
+
+def _asks_in_words(screen):
+    """Say whether a screen without a field asks for a text: a vote's matter, or an answer."""
+    return "Biểu quyết việc gì?" in screen or "có ý kiến về điểm của mình" in screen
 
 
 def drop_counters(screen):
