@@ -6,7 +6,6 @@ from handlers.toolkit.formatting import office_name
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.screen import NO_WORDS, join_lines
 from handlers.toolkit.turn import Turn
-from models.elections.queries.election import OFFICE_OF
 from models.honours.rules.honours import strip_honour_prefix
 from models.people.tables import Office
 from models.scoring.tables import Period, PeriodCode
@@ -14,10 +13,13 @@ from models.voting.queries.due_decisions import (
     Decision,
     ReviewState,
     is_decision_due,
-    list_vacant_offices,
     load_period_review,
 )
-from models.voting.queries.undecided_matters import list_undecided_honours, list_undecided_offices
+from models.voting.queries.undecided_matters import (
+    list_offices_to_elect,
+    list_undecided_honours,
+    list_undecided_offices,
+)
 
 
 def warn_of_undecided_matters(turn: Turn, period: Period) -> Markup:
@@ -31,7 +33,7 @@ def warn_of_undecided_matters(turn: Turn, period: Period) -> Markup:
     offices = list_undecided_offices(turn.session, review)
     elections = [_name_election(office, review, t) for office in offices]
 
-    vacant = (OFFICE_OF[kind] for kind in list_vacant_offices(turn.session, review))
+    vacant = list_offices_to_elect(turn.session, review)
     coming = [_name_election(office, review, t) for office in vacant if office not in offices]
     if not honours and is_decision_due(turn.session, review, Decision.HONOURS):
         coming.insert(0, t("Honours").unescape())

@@ -1,4 +1,4 @@
-"""The honours and offices on which the units were asked, and which still have no winner."""
+"""The honours and offices of a year that still have no winner."""
 
 from collections import Counter
 
@@ -37,6 +37,11 @@ def list_undecided_honours(session: Session, cluster_id: int, year: int) -> list
 
 def _is_inconclusive(motion: Motion) -> bool:
     return motion.state is not MotionState.CLOSED or read_count(motion.result).seats_left > 0
+
+
+def list_offices_to_elect(session: Session, review: ReviewState) -> list[Office]:
+    """List next year's vacant offices, whether or not the units have voted on them."""
+    return [OFFICE_OF[kind] for kind in list_vacant_offices(session, review)]
 
 
 def list_undecided_offices(session: Session, review: ReviewState) -> list[Office]:
