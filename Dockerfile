@@ -3,7 +3,7 @@
 #   -e PUBLIC_URL=https://… -e TRUSTED_PROXIES=172.17.0.1 thidua-bot
 # docker exec thidua thidua admin    # prints the set-up link
 # A proxy on the host arrives from Docker's gateway, 172.17.0.1 by default. With only a bot, leave both settings out.
-FROM python:3.13-slim
+FROM python:3.14-slim
 
 RUN useradd --system --uid 10001 thidua && install -d -o thidua -m 700 /data /keys
 WORKDIR /build

@@ -1,10 +1,10 @@
 # Each target prepares what it needs: a .venv from this machine's Python, uv if it is there.
 
 PORT ?= 8080
-NEW_ENOUGH := import sys; sys.exit(sys.version_info < (3, 11))
-# Every locked library has wheels for these versions. A newer Python is used only if it is named.
-HAS_WHEELS := import sys; sys.exit(not (3, 11) <= sys.version_info < (3, 15))
-PYTHON ?= $(shell for each in python3 python3.14 python3.13 python3.12 python3.11; do \
+NEW_ENOUGH := import sys; sys.exit(sys.version_info < (3, 14))
+# python-crfsuite has no wheel for a newer Python, which is therefore used only if it is named.
+HAS_WHEELS := import sys; sys.exit(sys.version_info[:2] != (3, 14))
+PYTHON ?= $(shell for each in python3 python3.14; do \
   $$each -c '$(HAS_WHEELS)' 2>/dev/null && echo $$each && break; done)
 VENV := .venv
 BIN := $(VENV)/bin
@@ -112,7 +112,7 @@ intents: $(VENV)/.dev ## train the models that read typed requests (five minutes
 migration: $(VENV)/.dev ## draft the next migration from the tables (NAME="Add a caption")
 	$(BIN)/python -m tests.new_migration "$(NAME)"
 
-LOCK := uv pip compile -q --universal --python-version 3.11 --generate-hashes \
+LOCK := uv pip compile -q --universal --python-version 3.14 --generate-hashes \
   --no-emit-index-url --no-header --no-annotate
 
 lock: ## resolve the dependencies anew (needs uv); what tests add bounds what runs
@@ -126,8 +126,8 @@ clean: ## remove what the targets made
 
 $(VENV)/bin/python:
 	@$(or $(PYTHON),false) -c '$(NEW_ENOUGH)' || { \
-	  echo "Python 3.11 to 3.14 is needed. Install one of these, then run make again."; \
-	  echo "A newer one needs C++ and Rust compilers. To use it, name it: make run PYTHON=python3"; \
+	  echo "Python 3.14 is needed. Install it, then run make again."; \
+	  echo "A newer one needs a C++ compiler. To use it, name it: make run PYTHON=python3"; \
 	  exit 1; }
 ifeq ($(UV),)
 	$(PYTHON) -m venv $(VENV) || { rm -rf $(VENV); exit 1; }
@@ -136,6 +136,8 @@ else
 endif
 
 $(VENV)/.run: requirements.lock | $(VENV)/bin/python
+	@$(BIN)/python -c '$(NEW_ENOUGH)' || { \
+	  echo "$(VENV) was made with a Python before 3.14. Run make clean, then make again."; exit 1; }
 	$(INSTALL) -r requirements.lock $(FETCHED)
 	@touch $@
 

@@ -3,11 +3,11 @@
 import io
 import sys
 
-OLDEST = (3, 11)
+OLDEST = (3, 14)
 if sys.version_info < OLDEST:
     sys.exit(
         f"Thi Dua Bot needs Python {'.'.join(map(str, OLDEST))} or newer, and this is "
-        f"{sys.version.split()[0]}. Install 3.13, and name it: make run PYTHON=python3.13"
+        f"{sys.version.split()[0]}. Install 3.14, and name it: make run PYTHON=python3.14"
     )
 
 import gc  # noqa: E402 - see above

@@ -225,7 +225,7 @@ class Config(BaseSettings):
         description="Domains that are reached without that proxy, separated by commas.",
     )
 
-    _environment: "Config | None" = PrivateAttr(default=None)
+    _environment: Config | None = PrivateAttr(default=None)
 
     @property
     def offers_push(self) -> bool:
@@ -410,7 +410,7 @@ class Config(BaseSettings):
         return None if place == self.database_url else Path(place)
 
     @property
-    def environment(self) -> "Config":
+    def environment(self) -> Config:
         """These settings without those that were entered in the administrator's browser."""
         return self._environment or self
 
@@ -418,13 +418,13 @@ class Config(BaseSettings):
         """Say whether a group of settings comes from the environment or `.env` alone."""
         return group in SERVER_ONLY or bool(getattr(self.environment, GROUPS[group][0]))
 
-    def with_values(self, values: Mapping[str, str]) -> "Config":
+    def with_values(self, values: Mapping[str, str]) -> Config:
         """Return a copy with these values replaced. Raises ValidationError."""
         changed = Config(_env_file=None, **{**self.model_dump(), **values})
         changed._environment = self.environment
         return changed
 
-    def with_stored(self) -> "Config":
+    def with_stored(self) -> Config:
         """Return the environment's settings, plus the stored groups that it does not set."""
         config = self.environment
         for group, values in read_groups(self.keys_dir).items():
@@ -433,7 +433,7 @@ class Config(BaseSettings):
                     config = config.with_values(values)
         return config
 
-    def placed(self, folder: Path) -> "Config":
+    def placed(self, folder: Path) -> Config:
         """Return a copy whose relative paths are resolved against a folder."""
         return self.model_copy(
             update={

@@ -9,7 +9,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, suppress
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import Engine, event, inspect, make_url, text
 from sqlalchemy.exc import InterfaceError, OperationalError
@@ -28,7 +28,6 @@ from models.shared.topic_versions import get_changed
 if TYPE_CHECKING:
     from alembic.config import Config as AlembicConfig
 
-T = TypeVar("T")
 
 TRANSIENT = (OperationalError, InterfaceError, PoolTimeout, OSError)
 """Errors of a database or disk that is unreachable, locked or full. The work is retried."""
@@ -140,7 +139,7 @@ class Database:
         self._committer = GroupCommitter(self.engine, self.in_thread)
         self.relay = Relay(self.engine)
 
-    def do(self, work: Callable[[Session], T]) -> T:
+    def do[T](self, work: Callable[[Session], T]) -> T:
         """Run `work` in one transaction in this thread (command line, tests, worker threads)."""
         bind = self._committer.connection or self.engine
         with WorkSession(bind, expire_on_commit=False) as session, session.begin():
@@ -149,7 +148,7 @@ class Database:
             self.relay.publish(topics)
         return result
 
-    def read(self, work: Callable[[Session], T]) -> T:
+    def read[T](self, work: Callable[[Session], T]) -> T:
         """Run `work`, which only reads, in this thread. However long it takes, no writer waits."""
         with self.engine.connect() as connection:
             driver = connection.connection.driver_connection
@@ -159,11 +158,11 @@ class Database:
             with Session(connection) as session:
                 return work(session)
 
-    async def run(self, work: Callable[[Session], T]) -> T:
+    async def run[T](self, work: Callable[[Session], T]) -> T:
         """Run `work` in one transaction in a worker thread, so the event loop is not blocked."""
         return await self.soon(partial(self.do, work))
 
-    def soon(self, work: Callable[[], T]) -> "asyncio.Future[T]":
+    def soon[T](self, work: Callable[[], T]) -> asyncio.Future[T]:
         """Schedule a function that calls `do` in a worker thread, and return its future.
 
         On SQLite it runs after all earlier work, and may share a commit with other work. So it must
@@ -171,7 +170,7 @@ class Database:
         """
         return self._committer.submit(work) if self.is_sqlite else self.in_thread(work)
 
-    def in_thread(self, work: Callable[[], T]) -> "asyncio.Future[T]":
+    def in_thread[T](self, work: Callable[[], T]) -> asyncio.Future[T]:
         """Run a function in a worker thread, outside any group commit."""
         return asyncio.get_running_loop().run_in_executor(self._threads, work)
 
@@ -247,7 +246,7 @@ class Database:
         self.engine.dispose()
 
 
-def alembic_config(url: str) -> "AlembicConfig":
+def alembic_config(url: str) -> AlembicConfig:
     """Build Alembic's configuration in code, so that no `alembic.ini` is needed."""
     from alembic.config import Config as AlembicConfig
 

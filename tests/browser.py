@@ -73,7 +73,7 @@ def _endpoint() -> str:
     raise RuntimeError("Chromium did not say where it listens")
 
 
-def _stop(process: "subprocess.Popen[str]", folder: str) -> None:
+def _stop(process: subprocess.Popen[str], folder: str) -> None:
     os.killpg(process.pid, signal.SIGKILL)  # what was started may be only the browser's script
     process.wait()
     shutil.rmtree(folder, ignore_errors=True)

@@ -81,7 +81,7 @@ def remembered_conversation(step):
         try:
             inputs = args, options, _read_memory(parts), _read_files(stage)
             before = _dump(inputs, parts, is_key=True)
-        except (pickle.PicklingError, AttributeError):  # a lambda cannot be compared
+        except pickle.PicklingError, AttributeError:  # a lambda cannot be compared
             return await step(stage, *args, **options)
         key = _make_key(step, stage, before)
         if outcome := _OUTCOMES.get(key):

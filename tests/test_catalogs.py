@@ -129,7 +129,7 @@ def test_messages_can_be_filled(messages):
         for text in ids_of(message) + texts_of(message):
             try:
                 _ = text % dict.fromkeys(placeholders(ids_of(message)) | COUNT, 1)
-            except (KeyError, TypeError, ValueError):
+            except KeyError, TypeError, ValueError:
                 unfillable.append(text)
 
     assert unfillable == [], "a literal percent sign is written %%"

@@ -26,7 +26,7 @@ jobs:
     env:
       DEBIAN_FRONTEND: noninteractive
     container:
-      image: python:3.11-bookworm # .ci/install installs Debian's packages, as root
+      image: python:3.14-bookworm # .ci/install installs Debian's packages, as root
       options: --init --shm-size 2g # reaps the processes that tests kill; room for Chromium
     steps:
       - uses: actions/checkout@v5
@@ -43,7 +43,7 @@ jobs:
       - if: matrix.part != 'quick'
         uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       - if: matrix.part != 'quick'
         uses: mamba-org/setup-micromamba@v2
       # Not a service container: the tests expect the server at 127.0.0.1, without a password.
@@ -79,6 +79,9 @@ jobs:
           pattern: guards-*
           path: .guards
           merge-multiple: true
+      - uses: actions/setup-python@v6
+        with:
+          python-version-file: .python-version
       - run: python3 -m tests.guards check
 
   windows:
@@ -96,7 +99,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.12"
+          python-version-file: .python-version
       # The commands of docs/windows.md, one a step: PowerShell goes on after a failed program.
       - run: python -m venv $env:PROGRAM
       - run: '& "$env:PROGRAM\Scripts\python" -m pip install --require-hashes -r requirements.lock'

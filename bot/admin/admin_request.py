@@ -5,7 +5,6 @@ from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import partial
-from typing import TypeVar
 from urllib.parse import quote
 
 from sqlmodel import Session, select
@@ -32,7 +31,6 @@ from models.people.tables import Cluster
 from models.shared.refusals import Refusal
 from models.voting.actions.corrections.comparison import keep_decisions
 
-T = TypeVar("T")
 REFUSED = 422
 
 
@@ -79,7 +77,7 @@ class Visit:
         """Return the settings as they are stored now, even before the server has taken them up."""
         return self.services.config.with_stored()
 
-    async def run(self, work: Callable[[Session], T], cluster_code: str = "") -> T:
+    async def run[T](self, work: Callable[[Session], T], cluster_code: str = "") -> T:
         """Run work in one transaction. It must leave alone what a cluster's units have decided.
 
         That cluster is the one of `cluster_code`, or else of the URL.

@@ -107,7 +107,7 @@ def _read_day(visit: Visit) -> datetime:
         return read_start(visit.get("day"), visit.now)
     except DateInPast:
         raise ConferenceDayPast from None
-    except (NotADate, NoSuchDay):
+    except NotADate, NoSuchDay:
         example = visit.t.date(get_local_date(visit.now) + timedelta(days=30))
         raise ConferenceDayUnread(str(example)) from None
 

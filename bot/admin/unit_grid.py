@@ -63,7 +63,7 @@ class UnitForm:
     units: dict[int, ListedUnit]
 
     @classmethod
-    def read(cls, rows: Sequence[Cells], roles: Mapping[int, str] | None = None) -> "UnitForm":
+    def read(cls, rows: Sequence[Cells], roles: Mapping[int, str] | None = None) -> UnitForm:
         """Read a list. Its units get the first slots; of a long paper only they are kept."""
         listed = read_list(rows, roles)
         if len(listed) > MOST_ROWS:
@@ -83,13 +83,13 @@ class UnitForm:
         return cls(lines, dict(roles or list_roles(listed)), units)
 
     @classmethod
-    def restore(cls, typed: Mapping[str, str]) -> "UnitForm":
+    def restore(cls, typed: Mapping[str, str]) -> UnitForm:
         """Read the submitted form; a unit whose name was cleared is left out."""
         try:
             rows, roles = json.loads(typed.get("list") or "[[], {}]")
             lines = [UnitLine(int(a), list(map(str, b)), str(c), bool(d)) for a, b, c, d in rows]
             form = cls(lines, {int(at): str(role) for at, role in roles.items()}, {})
-        except (ValueError, TypeError, AttributeError, OverflowError, RecursionError):
+        except ValueError, TypeError, AttributeError, OverflowError, RecursionError:
             raise UnknownButton from None
         slots = [int(key[5:]) for key in typed if re.fullmatch(r"name\.[0-9]{1,4}", key)]
         known = [line.slot for line in lines]

@@ -211,5 +211,5 @@ def _read_notes(path: Path) -> _Notes | None:
     """Read a file of notes; None if it is missing or damaged. Raises OSError."""
     try:
         return _Notes.model_validate_json(path.read_bytes())
-    except (FileNotFoundError, ValidationError):
+    except FileNotFoundError, ValidationError:
         return None

@@ -61,7 +61,7 @@ def admin(
 
 
 def print_start_code(
-    config: "Config", database: "Database", now: datetime, chat: str, to: Console = out
+    config: Config, database: Database, now: datetime, chat: str, to: Console = out
 ) -> bool:
     """Print a code that starts the first cluster in a chat; say whether there is none yet."""
     from bot.telegram.bot_name import read_bot_name
@@ -86,7 +86,7 @@ def print_start_code(
     return True
 
 
-def print_first_link(config: "Config", database: "Database", now: datetime) -> None:
+def print_first_link(config: Config, database: Database, now: datetime) -> None:
     """Print the set-up link if nobody administers yet."""
     from bot.admin.links import offer_first_link
     from models.people.queries.members import has_any_cluster

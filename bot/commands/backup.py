@@ -78,7 +78,7 @@ def _locate_newest_backup() -> Path:
     try:
         with open_migrated_database(config, read_only=True) as database:
             newest = find_newest_backup(config, database, read_time())
-    except (NoDatabaseYet, DamagedDatabase, SQLAlchemyError):  # just when a backup is needed
+    except NoDatabaseYet, DamagedDatabase, SQLAlchemyError:  # just when a backup is needed
         newest = find_only_owners_newest(config)
     if newest is None:
         raise NoNightlyBackup(config.backup_dir)

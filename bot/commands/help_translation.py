@@ -50,7 +50,7 @@ def _list_parts(command: Any) -> Iterator[Any]:
         yield from _list_parts(subcommand)
 
 
-def _translate(command: Any, t: "Translator") -> None:
+def _translate(command: Any, t: Translator) -> None:
     """Translate the help of a command, its options and its subcommands."""
     given = {
         "help": t("Show this message and exit."),
@@ -65,7 +65,7 @@ def _translate(command: Any, t: "Translator") -> None:
             subcommand.rich_help_panel = str(t(subcommand.rich_help_panel))
 
 
-def _name_the_parts(t: "Translator") -> None:
+def _name_the_parts(t: Translator) -> None:
     """Translate the headings and labels that Typer adds to the help."""
     from typer import rich_utils  # late: it loads Markdown and syntax highlighting
 

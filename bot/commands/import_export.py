@@ -309,5 +309,5 @@ def criteria_copy(
     _say_version(cluster, row)
 
 
-def _say_version(cluster: str, row: "CriteriaSet") -> None:
+def _say_version(cluster: str, row: CriteriaSet) -> None:
     print_line(f"{cluster} {row.year}: version {row.version}, {row.state.value}")

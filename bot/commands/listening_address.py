@@ -33,7 +33,7 @@ def use_listening_address(config: Config) -> Config:
         require_free_port(address, "WEB_LISTEN")
     except PortTaken:
         return config.model_copy(update={"web_listen": address})
-    except (OSError, ValueError):
+    except OSError, ValueError:
         pass
     # A note whose port is free was left by a process that was killed.
     return config

@@ -64,7 +64,7 @@ def lock_sqlite_file(path: Path | None) -> Iterator[None]:
         yield
 
 
-def migrate_unless_served(database: "Database", path: Path | None) -> None:
+def migrate_unless_served(database: Database, path: Path | None) -> None:
     """Migrate a database whose SQLite file, if any, is `path`. Raises OlderVersionRunning."""
     try:
         with lock_sqlite_file(path):

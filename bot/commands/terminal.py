@@ -49,14 +49,14 @@ def spell_program() -> str:
     return str(script)
 
 
-def get_translator() -> "Translator":
+def get_translator() -> Translator:
     """Return the translator for the language of the command line."""
     from handlers.toolkit.i18n import translator as of
 
     return of(choose_language()).keep_dates_numeric()
 
 
-def load_config_or_exit(*, storage_only: bool = False, uses_proxy: bool = False) -> "Config":
+def load_config_or_exit(*, storage_only: bool = False, uses_proxy: bool = False) -> Config:
     """Load the configuration and set up logging; on errors, print them and exit with 2.
 
     With `storage_only`, errors in settings that do not concern storage are only warnings. So is
@@ -137,8 +137,8 @@ def require_installation_folder() -> None:
 
 @contextmanager
 def open_migrated_database(
-    config: "Config", *, begin: bool = False, read_only: bool = False
-) -> "Iterator[Database]":
+    config: Config, *, begin: bool = False, read_only: bool = False
+) -> Iterator[Database]:
     """Open the database at the newest schema. Only `begin` creates a new file.
 
     With `read_only`, an older database stays unchanged and a migrated copy is read. Otherwise
@@ -164,13 +164,13 @@ def open_migrated_database(
             note_sign_outs_of_command(config, database, read_time())
 
 
-def open_database_for_reading() -> "AbstractContextManager[Database]":
+def open_database_for_reading() -> AbstractContextManager[Database]:
     """Open the database for a command that changes nothing and needs no other setting."""
     return open_migrated_database(load_config_or_exit(storage_only=True), read_only=True)
 
 
 @contextmanager
-def open_database(config: "Config", *, begin: bool = False) -> "Iterator[Database]":
+def open_database(config: Config, *, begin: bool = False) -> Iterator[Database]:
     """Open the database with whatever schema it has. Only `begin` makes a new file."""
     from bot.database import Database
     from bot.system.refusals import NoDatabaseYet
@@ -190,7 +190,7 @@ def open_database(config: "Config", *, begin: bool = False) -> "Iterator[Databas
         yield database
 
 
-def read_revision(database: "Database") -> str:
+def read_revision(database: Database) -> str:
     """Return the schema's revision, empty if there is none. Raises BusyDatabase."""
     from sqlalchemy.exc import OperationalError
 
@@ -212,7 +212,7 @@ def _refuse_second_database() -> None:
 
 
 @contextmanager
-def show_progress(doing: str) -> "Iterator[Callable[[int, int], None]]":
+def show_progress(doing: str) -> Iterator[Callable[[int, int], None]]:
     """Show a progress bar during the block; yield its callback, which takes (done, total)."""
     from rich.progress import Progress
 
@@ -271,7 +271,7 @@ def _said(error: Exception) -> tuple[list[str], str]:
     return [], ""
 
 
-def _describe_error(error: Exception, t: "Translator") -> str:
+def _describe_error(error: Exception, t: Translator) -> str:
     """Translate the most common file errors, which the system reports only in English."""
     path = getattr(error, "filename", None)
     match error:
@@ -284,7 +284,7 @@ def _describe_error(error: Exception, t: "Translator") -> str:
     return str(error)
 
 
-def _outcome(error: "FaultyFileError", t: "Translator") -> str:
+def _outcome(error: FaultyFileError, t: Translator) -> str:
     from bot.system.refusals import UnsettledError
 
     if isinstance(error, UnsettledError):

@@ -108,7 +108,7 @@ def _kinds(content: bytes) -> tuple[frozenset[str], str]:
 
     try:
         matches = puremagic.magic_string(content)
-    except (puremagic.PureError, ValueError):
+    except puremagic.PureError, ValueError:
         matches = []
     kinds = {match.mime_type for match in matches}
     if b"%PDF-" in content[:1024]:  # PDF readers ignore bytes before the header

@@ -38,9 +38,9 @@ def clean_picture(content: bytes, decoder: str) -> tuple[str, bytes]:
             image.thumbnail((SIDE_LIMIT, SIDE_LIMIT), Image.Resampling.LANCZOS)
             upright = ImageOps.exif_transpose(image)
             return _encode(_on_white(upright), lossless=decoder in ("PNG", "GIF"))
-    except (Image.DecompressionBombError, Image.DecompressionBombWarning):
+    except Image.DecompressionBombError, Image.DecompressionBombWarning:
         raise ImageTooLarge(limit) from None
-    except (OSError, SyntaxError, ValueError, EOFError):
+    except OSError, SyntaxError, ValueError, EOFError:
         raise FileDamaged from None
 
 
@@ -76,7 +76,7 @@ def fits_photo(content: bytes) -> bool:
     try:
         with Image.open(io.BytesIO(content)) as image:
             short, long = sorted(image.size)
-    except (OSError, SyntaxError, ValueError, Image.DecompressionBombError):
+    except OSError, SyntaxError, ValueError, Image.DecompressionBombError:
         return False
     return (
         len(content) <= PHOTO_BYTES and short + long <= PHOTO_SIDES and long <= PHOTO_RATIO * short

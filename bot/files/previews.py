@@ -32,7 +32,7 @@ def count_pages(content: bytes) -> int:
         return 0
 
 
-def _shrink_picture(content: bytes, page: int, side: int) -> "Image | None":
+def _shrink_picture(content: bytes, page: int, side: int) -> Image | None:
     from PIL import Image
 
     if page != 1:
@@ -42,7 +42,7 @@ def _shrink_picture(content: bytes, page: int, side: int) -> "Image | None":
     return image
 
 
-def _render_pdf_page(content: bytes, page: int, side: int) -> "Image | None":
+def _render_pdf_page(content: bytes, page: int, side: int) -> Image | None:
     import pypdfium2
 
     try:

@@ -15,7 +15,7 @@ import threading
 import time
 from collections.abc import Callable
 from contextlib import suppress
-from typing import IO, Any, TypeVar, TypeVarTuple, cast
+from typing import IO, Any, cast
 
 from bot.files.worker_process import IDLE_SECONDS, Crashed, Job, Raised
 from bot.system.logs import LOG
@@ -29,9 +29,6 @@ _START = (
 )
 _INHERITED = ("PATH", "HOME", "LANG", "LC_", "LD_", "PYTHON", "SYSTEMROOT", "PROGRAMFILES")
 """Prefixes of the environment variables that a worker gets: no token, no password."""
-
-Result = TypeVar("Result")
-Args = TypeVarTuple("Args")
 
 
 class WorkerError(Exception):
@@ -70,7 +67,7 @@ class _Worker:
             pickle.dump((TIME_LIMIT, pickled), self._jobs)
             self._jobs.flush()
             answer = pickle.load(self._results)  # noqa: S301 - from our child
-        except (EOFError, OSError, pickle.UnpicklingError):
+        except EOFError, OSError, pickle.UnpicklingError:
             late = time.monotonic() - self._used_at >= TIME_LIMIT
             LOG.warning("worker ended cause=%s", "time" if late else "died")
             raise (ReadingTooSlow(TIME_LIMIT) if late else ReadingStopped()) from None
@@ -109,7 +106,7 @@ class Workers:
     def __init__(self) -> None:
         self._busy: set[_Worker] = set()
 
-    def run(self, function: Callable[[*Args], Result], *args: *Args) -> Result:
+    def run[Result, *Args](self, function: Callable[[*Args], Result], *args: *Args) -> Result:
         """Call a module-level function in a worker and wait for its result.
 
         Our own exceptions are raised here as they were there; any other becomes a WorkerError.

@@ -115,7 +115,7 @@ class _Loader(getattr(yaml, "CSafeLoader", yaml.SafeLoader)):  # type: ignore[mi
     def construct_object(self, node: yaml.Node, deep: bool = False) -> Any:
         try:
             return super().construct_object(node, deep)
-        except (ValueError, LookupError, AttributeError, ArithmeticError):
+        except ValueError, LookupError, AttributeError, ArithmeticError:
             if isinstance(node, yaml.ScalarNode):
                 return node.value
             raise

@@ -255,7 +255,7 @@ class Upkeep:
         while self._redraws:
             redraws = set(self._redraws)
             await asyncio.gather(*redraws, return_exceptions=True)
-            # Since Python 3.12, gathering finished tasks lets no callback run that would do this.
+            # Gathering finished tasks lets no callback run that would do this.
             self._redraws -= redraws
 
     async def stop(self) -> None:

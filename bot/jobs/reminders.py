@@ -141,7 +141,7 @@ class ReminderJobs:
         except RateLimited as error:
             self._not_before = asyncio.get_running_loop().time() + error.seconds
             return False
-        except (MessageNotFound, MessageRejected, ChatUnreachable):
+        except MessageNotFound, MessageRejected, ChatUnreachable:
             return True  # it can never be edited
         except Exception as error:  # noqa: BLE001 - its claim expires, and it is tried again
             log_error("follow-up", error)

@@ -191,10 +191,10 @@ def _read_key_file(path: Path) -> bytes:
     return content
 
 
-def _opened(box: "SealedBox[PrivateKey]", envelope: bytes) -> bytes | None:
+def _opened(box: SealedBox[PrivateKey], envelope: bytes) -> bytes | None:
     try:
         return bytes(box.decrypt(envelope))
-    except (CryptoError, ValueError, TypeError):
+    except CryptoError, ValueError, TypeError:
         return None
 
 

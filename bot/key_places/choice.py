@@ -68,7 +68,7 @@ def read_choice(config: Config) -> Choice | None:
     """Return the choice of the last start; None if there is none that can be read."""
     try:
         return Choice.model_validate_json((config.keys_dir / _STORED).read_bytes())
-    except (OSError, ValidationError):
+    except OSError, ValidationError:
         return None
 
 

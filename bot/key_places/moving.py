@@ -85,7 +85,7 @@ def find_original(keys_dir: Path, key_file: Path) -> Path | None:
     owner = read_owner(key_file.parent)
     try:
         locate_note(owner, key_file.stem).stat()
-    except (FileNotFoundError, NotADirectoryError):
+    except FileNotFoundError, NotADirectoryError:
         return None
     return None if owner.samefile(keys_dir) else owner  # one folder may have two paths
 

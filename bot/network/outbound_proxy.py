@@ -65,7 +65,7 @@ def load_proxy_settings() -> ProxySettings:
     by_scheme = getproxies()
     try:
         config = read_config(find_installation_folder(), needed={"https_proxy", "no_proxy"})
-    except (ConfigError, OSError):  # reported by whoever loads the settings
+    except ConfigError, OSError:  # reported by whoever loads the settings
         return ProxySettings(by_scheme, no_proxy="")
     if config.https_proxy and "https" not in getproxies_environment():
         by_scheme["https"] = config.https_proxy.get_secret_value()
@@ -83,7 +83,7 @@ def make_ssl_context() -> ssl.SSLContext:
     Left to themselves, httpx and OpenSSL would trust `SSL_CERT_FILE` instead of the others.
     """
     context = httpx.create_ssl_context(trust_env=False)
-    # Python 3.13 turned on these checks of form, which many inspecting proxies' certificates fail.
+    # Python's default has these checks of form, which many inspecting proxies' certificates fail.
     # The chain, its dates and the host name are verified without them.
     context.verify_flags &= ~ssl.VERIFY_X509_STRICT
 
@@ -96,7 +96,7 @@ def make_ssl_context() -> ssl.SSLContext:
     if file := os.environ.get("SSL_CERT_FILE") or _read_authority_from_env_file():
         try:
             _trust_authority(context, Path(file))
-        except (OSError, ValueError):  # the second: an empty file
+        except OSError, ValueError:  # the second: an empty file
             LOG.error("SSL_CERT_FILE cannot be read: only public authorities are trusted.")
     return context
 
@@ -113,7 +113,7 @@ def _read_authority_from_env_file() -> str:
     folder = find_installation_folder()
     try:
         file = read_config(folder, needed={"ssl_cert_file"}).ssl_cert_file
-    except (ConfigError, OSError):  # reported by whoever loads the settings
+    except ConfigError, OSError:  # reported by whoever loads the settings
         return ""
     return file and str(folder / file)
 

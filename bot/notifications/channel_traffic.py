@@ -54,7 +54,7 @@ class CallLog:
         if direction:
             self.failures[direction] = None
 
-    def drain(self) -> "CallLog":
+    def drain(self) -> CallLog:
         """Return all that was noted, and forget it."""
         noted = replace(self)
         self.errors = Counter()

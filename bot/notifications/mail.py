@@ -15,7 +15,7 @@ from email.mime.base import MIMEBase
 from email.mime.multipart import MIMEMultipart
 from email.mime.text import MIMEText
 from email.utils import format_datetime, formataddr
-from typing import Literal, TypeVar
+from typing import Literal
 
 from bot.config import split_sender
 from bot.sending.channel import (
@@ -30,7 +30,6 @@ from bot.sending.channel import (
 from bot.system.logs import LOG
 from bot.timing.clock import Clock, system_clock
 
-T = TypeVar("T")
 TIMEOUT = 15.0
 BUSY_SECONDS = 300.0
 """Seconds until a server that reports a temporary failure is tried again."""
@@ -165,7 +164,7 @@ class Mail:
     async def stop(self) -> None:
         """Do nothing: no connection stays open."""
 
-    def _with_server(self, work: Callable[[smtplib.SMTP], T]) -> T:
+    def _with_server[T](self, work: Callable[[smtplib.SMTP], T]) -> T:
         try:
             wire = self._connected()
             try:

@@ -54,7 +54,7 @@ class PaperSender:
         is_last = mail.attempts >= MOST_ATTEMPTS
         try:
             await self._notifier.notify(await self._build_mail(mail))
-        except (ChatUnreachable, Refusal):
+        except ChatUnreachable, Refusal:
             is_last = True
         except ChannelError as error:
             code = error.words if isinstance(error, NotConfigured) else error.code

@@ -46,7 +46,7 @@ def read_retry_after(header: str, now: datetime) -> float:
         return float(header)
     try:
         until = parsedate_to_datetime(header)
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return BUSY_SECONDS
     seconds = (until.replace(tzinfo=until.tzinfo or UTC) - now).total_seconds()
     return seconds if seconds > 0 else BUSY_SECONDS
@@ -60,7 +60,7 @@ class WebPusher:
         public_url: str,
         contact: str,
         clock: Clock,
-        transport: "httpx.AsyncBaseTransport | None" = None,
+        transport: httpx.AsyncBaseTransport | None = None,
     ) -> None:
         self._contact = contact or f"postmaster@{urlsplit(public_url).hostname}"
         self._tokens = dict[tuple[str | None, str], tuple[float, str]]()
@@ -69,7 +69,7 @@ class WebPusher:
         self._transport = transport
 
     @cached_property
-    def _client(self) -> "httpx.AsyncClient":
+    def _client(self) -> httpx.AsyncClient:
         from bot.network.outbound_proxy import make_client
 
         return make_client(TIMEOUT, self._transport)

@@ -147,7 +147,7 @@ class GroupSender:
             return partial(record, retry_after=timedelta(seconds=error.seconds))
         except QuotaExhausted:
             return partial(record, problem=GroupProblem.SPENT, retry_after=QUOTA_RETRY_AFTER)
-        except (ChannelUnavailable, NotConfigured):
+        except ChannelUnavailable, NotConfigured:
             pause = RETRY_AFTER[min(outgoing.attempts, len(RETRY_AFTER) - 1)]
             problem = GroupProblem.UNANSWERED if pause == RETRY_AFTER[-1] else None
             return partial(record, problem=problem, retry_after=pause)

@@ -7,7 +7,7 @@ from collections.abc import Awaitable, Callable, Collection, Mapping
 from contextlib import suppress
 from dataclasses import replace
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 from sqlmodel import Session
 from starlette.requests import Request
@@ -49,7 +49,6 @@ BALLOT_BLOCK = 32 * 1024
 """A ballot paper is padded to a multiple of these bytes: encryption hides words, not lengths."""
 
 Accept = Callable[[list[Mapping[str, Any]]], Awaitable[None]]
-T = TypeVar("T")
 
 
 class Talk:
@@ -253,7 +252,7 @@ class Talk:
     def _name_subject(self, request: Request, version: TabVersion) -> tuple[str, ...]:
         return self._visits.token(request), str(version)
 
-    async def _read(self, request: Request, work: Callable[[Screens], T]) -> T:
+    async def _read[T](self, request: Request, work: Callable[[Screens], T]) -> T:
         key = BrowserKey(self._visits.token(request))
         return await self._reader.run(request, lambda turn: work(self._make_screens(turn, key)))
 

@@ -3,7 +3,6 @@
 import asyncio
 import re
 from collections.abc import Callable
-from typing import TypeVar, TypeVarTuple
 
 from starlette.exceptions import HTTPException
 from starlette.requests import Request
@@ -23,9 +22,6 @@ LARGE_SIDE = 1800
 AT_ONCE = 2
 CACHED = {"Cache-Control": "private, max-age=86400, immutable", "Vary": "Cookie"}
 """The address names the content. `Vary` keeps it from the next person at the same browser."""
-
-Result = TypeVar("Result")
-Args = TypeVarTuple("Args")
 
 
 class Previews:
@@ -62,7 +58,7 @@ class Previews:
             return await self._run(count_pages, file.stored) or 0
         return int(file.kind == "picture")
 
-    async def _run(
+    async def _run[Result, *Args](
         self, job: Callable[[bytes, *Args], Result], sha256: str, *args: *Args
     ) -> Result | None:
         def run() -> Result:
@@ -71,5 +67,5 @@ class Previews:
         try:
             async with self._slots:
                 return await asyncio.to_thread(run)
-        except (Refusal, WorkerError):
+        except Refusal, WorkerError:
             return None

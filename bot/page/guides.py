@@ -64,7 +64,7 @@ def _render_guide(path: Path) -> Markup:
     return render_template("guide.html", translator("vi"), intro=sections[0], tasks=sections[1:])
 
 
-def _adapt_to_page(token: "Token", block: "Token") -> None:
+def _adapt_to_page(token: Token, block: Token) -> None:
     """Point a link at a guide's address instead of its file; make a picture load lazily."""
     from PIL import Image  # late, to keep start-up short
 

@@ -54,7 +54,7 @@ class Tickets:
         """Return a ticket's watch with the time that is left; None unless it is valid."""
         try:
             content = self._box.decrypt(urlsafe_b64decode(f"{ticket}=="), _encode(subject))
-        except (CryptoError, ValueError):
+        except CryptoError, ValueError:
             return None
         changes, seconds, issued_at = _NUMBERS.unpack_from(content)
         topics, own = json.loads(content[_NUMBERS.size :])

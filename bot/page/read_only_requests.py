@@ -3,7 +3,6 @@
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
 from datetime import datetime
-from typing import TypeVar
 
 from sqlalchemy import text
 from sqlmodel import Session
@@ -19,8 +18,6 @@ from bot.turns.events import Event
 from handlers.toolkit.turn import Turn
 from models.people.actions.signing_in import devices
 from models.shared.shared_reads import is_in_snapshot, share_reads
-
-T = TypeVar("T")
 
 
 @contextmanager
@@ -74,13 +71,13 @@ class PageReader:
         event = Event("tap", who, private=True, user_id=who, language=language, device=device)
         return self._page.dispatcher.make_read_only_turn(session, event, now or self.clock())
 
-    async def run(self, request: Request, work: Callable[[Turn], T], chat: int = 0) -> T:
+    async def run[T](self, request: Request, work: Callable[[Turn], T], chat: int = 0) -> T:
         """Run work in one transaction, bypassing the inbox. Its writes are committed."""
         return await self._database.run(
             lambda session: work(self.make_turn(session, request, chat))
         )
 
-    async def read(self, request: Request, work: Callable[[Turn], T]) -> T:
+    async def read[T](self, request: Request, work: Callable[[Turn], T]) -> T:
         """Run work and return its result, rolling back whatever it writes."""
 
         def read(turn: Turn) -> T:

@@ -65,7 +65,7 @@ class LocalMailServer:
             talk.add_done_callback(self._talks.discard)
         try:
             await _Talk(self, reader, writer).hold()
-        except (_CutError, ConnectionError, asyncio.IncompleteReadError, asyncio.CancelledError):
+        except _CutError, ConnectionError, asyncio.IncompleteReadError, asyncio.CancelledError:
             pass
         finally:
             writer.close()
@@ -148,7 +148,7 @@ class _Talk:
         kind, _, proof = rest.partition(b" ")
         try:
             _, user, password = base64.b64decode(proof, validate=True).decode().split("\0")
-        except (binascii.Error, ValueError):
+        except binascii.Error, ValueError:
             return "501 5.5.2 malformed"
         self._known = kind.upper() == b"PLAIN" and self._server.knows(user, password)
         return "235 2.7.0 welcome" if self._known else "535 5.7.8 who are you?"

@@ -190,7 +190,7 @@ def _config(app: ASGIApp) -> uvicorn.Config:
     )
 
 
-async def _until_started(server: uvicorn.Server, task: "asyncio.Task[None]") -> None:
+async def _until_started(server: uvicorn.Server, task: asyncio.Task[None]) -> None:
     while not server.started:
         if task.done():
             await task

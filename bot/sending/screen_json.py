@@ -167,7 +167,7 @@ def decrypt_screen(stored: StoredScreen, keys: Keys) -> StoredScreen:
         return stored
     try:
         plain = keys.decrypt_choice(stored["seal"], base64.b64decode(stored["veiled"]))
-    except (KeyLost, StoreAway, ValueError):
+    except KeyLost, StoreAway, ValueError:
         return stored
     shown: StoredScreen = json.loads(plain)
     return shown

@@ -2,17 +2,14 @@
 
 import asyncio
 from collections.abc import Awaitable, Callable
-from typing import Generic, TypeVar
 
 from bot.system.logs import log_error
-
-T = TypeVar("T")
 
 GATHER_SECONDS = 0.01
 """How long items are collected before they are written."""
 
 
-class BatchWriter(Generic[T]):
+class BatchWriter[T]:
     """Passes all queued items to `write`, one call at a time.
 
     A failed call is retried with the same items, so `write` must be idempotent.

@@ -124,7 +124,7 @@ def _make_noting_callbacks(app: App, config: Config) -> Callbacks:
     return replace(make_callbacks(app), on_telegram=on_telegram)
 
 
-def _make_telegram(config: Config, calls: CallLog) -> "Connection | None":
+def _make_telegram(config: Config, calls: CallLog) -> Connection | None:
     """Create the connection to Telegram. Without a token, its libraries are not even loaded."""
     if not config.telegram_token:
         return None
@@ -138,7 +138,7 @@ def _make_telegram(config: Config, calls: CallLog) -> "Connection | None":
 
 def _watch_channels(
     app: App,
-    telegram: "Connection | None",
+    telegram: Connection | None,
     notifiers: Mapping[AddressKind, Notifier],
     clock: ServiceClock,
 ) -> None:
@@ -157,7 +157,7 @@ def _load_clock(config: Config) -> ServiceClock:
     return ServiceClock(config.keys_dir)
 
 
-async def _greet(app: App, config: Config, telegram: "Connection | None", welcome: Welcome) -> None:
+async def _greet(app: App, config: Config, telegram: Connection | None, welcome: Welcome) -> None:
     """Make the first calls, which also tell the time; then do what has waited for that."""
     if telegram is not None:
         await telegram.greet_first(_make_noting_callbacks(app, config))

@@ -39,6 +39,6 @@ def read_groups(keys_dir: Path) -> dict[str, dict[str, str]]:
         try:
             values = json.loads(locate_group(keys_dir, group).read_bytes())
             groups[group] = {name: str(values[name]) for name in names}
-        except (OSError, ValueError, LookupError, TypeError):
+        except OSError, ValueError, LookupError, TypeError:
             continue
     return groups

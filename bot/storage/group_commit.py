@@ -12,12 +12,10 @@ from collections import deque
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from sqlalchemy import Connection, Engine
 from sqlalchemy.exc import OperationalError
-
-T = TypeVar("T")
 
 MAX_GROUP_SECONDS = 0.05
 """No more work joins a group after this long, since its first unit waits for its last."""
@@ -118,7 +116,7 @@ class GroupCommitter:
         """The connection of the group that this thread is running; None outside a group."""
         return self._thread.connection
 
-    def submit(self, work: Callable[[], T]) -> asyncio.Future[T]:
+    def submit[T](self, work: Callable[[], T]) -> asyncio.Future[T]:
         """Queue work behind all earlier work; the future resolves after its commit.
 
         Raises RuntimeError after `close`, as an executor does after its shutdown.

@@ -14,7 +14,7 @@ LIVENESS_LOCK = 7_001
 """The first key of each process's advisory lock. Lanes use single keys, which cannot collide."""
 
 
-def require_utf8(connection: "psycopg.Connection[Any]", _record: object) -> None:
+def require_utf8(connection: psycopg.Connection[Any], _record: object) -> None:
     """Check that a new connection can store Vietnamese. Raises DatabaseNotUtf8.
 
     SQL_ASCII stores bytes as they come, so it works if the operator has set the client to UTF-8.

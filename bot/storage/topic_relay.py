@@ -80,13 +80,13 @@ class Relay:
                 log_error("relay", error)
                 self._stopping.wait(RECONNECT_SECONDS)
 
-    def _connect(self) -> "psycopg.Connection[Any]":
+    def _connect(self) -> psycopg.Connection[Any]:
         pooled = self._engine.raw_connection()
         connection = cast("psycopg.Connection[Any]", pooled.driver_connection)
         pooled.detach()  # a connection that listens must not go back to the pool
         return connection
 
-    def _exchange(self, connection: "psycopg.Connection[Any]") -> None:
+    def _exchange(self, connection: psycopg.Connection[Any]) -> None:
         connection.autocommit = True
         # Asked for, because behind PgBouncer `connection.info.backend_pid` is made up.
         [(own_pid,)] = connection.execute("SELECT pg_backend_pid()")
@@ -103,7 +103,7 @@ class Relay:
                 next_ping = time.monotonic() + PING_SECONDS
         self._send_unsent(connection)
 
-    def _send_unsent(self, connection: "psycopg.Connection[Any]") -> None:
+    def _send_unsent(self, connection: psycopg.Connection[Any]) -> None:
         with self._lock:
             topics = list(self._unsent)
             self._unsent = set()

@@ -10,9 +10,7 @@ import socket
 import sys
 from collections.abc import Awaitable, Callable, Coroutine
 from functools import partial
-from typing import Any, TypeVar
-
-T = TypeVar("T")
+from typing import Any
 
 _BROKEN_CONNECTION = {
     59,  # ERROR_UNEXP_NET_ERR
@@ -32,7 +30,7 @@ def run_server(main: Coroutine[Any, Any, None]) -> None:
         asyncio.run(main)
 
 
-async def accept_intact(accept: Callable[[], Awaitable[T]]) -> T:
+async def accept_intact[T](accept: Callable[[], Awaitable[T]]) -> T:
     """Call `accept` until it returns a connection that has not broken while it waited."""
     while True:
         try:

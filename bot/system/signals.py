@@ -8,9 +8,8 @@ from collections.abc import Callable
 from contextlib import suppress
 from functools import partial
 from types import FrameType
-from typing import Any, TypeVar
+from typing import Any
 
-T = TypeVar("T")
 STOP_SIGNALS = (signal.SIGTERM, signal.SIGINT)
 EXIT_SECONDS = 15.0
 """More than an orderly stop takes, and less than Compose and systemd are told to wait."""
@@ -50,7 +49,7 @@ def limit_time_to_stop(on_timeout: Callable[[], None]) -> None:
         signal.signal(name, partial(start_timer, signal.getsignal(name)))
 
 
-async def run_unless_stopped(stop: asyncio.Event, work: Callable[[], T]) -> T | None:
+async def run_unless_stopped[T](stop: asyncio.Event, work: Callable[[], T]) -> T | None:
     """Run `work` in a daemon thread and return its result, or None as soon as `stop` is set."""
     loop = asyncio.get_running_loop()
     done: asyncio.Future[Any] = loop.create_future()

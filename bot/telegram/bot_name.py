@@ -17,7 +17,7 @@ def read_bot_name(config: Config) -> str:
     """Return the noted username; empty if there is none, or the token is now another bot's."""
     try:
         bot_id, name = _locate_note(config).read_text("utf-8").split()
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return ""
     return name if bot_id == _get_bot_id(config) else ""
 

@@ -117,7 +117,7 @@ def _require_own_answer(method: str, answer: aiohttp.ClientResponse, body: bytes
 
     try:
         reply = json.loads(body.decode(errors="replace"))
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         reply = None
     fields = {"ok", "result" if is_ok else "error_code"}
     if not isinstance(reply, dict) or not fields <= reply.keys():

@@ -253,7 +253,7 @@ class TelegramSource:
             LOG.error("Telegram does not know this TELEGRAM_TOKEN")
             self._callbacks.on_token(False)
             return None
-        except (TelegramError, TimeoutError):
+        except TelegramError, TimeoutError:
             return None
         self._callbacks.on_token(True)
         has_heard = self._has_heard

@@ -87,7 +87,7 @@ class ServiceClock:
         try:
             told = parsedate_to_datetime(date)
             self.error = told - now
-        except (ValueError, TypeError, OverflowError):  # the second: a date without a zone
+        except ValueError, TypeError, OverflowError:  # the second: a date without a zone
             return
 
         before = self._correction

@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import Awaitable, Callable, Coroutine
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 from bot.files.inspection import inspect_with_text
 from bot.files.store import Store
@@ -22,7 +22,6 @@ PAUSES = (0.5, 2.0, 5.0)
 """Seconds between attempts; after the last one the person is asked to send the file again."""
 TRY_SECONDS = 90.0
 
-Result = TypeVar("Result")
 Download = Callable[[], Awaitable[bytes]]
 
 
@@ -50,7 +49,7 @@ class Uploads:
         """Return the job with its result or exception; None if `stop` cancelled it."""
         return await self._run_until_stopped(self._run_in_worker(job))
 
-    async def _run_until_stopped(self, work: Coroutine[Any, Any, Result]) -> Result | None:
+    async def _run_until_stopped[Result](self, work: Coroutine[Any, Any, Result]) -> Result | None:
         task = asyncio.create_task(work)
         self._tasks.add(task)
         try:

@@ -84,7 +84,7 @@ class WaitingInput:
         """Return its fields by name. `asdict` would copy each value of a long table."""
         return {each.name: getattr(self, each.name) for each in fields(self)}
 
-    def give_up(self) -> "WaitingInput":
+    def give_up(self) -> WaitingInput:
         """Return what is needed to tell its writer that it was not saved."""
         if self.is_spent:
             return self

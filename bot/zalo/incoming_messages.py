@@ -43,7 +43,7 @@ def read_json(content: bytes) -> object:
     """Return the value in a body; the body itself if it is no JSON."""
     try:
         return json.loads(content)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return content
 
 

@@ -225,7 +225,7 @@ class OfficialAccount:
         try:
             event = json.loads(body)
             moment = read_id(event["timestamp"])
-        except (ValueError, KeyError, TypeError, RecursionError):
+        except ValueError, KeyError, TypeError, RecursionError:
             return False
         signed = self._app.app_id.encode() + body + moment.encode() + self._app.key.encode()
         proof = signature.removeprefix("mac=").lower().encode()

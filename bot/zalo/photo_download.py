@@ -27,7 +27,7 @@ def is_picture_url(address: str) -> bool:
     try:
         url = httpx.URL(address)
         host = url.host
-    except (httpx.InvalidURL, UnicodeError):
+    except httpx.InvalidURL, UnicodeError:
         return False
     is_plain = url.scheme == "https" and url.port is None and not url.userinfo
     return is_plain and host.endswith(PICTURE_HOSTS)

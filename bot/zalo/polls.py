@@ -76,7 +76,7 @@ class Polls:
         self._recent = deque[tuple[object, int]](maxlen=REMEMBERED_UPDATES)
         """Each update, with the number of the newest poll when it came."""
 
-    async def read_updates(self, stop: asyncio.Event) -> AsyncGenerator[object, None]:
+    async def read_updates(self, stop: asyncio.Event) -> AsyncGenerator[object]:
         """Yield each new update. After `stop` or `finish`, the open polls are awaited."""
         self._is_ending = False
         self._replace_at = self._now()

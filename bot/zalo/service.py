@@ -80,7 +80,7 @@ def add_webhooks(
 
 def map_zalo_clients(
     notifiers: Mapping[AddressKind, Notifier],
-) -> "dict[str, ZaloBot | OfficialAccount]":
+) -> dict[str, ZaloBot | OfficialAccount]:
     """Map each of Zalo's configured channels to its client."""
     return {
         kind.value: cast("ZaloBot | OfficialAccount", notifiers[kind])
@@ -89,7 +89,7 @@ def map_zalo_clients(
     }
 
 
-async def _receive(bot: "ZaloBot", door: Doorway, webhook: str) -> None:
+async def _receive(bot: ZaloBot, door: Doorway, webhook: str) -> None:
     """Keep the bot receiving, by the URL `webhook` whenever there is one and it works."""
     from bot.zalo.webhook_check import ZaloSource
 

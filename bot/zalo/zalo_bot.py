@@ -364,7 +364,7 @@ class ZaloBot:
             return 403
         try:
             update = json.loads(body.strip() or b"{}")  # a trial call may be empty
-        except (ValueError, RecursionError):
+        except ValueError, RecursionError:
             return 400
         trial = ZaloTrial(AddressKind.ZALO_BOT, self, door)
         for message in self._read_messages(update):

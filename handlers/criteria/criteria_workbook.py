@@ -131,7 +131,7 @@ class _Node:
     kind: Any
     parent: str
     path: Path | None = None
-    children: list["_Node"] = field(default_factory=list)
+    children: list[_Node] = field(default_factory=list)
 
     @property
     def may_hold(self) -> bool:
@@ -401,7 +401,7 @@ def write_criteria_workbook(data: Mapping[str, Any]) -> bytes:
 
 
 def _format_items_sheet(
-    writer: Writer, sheet: "Worksheet", rows: tuple[Mapping[str, Any], ...]
+    writer: Writer, sheet: Worksheet, rows: tuple[Mapping[str, Any], ...]
 ) -> None:
     """Highlight headings whatever rows the clerk adds, and check the sums beside them."""
     last = max(FIRST + len(rows) + SPARE_ROWS - 1, CHECKED)
@@ -423,7 +423,7 @@ def _format_items_sheet(
 
 
 def _write_sum_checks(
-    writer: Writer, sheet: "Worksheet", rows: tuple[Mapping[str, Any], ...], last: int
+    writer: Writer, sheet: Worksheet, rows: tuple[Mapping[str, Any], ...], last: int
 ) -> None:
     sheet.set_column(_CHECK, _CHECK, 12)
     sheet.write_string(HEADINGS, _CHECK, CHECK_HEADING, writer.style.heading)

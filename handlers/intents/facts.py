@@ -85,7 +85,7 @@ class Facts:
         self.is_about_own_unit = self.withdraws_objection = self.asks_if_done = False
         """What the request's words say beyond its intent."""
 
-    def renew(self) -> "Facts":
+    def renew(self) -> Facts:
         """Return the facts for another request of the same turn."""
         fresh = Facts(self.turn)
         shared = ["members", "leavers", "_features", "_periods", "_meetings", "_review", "votes"]

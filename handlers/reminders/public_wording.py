@@ -37,7 +37,7 @@ class PublicTranslator(Translator):
     """The phrases from which something private was taken out."""
 
     @classmethod
-    def wrap(cls, t: Translator, stand_ins: Mapping[str, str]) -> "PublicTranslator":
+    def wrap(cls, t: Translator, stand_ins: Mapping[str, str]) -> PublicTranslator:
         """Return a new one in the language of `t`."""
         return cls(t.locale, t._translations, stand_ins)  # noqa: SLF001 - of our base class
 

@@ -57,7 +57,7 @@ class Reminder:
     names: Names
     late: datetime | None = None
     """When the reminder should have been sent, if it is late."""
-    unreached: "Silent | None" = None
+    unreached: Silent | None = None
     """The units that the reader has to tell by hand."""
     sender: str = ""
     """The office that has ordered it, if it does not come by the schedule."""

@@ -49,7 +49,7 @@ class ScheduleChange:
     """0 if it stays as it is."""
 
     @classmethod
-    def unpack(cls, kind: DutyKind, days: str, hour: int) -> "ScheduleChange":
+    def unpack(cls, kind: DutyKind, days: str, hour: int) -> ScheduleChange:
         """Read a change from a button's arguments. Raises UnknownButton, ScheduleLimits."""
         if kind not in (DutyKind.SHEET, DutyKind.MEETING):
             raise UnknownButton

@@ -6,7 +6,7 @@ from enum import StrEnum
 from functools import partial, wraps
 from inspect import signature
 from types import NoneType
-from typing import Annotated, Any, Concatenate, TypeVar, get_args
+from typing import Annotated, Any, Concatenate, get_args
 
 from handlers.toolkit.subject_cluster import follow_subject
 from handlers.toolkit.turn import Turn
@@ -15,7 +15,6 @@ from models.shared.refusals import UnknownButton
 PageNumber = Annotated[int, "never negative"]
 """The page of a list, counted from 0; a negative one is read as the first."""
 
-_Result = TypeVar("_Result")
 _Reader = Callable[[Turn, int], object]
 _READERS: dict[object, _Reader] = {
     int: Turn.number,
@@ -26,7 +25,9 @@ _READERS: dict[object, _Reader] = {
 }
 
 
-def with_args(handler: Callable[Concatenate[Turn, ...], _Result]) -> Callable[[Turn], _Result]:
+def with_args[Result](
+    handler: Callable[Concatenate[Turn, ...], Result],
+) -> Callable[[Turn], Result]:
     """Fill the handler's parameters after `turn` from the payload, in order.
 
     A parameter is an `int`, `str`, `datetime`, `bool` (sent as 0 or 1), `PageNumber` or `StrEnum`,
@@ -41,7 +42,7 @@ def with_args(handler: Callable[Concatenate[Turn, ...], _Result]) -> Callable[[T
     required = sum(x.default is x.empty for x in named)
 
     @wraps(handler)
-    def call(turn: Turn) -> _Result:
+    def call(turn: Turn) -> Result:
         count = max(required, len(turn.args))
         given = (readers + rest * count)[:count]
         values = [read(turn, position) for position, read in enumerate(given)]

@@ -12,13 +12,11 @@ of answers.
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime
-from typing import Any, Generic, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from models.shared.dates import ZONE, get_local_date
 from models.shared.refusals import Refusal, UnknownButton
 from models.shared.text import clean_line
-
-Draft = TypeVar("Draft", bound=Any)
 
 
 class Offer(NamedTuple):
@@ -29,7 +27,7 @@ class Offer(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class Field(Generic[Draft]):
+class Field[Draft: Any]:
     """One thing that is asked; `name` is the draft's attribute that holds the answer."""
 
     name: str
@@ -78,7 +76,7 @@ def _format_for_picker(answer: Any) -> str | None:
     return answer.isoformat() if isinstance(answer, date) else None
 
 
-class Form(Generic[Draft]):
+class Form[Draft: Any]:
     """Fields in the order in which they are asked."""
 
     def __init__(self, *fields: Field[Draft]) -> None:

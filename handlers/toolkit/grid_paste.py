@@ -62,7 +62,7 @@ def _may_hold_subtotals(rows: Sequence[Row], start: int, cells: Sequence[str]) -
     """Say whether most headings would get the sum of the items below them, or of those above."""
     amounts = [Decimal(x.replace(",", ".") if _AMOUNT.fullmatch(x) else 0) for x in cells]
     for first in range(start - _count_headings_above(rows, start), start + 1):
-        laid = map(_Figure, rows[first:], amounts)
+        laid = map(_Figure, rows[first:], amounts, strict=False)
         runs = [list(run) for _, run in groupby(laid, lambda figure: figure.row.is_heading)]
         runs = runs if rows[first].is_heading else [[], *runs]
         pairs = list(pairwise(runs))

@@ -132,7 +132,7 @@ class Translator:
         is_school = isinstance(self._translations, _SchoolWording)
         return YearKind.SCHOOL if is_school else YearKind.CALENDAR
 
-    def for_years(self, kind: YearKind) -> "Translator":
+    def for_years(self, kind: YearKind) -> Translator:
         """Return a translator that names years and reviews as a cluster of that kind does."""
         if kind == self.year_kind:
             return self
@@ -144,11 +144,11 @@ class Translator:
         """Format an emulation year: "2026", or for a school "2026–2027"."""
         return self.year_kind.format_number(year)
 
-    def reword(self, substitutes: Mapping[str, str]) -> "Translator":
+    def reword(self, substitutes: Mapping[str, str]) -> Translator:
         """Return a translator that takes other message ids in place of some."""
         return Translator(self.locale, _Substituting(self._translations, substitutes))
 
-    def keep_dates_numeric(self) -> "Translator":
+    def keep_dates_numeric(self) -> Translator:
         """Return a translator that writes 15/11/2026 in either language, for the command line."""
         return _NumericDates(self.locale, self._translations)
 

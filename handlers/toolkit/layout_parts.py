@@ -2,18 +2,17 @@
 
 from collections.abc import Iterable
 from dataclasses import replace
-from typing import Literal, TypeVar
+from typing import Literal
 
 from markupsafe import Markup
 
 from handlers.toolkit.layout import Entry, Figure
 from handlers.toolkit.screen import Button, Rows
 
-Part = TypeVar("Part")
 Absent = Literal[False, "", 0] | None
 
 
-def collect(*parts: Part | Absent) -> tuple[Part, ...]:
+def collect[Part](*parts: Part | Absent) -> tuple[Part, ...]:
     """Return the parts that are present, so that one can be written as `condition and part`."""
     return tuple(part for part in parts if part)
 

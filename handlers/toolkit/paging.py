@@ -3,17 +3,15 @@
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from functools import partial
-from typing import Generic, TypeVar
 
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import Button, Rows
 
-Row = TypeVar("Row")
 MENU_LIMIT = 8
 
 
 @dataclass(frozen=True, slots=True)
-class Page(Generic[Row]):
+class Page[Row]:
     """A page of a list, with the buttons to the pages beside it."""
 
     rows: Sequence[Row]
@@ -47,20 +45,20 @@ class Page(Generic[Row]):
         return ((*self.back, *self.on),) if self.last else ()
 
 
-def select_page(
+def select_page[Row](
     rows: Sequence[Row], number: int, at_most: int, name: str, *args: object
 ) -> Page[Row]:
     """Return the page of that number, or the nearest one; `name:args:number` is its route."""
     return select_page_by_route(rows, number, at_most, partial(pack, name, *args))
 
 
-def page_menu(choices: Sequence[Row], number: int, name: str, *args: object) -> Page[Row]:
+def page_menu[Row](choices: Sequence[Row], number: int, name: str, *args: object) -> Page[Row]:
     """Return a page of at most `MENU_LIMIT` choices, the two arrows included."""
     size = MENU_LIMIT if len(choices) <= MENU_LIMIT else MENU_LIMIT - 2
     return select_page(choices, number, size, name, *args)
 
 
-def select_page_by_route(
+def select_page_by_route[Row](
     rows: Sequence[Row], number: int, at_most: int, way: Callable[[int], str]
 ) -> Page[Row]:
     """Return the page of that number, or the nearest one; `way` makes a page's route."""
@@ -70,7 +68,7 @@ def select_page_by_route(
     return Page(rows[start : start + at_most], number, last, start + 1, way)
 
 
-def find_page_number(row: Row, rows: Sequence[Row], at_most: int) -> int:
+def find_page_number[Row](row: Row, rows: Sequence[Row], at_most: int) -> int:
     """Return the number of the page on which a row stands."""
     return rows.index(row) // at_most
 

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from enum import Enum, auto
-from typing import Any, Literal, NamedTuple, TypeVar
+from typing import Any, Literal, NamedTuple
 
 from markupsafe import Markup
 
@@ -22,7 +22,6 @@ _HALF_ROW = 20
 """Characters that a phone shows on each of two buttons in a row."""
 _BACK_ARROW = "◀"
 NO_WORDS = Markup()
-T = TypeVar("T")
 Urgency = Literal["result", "normal", "count", "hall"]
 """Whether a letter may take the place of what its reader is doing in Zalo.
 
@@ -79,7 +78,7 @@ class File:
     stored: str = ""
     kind: Literal["document", "photo"] = "document"
     caption: Markup = NO_WORDS
-    parts: "tuple[File, ...]" = ()
+    parts: tuple[File, ...] = ()
     wording: Mapping[str, Any] | None = None
     """In place of `make`: an official paper as plain data, which can be stored."""
     paper_id: int = 0
@@ -178,7 +177,7 @@ class Screen:
     """Shown as a new message at the bottom of the chat, not in place of the card."""
     silent: bool = False
     """For a letter that is not urgent: send it without a sound or notification."""
-    secret_version: "tuple[str, Screen] | None" = field(default=None, repr=False)
+    secret_version: tuple[str, Screen] | None = field(default=None, repr=False)
     """A ballot's seal, and the version of this screen that shows the uncast choice.
 
     That version is stored only encrypted with the ballot's key.
@@ -264,11 +263,11 @@ class Screen:
         is_warning = read_tone(self.text) is NoticeTone.WARNING
         return is_warning or any(input_field.wrong for input_field in self.fields)
 
-    def without_notice(self) -> "Screen":
+    def without_notice(self) -> Screen:
         """Return a copy without its notice."""
         return replace(self, text=self.text[len(self.notice) :].lstrip(), notice=NO_WORDS)
 
-    def with_notice(self, notice: Markup, cue: NoticeCue | None = None) -> "Screen":
+    def with_notice(self, notice: Markup, cue: NoticeCue | None = None) -> Screen:
         """Return a copy with a notice on top, which is also the toast for the press."""
         text = notice + Markup("\n\n") + self.text
         secret = self.secret_version
@@ -279,7 +278,7 @@ class Screen:
             self, text=text, secret_version=secret, toast=toast, notice=notices, cue=cue or self.cue
         )
 
-    def extend_notice(self, sentence: Markup) -> "Screen":
+    def extend_notice(self, sentence: Markup) -> Screen:
         """Return a copy with a sentence below its notice, which keeps its tone."""
         own = self.notice.removesuffix(self.drawn_notice).strip()
         if not own:
@@ -287,7 +286,7 @@ class Screen:
         notice = join_paragraphs(own, sentence, self.drawn_notice)
         return replace(self, notice=notice, text=self.text.replace(self.notice, notice, 1))
 
-    def with_files(self, *files: File) -> "Screen":
+    def with_files(self, *files: File) -> Screen:
         """Return a copy that is shown after these files have been sent."""
         return replace(self, files=(*self.files, *files))
 
@@ -410,6 +409,6 @@ def _drop_empty(parts: Iterable[object]) -> list[Markup | str]:
     return [part for part in parts if isinstance(part, str) and part]
 
 
-def split_into_rows(entries: Sequence[T], width: int) -> tuple[tuple[T, ...], ...]:
+def split_into_rows[T](entries: Sequence[T], width: int) -> tuple[tuple[T, ...], ...]:
     """Split entries, such as buttons, into rows of `width`."""
     return tuple(tuple(entries[start : start + width]) for start in range(0, len(entries), width))

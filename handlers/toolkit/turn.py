@@ -9,7 +9,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from datetime import UTC, date, datetime, timedelta
 from random import Random
-from typing import Any, TypeVar, TypeVarTuple, cast
+from typing import Any, cast
 
 from sqlmodel import Session
 
@@ -36,8 +36,6 @@ _CLOCK_SKEW = timedelta(minutes=1)
 
 Parser = Callable[[Callable[..., Any], tuple[Any, ...]], Any]
 """Gives the result of a function for its arguments; see `Turn.parse`."""
-Result = TypeVar("Result")
-Args = TypeVarTuple("Args")
 
 
 class LoginMoved(Exception):  # noqa: N818 - an end of the turn, not an error
@@ -115,7 +113,7 @@ class Turn:
         if seat is not None:
             object.__setattr__(self, "t", self.t.for_years(seat.year_kind))
 
-    def parse(self, function: Callable[[*Args], Result], *args: *Args) -> Result:
+    def parse[Result, *Args](self, function: Callable[[*Args], Result], *args: *Args) -> Result:
         """Return `function(*args)`, computed in a worker process while no transaction is open.
 
         The first call rolls the turn back; the handler then runs again and gets the result or the

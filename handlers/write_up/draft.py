@@ -76,11 +76,11 @@ class PastMeeting:
         """The draft as the card stores it."""
         return {KEY: _JSON.dump_python(self.draft, mode="json"), "occasion": list(self.occasion)}
 
-    def amend(self, **answers: Any) -> "PastMeeting":
+    def amend(self, **answers: Any) -> PastMeeting:
         """Return the write-up with some of its answers changed."""
         return replace(self, draft=replace(self.draft, **answers))
 
-    def set_way(self, matters: Sequence[HallMatter], way: Way) -> "PastMeeting":
+    def set_way(self, matters: Sequence[HallMatter], way: Way) -> PastMeeting:
         """Return the write-up in which these matters were decided in this way."""
         return self.amend(ways={**self.draft.ways, **dict.fromkeys(matters, way)})
 

@@ -69,7 +69,7 @@ def render_calendar_file(
     return bytes(calendar.to_ical())
 
 
-def _build_component(event: CalendarEvent, organizer: str, *, cancelled: bool) -> "icalendar.Event":
+def _build_component(event: CalendarEvent, organizer: str, *, cancelled: bool) -> icalendar.Event:
     import icalendar
 
     component = icalendar.Event()

@@ -60,7 +60,7 @@ class DraftState:
         """Return the article with that key, if the draft has it."""
         return next((article for article in self.articles if article.key == key), None)
 
-    def reads_as(self, other: "DraftState", key: int) -> bool:
+    def reads_as(self, other: DraftState, key: int) -> bool:
         """Say whether an article, or the whole (0), is the same in another draft."""
         if key == WHOLE:
             return (self.articles, self.sha256) == (other.articles, other.sha256)

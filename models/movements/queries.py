@@ -154,7 +154,9 @@ def list_cluster_movements(session: Session, cluster_id: int) -> tuple[MovementS
 
 
 def _build_state(row: Row[Any]) -> MovementState:
-    return MovementState(**row._asdict() | {"report_on": parse_report_days(row.report_on)})
+    fields = row._asdict()
+    fields["report_on"] = parse_report_days(row.report_on)
+    return MovementState(**fields)
 
 
 def parse_report_days(stored: Sequence[str]) -> tuple[date, ...]:

@@ -16,7 +16,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from enum import Enum, auto
-from typing import Any, NamedTuple, Protocol, TypeVar
+from typing import Any, NamedTuple, Protocol
 
 from sqlalchemy import Date, Row, bindparam, column, func, literal_column, or_
 from sqlalchemy import table as table_named
@@ -126,14 +126,14 @@ class Actor:
         """All seats, also the outside and former ones. For personal matters, never for rights."""
         return (*self.seats, *self.outside, *self.former)
 
-    def add_period_seats(self, period_id: int) -> "Actor":
+    def add_period_seats(self, period_id: int) -> Actor:
         """Return the actor with her former seats in that period among `seats`. Never for votes."""
         kept = [seat for seat in self.former if any(x.period_id == period_id for x in seat.places)]
         return replace(self, seats=(*kept, *self.seats)) if kept else self
 
     def grant_chair_rights(
         self, concerns: Callable[[ChairedMeeting], bool] = lambda _: True
-    ) -> "Actor":
+    ) -> Actor:
         """Return the actor with a chair's rights, if she chairs a meeting that a matter `concerns`.
 
         Use the result for the check of that matter alone.
@@ -146,11 +146,11 @@ class Actor:
         )
         return replace(self, seats=tuple(seats))
 
-    def grant_meeting_chair_rights(self, meeting_id: int) -> "Actor":
+    def grant_meeting_chair_rights(self, meeting_id: int) -> Actor:
         """Return the actor with a chair's rights, if she chairs that meeting."""
         return self.grant_chair_rights(lambda meeting: meeting.meeting_id == meeting_id)
 
-    def grant_review_chair_rights(self, year: int, period_code: str) -> "Actor":
+    def grant_review_chair_rights(self, year: int, period_code: str) -> Actor:
         """Return the actor with a chair's rights, if her running meeting reviews that period."""
         return self.grant_chair_rights(lambda meeting: meeting.reviews_period(year, period_code))
 
@@ -717,11 +717,7 @@ def may_in_review(me: Actor, review: OfAReview, right: Right) -> bool:
     return holds_right(chair, review.cluster_id, right, review.year)
 
 
-Owned = TypeVar("Owned", bound=OfACluster)
-Yearly = TypeVar("Yearly", bound=OfAYear)
-
-
-def load_row(
+def load_row[Owned: OfACluster](
     session: Session,
     me: Actor,
     table: type[Owned],
@@ -749,7 +745,7 @@ def load_row(
     return row
 
 
-def load_yearly_row(
+def load_yearly_row[Yearly: OfAYear](
     session: Session,
     me: Actor,
     table: type[Yearly],

@@ -99,7 +99,7 @@ class TrialPiece:
     line_breaks: int
 
     @classmethod
-    def measure(cls, message: TrialMessage) -> "TrialPiece":
+    def measure(cls, message: TrialMessage) -> TrialPiece:
         """Count a message's characters, and the separators that a table's cells may have."""
         text = message.text
         return cls(

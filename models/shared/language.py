@@ -22,7 +22,7 @@ class Language(Protocol):
     def n(self, singular: str, plural: str, count: int, /, **params: object) -> Markup:
         """Translate the singular or plural form that fits `count`."""
 
-    def for_years(self, kind: YearKind) -> "Language":
+    def for_years(self, kind: YearKind) -> Language:
         """Return the same language with the names of that kind of year."""
 
     def moment(self, moment: datetime) -> str:

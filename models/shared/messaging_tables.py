@@ -2,17 +2,13 @@
 
 from datetime import date, datetime
 from enum import StrEnum
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from sqlalchemy import JSON, BigInteger, Column, Index, Text, text
 from sqlmodel import Field, col
 
+from models.shared.stored_screen import StoredScreen
 from models.shared.tables import Table, inline_enum, make_enum_column, make_long_id
-
-if TYPE_CHECKING:
-    from models.shared.stored_screen import StoredScreen
-else:
-    StoredScreen = dict[str, Any]  # Pydantic refuses `typing.TypedDict` before Python 3.12
 
 
 class Inbox(Table, table=True):

@@ -13,13 +13,12 @@ from collections import namedtuple
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import lru_cache
 from operator import attrgetter, methodcaller
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from sqlalchemy import CompoundSelect, Connection, Dialect, Insert, Select, Update
 from sqlalchemy.exc import DBAPIError, StatementError
 from sqlalchemy.pool import PoolProxiedConnection
 
-T = TypeVar("T")
 Query = Select[Any] | CompoundSelect[Any]
 Change = Insert | Update
 LONGEST = 100
@@ -165,7 +164,7 @@ def _prepare_statement(
     return _Prepared(_compile(statement, dialect, names), by_name)
 
 
-def _execute_on_cursor(
+def _execute_on_cursor[T](
     connection: Connection, sql: str, parameters: Any, read: Callable[[Any], T]
 ) -> T:
     """Run SQL on the driver's cursor, with SQLAlchemy's cursor events and exception classes."""

@@ -5,19 +5,17 @@ Ties are listed by key, so that the order is stable; no rank ever depends on tha
 
 from collections.abc import Iterable, Mapping, Sequence
 from decimal import Decimal, InvalidOperation
-from typing import TypeVar
 
 Keys = tuple[str, ...]
 Merits = tuple[Decimal, ...]
-Worth = TypeVar("Worth", int, Merits)
 
 
-def sort_best_first(keys: Iterable[str], worth: Mapping[str, Worth]) -> Keys:
+def sort_best_first[Worth: (int, Merits)](keys: Iterable[str], worth: Mapping[str, Worth]) -> Keys:
     """Sort keys by descending worth, and ties by key."""
     return tuple(sorted(sorted(keys), key=worth.__getitem__, reverse=True))
 
 
-def split_at_last_seat(
+def split_at_last_seat[Worth: (int, Merits)](
     keys: Iterable[str], seats: int, worth: Mapping[str, Worth]
 ) -> tuple[Keys, Keys]:
     """Return the certain winners of the seats, best first, and those tied across the last seat.
@@ -31,7 +29,7 @@ def split_at_last_seat(
     return (clear + equal, ()) if len(clear + equal) == seats else (clear, equal)
 
 
-def find_rank(key: str, worth: Mapping[str, Worth]) -> int:
+def find_rank[Worth: (int, Merits)](key: str, worth: Mapping[str, Worth]) -> int:
     """Return a key's rank, which ties share: 1, 2, 2, 4."""
     return 1 + len([other for other in worth if worth[other] > worth[key]])
 

@@ -4,15 +4,13 @@ from collections.abc import Callable, Hashable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from functools import partial, wraps
-from typing import Any, Concatenate, ParamSpec, TypeVar
+from typing import Any, Concatenate
 from weakref import WeakKeyDictionary
 
 from sqlalchemy import Engine, event, inspect
 from sqlalchemy.util import LRUCache
 from sqlmodel import Session, SQLModel
 
-P = ParamSpec("P")
-T = TypeVar("T")
 _SHARING = "shared reads"
 MOST_VERSIONS = 4
 """The versions that are kept of a database. A large score table takes some megabytes."""
@@ -53,7 +51,7 @@ def is_in_snapshot(session: Session) -> bool:
     return _SHARING in session.info and session.info[_SHARING].is_snapshot
 
 
-def read_once(session: Session, key: Hashable, load: Callable[[], T]) -> T:
+def read_once[T](session: Session, key: Hashable, load: Callable[[], T]) -> T:
     """Return what `load` gives; inside `share_reads` it is called once for each key."""
     if _SHARING not in session.info:
         return load()
@@ -63,7 +61,7 @@ def read_once(session: Session, key: Hashable, load: Callable[[], T]) -> T:
     return results[key]
 
 
-def read_version_once(session: Session, version: Hashable, load: Callable[[], T]) -> T:
+def read_version_once[T](session: Session, version: Hashable, load: Callable[[], T]) -> T:
     """Like `read_once`, but later blocks get the result too: Zalo has a transaction for each chat.
 
     `version` must differ whenever the result could, and the result must hold no row. Other
@@ -79,7 +77,7 @@ def read_version_once(session: Session, version: Hashable, load: Callable[[], T]
     return result
 
 
-def mark_common_fact(
+def mark_common_fact[**P, T](
     load: Callable[Concatenate[Session, P], T],
 ) -> Callable[Concatenate[Session, P], T]:
     """Mark a query whose result is frozen, and depends on no reader and no letter."""

@@ -69,7 +69,7 @@ class Grade(Flag):
     CONFIRMING = ACKNOWLEDGING | RIGHT | AGREED
     YES = CONFIRMING | IN_FAVOUR
 
-    def is_only(self, allowed: "Grade") -> bool:
+    def is_only(self, allowed: Grade) -> bool:
         """Say whether there is an answer, and all its words are of these grades."""
         return bool(self) and self in allowed
 

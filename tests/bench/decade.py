@@ -167,7 +167,7 @@ def _screens(desks):
         seen.add(data)
         try:
             desks[0].take(data)
-        except (TurnRefused, RuntimeError):  # not to be seen yet, or just what is there
+        except TurnRefused, RuntimeError:  # not to be seen yet, or just what is there
             continue
         kinds.append(kind)
         yield data

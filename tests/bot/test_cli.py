@@ -750,13 +750,13 @@ def test_an_old_sqlite_is_said(monkeypatch):
 
 
 def test_an_old_python_is_said_before_anything_is_loaded():
-    old = "import sys, runpy; sys.version_info = (3, 10, 4); runpy.run_module('bot')"
+    old = "import sys, runpy; sys.version_info = (3, 13, 4); runpy.run_module('bot')"
     result = subprocess.run(
         [sys.executable, "-c", old], cwd=ROOT, capture_output=True, text=True, check=False
     )
 
     assert result.returncode == 1
-    assert "needs Python 3.11 or newer" in result.stderr
+    assert "needs Python 3.14 or newer" in result.stderr
     assert "Traceback" not in result.stderr
 
 

@@ -1,7 +1,6 @@
 """An office's root certificate works in the forms that inspecting proxies really issue."""
 
 import asyncio
-import ssl
 from contextlib import asynccontextmanager
 from functools import partial
 
@@ -20,19 +19,6 @@ from models.people.tables import AddressKind
 from tests.bot.tls_helpers import trust_office
 
 IDENTITY = {"id": 1, "is_bot": True, "first_name": "Bot", "username": "bot", "account_name": "bot"}
-
-
-@pytest.fixture(autouse=True)
-def strict_by_default(monkeypatch):
-    """Give every Python the default of 3.13."""
-    create = ssl.create_default_context
-
-    def create_strict(*args, **options):
-        context = create(*args, **options)
-        context.verify_flags |= ssl.VERIFY_X509_STRICT
-        return context
-
-    monkeypatch.setattr(ssl, "create_default_context", create_strict)
 
 
 @pytest.fixture

@@ -97,6 +97,6 @@ class Deliverer:
                         self.answered.set()
                         return
                     self.refused += 1
-            except (aiohttp.ClientError, OSError, TimeoutError):
+            except aiohttp.ClientError, OSError, TimeoutError:
                 pass
             await asyncio.sleep(AGAIN)

@@ -186,7 +186,9 @@ async def test_two_processes_on_postgresql_hold_a_vote_while_one_is_killed(
             if len(confirmed) == 1:  # the others' requests are under way
                 doomed.kill()
 
-        await asyncio.gather(*map(vote, visitors, ["Đồng ý"] * 6 + ["Không đồng ý"] * 2))
+        await asyncio.gather(
+            *map(vote, visitors, ["Đồng ý"] * 6 + ["Không đồng ý"] * 2, strict=True)
+        )
         assert len(sitting.envelopes(motion)) == 8
         await visitors[0].wire.post("/bam", data={"to": f"voting.end:{motion}"})
         logs = [(tmp_path / f"bot-{port}.log").read_text("utf-8") for port in ports]

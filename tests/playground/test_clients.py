@@ -18,7 +18,7 @@ from bot.playground.telegram.state import DEFAULT_TOKEN
 from tests.playground.aiogram_models import build_all
 from tests.playground.judge import judge_calls
 
-GRAMMY = "1.46.0"
+GRAMMY = "1.48.1"
 
 
 async def play(telegram):

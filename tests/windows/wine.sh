@@ -4,7 +4,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 host_python=$1
-version=3.12
+version=$(<.python-version)
 work=$PWD/.wine
 
 for program in wine wineserver x86_64-w64-mingw32-gcc; do
@@ -57,7 +57,7 @@ install() {
 
 trap 'wineserver --kill 2>/dev/null || true' EXIT # that of this prefix only
 
-recipe=$(cat requirements.lock tests/windows/wine.sh tests/windows/bcryptprimitives.c | sha256sum)
+recipe=$(cat .python-version requirements.lock tests/windows/wine.sh tests/windows/bcryptprimitives.c | sha256sum)
 if [[ $(cat "$work/recipe" 2>/dev/null) != "$recipe" ]]; then
   echo "Setting up Wine, Python and the libraries in $work"
   rm -rf "$work"

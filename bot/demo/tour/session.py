@@ -139,7 +139,7 @@ class Tour:
         try:
             async with self._hands, asyncio.timeout(STEP_SECONDS):
                 await work(step)
-        except (NoWayOnError, PlaygroundError, TimeoutError):
+        except NoWayOnError, PlaygroundError, TimeoutError:
             self._failed = step
 
     async def _load_minutes(self) -> bytes:

@@ -30,13 +30,13 @@ OpenTour = Callable[[str, str], AbstractAsyncContextManager[ASGIApp]]
 class _Run:
     """A tour in a task of its own, so that no request's end takes it along."""
 
-    def __init__(self, open_tour: "asyncio.Future[OpenTour]", language: str) -> None:
+    def __init__(self, open_tour: asyncio.Future[OpenTour], language: str) -> None:
         self.number = secrets.token_hex(4)
         self.stop = asyncio.Event()
         self._app: asyncio.Future[ASGIApp] = asyncio.get_running_loop().create_future()
         self.task = asyncio.create_task(self._run(open_tour, language))
 
-    async def _run(self, open_tour: "asyncio.Future[OpenTour]", language: str) -> None:
+    async def _run(self, open_tour: asyncio.Future[OpenTour], language: str) -> None:
         async with (await open_tour)(language, self.number) as app:
             self._app.set_result(app)
             await self.stop.wait()

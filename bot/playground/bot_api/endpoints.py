@@ -90,7 +90,7 @@ class BotSide:
         try:
             name, method = find_method(str(reply.pop("method")))
             await self.call(name, method, Params(reply))
-        except (ApiError, ConnectionCutError):
+        except ApiError, ConnectionCutError:
             return
 
 

@@ -48,7 +48,7 @@ class Params:
             return default
         try:
             return int(value)
-        except (TypeError, ValueError, OverflowError):
+        except TypeError, ValueError, OverflowError:
             raise bad_request(f'field "{name}" must be a valid Number') from None
 
     def flag(self, name: str) -> bool:

@@ -29,7 +29,7 @@ class Window:
     """Where their page opens."""
     hall: str = field(default="", repr=False)
     """The path of the hall screen, if the person chairs a meeting."""
-    group: "Window | None" = None
+    group: Window | None = None
     """The Zalo group in which this person reads and writes."""
 
 

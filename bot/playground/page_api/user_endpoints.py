@@ -45,7 +45,7 @@ def parse_integer(value: Any, name: str) -> int:
     """Convert a value to an integer. Raises PlaygroundError (400)."""
     try:
         return int(value)
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         raise PlaygroundError(400, f"{name} must be a whole number.") from None
 
 

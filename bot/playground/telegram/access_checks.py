@@ -13,7 +13,7 @@ def find_chat(world: World, params: Params, field: str = "chat_id") -> Chat:
         raise bad_request("chat_id is empty")
     try:
         chat = world.chats.get(int(value))
-    except (TypeError, ValueError, OverflowError):
+    except TypeError, ValueError, OverflowError:
         chat = None
     if chat is None or not _is_known(world, chat):
         raise bad_request("chat not found")

@@ -223,5 +223,5 @@ def _character(match: re.Match[str]) -> str:
     try:
         character = chr(int(decimal) if decimal else int(hexadecimal, 16))
         return character if character.encode() != b"\0" else match[0]
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return match[0]

@@ -358,6 +358,6 @@ async def _read_parameters(request: Request) -> dict[str, Any]:
             parameters.update(await request.json())
         if isinstance(styles := parameters.get("text_styles"), str):
             parameters["text_styles"] = json.loads(styles)
-    except (ValueError, TypeError):
+    except ValueError, TypeError:
         raise BotError(400, "Bad request") from None
     return parameters

@@ -8,7 +8,7 @@ from datetime import date, datetime, time
 from decimal import Decimal
 from io import BytesIO
 from itertools import count
-from typing import Any, TypeVar
+from typing import Any
 
 from handlers.criteria.sheetbook.layout import (
     BEFORE,
@@ -238,9 +238,6 @@ def _convert_cell(place: str, cell: Any) -> WorkbookCell:
 # One cell as a person has filled it in: typed, chosen, pasted, or reshaped by the program.
 
 
-T = TypeVar("T")
-
-
 class WrongCell(Exception):  # noqa: N818 - carries a refusal out to where its cell is known
     """A cell that cannot be taken as it is."""
 
@@ -250,7 +247,7 @@ class WrongCell(Exception):  # noqa: N818 - carries a refusal out to where its c
         self.refusal = refusal
 
 
-def read_cell(cell: WorkbookCell, read: Callable[[WorkbookCell], T]) -> T:
+def read_cell[T](cell: WorkbookCell, read: Callable[[WorkbookCell], T]) -> T:
     """Return `read(cell)`, and turn its refusal into a WrongCell at that cell."""
     try:
         return read(cell)

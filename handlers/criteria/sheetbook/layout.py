@@ -250,7 +250,7 @@ def clean_cell_text(text: str) -> str:
     )
 
 
-def write_max_points(page: "Worksheet", place: str, node: Group | Item, look: "Format") -> None:
+def write_max_points(page: Worksheet, place: str, node: Group | Item, look: Format) -> None:
     """Write a row's standard points, or "∞" for a bonus or deduction without a cap."""
     if (
         not node.max

@@ -38,9 +38,9 @@ NOTHING = "#F5F5F5"
 class BandFormats:
     """The formats of a heading or a summary line: its words, its points, its maximum."""
 
-    words: "Format"
-    number: "Format"
-    most: "Format | None" = None
+    words: Format
+    number: Format
+    most: Format | None = None
 
 
 class Style:
@@ -59,8 +59,8 @@ class Style:
         NOTE: 30,
     }
 
-    def __init__(self, book: "Workbook") -> None:
-        def look(*parts: dict[str, Any]) -> "Format":
+    def __init__(self, book: Workbook) -> None:
+        def look(*parts: dict[str, Any]) -> Format:
             return book.add_format({name: value for part in parts for name, value in part.items()})
 
         middle = {**FONT, **CENTRED, "valign": "vcenter", "text_wrap": True}
@@ -109,7 +109,7 @@ def compute_row_height(*texts: tuple[str, int, float]) -> float:
     return 5 + sum(-(-len(text) // letters) * line for text, letters, line in texts if text)
 
 
-def _make_input_formats(look: Any, more: dict[str, Any]) -> "dict[str, Format]":
+def _make_input_formats(look: Any, more: dict[str, Any]) -> dict[str, Format]:
     """Map each input column to its format.
 
     General, not a fixed number of decimals: only so does it show when a program has taken "12/15"

@@ -184,7 +184,7 @@ def _make_place(cell: str, column: ListColumn) -> CellPlace:
 
 def open_document(
     content: bytes, mark: str, sheets: Collection[Listing]
-) -> "WorkbookReader | WorkbookDocument":
+) -> WorkbookReader | WorkbookDocument:
     """Return a reader of the workbook, or a document that says why it is not the `mark`ed one.
 
     Without a mark it is recognised by the headings of one of its `sheets`.

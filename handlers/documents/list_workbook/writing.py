@@ -47,8 +47,8 @@ _FILLED_IN = {"bg_color": "#FFF8DC", "align": "left", "indent": 1}
 class ListStyle:
     """The cell formats of one workbook."""
 
-    def __init__(self, book: "Workbook") -> None:
-        def look(*parts: dict[str, Any]) -> "Format":
+    def __init__(self, book: Workbook) -> None:
+        def look(*parts: dict[str, Any]) -> Format:
             return book.add_format({name: value for part in parts for name, value in part.items()})
 
         heading = (_FONT, _MIDDLE, _FRAME, _BOLD)
@@ -72,7 +72,7 @@ class ListStyle:
             for filled in (False, True)
         }
 
-    def cell(self, kind: Look, *, filled: bool) -> "Format":
+    def cell(self, kind: Look, *, filled: bool) -> Format:
         """Return a cell's format; `filled` marks the only column that is to be filled in."""
         return self._cells[kind, filled]
 
@@ -127,7 +127,7 @@ class Writer:
         )
         self.style = ListStyle(self.book)
 
-    def write(self, content: WorkbookContent) -> "dict[str, Worksheet]":
+    def write(self, content: WorkbookContent) -> dict[str, Worksheet]:
         """Write all sheets in order, and return them by title."""
         self.book.set_properties({"title": content.title, "created": _MADE})
         self._guide(content)
@@ -168,7 +168,7 @@ class Writer:
             sheet.write_string(number + 1, 1, line, self.style.guide)
         _set_up_printing(sheet, "", landscape=False)
 
-    def _begin(self, title: str, guide: str, columns: tuple[ListColumn, ...]) -> "Worksheet":
+    def _begin(self, title: str, guide: str, columns: tuple[ListColumn, ...]) -> Worksheet:
         """Add a sheet with its title, its guide and its frozen headings."""
         sheet: Worksheet = self.book.add_worksheet(title)
         sheet.write_string(0, 0, title.upper(), self.style.title)
@@ -193,7 +193,7 @@ class Writer:
         sheet.print_area(0, 0, max(line - 1, FIRST), _count_printed(listing.columns) - 1)
 
     def _write_entries(
-        self, sheet: "Worksheet", columns: Sequence[ListColumn], entries: Sequence[Entry]
+        self, sheet: Worksheet, columns: Sequence[ListColumn], entries: Sequence[Entry]
     ) -> None:
         for row, entry in enumerate(entries, start=FIRST):
             _fit_row_height(sheet, row, [(entry.get(other.key), other.width) for other in columns])
@@ -211,7 +211,7 @@ class Writer:
                 row += 1
         sheet.print_area(0, 0, row - 1, _count_printed(FORM_COLUMNS) - 1)
 
-    def _line(self, sheet: "Worksheet", row: int, field: ListField, value: Any) -> None:
+    def _line(self, sheet: Worksheet, row: int, field: ListField, value: Any) -> None:
         _fit_row_height(
             sheet, row, [(value, FORM_COLUMNS[1].width), (field.label, FORM_COLUMNS[0].width)]
         )
@@ -224,7 +224,7 @@ class Writer:
 
     def _value(
         self,
-        sheet: "Worksheet",
+        sheet: Worksheet,
         row: int,
         place: int,
         kind: CellKind,
@@ -252,7 +252,7 @@ _CROWDED = 160
 """From here on headings need three lines."""
 
 
-def _fit_row_height(sheet: "Worksheet", row: int, texts: list[tuple[Any, int]]) -> None:
+def _fit_row_height(sheet: Worksheet, row: int, texts: list[tuple[Any, int]]) -> None:
     """Make a row as high as its longest text needs: not every program does so by itself."""
     lines = [-(-len(text) // max(width - 2, 1)) for text, width in texts if isinstance(text, str)]
     if max(lines, default=1) > 1:
@@ -299,7 +299,7 @@ def make_validation(kind: CellKind, hint: str) -> dict[str, Any]:
     return {**prompt, "validate": "any"} if prompt else {}
 
 
-def _set_up_printing(sheet: "Worksheet", title: str, *, landscape: bool) -> None:
+def _set_up_printing(sheet: Worksheet, title: str, *, landscape: bool) -> None:
     """Print on A4: the whole width on one page, with headings and page numbers."""
     sheet.set_paper(9)
     if landscape:

@@ -97,7 +97,7 @@ def _evict_typst_cache() -> None:
 
 
 @cache
-def _load_fonts() -> "Fonts":
+def _load_fonts() -> Fonts:
     import typst  # as above
 
     return typst.Fonts(

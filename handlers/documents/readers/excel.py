@@ -71,7 +71,7 @@ def read_excel(content: bytes) -> list[FileRow]:
         if error.code in ("xlsx_too_large", "xlsx_bomb", "xlsx_too_many_cells"):
             raise TooMuchToRead(MOST_ROWS, MOST_COLUMNS, MOST_PAGES) from None
         raise (HasMacros if error.code == "xlsx_macros" else FileDamaged) from None
-    except (Refusal, MemoryError):
+    except Refusal, MemoryError:
         raise
     except Exception:  # noqa: BLE001 - on broken input both libraries raise all kinds of errors
         raise FileDamaged from None

@@ -42,5 +42,5 @@ def convert_doc(content: bytes) -> bytes:
                 [*command, source], stdin=subprocess.DEVNULL, capture_output=True, check=True
             )
             return source.with_suffix(".docx").read_bytes()
-        except (OSError, subprocess.CalledProcessError):
+        except OSError, subprocess.CalledProcessError:
             raise OldWordUnreadable from None

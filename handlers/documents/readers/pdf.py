@@ -72,7 +72,7 @@ def _read_pages(content: bytes) -> list[Blocks | None]:
     except pypdfium2.PdfiumError as error:
         locked = error.err_code == pypdfium2.raw.FPDF_ERR_PASSWORD
         raise (FileLocked if locked else FileDamaged) from None
-    except (Refusal, MemoryError):
+    except Refusal, MemoryError:
         raise
     except Exception:  # noqa: BLE001 - on broken input the parser raises all kinds of errors
         raise FileDamaged from None

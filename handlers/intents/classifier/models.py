@@ -117,7 +117,8 @@ def find_parts(sentence: Sentence, intent: str) -> dict[FreeTextKind, list[range
     tags = tagger.tag(words)
     if not any(tag.endswith(FreeTextKind.TEXT) for tag in tags):
         # A doubtful reason is shown on the confirmation, while a dropped one goes unnoticed.
-        weights = map(add, *(tagger.weigh_tag(words, f"{x}-{FreeTextKind.TEXT}") for x in "BI"))
+        by_tag = (tagger.weigh_tag(words, f"{x}-{FreeTextKind.TEXT}") for x in "BI")
+        weights = map(add, *by_tag, strict=True)
         tags = [
             f"I-{FreeTextKind.TEXT}" if x > _DOUBTFUL else tag
             for tag, x in zip(tags, weights, strict=True)

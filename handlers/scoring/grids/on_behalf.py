@@ -101,7 +101,8 @@ class ProxyGrid(SheetGrid):
         if (item := self.totals.get(key)) is None:
             return super().read_row(key)
         cell = Cell("points", write_number(self.draft.totals.get(item.code), self.t))
-        columns = self.describe(item) | {"points": cell}
+        columns = self.describe(item)
+        columns["points"] = cell
         return Row(key, name_total(item.label, self.t), columns, is_heading=True)
 
     def read_item(self, item: Item) -> Row:

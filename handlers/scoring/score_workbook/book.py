@@ -90,7 +90,7 @@ def build_score_workbook(table: ScoreTable, t: Translator, now: datetime) -> byt
 class _Summary:
     """Writes the first worksheet, with each unit's totals, rank and grade."""
 
-    def __init__(self, sheet: "Worksheet", look: Look, table: ScoreTable, t: Translator) -> None:
+    def __init__(self, sheet: Worksheet, look: Look, table: ScoreTable, t: Translator) -> None:
         self.sheet = sheet
         self.look = look
         self.table = table
@@ -154,7 +154,7 @@ class _Summary:
         longest = max(row.name, proposed, remarks, key=len)
         self.sheet.set_row(line, compute_row_height((longest, WORDS_WIDTH, LINE_HEIGHT)))
 
-    def _write_text(self, line: int, column: int, text: str, look: "Format") -> None:
+    def _write_text(self, line: int, column: int, text: str, look: Format) -> None:
         if text:
             self.sheet.write_string(line, column, text, look)
         else:

@@ -59,10 +59,10 @@ LOWERED = '#,##0.00" ▼"'
 class Look:
     """The formats of a workbook, each made when it is first needed."""
 
-    book: "Workbook"
-    made: "dict[tuple[tuple[str, object], ...], Format]" = field(default_factory=dict)
+    book: Workbook
+    made: dict[tuple[tuple[str, object], ...], Format] = field(default_factory=dict)
 
-    def __call__(self, **wanted: object) -> "Format":
+    def __call__(self, **wanted: object) -> Format:
         """Return the format with these properties; unless `plain`, it has borders and wraps."""
         properties = {
             "font_name": "Times New Roman",
@@ -77,7 +77,7 @@ class Look:
             self.made[key] = self.book.add_format(properties)
         return self.made[key]
 
-    def head(self) -> "Format":
+    def head(self) -> Format:
         """Return the format of a column's header."""
         return self(bold=True, bg_color="#EBEBEB", align="center")
 
@@ -96,7 +96,7 @@ class PartSheet:
     """A written worksheet and the positions of its sums, for the summary's formulas."""
 
     part: Group
-    sheet: "Worksheet"
+    sheet: Worksheet
     columns: Mapping[tuple[int, Column], int]
     sum_row: int
 
@@ -147,7 +147,7 @@ class PartWriter:
     """Writes one part's sheet."""
 
     def __init__(
-        self, sheet: "Worksheet", look: Look, table: ScoreTable, part: Group, t: Translator
+        self, sheet: Worksheet, look: Look, table: ScoreTable, part: Group, t: Translator
     ) -> None:
         self.sheet = sheet
         self.look = look
@@ -249,7 +249,7 @@ class PartWriter:
             return
         self.sheet.write_number(line, index, float(value), self._choose_format(table_item, column))
 
-    def _choose_format(self, item: TableItem, column: Column) -> "Format":
+    def _choose_format(self, item: TableItem, column: Column) -> Format:
         """Return the cell's format; colour and an arrow mark final points that were changed."""
         difference = (
             score_table_words.compute_final_difference(item, self.table) if column == FINAL else 0
@@ -360,7 +360,7 @@ def name_column(column: Column, t: Translator, *, of_periods: bool) -> str:
     return score_table_words.label_score_layer(Layer(column), t, of_periods=of_periods)
 
 
-def add_landscape_sheet(book: "Workbook", name: str) -> "Worksheet":
+def add_landscape_sheet(book: Workbook, name: str) -> Worksheet:
     """Add a worksheet that prints on A4 in landscape, with page numbers."""
     sheet = book.add_worksheet(name)
     sheet.set_paper(A4)

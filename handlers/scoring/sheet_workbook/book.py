@@ -75,7 +75,7 @@ if TYPE_CHECKING:
 Line = tuple[str, str, Decimal, BandFormats]
 
 
-def write_summary(page: "Worksheet", style: Style, formulas: Formulas, row: int) -> int:
+def write_summary(page: Worksheet, style: Style, formulas: Formulas, row: int) -> int:
     """Write the totals and signature lines from `row` on; return the last row to print."""
     for label, formula, value, band in _list_totals(formulas, style, row):
         page.set_row(row - 1, 20)
@@ -110,7 +110,7 @@ def _list_totals(formulas: Formulas, style: Style, row: int) -> Iterator[Line]:
     yield label, f"=MAX({final}-{POINTS}{row + 4},0)", total, style.final
 
 
-def _write_signatures(page: "Worksheet", style: Style, formulas: Formulas, row: int) -> int:
+def _write_signatures(page: Worksheet, style: Style, formulas: Formulas, row: int) -> int:
     t = formulas.t
     items = formulas.view.loaded.table.items
     if any(isinstance(item.rule, Compared) for item in items):
@@ -133,7 +133,7 @@ def _write_signatures(page: "Worksheet", style: Style, formulas: Formulas, row: 
 # -- checks ---------------------------------------------------------------------------------------
 
 
-def add_validation(page: "Worksheet", block: ItemBlock, t: Translator) -> None:
+def add_validation(page: Worksheet, block: ItemBlock, t: Translator) -> None:
     """Add drop-down lists and checks of numbers and length to an item's input cells."""
     row = block.row
     if block.takes_result:
@@ -185,7 +185,7 @@ def _format_title(t: Translator) -> str:
 class _SheetWriter:
     """Writes one sheet into a workbook."""
 
-    def __init__(self, book: "Workbook", view: SheetDetails, t: Translator) -> None:
+    def __init__(self, book: Workbook, view: SheetDetails, t: Translator) -> None:
         self.view = view
         self.t = t
         self.layout = lay_out_sheet(view)

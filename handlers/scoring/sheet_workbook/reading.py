@@ -194,7 +194,7 @@ def _find_overwritten_points(
         yield CellFault(cell.place, block.item.code, PointsTyped(RESULT))
 
 
-def _compare_block(rows: "_Rows", faults: list[CellFault]) -> WorkbookChange:
+def _compare_block(rows: _Rows, faults: list[CellFault]) -> WorkbookChange:
     state = rows.block.state
     answer = state.answer
     note = state.note

@@ -34,7 +34,7 @@ class ProposedAnswers(NamedTuple):
     rest: PartPage | None = None
 
     @classmethod
-    def load(cls, turn: Turn) -> "ProposedAnswers":
+    def load(cls, turn: Turn) -> ProposedAnswers:
         """Return what the screen has stored."""
         lines = (line.partition("=") for line in turn.kept_text("typed").splitlines())
         figures = {int(key): text for key, _, text in lines if key.isdecimal()}

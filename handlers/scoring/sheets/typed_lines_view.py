@@ -64,7 +64,7 @@ def describe_reading(view: SheetDetails, state: ItemState, reading: str, t: Tran
     """Give a reading with its points, or the reason why it has none."""
     try:
         answer = parse_answer(state.item, reading, state.target)
-    except (TargetNeeded, CountsNeeded):
+    except TargetNeeded, CountsNeeded:
         return t("%(answer)s, which needs another figure", answer=reading)
     except Refusal as refusal:
         return Markup("⚠️ {}").format(refusal.describe(t))

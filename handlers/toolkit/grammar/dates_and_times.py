@@ -432,7 +432,7 @@ def _read_next_day_at(wording: str, hour: time, now: datetime) -> datetime:
     """Read a day at an hour; on Monday at noon, “8h thứ hai” is next Monday."""
     try:
         return _read_day_at(wording, hour, now)
-    except (NotADate, NoSuchDay):
+    except NotADate, NoSuchDay:
         raise NoSuchDay(wording) from None
     except DateInPast as passed:
         if not compile_pattern(WEEKDAY).fullmatch(wording):

@@ -70,7 +70,7 @@ class Matcher:
                 self._neighbours[shorter].append(word)
 
     @cached_property
-    def _index(self) -> "_Index":
+    def _index(self) -> _Index:
         """What only `rank` needs."""
         examples = [(n, words, self._count_features(words)) for n, words in self._examples]
         return _Index(examples, len(self._intents))

@@ -63,7 +63,7 @@ NOTHING = Uncast()
 def _require_keys() -> Iterator[None]:
     try:
         yield
-    except (KeyLost, StoreAway):
+    except KeyLost, StoreAway:
         raise BallotUnavailable from None
 
 

@@ -515,7 +515,7 @@ def _describe_results(results: Sequence[Result], t: Translator) -> Markup:
         for title, x in zip(titles, results, strict=True)
     )
     tie_breaks = (describe_tie_break(result, t) for result in results)
-    return join_lines(*map(join_lines, rows, tie_breaks))
+    return join_lines(*map(join_lines, rows, tie_breaks, strict=True))
 
 
 def _choose_results(context: StepContext) -> list[Motion]:

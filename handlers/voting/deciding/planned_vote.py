@@ -215,7 +215,7 @@ class PlannedVote:
         ]
         return hash_value(facts)[:8]
 
-    def choose(self, **changes: Any) -> "PlannedVote":
+    def choose(self, **changes: Any) -> PlannedVote:
         """Return the plan with some of its `Choices` changed."""
         return replace(self, choices=self.choices._replace(**changes))
 

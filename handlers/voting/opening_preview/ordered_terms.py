@@ -47,7 +47,7 @@ class OrderedTerms(NamedTuple):
         """The terms as the card stores them; nothing if there are none."""
         return {_KEY: list(self)} if any(self) else {}
 
-    def fall_back_on(self, earlier: "OrderedTerms") -> "OrderedTerms":
+    def fall_back_on(self, earlier: OrderedTerms) -> OrderedTerms:
         """Take from an earlier order the secrecy, majority and deadline that these terms lack."""
         timed = self if self.deadline else earlier
         return self._replace(

@@ -94,7 +94,7 @@ class Group:
     name_vi: str
     name_en: str
     max: Decimal
-    children: "tuple[Group | Item, ...]"
+    children: tuple[Group | Item, ...]
     label: str = field(compare=False, kw_only=True)
     taken_max: Decimal | None = None
     """The most that its rows take away together: all that its `deducting` items fall short."""
@@ -144,7 +144,7 @@ class Group:
         return self.has_ceiling or self.taken_max is not None
 
     @cached_property
-    def limited(self) -> "tuple[Group, ...]":
+    def limited(self) -> tuple[Group, ...]:
         """The groups with a limit at any depth below it."""
         groups = [row for row in self.children if isinstance(row, Group)]
         return tuple(x for group in groups for x in (group, *group.limited) if x.is_limited)

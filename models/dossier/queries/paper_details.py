@@ -46,7 +46,7 @@ class PaperDetails:
     coming_id: int | None = None
     """The called meeting that is to hear the report, until it is over."""
 
-    def drop_sent_numbers(self) -> "PaperDetails":
+    def drop_sent_numbers(self) -> PaperDetails:
         """Return the details for papers that are issued now, which need numbers of their own."""
         used = {detail: "" for detail in self.sent_numbers if detail not in self.renumbered}
         return replace(self, values={**self.values, **used})

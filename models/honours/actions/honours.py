@@ -236,7 +236,8 @@ def _find_or_make(session: Session, cluster_id: int, year: int, pick: Pick) -> H
     where: dict[str, Any] = {"cluster_id": cluster_id, "year": year}
     where |= {"unit_id": pick[0], "code": pick[1]}
     row = session.exec(select(HonourProposal).filter_by(**where)).first()
-    return row or HonourProposal(**where | {"state": None})
+    fields: dict[str, Any] = where | {"state": None}
+    return row or HonourProposal(**fields)
 
 
 def _spend_choice(session: Session, row: HonourProposal) -> None:

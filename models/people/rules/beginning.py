@@ -36,7 +36,7 @@ class Beginning:
         first, last = self.year_kind.compute_span(self.year)
         return min(first, today), last
 
-    def narrow_to_day(self, today: date) -> "Beginning":
+    def narrow_to_day(self, today: date) -> Beginning:
         """Return what is left of it: late in the year, only the closing review."""
         if self.year < propose_beginning(self.year_kind, FirstStep.START, today).year:
             return Beginning(self.year_kind, self.year, FirstStep.REVIEW)

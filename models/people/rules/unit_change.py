@@ -82,10 +82,11 @@ class UnitRequest:
         return values
 
     @classmethod
-    def deserialize(cls, values: dict[str, Any]) -> "UnitRequest":
+    def deserialize(cls, values: dict[str, Any]) -> UnitRequest:
         """Read what `serialize` wrote."""
         typed = {"kind": ChangeKind(values["kind"]), "day": date.fromisoformat(values["day"])}
-        return cls(**values | typed)
+        fields: dict[str, Any] = values | typed
+        return cls(**fields)
 
 
 def abbreviate_name(name: str) -> str:

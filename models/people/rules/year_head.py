@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from datetime import date
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from models.shared.years import YearKind
 
@@ -22,10 +22,9 @@ class HasFirstAndLastDay(Protocol):
         """Its last day."""
 
 
-HeadTerm = TypeVar("HeadTerm", bound=HasFirstAndLastDay)
-
-
-def find_year_head(terms: Iterable[HeadTerm], year: int, year_kind: YearKind) -> HeadTerm | None:
+def find_year_head[HeadTerm: HasFirstAndLastDay](
+    terms: Iterable[HeadTerm], year: int, year_kind: YearKind
+) -> HeadTerm | None:
     """Return the term of the head whose review a year is: the last before any successor's.
 
     The term may have ended earlier, since a head acts on until she is followed.

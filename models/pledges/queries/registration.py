@@ -180,16 +180,14 @@ def _map_registered_texts(
     names = {row.id: row.name for row in session.execute(query)}
     texts: dict[int, list[Registered]] = defaultdict(list)
     for row in rows:
-        text = Registered(
-            **copy_fields(Registered, row)
-            | {
-                "titles": tuple(row.titles),
-                "targets": deserialize_contents(row.targets),
-                "by": names[row.by],
-                "confirmed_by": names.get(row.confirmed_by or 0, ""),
-            },
-            registration_id=row.id,
-        )
+        fields = copy_fields(Registered, row)
+        fields |= {
+            "titles": tuple(row.titles),
+            "targets": deserialize_contents(row.targets),
+            "by": names[row.by],
+            "confirmed_by": names.get(row.confirmed_by or 0, ""),
+        }
+        text = Registered(**fields, registration_id=row.id)
         texts[row.unit_id].append(text)
     return texts
 

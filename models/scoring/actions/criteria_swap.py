@@ -153,7 +153,7 @@ def _move_sheet(
     }
     appraisals = session.exec(select(Appraisal).where(Appraisal.sheet_id == sheet.id)).all()
     kept = [
-        Appraisal(**_read_row(row) | {"code": standing[row.code]})
+        Appraisal(**_read_row(row, code=standing[row.code]))
         for row in appraisals
         if row.code in standing
     ]
@@ -201,7 +201,7 @@ def _move_entries(session: Session, sheet: Sheet, swap: Swap, targets: Targets) 
                 "answer": answer and serialize_answer(answer),
             }
             moved["batch"] = row.batch if answer else None
-            kept.append(Entry(**_read_row(row) | moved | {"version": version}))
+            kept.append(Entry(**_read_row(row, **moved, version=version)))
     _replace_rows(session, entries, kept)
     return lost
 
@@ -214,8 +214,8 @@ def _move_proxy(row: ProxySheet, entry: ProxyEntry, swap: Swap, targets: Targets
     row.notes = {new: entry.notes[old] for old, new in swap.matches.items() if old in entry.notes}
 
 
-def _read_row(row: Entry | Appraisal) -> dict[str, Any]:
-    return {name: getattr(row, name) for name in type(row).model_fields}
+def _read_row(row: Entry | Appraisal, **changes: Any) -> dict[str, Any]:
+    return {name: getattr(row, name) for name in type(row).model_fields} | changes
 
 
 def _replace_rows(

@@ -168,7 +168,7 @@ def load_appraisal_overview(
 
 
 def _list_body_progress(
-    session: Session, period: Period, sheets: list[Sheet], progress: "_Progress", today: date
+    session: Session, period: Period, sheets: list[Sheet], progress: _Progress, today: date
 ) -> tuple[BodyProgress, ...]:
     handed_in = [sheet.id for sheet in sheets if sheet.state == SheetState.SUBMITTED]
     return tuple(

@@ -57,7 +57,7 @@ class Swap:
             return None
         return carry_answer(self.old.items[code], self.new.items[match], answer, targets.get(match))
 
-    def adapt(self, entry: ProxyEntry | None) -> "Swap":
+    def adapt(self, entry: ProxyEntry | None) -> Swap:
         """Return the swap for a sheet entered on its unit's behalf, whose totals count as items."""
         if entry is None:
             return self

@@ -84,7 +84,7 @@ class FilledTable:
     """The file's rows, and by their positions those that were read."""
     guessed: Corrections = ()
     """The corrections that choose the column, if the sender has chosen none."""
-    rivals: Sequence["FilledTable"] = ()
+    rivals: Sequence[FilledTable] = ()
     """The readings of several columns that fit. Until one is chosen, nothing else is filled in."""
     notes: dict[str, str] = field(default_factory=dict)
     """The unit's explanations, by item code."""

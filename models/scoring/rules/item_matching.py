@@ -9,7 +9,6 @@ from collections import Counter
 from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from decimal import Decimal
-from typing import TypeVar
 
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.items import check_answer
@@ -19,7 +18,6 @@ from models.criteria.rules.table import CriteriaTable, Group, Item
 from models.shared.refusals import Refusal
 from models.shared.text import fold_text
 
-T = TypeVar("T")
 Words = tuple[str, ...]
 _WORD = re.compile(r"\w+|[<>≤≥=%]")
 _PRICE = re.compile(r"[0-9][0-9.,]{0,8} ?(?:điểm|đ)(?!\w)|(?<=trừ )[0-9][0-9.,]*", re.IGNORECASE)
@@ -167,7 +165,7 @@ def _count_same_event(adding: Item, deducting: Item) -> bool:
     return event <= set(_split_name(adding.name_vi))
 
 
-def _pair_by_words(old: list[tuple[str, T]], new: list[tuple[str, T]]) -> dict[T, T]:
+def _pair_by_words[T](old: list[tuple[str, T]], new: list[tuple[str, T]]) -> dict[T, T]:
     """Pair violations by their words, even if the price in them was corrected."""
     exact, unpriced = (
         _pair_unique(*([(split(words), value) for words, value in side] for side in (old, new)))
@@ -176,7 +174,7 @@ def _pair_by_words(old: list[tuple[str, T]], new: list[tuple[str, T]]) -> dict[T
     return unpriced | exact
 
 
-def _pair_unique(
+def _pair_unique[T](
     old: Iterable[tuple[Hashable, T]], new: Iterable[tuple[Hashable, T]]
 ) -> dict[T, T]:
     """Map old values to new values, for the keys that occur exactly once on each side."""
@@ -184,7 +182,7 @@ def _pair_unique(
     return {value: after[key] for key, value in before.items() if key in after}
 
 
-def _index_unique(pairs: list[tuple[Hashable, T]]) -> dict[Hashable, T]:
+def _index_unique[T](pairs: list[tuple[Hashable, T]]) -> dict[Hashable, T]:
     times = Counter(key for key, _ in pairs)
     return {key: value for key, value in pairs if key is not None and times[key] == 1}
 

@@ -166,7 +166,7 @@ class BallotState:
                 return line
         raise NotAnElector
 
-    def mark_cast(self, unit_id: int, mark: str, marks: Sequence[str]) -> "BallotState":
+    def mark_cast(self, unit_id: int, mark: str, marks: Sequence[str]) -> BallotState:
         """Return a copy with the unit's vote cast; `mark` is its envelope's fingerprint."""
         line = self.get_line(unit_id)
         kept = None if self.secret else tuple(marks)

@@ -106,7 +106,7 @@ class DecidedFacts:
     honour_years: frozenset[int]
     """The years in which a vote on an honour has been opened."""
 
-    def list_changed_kinds(self, later: "DecidedFacts") -> set[str]:
+    def list_changed_kinds(self, later: DecidedFacts) -> set[str]:
         """List the kinds of difference about whose matter a later reading says something else."""
         kinds = {
             "term": self.terms != later.terms,

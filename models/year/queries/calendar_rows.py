@@ -74,7 +74,7 @@ class YearRecords:
         """Say whether the one cluster of these records existed in that year."""
         return min((row.year for row in self.years), default=year) <= year
 
-    def narrow(self, cluster_id: int, year: int) -> "YearRecords":
+    def narrow(self, cluster_id: int, year: int) -> YearRecords:
         """Return the records of one cluster and year."""
         keys = ((cluster_id, year), (cluster_id, None))
         return YearRecords(
@@ -84,7 +84,7 @@ class YearRecords:
             }
         )
 
-    def split_by_cluster(self) -> dict[int, "YearRecords"]:
+    def split_by_cluster(self) -> dict[int, YearRecords]:
         """Return each cluster's records, in one pass over the rows."""
         parts: dict[int, dict[str, list[Row[Any]]]] = {}
         for part in _PARTS:

@@ -32,7 +32,7 @@ class Milestone(StrEnum):
     OBJECTIONS = "objections"
 
     @property
-    def onwards(self) -> tuple["Milestone", ...]:
+    def onwards(self) -> tuple[Milestone, ...]:
         """This milestone and all later ones."""
         every = tuple(Milestone)
         return every[every.index(self) :]
@@ -227,7 +227,7 @@ class Schedule:
             return {}
         return share_later_stages(meeting_at, max(last_sheet_at, now))
 
-    def follow_meeting(self, meeting_at: datetime, now: datetime) -> "Schedule":
+    def follow_meeting(self, meeting_at: datetime, now: datetime) -> Schedule:
         """Return the deadlines as they will stand if the next meeting moves to that moment."""
         if meeting_at == self.find_next_meeting(now):
             return self

@@ -39,7 +39,7 @@ class Wire:
             )
             try:
                 return await self._answer()
-            except (asyncio.CancelledError, OSError, EOFError):
+            except asyncio.CancelledError, OSError, EOFError:
                 self.close()  # an answer that nobody reads must not be taken for the next one
                 raise
 

@@ -57,7 +57,7 @@ class AUnit:
     """A unit of one cluster."""
 
     id: int
-    cluster: "ACluster"
+    cluster: ACluster
     people: list = field(default_factory=list)
     """(person, whether as its leader)"""
 

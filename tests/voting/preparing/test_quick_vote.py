@@ -192,7 +192,7 @@ def test_options_may_follow_the_question_on_its_line():
     for _ in range(50):
         options = rng.sample(["Huế", "18/12", "2,5 triệu", "Sầm Sơn"], rng.randint(2, 4))
         line = rng.choice([" / ", "; ", "|", ", ", " hay "]).join(options)
-        line = rng.choice([line, " ".join(map("{}. {}".format, "ABCD", options))])
+        line = rng.choice([line, " ".join(map("{}. {}".format, "ABCD", options, strict=False))])
 
         assert parse(f"Chọn gì? {line}") == parse("\n".join(["Chọn gì?", *options])), line
     assert parse("Họp 18/12? Hạn 10/12, gấp").options == ()

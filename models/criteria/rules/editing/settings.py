@@ -58,7 +58,7 @@ def move_to_year(data: Data, year: int) -> Node:
             due = date.fromisoformat(str(line.node["due"]))
             last = monthrange(due.year + years, due.month)[1]
             line.node["due"] = date(due.year + years, due.month, min(due.day, last)).isoformat()
-    moved = {**write_lines(data, lines), "year": year, "source": None}
+    moved: Node = {**write_lines(data, lines), "year": year, "source": None}
     for key in ("title_vi", "title_en"):
         if moved.get(key):
             moved[key] = _move_title(moved[key], data["year"], year)

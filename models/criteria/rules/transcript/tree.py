@@ -26,12 +26,12 @@ class Node:
 
     at: int
     line: Line
-    children: "list[Node]" = field(default_factory=list)
+    children: list[Node] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
     """The headings that it stood under before it was moved to the bonuses or deductions."""
     levels: bool = False
     """Only one of the children counts."""
-    details: "list[Node]" = field(default_factory=list)
+    details: list[Node] = field(default_factory=list)
     """Lines that are not items, but explain how this one is scored."""
     whole: bool = False
     """The head has said that it is one item, whatever stands inside."""
@@ -43,7 +43,7 @@ class Node:
     """Some of its rows count for each occasion, as far as its own points allow."""
     takes: bool = False
     """It is a deduction of the heading above it, or a block of such deductions."""
-    gives: "Node | None" = None
+    gives: Node | None = None
     """The bonus, or block of bonuses, for which it stands among the rows of a heading."""
     sources: tuple[int, ...] = ()
     """The other lines whose words it has taken over."""
@@ -85,7 +85,7 @@ class Node:
             for line in lines
         )
 
-    def walk(self) -> Iterator["Node"]:
+    def walk(self) -> Iterator[Node]:
         """Yield the node and everything below it, in the order of the file."""
         yield self
         for child in sorted((*self.children, *self.details), key=lambda node: node.at):

@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Collection, Sequence
 from datetime import datetime
-from typing import TypeVar
 
 from sqlmodel import Session
 
@@ -21,7 +20,6 @@ from models.voting.queries.decided_facts import (
 from models.voting.refusals import DecisionDiffers
 from models.voting.rules.differences import have_same_effect
 
-T = TypeVar("T")
 _ATTEMPTS = 3
 
 
@@ -30,7 +28,7 @@ def list_office_clusters(me: Actor) -> list[int]:
     return sorted({seat.cluster_id for seat in me.seats if seat.offices or seat.finishes})
 
 
-def keep_decisions(
+def keep_decisions[T](
     session: Session,
     me: Actor | None,
     cluster_ids: Collection[int],

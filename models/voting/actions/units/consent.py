@@ -42,7 +42,7 @@ def grant_request(
         return request
     try:
         _carry_out(session, me, request, now)
-    except (ConsentNeeded, NotForYou, NotYourCluster):
+    except ConsentNeeded, NotForYou, NotYourCluster:
         raise RequestOutdated from None  # another unit has a say by now, or the asker has none
     return None
 

@@ -147,7 +147,7 @@ def present_table(recorder: Recorder, period: Period, draft: WriteUp) -> list[Po
     for change in draft.changes:
         try:
             record_agreed_points(session, recorder.me, *change, now)
-        except (ChangeNeedsApproval, OwnUnit):  # both are raised before anything is written
+        except ChangeNeedsApproval, OwnUnit:  # both are raised before anything is written
             unapproved.append(change)
     return unapproved
 

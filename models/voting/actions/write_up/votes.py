@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from typing import TypeVar
 
 from models.meetings.tables import Meeting
 from models.people.actions.audit_log import log_action
@@ -43,8 +42,6 @@ from models.voting.rules.paper_count_and_lots import (
 from models.voting.rules.voting_method import Manner
 from models.voting.rules.write_up import HallMatter, Way, WriteUp, name_vote
 from models.voting.tables import Motion
-
-T = TypeVar("T")
 
 
 def enter_votes(
@@ -116,7 +113,7 @@ def _declare_revotes(recorder: Recorder, meeting: Meeting, motions: Sequence[Mot
         declare_revote(session, recorder.me, motion.id, why, now)
 
 
-def _get_figures(figures: Mapping[str, T], matter: HallMatter, motion: Motion) -> T:
+def _get_figures[T](figures: Mapping[str, T], matter: HallMatter, motion: Motion) -> T:
     unit_id = motion.subject.get("unit", 0)
     if name_vote(matter, unit_id) not in figures:
         raise FiguresNeeded(matter, unit_id)

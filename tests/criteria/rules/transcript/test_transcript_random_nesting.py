@@ -33,7 +33,7 @@ class Row:
     points: int = 0
     meant: str = ""
     price: int = 0
-    rows: list["Row"] = field(default_factory=list)
+    rows: list[Row] = field(default_factory=list)
     cell: str = ""
     rule: str = ""
     most_times: int = 0

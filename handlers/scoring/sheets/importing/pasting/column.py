@@ -89,7 +89,7 @@ def read_column(cells: Sequence[str], table: CriteriaTable) -> FilledTable:
     """Give each item its figure. Raises ColumnDoesNotFit, ColumnOutOfPlace, ColumnTotalDiffers."""
     try:
         return _read_without_gaps(cells, table)
-    except (ColumnDoesNotFit, ColumnOutOfPlace, ColumnTotalDiffers):
+    except ColumnDoesNotFit, ColumnOutOfPlace, ColumnTotalDiffers:
         if filled := _read_with_gaps(cells, table):
             return filled
         raise

@@ -25,7 +25,7 @@ class KeptPaste(NamedTuple):
     is_doubtful: bool = False
 
     @classmethod
-    def load(cls, kept: Mapping[str, Any]) -> "KeptPaste | None":
+    def load(cls, kept: Mapping[str, Any]) -> KeptPaste | None:
         """Return the paste that a screen keeps; None if it keeps none."""
         if PASTE not in kept:
             return None

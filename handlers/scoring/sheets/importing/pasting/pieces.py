@@ -7,6 +7,7 @@ gap, and with the whitespace that gives the most regular rows.
 
 import re
 from collections.abc import Sequence
+from itertools import pairwise
 from typing import NamedTuple
 
 from handlers.scoring.sheets.importing.pasting.rows import (
@@ -124,7 +125,8 @@ def _join(before: Stretch, after: Stretch, names: CriterionNames) -> Stretch | N
     around = joined.text[len(before.text) - len(left) :].removesuffix(after.text[len(right) :])
     places = locate_rows(split_pasted_rows(around, names), names).values()
     between = [place for place in places if last < place < first]
-    return joined if all(map(names.is_next, [last, *between], [*between, first])) else None
+    steps = pairwise([last, *between, first])
+    return joined if all(names.is_next(*step) for step in steps) else None
 
 
 def _take_end(text: str, names: CriterionNames) -> str:

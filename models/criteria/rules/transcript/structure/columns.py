@@ -396,7 +396,7 @@ def _find_true_maximum(
         if vocabulary.FACTOR_COLUMN.match(fold_text(get_cell(named.labels, at)))
     ]
     if factors and points:
-        products = list(map(mul, read(points[0]), read(factors[0])))
+        products = list(map(mul, read(points[0]), read(factors[0]), strict=True))
         for at in amounts[amounts.index(factors[0]) + 1 :]:
             if all(x in (0, own) for x, own in zip(products, read(at), strict=True)):
                 return [at]

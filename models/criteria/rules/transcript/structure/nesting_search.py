@@ -67,7 +67,7 @@ class _Open(NamedTuple):
 class _Choice(NamedTuple):
     """How a line was closed; `before` links the earlier choices."""
 
-    before: "_Choice | None"
+    before: _Choice | None
     at: int
     parent: int
     levels: bool
