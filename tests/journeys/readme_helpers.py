@@ -12,6 +12,7 @@ from tests.journeys.people_helpers import READING, TelegramUser, ZaloUser
 from tests.zalo.platforms import TOKEN
 
 MORNING = datetime(2027, 11, 16, 9, tzinfo=ZONE)
+CHECKPOINT = re.compile(r"\d+:[0-9a-f]{16}")
 
 
 class Readme:
@@ -93,6 +94,11 @@ class ReadmeStory:
             await self.act(person, self.agreeing)
         await self.bot.wait_for_news(lambda: self.head.is_offered(self.counting))
         await self.head.choose(self.counting)
+        # The result's letter offers publishing too, and must not arrive below its read-back.
+        await self.bot.wait_for_news(self._has_everybody_the_result)
+
+    def _has_everybody_the_result(self):
+        return all(CHECKPOINT.search("\n".join(person.texts)) for person in self.people)
 
 
 class TelegramStory(ReadmeStory):
