@@ -46,7 +46,8 @@ class Network:
         vectors = [row.tolist() for row in map(self.embeddings.find_row, features) if row]
         scale = self.step / math.sqrt(len(vectors) or 1)
         hidden = [max(total, 0) * scale for total in map(sum, zip(*vectors, strict=True))]
-        scores = [sum(map(mul, hidden, weights, strict=True)) for weights in self.outputs.values()]
+        # A text without any known feature leaves `hidden` empty, and all its scores are 0.
+        scores = [sum(map(mul, hidden, weights, strict=False)) for weights in self.outputs.values()]
         best = max(scores)
         odds = [math.exp(score - best) for score in scores]
         total = sum(odds)

@@ -13,7 +13,7 @@ LARGEST = {"audit", "entry", "appraisal", "submission", "crossscore", "letter"}
 """Those that have millions of rows in the tenth year: not even a rare screen reads them through."""
 WAITS = "ix_inbox_waiting|ix_letter_(?:waiting|stale|open)|ix_card_behind|ix_card_held"
 """Indexes that hold only what waits: those may be read from end to end."""
-SCAN = re.compile(rf"SCAN (\w+)\b(?! USING (?:COVERING )?INDEX (?:{WAITS}))")
+SCAN = re.compile(rf"SCAN (\w+)\b(?! (?:EXISTS )?USING (?:COVERING )?INDEX (?:{WAITS}))")
 SUBQUERY = re.compile(r"(?:MATERIALIZE|CO-ROUTINE) (\w+)")
 """Reading a subquery's result is free; how it reads its tables stands in steps of its own."""
 
