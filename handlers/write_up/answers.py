@@ -90,7 +90,7 @@ DETAILS = Form[WriteUp](
     Field(Topic.PLACE, N_("Where was it held?"), make_line_reader(PLACE_LIMIT), N_("Venue")),
     Field(
         Topic.CHAIR,
-        N_("Who chaired, and signs the papers? For example: Nguyễn Văn An, Giám đốc"),
+        N_("Who chaired, and signs the papers? For example: An Nguyen, Director"),
         _read_chair,
         N_("Chaired by"),
     ),

@@ -107,7 +107,7 @@ class RemindedToday(Refusal):
 
 
 class TitleInName(Refusal):
-    words = "Please send the name first, then a comma and the title: Nguyễn Văn An, Giám đốc"
+    words = "Please send the name first, then a comma and the title: An Nguyen, Director"
 
 
 @dataclass(eq=False)

@@ -209,7 +209,6 @@ async def skip_scores(visitor):
 
 async def close_meeting_early(visitor):
     await visitor.open_chair_screen("close")
-    await visitor.press("chair.name")
     await visitor.press("chair.close")
 
 

@@ -32,7 +32,8 @@ async def test_the_english_tour_is_played_to_its_end():
     assert "Approval of the 2026 score table\n  │ until 09:00 today" in tour
     assert tour.index("steps 3 to 5") < tour.index("step 6 of 6")
     assert tour.count("agreed and locked") == 2
-    assert "Telegram\n  │ The results have been published" in tour, "a new message, and no edit"
+    assert "Telegram\n  │ The meeting is over" in tour, "a new message, and no edit"
+    assert tour.count("The results have been published") == 2
     assert [
         summary.count(part) for part in ("Passed", "100 points", "nothing was altered", "http")
     ] == [1] * 4

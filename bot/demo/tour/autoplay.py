@@ -196,7 +196,8 @@ class Helper:
         """Open the head's screen afresh, and follow a way until the tour has left the step."""
         route = self.choose_head_route(await self.read_progress())
         await self.head.open(route)
-        move = partial(self.head.press_or_open, route, *way)
+        # A text that the visitor has typed there waits for a yes or no, and covers the screen.
+        move = partial(self.head.press_or_open, route, *way, "ask.drop")
         await self._repeat(move, lambda now: now.current is not step)
 
     async def _vote(self) -> None:

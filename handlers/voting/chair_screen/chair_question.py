@@ -92,7 +92,7 @@ def _word_question(turn: Turn, meeting: Meeting) -> Markup:
 
 
 def _explain_typing(t: Translator) -> Markup:
-    return t("If somebody else chairs and signs, send the name and title: Nguyễn Văn An, Giám đốc")
+    return t("If somebody else chairs and signs, send the name and title: An Nguyen, Director")
 
 
 def _find_naming_route(turn: Turn, meeting: Meeting, *, is_ending: bool) -> str:
