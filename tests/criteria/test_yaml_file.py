@@ -139,7 +139,8 @@ def test_aliases_are_refused_before_they_can_grow():
 
 
 def test_depth_without_end_is_refused():
-    assert faults("[" * 500_000) == [((), "yaml_too_deep", "1")]
+    assert faults("[\n" * 200_000) == [((), "yaml_too_deep", "41")]
+    assert faults("[" * 500_000) == [((), "yaml_syntax", "1")]  # the parser's own limit
     assert faults("[" * 41 + "]" * 41) == [((), "yaml_too_deep", "1")]
     assert faults("[" * 40 + "]" * 40) == []
 
