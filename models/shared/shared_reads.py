@@ -46,14 +46,19 @@ def share_reads(session: Session, *, is_snapshot: bool = False) -> Iterator[None
         del session.info[_SHARING]
 
 
+def is_sharing_reads(session: Session) -> bool:
+    """Say whether the session is inside a `share_reads`."""
+    return _SHARING in session.info
+
+
 def is_in_snapshot(session: Session) -> bool:
     """Say whether the session is inside a `share_reads` that writes nothing."""
-    return _SHARING in session.info and session.info[_SHARING].is_snapshot
+    return is_sharing_reads(session) and session.info[_SHARING].is_snapshot
 
 
 def read_once[T](session: Session, key: Hashable, load: Callable[[], T]) -> T:
     """Return what `load` gives; inside `share_reads` it is called once for each key."""
-    if _SHARING not in session.info:
+    if not is_sharing_reads(session):
         return load()
     results: dict[Hashable, T] = session.info[_SHARING].results
     if key not in results:
@@ -67,7 +72,7 @@ def read_version_once[T](session: Session, version: Hashable, load: Callable[[],
     `version` must differ whenever the result could, and the result must hold no row. Other
     transactions share nothing, because they may undo a version and use its number again.
     """
-    if _SHARING not in session.info:
+    if not is_sharing_reads(session):
         return load()
     kept = _VERSIONS.setdefault(session.get_bind().engine, LRUCache(MOST_VERSIONS))
     result: T | None = kept.get(version)
@@ -84,7 +89,7 @@ def mark_common_fact[**P, T](
 
     @wraps(load)
     def load_once(session: Session, /, *args: P.args, **options: P.kwargs) -> T:
-        if _SHARING not in session.info or options:
+        if not is_sharing_reads(session) or options:
             return load(session, *args, **options)
         key = (load, *map(_identify, args))
         return read_once(session, key, partial(load, session, *args, **options))

@@ -64,7 +64,7 @@ def list_decision_tasks(here: Situation) -> DecisionTasks:
 
 def list_next_rounds(here: Situation) -> list[Task]:
     """List the further rounds that the head's recent quick votes call for."""
-    if not here.is_head:
+    if not (here.is_head and here.survey.has.closed_quick_vote):
         return []
     votes = list_recent_quick_votes(here.turn.session, here.cluster_id, here.now)
     steps = ((vote, offer_next_round(here.turn, vote)) for vote in votes)

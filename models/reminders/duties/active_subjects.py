@@ -46,7 +46,7 @@ from models.scoring.tables import (
 )
 from models.shared.dates import get_local_date
 from models.shared.tables import CLUSTERS, TODAY, YEARS, fetch_prepared, select_columns
-from models.voting.rules.motion import VotingForm
+from models.voting.rules.motion import MotionKind, VotingForm
 from models.voting.tables import HandCheck, Motion, MotionState
 from models.year.queries.calendar import build_calendar
 from models.year.queries.calendar_rows import YearRecords, load_records
@@ -111,6 +111,9 @@ _PROBES = {
         Motion, col(Motion.state) == MotionState.OPEN, col(Motion.form) == VotingForm.PAPER
     ),
     "closed_vote": _select_cluster_ids(Motion, col(Motion.state) == MotionState.CLOSED),
+    "closed_quick_vote": _select_cluster_ids(
+        Motion, col(Motion.state) == MotionState.CLOSED, col(Motion.kind) == MotionKind.QUICK
+    ),
     "provisional": _select_cluster_ids(Motion, col(HandCheck.is_pending)).join(
         HandCheck, col(HandCheck.motion_id) == Motion.id
     ),
