@@ -105,10 +105,13 @@ def update_notice(turn: Turn, params: Mapping[str, Any], _told: object) -> Scree
     return write_notice(turn, params)
 
 
-@on.letter("write-up-state", daytime=True)
-def write_state_letter(turn: Turn, params: Mapping[str, Any]) -> Screen:
-    """Tell the head that her write-up has closed its meeting, or waits for her."""
+@on.letter("write-up-closed", daytime=True)
+@on.letter("write-up-waits", daytime=True, calls=True)
+def write_state_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
+    """Tell the head that her write-up has closed its meeting or waits for her, while that holds."""
     meeting = load_meeting(turn.session, turn.me, params["meeting"], Right.MANAGE)
+    if bool(meeting.closed_at) != params["is_closed"]:
+        return None
     conference = load_conference(turn.session, meeting, turn.now)
     checkpoint = find_chain_head(turn.session, meeting.cluster_id, meeting.year)
     return _render_state(turn, conference, checkpoint)

@@ -138,7 +138,7 @@ def test_each_unit_gets_one_letter_and_the_elected_a_second(flat):
         kinds[letter.person_id].append(letter.kind)
     leaders = [flat.do(lambda s, x=name: past.actor(s, x).person_id) for name in past.names]
     once, elected = ["written-up"], ["written-up", "elected"]
-    expected = [["write-up-state"], once, elected, elected, once, once, once, once]
+    expected = [["write-up-closed"], once, elected, elected, once, once, once, once]
     assert [kinds[person_id] for person_id in leaders] == expected
 
 
