@@ -20,6 +20,13 @@ def get_me(world: World, _: Params) -> Json:
         "supports_inline_queries": False,
         "can_connect_to_business": False,
         "has_main_web_app": False,
+        "supports_guest_queries": False,
+        "needs_inline_query_location": False,
+        "has_topics_enabled": False,
+        "allows_users_to_create_topics": False,
+        "has_topic_sidebar": False,
+        "can_manage_bots": False,
+        "supports_join_request_queries": False,
     }
 
 
