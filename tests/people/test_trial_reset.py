@@ -142,7 +142,7 @@ def test_only_the_head_starts_again_once_and_only_in_the_first_year(flat):
         flat.do(restart(units, by=lambda _: head))
 
     flat.clock.advance(timedelta(days=-366))
-    add(flat, code=NEXT)
+    add(flat, year=2025, code=NEXT)
     flat.clock.advance(timedelta(days=366))
     units.cluster_id = flat.rows(Cluster, code=NEXT)[0].id
     with pytest.raises(NoLongerATrial):

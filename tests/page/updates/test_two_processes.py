@@ -22,6 +22,16 @@ runpy.run_module("bot", run_name="__main__")
 """
 
 
+async def hold_request(grid):
+    """Return a request for news that is being held. Word of an earlier save may still end one."""
+    for _ in range(3):
+        request = asyncio.create_task((await grid.load()).ask_for_news())
+        done, _ = await asyncio.wait([request], timeout=0.5)
+        if not done:
+            return request
+    raise AssertionError("no request was held")
+
+
 async def test_a_cell_saved_in_one_process_ends_the_wait_in_the_other(postgresql_url, tmp_path):
     stage = Stage(postgresql_url)
     stage.moment = system_clock()
@@ -43,9 +53,7 @@ async def test_a_cell_saved_in_one_process_ends_the_wait_in_the_other(postgresql
             grids.append(Worksheet(SimpleNamespace(wire=wire), f"grid.sheet:{sheet_id}"))
 
         for value, (waiting, saving) in (("80", grids), ("90", grids[::-1])):
-            held = asyncio.create_task((await waiting.load()).ask_for_news())
-            done, _ = await asyncio.wait([held], timeout=0.5)
-            assert not done
+            held = await hold_request(waiting)
 
             assert await (await saving.load()).save(FIRST, result=value) is None
 
