@@ -44,9 +44,12 @@ def record_chair(turn: Turn, meeting_id: int, key: str, is_ending: bool = False)
 
 
 def _is_name_and_title(turn: Turn) -> bool:
-    """Say whether the text is a name with at most a usual job title. Papers print both as typed."""
+    """Say whether the text is a name with a usual job title. Papers print both as typed.
+
+    Capitals alone do not tell a name from a unit's name, or from “Không Biết”.
+    """
     name, _, title = strip_name_courtesies(turn.text).partition(",")
-    is_usual_title = not title or JOB_TITLE.fullmatch(title.strip()) is not None
+    is_usual_title = JOB_TITLE.fullmatch(title.strip()) is not None
     return is_name(replace(turn, text=name)) and is_usual_title
 
 

@@ -76,6 +76,18 @@ async def test_more_than_a_usual_title_is_stored_only_when_confirmed(stage):
     assert read_signer(stage).title == "Giám đốc phụ trách"
 
 
+@pytest.mark.parametrize("text", ["Sở Tư Pháp", "Không Biết", "Nguyễn Văn An"])
+async def test_words_without_a_title_are_stored_only_when_confirmed(stage, text):
+    hall = await open_unasked_hall(stage)
+    await hold_vote(hall)
+
+    await hall.phone.send(text)
+    assert read_signer(stage) is None
+    await hall.phone.tap("Đúng, lưu lại")
+
+    assert read_signer(stage).name == text
+
+
 async def test_a_leader_who_signs_herself_says_so_by_her_button(stage):
     hall = await open_unasked_hall(stage)
     await hold_vote(hall)
