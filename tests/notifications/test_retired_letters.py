@@ -6,6 +6,7 @@ import pytest
 
 from bot.sending import outbox
 from models.meetings.actions import rollcall
+from models.scoring.actions.deadline_extension import grant_time
 from models.shared.messaging_tables import Letter
 from models.voting.actions.open_votes import extend_vote
 from models.voting.rules.motion import VotingForm
@@ -45,6 +46,22 @@ async def test_an_extension_is_retired_by_the_count(either_stage):
     assert retired == (f"{RETIRED}\n\n{text}", ["🏠 Trang chính"])
     [letter] = stage.rows(Letter, kind="ballot-remind", chat_id=member.chat.id)
     assert (letter.open, "shown_text" in letter.params) == (False, False)
+
+
+async def test_the_opening_stays_for_a_unit_whose_own_deadline_is_later(stage):
+    member, other = await stage.joins("Hải quan"), await stage.joins("Kho bạc")
+    period = PeriodDriver(stage, days=2, grace=0)
+    await stage.later(seconds=2)
+    sheet_id = period.sheet_of("Hải quan")
+    now = stage.clock()
+    due_at = now + timedelta(days=9)
+    stage.do(lambda s: grant_time(s, period.head(s), sheet_id, due_at, "Đi công tác", now))
+
+    await stage.later(days=4)
+    await stage.later(minutes=1)
+
+    assert RETIRED in read_letter(stage, other, "opened")[0]
+    assert RETIRED not in read_letter(stage, member, "opened")[0]
 
 
 async def test_the_opening_is_retired_when_self_scoring_is_closed_early(stage):

@@ -408,9 +408,11 @@ def write_opened_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Announce that the period is open, unless it has closed, or the reader has a receipt."""
     period = _load_period(turn, params["period"], right=None)
     has_receipt = params.get("is_own") and params.get("author")
-    if period.over or period.stage is not Stage.SCORING or has_receipt:
+    if period.stage is not Stage.SCORING or has_receipt:
         return None
     period, sheet_id = _adapt_to_reader(turn, period)
+    if turn.now > period.closes_at:
+        return None
     return view.render_opened_letter(period, sheet_id, turn.t, turn.now)
 
 
