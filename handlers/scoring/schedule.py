@@ -13,7 +13,8 @@ from models.shared.dates import compute_day_end, get_local_date
 from models.year.queries.review_deadlines import load_current_schedule, load_schedule
 from models.year.rules.review_deadlines import Milestone, Schedule, propose_deadlines
 
-_OF_ALL_UNITS = (Milestone.SCORING, Milestone.EXPLANATIONS, Milestone.OBJECTIONS)
+_ONLY_IN_CALENDAR = (Milestone.EXPLANATIONS, Milestone.OBJECTIONS)
+"""The units' deadlines that no message has announced before their stage begins."""
 
 
 def format_deadline_day(at: datetime, t: Translator) -> str:
@@ -36,8 +37,10 @@ def warn_of_conference_conflict(
     if at > conference_at:
         return t("⚠️ %(stage)s: %(at)s is after the meeting (%(conference)s).", **params)
     published = schedule.deadlines.get(milestone, at)
-    if at < published and milestone in _OF_ALL_UNITS:
+    if at < published and milestone is Milestone.SCORING:
         return t("⚠️ This is earlier than the units were told (%(at)s).", at=t.moment(published))
+    if at < published and milestone in _ONLY_IN_CALENDAR:
+        return t("⚠️ This is earlier than the calendar says (%(at)s).", at=t.moment(published))
     later = milestone.onwards[1:]
     if later and not propose_deadlines(conference_at, at, later[0]):
         return t(

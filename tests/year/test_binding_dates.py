@@ -86,7 +86,7 @@ async def test_a_limit_before_the_published_one_is_warned_of(stage, typed, warns
     await head.tap_data(f"timer.show:{way.period_id}:explanations")
     await head.send(typed)
 
-    assert ("Sớm hơn thời hạn đã báo cho các đơn vị" in head.card) is warns
+    assert ("Sớm hơn thời hạn ghi trong lịch" in head.card) is warns
 
 
 async def test_the_calendar_lists_the_deadlines_among_its_steps(stage):
@@ -159,7 +159,7 @@ async def test_a_conference_that_is_brought_forward_overtakes_nothing_silently(s
     assert [label for label in head.buttons if "nhận ý kiến" in label] == [
         "📂 Mở, nhận ý kiến đến 09:00 ngày 10/11/2026"
     ]
-    assert "Sớm hơn thời hạn đã báo cho các đơn vị" in head.card
+    assert "Sớm hơn thời hạn ghi trong lịch" in head.card
 
 
 @pytest.mark.parametrize(
