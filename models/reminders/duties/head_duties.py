@@ -273,8 +273,9 @@ def _keep_if_missed(duties: Iterable[Duty], review: Review) -> Iterator[Duty]:
     sheets = review.sheets
     is_due = review.now >= sheets.at - UNITS_SCORE
     if is_due and not sheets.is_suggested and review.is_too_late_to_open:
+        today_ends_at = compute_day_end(get_local_date(review.now))
         for duty in duties:
-            yield replace(duty, due_at=sheets.at, is_suggested=True, reminder_days=())
+            yield replace(duty, due_at=today_ends_at, is_suggested=True, reminder_days=())
 
 
 def _count_back(calendar: YearCalendar, state: StepState, needed: timedelta) -> datetime:
