@@ -234,6 +234,8 @@ async def test_an_earlier_meeting_is_warned_of_and_home_offers_new_deadlines(sta
     assert "chưa hết hạn: Tự chấm điểm" in head.card
 
     await head.tap(head.buttons[0])
+    await head.send("/start")
+    assert "Mở đợt tự chấm điểm Tổng kết năm 2026 · Dự kiến: thứ Sáu 25/12" in head.card
     await follow_home(stage, head, "Tính lại các thời hạn")
     await head.tap(ADOPT)
 
@@ -379,6 +381,19 @@ async def test_a_conference_that_is_over_gets_no_deadlines(stage, day, year, ref
 
     with pytest.raises(refusal):
         stage.do(propose_as_head)
+
+
+async def test_a_meeting_that_is_put_off_keeps_the_announced_late_days(stage):
+    head = await adopt(stage, "10/07", now="25/06 09:00")
+    stage.open_period(days=3, code=PeriodCode.MID_YEAR)
+    await stage.later(seconds=5)
+
+    await head.send("dời hội nghị sơ kết sang 13/7")
+    assert "08/07" in head.card
+    assert "không đủ ngày nhận nộp muộn" not in head.card
+
+    await head.send("6/7")
+    assert "không đủ ngày nhận nộp muộn" in head.card
 
 
 async def test_a_review_whose_scoring_is_open_keeps_its_kind(stage):

@@ -231,7 +231,8 @@ def _plan_sheets(
 
     told_until = told.deadlines.get(Milestone.LATE)
     told_days = max(0, count_days_between(known, told_until)) if known and told_until else 0
-    if told_until and due_at == known and (period or meeting_at == told.find_next_meeting(now)):
+    told_meeting_at = told.find_next_meeting(now)
+    if told_until and due_at == known and (period or meeting_at == told_meeting_at):
         wanted = max(told_until, due_at)
     elif period:
         late_days = carry_late_days_over(told_days, period.due_at, due_at)
@@ -243,6 +244,8 @@ def _plan_sheets(
     until = fit_late_sheets(due_at, wanted, meeting_at, now)
     if until <= now < wanted:  # late days that are running do not end in the past
         until = min(wanted, shared[Milestone.SCORING])
+    if told_meeting_at and wanted == told_until and wanted < told_meeting_at < meeting_at:
+        until = wanted  # putting a meeting off takes no announced day away
 
     is_other_day = get_local_date(due_at) != get_local_date(shared[Milestone.SCORING])
     may_recount = due_at == kept and not due.typed and now < due_at and is_other_day
