@@ -124,8 +124,10 @@ class _InputGuard:
                 work_ids=list(unsaved.work_ids),
                 is_kept=unsaved.is_kept,
             )
+            others = [x for x in self._inputs if not x.parts.keys() <= held.parts.keys()]
+        else:  # input that only comes back replaces nothing
+            others = [x for x in self._inputs if x is not held]
         held = replace(held, offers=0)
-        others = [x for x in self._inputs if not x.parts.keys() <= held.parts.keys()]
         self._inputs = [*others, held]
         return held
 
@@ -143,7 +145,10 @@ class _InputGuard:
                 if not reply.notice_tone.confirms:  # so the newer answer is a colleague's
                     self._lost.append(waiting)
             elif waiting.list_overtaken_parts(unsaved):
-                self._inputs[self._inputs.index(waiting)] = drop_overtaken(self._turn, waiting)
+                rest = drop_overtaken(self._turn, waiting)
+                self._inputs[self._inputs.index(waiting)] = rest
+                if rest.holds_files and rest is not waiting:  # a file waits without its points
+                    self._lost.append(waiting)
 
     def _ends_order(self, reply: Screen, *, has_new_input: bool) -> bool:
         """Say whether she has completed, replaced or withdrawn the order that was on screen."""
@@ -194,7 +199,10 @@ class _InputGuard:
         """Draw an input's screen; None if its route now shows something else."""
         card = Card(chat_id=self._card.chat_id, route=waiting.route, kept=waiting.kept)
         screen = self._show_whole(card)
-        return screen if get_route_name(screen.route) == get_route_name(waiting.route) else None
+        if get_route_name(screen.route) == get_route_name(waiting.route):
+            return screen
+        shown = describe_input(self._turn, screen.route, screen.kept)
+        return screen if shown and shown.parts == waiting.parts else None
 
     def _show_whole(self, card: Card) -> Screen:
         # Of a screen that is only redrawn, Zalo would send the notice without the choices.

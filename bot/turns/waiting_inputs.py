@@ -14,6 +14,7 @@ from sqlmodel import col, select
 from bot.sending.screen_json import restore_buttons
 from bot.turns.drafts import KEPT_FOR
 from handlers.intents.conversation_keys import Conversation
+from handlers.intents.withdrawals import is_cancelling, is_giving_up
 from handlers.routing_tables import on
 from handlers.toolkit.route import get_route_name, is_home, unpack
 from handlers.toolkit.screen import Screen
@@ -172,6 +173,14 @@ def end_input_by_press(turn: Turn, card: Card, pressed: str) -> None:
     # The buttons of a notice belong to the reply that stands above the input.
     if any(x.to == pressed and x.role != "notice" for x in restore_buttons(card.screen)):
         store_waiting(card, [waiting for waiting in inputs if waiting is not shown])
+
+
+def end_input_by_words(turn: Turn, card: Card, pressed: str, text: str) -> None:
+    """Treat words for a button as its press, except that a mere “thôi” leaves files waiting."""
+    shown = find_waiting(load_waiting(turn, card), card.route)
+    only_leaves = is_cancelling(text) and not is_giving_up(text)
+    if not (shown and shown.holds_files and only_leaves):
+        end_input_by_press(turn, card, pressed)
 
 
 def end_input_by_field(turn: Turn, card: Card, asks: str, reply: Screen) -> None:

@@ -378,7 +378,8 @@ async def test_input_that_cannot_be_saved_any_more_is_said_to_be_lost(stage):
     for text in ("menu", "/tucham", "II.2=8"):
         await phone.send(text)
 
-    assert "⚠️ Bot không lưu điểm trong tệp đồng chí đã gửi." in phone.card
+    assert "⚠️ Bot không lưu điểm trong tệp đồng chí đã gửi (bang.docx)." in phone.card
+    assert "Chưa lưu 1 tệp đồng chí đã gửi." in phone.card
 
 
 async def test_a_proposed_text_that_is_left_is_said_to_be_lost(stage):

@@ -5,7 +5,7 @@ from io import BytesIO
 import pytest
 from docx import Document
 
-from models.scoring.tables import Evidence, Submission
+from models.scoring.tables import Evidence, SheetFile, Submission
 from tests.documents.sample_files import picture
 from tests.scoring.sheets.filled_tables import excel_file
 from tests.scoring.sheets.list_helpers import (
@@ -96,6 +96,77 @@ async def test_a_previewed_file_can_be_filed_as_evidence_instead(stage, tmp_path
 
     assert (list_proved(stage), read_points(stage)) == (["I.2"], {})
     assert "Chưa lưu" not in phone.card
+
+
+async def send_two_tables(stage, tmp_path, *, at_item=True):
+    phone = await at_list(stage, tmp_path, *write_table(""))
+    if at_item:
+        await phone.tap(NAMES[1])
+    earlier = excel_file([(*row[:-1], 15) for row in FILLED], [(*COLUMNS, "Tự chấm")])
+    await phone.send_file("bang.xlsx", earlier)
+    await phone.send_file("bang-moi.docx", make_filled_file("docx"))
+    return phone
+
+
+@pytest.mark.by_page_too
+@pytest.mark.parametrize("at_item", [True, False])
+@pytest.mark.parametrize("is_filed", [True, False])
+async def test_an_earlier_filled_file_waits_once_a_later_one_is_saved(
+    stage, tmp_path, at_item, is_filed
+):
+    phone = await send_two_tables(stage, tmp_path, at_item=at_item)
+    assert "Chưa lưu điểm trong tệp đồng chí đã gửi (bang.xlsx)" in phone.card
+    await phone.tap("Ghi nhận 3")
+    assert WHICH_ITEM in phone.card
+    assert "không lưu điểm trong tệp đồng chí đã gửi (bang.xlsx)" in phone.card
+
+    await phone.tap(NAMES[0] if is_filed else "Không phải minh chứng")
+    await phone.send("/submit")
+
+    assert "📤 Nộp, tổng 91 điểm" in phone.buttons
+    assert [x.name for x in stage.rows(Evidence)] == (["bang.xlsx"] if is_filed else [])
+    assert [x.name for x in stage.rows(SheetFile)] == ["bang-moi.docx"]
+
+
+@pytest.mark.by_page_too
+async def test_the_earlier_of_two_filled_files_can_still_be_saved(stage, tmp_path):
+    phone = await send_two_tables(stage, tmp_path)
+    await phone.tap("Xem lại phần")
+    await phone.tap("Ghi nhận 3")
+
+    assert tuple(read_points(stage).values()) == (15, 15, 15)
+    assert WHICH_ITEM in phone.card
+    assert "bang-moi.docx" in phone.card
+
+
+@pytest.mark.parametrize(("text", "is_paste"), [("thôi", False), ("40\n25\n15", True)])
+async def test_a_previewed_file_outlasts_a_word_and_a_paste(stage, tmp_path, text, is_paste):
+    phone = await at_list(stage, tmp_path, *write_table(""))
+    await phone.send_file("tu-cham.docx", make_filled_file("docx"))
+    await phone.send(text)
+    await phone.tap("Xem lại phần")
+
+    assert "91 điểm" in phone.card
+    assert ("đã dán" in phone.card) == is_paste
+
+
+@pytest.mark.parametrize("way", ["button", "hủy"])
+async def test_a_previewed_file_ends_when_she_drops_it(stage, tmp_path, way):
+    phone = await at_list(stage, tmp_path, *write_table(""))
+    await phone.send_file("tu-cham.docx", make_filled_file("docx"))
+    await (phone.tap("Về bảng") if way == "button" else phone.send(way))
+
+    assert "Chưa lưu" not in phone.card
+
+
+async def test_a_filled_file_that_is_sent_twice_waits_only_once(stage, tmp_path):
+    phone = await at_list(stage, tmp_path, *write_table(""))
+    content = make_filled_file("docx")
+    for name in ("bang.docx", "bang (1).docx"):
+        await phone.send_file(name, content)
+    await phone.tap("Ghi nhận 3")
+
+    assert "📤 Nộp, tổng 91 điểm" in phone.buttons
 
 
 async def test_another_units_file_is_not_previewed_as_the_heads_own(stage, tmp_path):

@@ -136,6 +136,11 @@ def keep_as_possible_evidence(upload: Upload, number: int) -> dict[str, Any]:
     return {} if upload.kind == "txt" else {PREVIEWED_FILE: [_serialize_upload(upload), number]}
 
 
+def get_previewed_file(kept: Mapping[str, Any]) -> Mapping[str, Any] | None:
+    """Return the file that a filled table's preview was read from, if it could be evidence."""
+    return kept[PREVIEWED_FILE][0] if PREVIEWED_FILE in kept else None
+
+
 @on.act("filing.instead", light=True)
 def ask_item_of_previewed_file(turn: Turn, sheet_id: int) -> Screen:
     """Ask which item a file proves, instead of taking the points that were read from it."""
@@ -251,7 +256,8 @@ def _offer_text_for_picture(
     return explain_pasting_as_text(sheet, turn.t, by_zalo=turn.by_zalo)
 
 
-def _describe_files(turn: Turn, sheet_id: int) -> UnsavedInput | None:
+def describe_files(turn: Turn, sheet_id: int) -> UnsavedInput | None:
+    """Describe the files that wait for their item; None if there are none."""
     files = get_held_files(turn.kept, sheet_id)
     if not files:
         return None
@@ -267,7 +273,7 @@ def _describe_files(turn: Turn, sheet_id: int) -> UnsavedInput | None:
     )
 
 
-@on.show("filing.where", holds=_describe_files)
+@on.show("filing.where", holds=describe_files)
 def ask_item(
     turn: Turn,
     sheet_id: int,
@@ -287,7 +293,7 @@ def ask_item(
     return _render_question(turn, sheet_id, files, FileOrigin(part, answered), page)
 
 
-@on.show("filing.parts", holds=_describe_files)
+@on.show("filing.parts", holds=describe_files)
 def list_parts(turn: Turn, sheet_id: int) -> Screen:
     """Offer the sheet's parts, through which any item is found for the waiting files."""
     sheet = load_sheet(turn, sheet_id)

@@ -144,7 +144,7 @@ def ask_item(
         topic=make_sheet_topic(sheet_id),
         asks=pack("filing.typed", sheet_id, first),
         takes=pack("filing.take", *args),
-        kept=_keep_files(sheet_id, files),
+        kept=keep_files(sheet_id, files),
     )
 
 
@@ -203,7 +203,7 @@ def offer_as_signed_copy(
         route=pack("filing.where", sheet_id),
         topic=make_sheet_topic(sheet_id),
         takes=pack("filing.take", sheet_id),
-        kept=_keep_files(sheet_id, files),
+        kept=keep_files(sheet_id, files),
     )
 
 
@@ -226,7 +226,8 @@ def _count_files(files: Sequence[Mapping[str, Any]], t: Translator) -> Markup:
     )
 
 
-def _keep_files(sheet_id: int, files: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
+def keep_files(sheet_id: int, files: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
+    """Return what a screen keeps of the files that wait for their item."""
     return {"filing": sheet_id, "files": [dict(file) for file in files]}
 
 

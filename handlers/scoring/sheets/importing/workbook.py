@@ -17,6 +17,8 @@ from handlers.scoring.sheets.attachments import evidence, file_targets, unassign
 from handlers.scoring.sheets.attachments.captioned_files import attach_by_words
 from handlers.scoring.sheets.attachments.unassigned_files_view import (
     FileOrigin,
+    keep_files,
+    make_stamp,
     offer_filing_as_evidence,
 )
 from handlers.scoring.sheets.importing import workbook_view
@@ -40,8 +42,9 @@ from handlers.scoring.sheets.loading import load_sheet
 from handlers.scoring.sheets.sheet import show_sheet
 from handlers.scoring.sheets.sheet_fields import MAX_REASON_LENGTH
 from handlers.scoring.sheets.submitting.submission import show_checklist
-from handlers.scoring.sheets.unsaved_answers import name_table_part
+from handlers.scoring.sheets.unsaved_answers import name_file_part, name_table_part
 from handlers.toolkit import on
+from handlers.toolkit.route import pack
 from handlers.toolkit.screen import File, Screen, join_lines, to_plain_text
 from handlers.toolkit.turn import Turn, Upload
 from handlers.toolkit.unsaved_input import UnsavedInput, Work
@@ -322,7 +325,12 @@ def _serialize_changes(changes: Sequence[WorkbookChange]) -> dict[str, Any]:
 
 
 def _describe_preview(turn: Turn, sheet_id: int) -> UnsavedInput | None:
-    if not _is_current(turn.kept, load_sheet(turn, sheet_id)):
+    if "workbook" not in turn.kept:
+        return unassigned_files.describe_files(turn, sheet_id)
+    sheet = load_sheet(turn, sheet_id)
+    is_current = _is_current(turn.kept, sheet)
+    file = unassigned_files.get_previewed_file(turn.kept)
+    if not (is_current or (file and sheet.status.editable)):
         return None
     name = turn.t("the points in the file that you sent")
     if PASTE in turn.kept:
@@ -330,18 +338,32 @@ def _describe_preview(turn: Turn, sheet_id: int) -> UnsavedInput | None:
         if not (turn.kept["changes"] or awaits_column):
             return None
         name = turn.t("the points that you pasted")
-    return UnsavedInput(
+    points = UnsavedInput(
         name=name,
-        parts={name_table_part(sheet_id): 0},
+        parts={name_table_part(sheet_id): 0 if is_current else 1},
         work=Work.SHEET,
         work_ids=(sheet_id,),
         is_file=True,
+    )
+    if file is None:
+        return points
+    # Newer points overtake those of the file. The file itself then waits for its item.
+    return replace(
+        points,
+        name=Markup("{} ({})").format(name, file["name"]),
+        parts={**points.parts, name_file_part(file["sha256"]): 0},
+        drop_parts=lambda _: keep_files(sheet_id, (file,)),
     )
 
 
 @on.show("workbook.preview", holds=_describe_preview)
 def show_preview(turn: Turn, sheet_id: int, page: int) -> Screen:
-    """Show a page of the workbook's changes, if the sheet has not changed since."""
+    """Show a page of the workbook's changes, if the sheet has not changed since.
+
+    If only the file is left of the preview, ask for its item.
+    """
+    if "workbook" not in turn.kept and unassigned_files.get_held_files(turn.kept, sheet_id):
+        return unassigned_files.ask_item(turn, sheet_id)
     sheet = load_sheet(turn, sheet_id)
     return _render_preview(turn, sheet, page)
 
@@ -384,6 +406,9 @@ def _render_preview(turn: Turn, sheet: SheetDetails, page: int) -> Screen:
     table = sheet.loaded.table
     screen = replace(screen, kept=kept)
     screen = add_file(turn, screen, sheet_id, table, "workbook", len(totals.mismatches))
+    if file := unassigned_files.get_previewed_file(kept):
+        # Each file has a route of its own, so that an earlier one can wait beside it.
+        screen = replace(screen, route=pack("workbook.preview", sheet_id, page, make_stamp([file])))
     return offer_filing_as_evidence(screen, sheet_id, turn.t)
 
 
