@@ -54,7 +54,7 @@ def deliver_upload(
         raise FileKindUnknown(upload.name[-len(".txt") :])
 
     turn = replace(turn, args=args, upload=upload)
-    take = partial(_pass_upload, turn, name, shown.topic, names_sheet=bool(args))
+    take = partial(_pass_upload, turn, name, shown, names_sheet=bool(args))
     if name and not (is_at_item or on.is_accepted_by(name, "sheet")):
         return take()
 
@@ -73,15 +73,15 @@ def _find_sheet_at_hand(turn: Turn, sheet_id: int = 0, *, topic: str) -> int:
     return sheet_id or file_targets.find_open_sheet(turn, topic) or 0
 
 
-def _pass_upload(turn: Turn, name: str, topic: str, *, names_sheet: bool) -> Screen:
+def _pass_upload(turn: Turn, name: str, shown: ShownScreen, *, names_sheet: bool) -> Screen:
     upload = turn.require_upload()
     if name in EVIDENCE_HANDLERS and workbook.is_own_editable_workbook(turn, upload):
         return on.FILES[WORKBOOK_HANDLER](replace(turn, args=()))
     if not name:
-        raise file_targets.explain_unkept_file(turn, topic)
+        raise file_targets.explain_unkept_file(turn, shown.topic, shown.route)
 
     if name in ITEM_HANDLERS and (preview := with_args(workbook.preview_table)(turn)):
         return preview
     if name == WORKBOOK_HANDLER and not names_sheet:
-        return workbook.import_unexpected_workbook(turn, topic)
+        return workbook.import_unexpected_workbook(turn, shown.topic, shown.route)
     return on.FILES[name](turn)

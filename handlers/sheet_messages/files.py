@@ -250,7 +250,7 @@ def _ask_what_it_is(
 ) -> Destination:
     """Offer a sheet's items and papers for a file. Raises Refusal if there is no such sheet."""
     if sheet_id is None:
-        raise file_targets.explain_unkept_file(turn, shown.topic)
+        raise file_targets.explain_unkept_file(turn, shown.topic, shown.route)
     return Destination(Handling.OFFER, UNASSIGNED_FILE_HANDLER, file.caption, sheet_id)
 
 

@@ -211,6 +211,20 @@ async def test_a_file_that_no_screen_expects_is_refused_unfetched(stage):
     assert not calls(stage, "getFile")
 
 
+@pytest.mark.parametrize(("name", "make"), [("a.pdf", sample.pdf), ("a.xlsx", sample.xlsx)])
+async def test_only_home_says_that_a_file_has_come_before_self_scoring(stage, name, make):
+    advice = FileBeforeScoring().describe(translator("vi"))
+    phone = await stage.joins("Kho bạc")
+    await phone.send_file(name, make())
+    assert advice in phone.card
+
+    await phone.tap_data("calendar.show:1:2026")
+    await phone.send_file(name, make())
+
+    assert "Ở đây không cần gửi tệp hoặc ảnh" in phone.card
+    assert advice not in phone.card
+
+
 async def test_a_video_is_refused_where_a_file_is_expected(stage, desk):
     phone = await at_desk(stage)
     await phone.send_file("a.mp4", b"x", settle=False)
@@ -326,7 +340,7 @@ async def test_after_a_refusal_the_next_file_is_taken(stage, desk):
 
 
 async def test_a_workbook_finds_its_reader_where_no_file_is_expected(stage, desk, monkeypatch):
-    monkeypatch.setattr(workbook, "import_unexpected_workbook", lambda turn, _: desk.take(turn))
+    monkeypatch.setattr(workbook, "import_unexpected_workbook", lambda turn, *_: desk.take(turn))
     phone = await stage.joins("Kho bạc")
     await phone.send_file("Bảng điểm.xlsx", sample.xlsx())
 

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 
 from handlers.scoring.appraising.explanations_view import is_item_open_for_explanation
 from handlers.scoring.sheets.loading import load_sheet
+from handlers.toolkit.route import is_home
 from handlers.toolkit.turn import Turn
 from models.reports.queries.papers import SheetPaper, list_papers, select_missing_papers
 from models.scoring.queries.appraisal import load_own_appraisal
@@ -104,11 +105,15 @@ def explain_closed_sheet(status: SheetStatus) -> Refusal:
     return FileNeedsWithdrawal() if status.withdrawable else FileTooLate()
 
 
-def explain_unkept_file(turn: Turn, about: str) -> Refusal:
-    """Return the refusal of a file that nothing has taken, with what its sender can do."""
+def explain_unkept_file(turn: Turn, about: str, route: str) -> Refusal:
+    """Return the refusal of a file that nothing has taken, with what its sender can do.
+
+    `route` is that of her screen. One with a subject of its own says nothing of self-scoring.
+    """
     sheet = next(_load_own_sheets(turn, about), None)
     if sheet is None:
-        return FileBeforeScoring() if _awaits_first_period(turn) else FileNotExpected()
+        is_early = is_home(route) and _awaits_first_period(turn)
+        return FileBeforeScoring() if is_early else FileNotExpected()
     if sheet.status.editable or find_questioned_items(turn, sheet):
         return FileBesideQuestion()
     return explain_closed_sheet(sheet.status)

@@ -89,20 +89,20 @@ def import_workbook(turn: Turn, sheet_id: int | None = None) -> Screen:
 
     Without `sheet_id`, the screen expected no file, and the workbook itself names its sheet.
     """
-    return _preview_workbook(turn, sheet_id, "")
+    return _preview_workbook(turn, sheet_id, "", "")
 
 
-def import_unexpected_workbook(turn: Turn, about: str) -> Screen:
-    """Preview a workbook that was sent to a screen with this topic, which expected no file."""
-    return _preview_workbook(turn, None, about)
+def import_unexpected_workbook(turn: Turn, about: str, route: str) -> Screen:
+    """Preview a workbook sent to a screen with this topic and route, which expected no file."""
+    return _preview_workbook(turn, None, about, route)
 
 
-def _preview_workbook(turn: Turn, sheet_id: int | None, about: str) -> Screen:
+def _preview_workbook(turn: Turn, sheet_id: int | None, about: str, route: str) -> Screen:
     upload = turn.require_upload()
     book = find_workbook(turn, upload)
     if book is None:
         if sheet_id is None:
-            return _receive_other_file(turn, about)
+            return _receive_other_file(turn, about, route)
         if upload.kind != "xlsx":
             return receive_unassigned_file(turn, sheet_id)
         if screen := preview_table(turn, sheet_id):
@@ -271,13 +271,13 @@ def _apply_corrections(
     return corrected
 
 
-def _receive_other_file(turn: Turn, about: str) -> Screen:
+def _receive_other_file(turn: Turn, about: str, route: str) -> Screen:
     """Read a file that we have not made as the head's criteria, a filled table, or evidence."""
     sheet_id = file_targets.find_sheet_for_file(turn, about)
     if screen := try_as_criteria(turn, sheet_id):
         return screen
     if sheet_id is None:
-        raise file_targets.explain_unkept_file(turn, about)
+        raise file_targets.explain_unkept_file(turn, about, route)
     return preview_table(turn, sheet_id) or _ask_what_it_proves(turn, sheet_id, FileOrigin())
 
 
