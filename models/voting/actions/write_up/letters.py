@@ -2,6 +2,7 @@
 
 from datetime import datetime
 from typing import Any
+from typing import Any
 
 from sqlmodel import Session, col
 
@@ -46,11 +47,11 @@ def notify_head(session: Session, meeting: Meeting, now: datetime) -> None:
     entry = find_last_entry(session, meeting.id)
     people = [entry.person_id] if entry and entry.person_id else []
     key = f"{meeting.id}:{load_conference(session, meeting, now).fingerprint}"
-    is_closed = meeting.closed_at is not None
-    kind = "write-up-closed" if is_closed else "write-up-waits"
-    enqueue_daytime_letters(
-        session, now, kind, key, people, meeting=meeting.id, is_closed=is_closed
-    )
+    params: dict[str, Any] = {"meeting": meeting.id, "is_closed": meeting.closed_at is not None}
+    if meeting.closed_at:
+        enqueue_daytime_letters(session, now, "write-up-closed", key, people, **params)
+    else:
+        enqueue_daytime_letters(session, now, "write-up-waits", key, people, **params)
 
 
 def announce_closing(session: Session, me: Actor, conference: Conference, now: datetime) -> None:
