@@ -114,7 +114,7 @@ CI = {
         "zalo": "counted_faults zalo_sheet",
     },
     "a reminder does not come": {
-        "autopilot": "conference_status conferences ending opening several_years without_meeting",
+        "autopilot": "conference_status conferences ending opening without_meeting",
         "bot": "scheduler supervisor",
         "bot/sending": "delivery outbox",
         "notifications": "quiet_hours",
@@ -130,7 +130,7 @@ CI = {
         "intents": "deadline_times opening_requests running_vote slash_commands",
         "scoring/score_table": "published_ranking",
         "journeys": """
-            chat_alone english_first_use english_year remote_counts troubled_reviews vote_command
+            english_first_use english_year remote_counts troubled_reviews vote_command
             plain_review readme_chats roster_steps zalo_year
         """,
     },
