@@ -78,7 +78,7 @@ def confirm_login(turn: Turn, offer: LinkOffer) -> Screen:
     render = welcome_view.confirm_login_in_zalo if turn.by_zalo else welcome_view.confirm_login
     if turn.person is None:
         return render(offer, _say_reminders_end(turn, offer.name, turn.t), turn.t)
-    signed_out = shared_login_view.say_owner_signed_out(offer.former, turn.t)
+    signed_out = shared_login_view.say_owner_signed_out(offer.former, offer.name, turn.t)
     loss = join_lines(signed_out, _warn_of_lockout(turn, turn.person))
     return _keep_off_home(turn, render(offer, loss, turn.t))
 

@@ -88,8 +88,16 @@ def confirm_lockout(invitation_id: int, owner: str, warning: Markup, t: Translat
     return compose(layout, rows, route="home.show", kept=kept)
 
 
-def say_owner_signed_out(owner: str, t: Translator) -> Markup:
-    """Say that confirming a sign-in code takes the login from its owner."""
+def say_owner_signed_out(owner: str, newcomer: str, t: Translator) -> Markup:
+    """Say that confirming a sign-in code takes the login from its owner.
+
+    Somebody who was invited twice is two people with one name, and stays signed in himself.
+    """
+    if owner == newcomer:
+        return t(
+            "This account has joined by another invitation. "
+            "If you continue, it no longer opens what belongs to that one."
+        )
     return t("If you continue, %(who)s is signed out here.", who=address_as_comrade(owner, t))
 
 

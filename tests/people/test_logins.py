@@ -168,7 +168,8 @@ async def test_an_account_whose_person_has_no_seat_any_more_changes_hands(stage)
         await visitor.tap("Mở trên thiết bị khác")
         await phone.send(code_of(visitor.secret))
 
-        assert "sẽ bị đăng xuất ở đây" in phone.card
+        assert "không mở được nội dung cũ đó nữa" in phone.card
+        assert "sẽ bị đăng xuất ở đây" not in phone.card
 
         await phone.tap("Đúng, là tôi")
         await phone.tap("Kỳ, đợt" if "Kỳ, đợt" in phone.card else "Thêm")
