@@ -38,8 +38,11 @@ install_python() {
     tests/windows/bcryptprimitives.c -ladvapi32
   micromamba create -qy -p "$drive/Python" --platform win-64 \
     --override-channels -c conda-forge "python=$version"
-  rm -r "${drive:?}/Python/lib" # micromamba puts pip there, and Wine would confuse it with Lib
+  # Wine would confuse Lib with lib, where micromamba may put pip.
+  rm -rf "${drive:?}/Python/lib"
   rm "$drive/Python/DLLs/_wmi.pyd" # Wine 8 cannot answer its queries; Python does without
+  # Wine 8 aborts a call of CopyFile2. Without that function, shutil copies a file by reading it.
+  echo 'import _winapi; del _winapi.CopyFile2' >"$drive/Python/Lib/sitecustomize.py"
 }
 
 install_libraries() {
