@@ -95,7 +95,17 @@ class _InputGuard:
             return self._finish(screen)
         if held and reply.route != self._shown_route:
             reply = self._name_earlier_day(reply, held)
+        if held and self._replaces_table(held, inputs):
+            reply = view.say_table_replaced(self._turn, reply)
         return self._finish(self._offer(reply, held))
+
+    def _replaces_table(self, held: WaitingInput, earlier: list[WaitingInput]) -> bool:
+        """Say whether a filled table has just taken the place of one from another source."""
+        return bool(held.source) and any(
+            waiting.source not in ("", held.source) and waiting.parts.keys() <= held.parts.keys()
+            for waiting in earlier
+            if waiting not in self._inputs and not waiting.is_spent
+        )
 
     def _name_earlier_day(self, reply: Screen, held: WaitingInput) -> Screen:
         """Say when the input that comes back was entered, since she may have forgotten it."""
@@ -123,6 +133,7 @@ class _InputGuard:
                 on=self._turn.today.isoformat(),
                 work_ids=list(unsaved.work_ids),
                 is_kept=unsaved.is_kept,
+                source=unsaved.source,
             )
             others = [x for x in self._inputs if not x.parts.keys() <= held.parts.keys()]
         else:  # input that only comes back replaces nothing

@@ -48,6 +48,7 @@ class WaitingInput:
     work_ids: list[int] = field(default_factory=list)
     is_kept: bool = True
     """False if nothing is left of it but its name, for the sentence that it was not saved."""
+    source: str = ""
 
     @property
     def is_spent(self) -> bool:

@@ -36,6 +36,12 @@ def say_not_saved(turn: Turn, screen: Screen, name: Markup) -> Screen:
     return _add_sentence(turn, screen, turn.t("⚠️ I have not saved %(input)s.", input=name))
 
 
+def say_table_replaced(turn: Turn, screen: Screen) -> Screen:
+    """Add to a preview that an earlier table is dropped. A warning would seem to refuse it."""
+    sentence = turn.t("This table replaces your earlier one, whose points were not saved.")
+    return _add_sentence(turn, screen, sentence)
+
+
 def say_order_not_kept(turn: Turn, screen: Screen, name: Markup) -> Screen:
     """Add to a screen that an order was left. A warning would seem to refuse her new request."""
     return _add_sentence(turn, screen, turn.t("I have dropped %(input)s.", input=name))

@@ -43,6 +43,8 @@ class UnsavedInput:
     """False if it is only right at this moment. Once it has left the screen, it is dropped."""
     drop_parts: Callable[[Collection[str]], dict[str, Any]] | None = None
     """Returns what its screen keeps without these parts. None if it is only saved as a whole."""
+    source: str = ""
+    """Where a filled table came from. She is told if one from another source replaces it."""
 
 
 Describer = Callable[Concatenate[Turn, ...], UnsavedInput | None]

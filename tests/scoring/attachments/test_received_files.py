@@ -16,6 +16,7 @@ from tests.scoring.sheets.list_helpers import (
     read_points,
 )
 from tests.scoring.sheets.sheet_helpers import sheet_of
+from tests.scoring.sheets.workbooks import WorkbookEditor, view_on
 
 COLUMNS = ("STT", "Tiêu chí", "Điểm tối đa", "Cách tính điểm")
 NAMES = ("Hoàn thành kế hoạch", "Giải ngân dự toán", "Báo cáo đúng hạn")
@@ -23,6 +24,7 @@ BY_RATE = "Tính theo tỷ lệ hoàn thành"
 POINTS = (46, 27, 18)
 FILLED = [(1, NAMES[0], 50, "", 46), (2, NAMES[1], 30, "", 27), (3, NAMES[2], 20, "", 18)]
 WHICH_ITEM = "minh chứng cho nội dung nào"
+REPLACES = "thay cho bảng đồng chí gửi trước đó"
 
 
 def write_table(rule):
@@ -169,6 +171,83 @@ async def test_a_filled_file_that_is_sent_twice_waits_only_once(stage, tmp_path)
     assert "📤 Nộp, tổng 91 điểm" in phone.buttons
 
 
+def write_points(phone, way, points):
+    """Give all three items the same points, in a form that cannot be evidence."""
+    rows = [(*COLUMNS, "Tự chấm"), *((*row[:-1], points) for row in FILLED)]
+    pasted = "\n".join("\t".join(map(str, row)) for row in rows)
+    if way == "paste":
+        return pasted
+    if way == "csv":
+        return pasted.replace("\t", ",").encode()
+
+    workbook = WorkbookEditor(phone.files[-1][1], view_on(phone.stage, phone))
+    for code in ("I.1", "I.2", "I.3"):
+        workbook.write(code, points)
+    return workbook.save()
+
+
+async def send_table(phone, way, table):
+    if way == "paste":
+        await phone.send(table)
+    else:
+        await phone.send_file("bang.csv" if way == "csv" else "bang.xlsx", table)
+
+
+async def at_list_with_workbook(stage, tmp_path):
+    phone = await at_list(stage, tmp_path, *write_table(""))
+    await phone.tap_data(f"workbook.get:{sheet_of(phone)}")
+    await phone.send("/score")
+    return phone
+
+
+async def save_preview(phone):
+    await phone.tap_data(next(x for x in map(phone.data, phone.buttons) if ".apply" in x))
+
+
+@pytest.mark.parametrize("has_left", [False, True])
+@pytest.mark.parametrize(
+    ("earlier", "later"),
+    [
+        ("workbook", "workbook"),
+        ("workbook", "paste"),
+        ("csv", "csv"),
+        ("csv", "workbook"),
+        ("paste", "csv"),
+    ],
+)
+async def test_a_table_that_replaces_an_unsaved_one_says_so(
+    stage, tmp_path, earlier, later, has_left
+):
+    phone = await at_list_with_workbook(stage, tmp_path)
+    first, second = write_points(phone, earlier, 15), write_points(phone, later, 18)
+    await send_table(phone, earlier, first)
+    assert REPLACES not in phone.card
+    if has_left:
+        await phone.send("/start")
+
+    await send_table(phone, later, second)
+    assert REPLACES in phone.card
+    await save_preview(phone)
+
+    assert tuple(read_points(stage).values()) == (18, 18, 18)
+    assert "lưu điểm" not in phone.card
+
+
+@pytest.mark.parametrize("way", ["workbook", "csv", "paste"])
+async def test_a_table_that_is_repeated_or_corrected_replaces_nothing(stage, tmp_path, way):
+    phone = await at_list_with_workbook(stage, tmp_path)
+    table = write_points(phone, way, 15)
+    for _ in range(2):
+        await send_table(phone, way, table)
+    assert REPLACES not in phone.card
+
+    await phone.send("2=17")
+    assert REPLACES not in phone.card
+    await save_preview(phone)
+
+    assert tuple(read_points(stage).values()) == (15, 17, 15)
+
+
 async def test_another_units_file_is_not_previewed_as_the_heads_own(stage, tmp_path):
     head = await stage.head()
     open_scoring(stage, tmp_path, *write_table(BY_RATE))
@@ -192,7 +271,7 @@ async def test_a_waiting_workbook_comes_back_before_the_sheet_is_submitted(stage
         await phone.send_file("tu-cham.docx", make_filled_file("docx"))
     else:
         await phone.send("46\n27\n18")
-    await phone.tap_data(next(x for x in map(phone.data, phone.buttons) if ".apply" in x))
+    await save_preview(phone)
     assert "tiem-chung.xlsx" in phone.card
     assert stage.rows(Submission) == []
 

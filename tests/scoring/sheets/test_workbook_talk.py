@@ -12,25 +12,12 @@ from handlers.criteria.sheetbook.layout import KEY, NOTE, POINTS
 from handlers.toolkit.i18n import translator
 from models.criteria.rules.answers import Answer
 from models.people.tables import Role
-from models.scoring import access
-from models.scoring.queries.sheets.sheet import load_sheet_details
 from models.scoring.tables import Entry, Evidence, Sheet
 from models.shared.audit import Audit
-from models.shared.dates import get_local_date
 from tests.scoring.sheets.sheet_helpers import at_item, entries, open_overview, sheet_of
-from tests.scoring.sheets.workbooks import WorkbookEditor, any_answers
+from tests.scoring.sheets.workbooks import WorkbookEditor, any_answers, view_on
 
 VI = translator("vi")
-
-
-def view_on(stage, phone):
-    """The sheet that the phone's card is about, as it is now."""
-    now, sheet_id = stage.clock(), sheet_of(phone)
-    return stage.do(
-        lambda session: load_sheet_details(
-            session, access._load_unchecked_sheet(session, sheet_id, get_local_date(now)), now
-        )
-    )
 
 
 async def at_desk(stage, phone):

@@ -14,6 +14,7 @@ from models.criteria.rules.answers import Answer
 from models.criteria.rules.items import is_complete
 from models.criteria.rules.kinds import COUNTING, RuleKind
 from models.criteria.rules.points import sum_sheet
+from models.scoring import access
 from models.scoring.queries.period import PeriodState
 from models.scoring.queries.sheets.evidence import EvidenceCounts
 from models.scoring.queries.sheets.sheet import (
@@ -21,10 +22,13 @@ from models.scoring.queries.sheets.sheet import (
     SheetDetails,
     SheetStatus,
     compute_automatic_values,
+    load_sheet_details,
 )
 from models.scoring.tables import PeriodCode, SheetState
+from models.shared.dates import get_local_date
 from models.shared.points import ZERO
 from tests.criteria.rules.criteria_tables import sample_document
+from tests.scoring.sheets.sheet_helpers import sheet_of
 
 NOW = datetime(2026, 11, 9, 1, 30, tzinfo=UTC)
 
@@ -97,6 +101,16 @@ def view_of(
         editable=state is not SheetState.SUBMITTED,
     )
     return SheetDetails(status, loaded, items, totals, None)
+
+
+def view_on(stage, phone):
+    """The sheet that the phone's card is about, as it is now."""
+    now, sheet_id = stage.clock(), sheet_of(phone)
+    return stage.do(
+        lambda session: load_sheet_details(
+            session, access._load_unchecked_sheet(session, sheet_id, get_local_date(now)), now
+        )
+    )
 
 
 def _state(loaded, item, answers, notes, targets, totals, versions, proof):

@@ -115,7 +115,7 @@ def _preview_workbook(turn: Turn, sheet_id: int | None, about: str, route: str) 
     filled = compare_workbook(book, sheet)
     if not (filled.changes or filled.faults or filled.both):
         raise NoWorkbookChanges
-    kept = _serialize_preview(sheet, filled, turn)
+    kept = _serialize_preview(sheet, filled, turn) | {"source": upload.sha256}
     return _render_preview(replace(turn, kept=kept), sheet, 0)
 
 
@@ -177,6 +177,7 @@ def preview_table(turn: Turn, sheet_id: int, number: int = 0) -> Screen | None:
     kept |= {"original": {upload.sha256: upload.name}, **keep_file(sheet_id, table)}
     kept |= unassigned_files.keep_as_possible_evidence(upload, number)
     kept["other_unit"] = _name_other_unit(turn, sheet, table)
+    kept["source"] = upload.sha256
     return _render_preview(replace(turn, kept=kept), sheet, 0)
 
 
@@ -344,6 +345,7 @@ def _describe_preview(turn: Turn, sheet_id: int) -> UnsavedInput | None:
         work=Work.SHEET,
         work_ids=(sheet_id,),
         is_file=True,
+        source=PASTE if PASTE in turn.kept else turn.kept_text("source"),
     )
     if file is None:
         return points
