@@ -54,7 +54,7 @@ def _check_progress(turn: Turn, dossier: DossierState) -> DossierProgress:
     return replace(progress, doubtful_honours=doubts)
 
 
-@on.show("dossier.show")
+@on.show("dossier.show", has_papers=True)
 def show_dossier(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Show the papers, what they lack, and the next step."""
     dossier = _read_dossier(turn, cluster_id, year)

@@ -49,7 +49,7 @@ def load_half_year_review(turn: Turn, cluster_id: int, year: int, code: str) -> 
     return HalfYear(cluster_id, year, PeriodCode(code))
 
 
-@on.show("report.review")
+@on.show("report.review", has_papers=True)
 def show_report(turn: Turn, cluster_id: int, year: int, code: str) -> Screen:
     """Show whether the cluster's report can be signed, and lead to what it lacks."""
     half = load_half_year_review(turn, cluster_id, year, code)

@@ -102,7 +102,7 @@ def _find_next_dated_meeting(turn: Turn, cluster_id: int) -> tuple[datetime, Mee
 # -- one meeting ------------------------------------------------------------------------------
 
 
-@on.show("meeting.show")
+@on.show("meeting.show", has_papers=True)
 def show_meeting(turn: Turn, meeting_id: int) -> Screen:
     """Show a draft, or a called meeting: office holders see its progress, others the invitation."""
     meeting = load_meeting(turn.session, turn.me, meeting_id)

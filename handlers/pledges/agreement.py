@@ -64,7 +64,7 @@ def _load_agreement(turn: Turn, agreement_id: int) -> AgreementState:
     return load_agreement(turn.session, turn.me, agreement_id, turn.today)
 
 
-@on.show("agreement.year")
+@on.show("agreement.year", has_papers=True)
 def open_year_agreement(turn: Turn, cluster_id: int, year: int | None = None) -> Screen:
     """Show a year's agreement, or that there is none; by default the year that is being signed."""
     name = access.get_seat(turn.me, cluster_id).cluster_name
@@ -76,7 +76,7 @@ def open_year_agreement(turn: Turn, cluster_id: int, year: int | None = None) ->
     return view.render_no_agreement(cluster_id, name, year, previous_id, turn.t, runs=is_head)
 
 
-@on.show("agreement.show")
+@on.show("agreement.show", has_papers=True)
 def show_agreement(turn: Turn, agreement_id: int, page: PageNumber = 0) -> Screen:
     """Show the agreement's text, and how many units have signed it."""
     agreement = _load_agreement(turn, agreement_id)
@@ -109,7 +109,7 @@ def _may_sign(turn: Turn, agreement: AgreementState) -> bool:
     return any(seat.role in act.SIGNERS for seat in seats)
 
 
-@on.show("agreement.units")
+@on.show("agreement.units", has_papers=True)
 def list_signatures(turn: Turn, agreement_id: int, page: PageNumber = 0) -> Screen:
     """List which units have signed, declined or not answered."""
     agreement = _load_agreement(turn, agreement_id)

@@ -55,7 +55,7 @@ def _load_registrations(turn: Turn, cluster_id: int, year: int | None) -> Regist
     return load_registrations(turn.session, turn.me, cluster_id, year, turn.now)
 
 
-@on.show("registration.year")
+@on.show("registration.year", has_papers=True)
 def open_registrations(turn: Turn, cluster_id: int, year: int | None = None) -> Screen:
     """Show the registration of the person's unit; without a unit, list those of all units."""
     state = _load_registrations(turn, cluster_id, year)
@@ -68,7 +68,7 @@ def open_registrations(turn: Turn, cluster_id: int, year: int | None = None) -> 
     )
 
 
-@on.show("registration.show")
+@on.show("registration.show", has_papers=True)
 def show_registration(
     turn: Turn, cluster_id: int, year: int, unit_id: int, page: PageNumber = 0
 ) -> Screen:
@@ -375,7 +375,7 @@ def _load_board(turn: Turn, cluster_id: int, year: int | None) -> RegistrationSt
     return _load_registrations(turn, cluster_id, year)
 
 
-@on.show("registration.units", overview=True)
+@on.show("registration.units", overview=True, has_papers=True)
 def list_unit_registrations(
     turn: Turn, cluster_id: int, year: int | None = None, page: PageNumber = 0
 ) -> Screen:

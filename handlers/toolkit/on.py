@@ -81,6 +81,9 @@ class Traits:
     overview: bool = False
     """It shows how things stand. It asks nothing, even if its main button is an act."""
     takes_reply: LetterReply | None = None
+    has_papers: bool = False
+    """Its subject has papers of its own, such as a signed page. A file that is sent to it unasked
+    may be one of those, so it is not imported as the criteria table."""
 
     # Of an act
     light: bool = False
@@ -146,6 +149,7 @@ def show(
     about: Collection[ScreenSubject] = (),
     overview: bool = False,
     takes_reply: LetterReply | None = None,
+    has_papers: bool = False,
     in_group: bool = False,
 ) -> Callable[[H], H]:
     """Handle a button that only shows a screen. It works from any message and has a URL."""
@@ -158,6 +162,7 @@ def show(
         about=frozenset(about),
         overview=overview,
         takes_reply=takes_reply,
+        has_papers=has_papers,
         in_group=in_group,
     )
     return _register_handler(ROUTES, names)

@@ -90,7 +90,7 @@ def _go_on(past: PastMeeting) -> Screen:
     return ask_question(past, signing) if signing else render_read_back(past, lines)
 
 
-@on.show("writeup.show")
+@on.show("writeup.show", has_papers=True)
 def open_write_up(
     turn: Turn, cluster_id: int, kind: MeetingKind, year: int, meeting_id: int
 ) -> Screen:

@@ -165,6 +165,13 @@ class FileBeforeScoring(Refusal):
     )
 
 
+class FileBeforeChoice(Refusal):
+    words = (
+        "The file was not kept, because I cannot tell what it is for. If it is needed, please "
+        "choose its task first, and then send it again."
+    )
+
+
 class FileBesideQuestion(Refusal):
     words = (
         "The file was not kept, because this question needs none. If it is evidence, send it "

@@ -1,16 +1,19 @@
-"""A head's table is read as criteria from any screen, unless it is her unit's filled sheet."""
+"""A head's table is read as criteria, unless it may be her sheet or her screen's own paper."""
 
 import pytest
 
 from models.criteria.tables import Transcription
+from models.pledges.tables import AgreementWord
 from models.scoring.tables import Evidence
 from tests.criteria.own_tables import ROWS, word_file
-from tests.documents.sample_files import picture
+from tests.documents.sample_files import pdf, picture
 from tests.scoring.sheets.filled_tables import excel_file, fill, open_own_table
+from tests.voting.conference.chairing import Hall
 
 CSV = "TT,Nội dung,Điểm\n1,Thu ngân sách,70\n2,Tiếp công dân,30\n,Tổng cộng,100\n".encode()
 FILES = {"bang.docx": word_file(), "bang.xlsx": excel_file(ROWS), "bang.csv": CSV}
 AS_CRITERIA = "Bảng tiêu chí của cụm"
+PURPOSE_UNKNOWN = "chưa rõ tệp dùng cho việc gì"
 
 
 def list_imports(stage):
@@ -92,3 +95,41 @@ async def test_a_file_without_a_table_is_still_evidence(stage):
     assert "minh chứng cho nội dung nào" in head.card
     assert AS_CRITERIA not in head.buttons
     assert list_imports(stage) == []
+
+
+@pytest.mark.by_page_too
+@pytest.mark.parametrize(
+    ("name", "make"), [("a.docx", word_file), ("a.pdf", pdf), ("a.jpg", picture)]
+)
+async def test_a_paper_at_the_signing_step_is_taken_only_once_she_has_chosen(stage, name, make):
+    hall = Hall(stage, await stage.head())
+    await hall.arrive()
+    await hall.follow("Có mặt đủ 8")
+    await hall.tap("Bỏ qua bước", "Soạn giao ước")
+    await hall.phone.send("Hưởng ứng các phong trào thi đua")
+    await hall.tap("Tiếp tục", "Gửi các đơn vị ký")
+
+    await hall.phone.send_file(name, make())
+    assert PURPOSE_UNKNOWN in hall.phone.card
+    assert (list_imports(stage), stage.rows(AgreementWord)) == ([], [])
+
+    await hall.tap("bản ký giấy")
+    await hall.phone.send_file(name, make())
+    assert [row.file_name for row in stage.rows(AgreementWord)] == [name] * 8
+
+
+@pytest.mark.parametrize(
+    ("route", "is_imported"),
+    [
+        ("agreement.year:1:2026", False),
+        ("registration.year:1:2026", False),
+        ("calendar.show:1:2026", True),
+    ],
+)
+async def test_only_a_screen_without_papers_of_its_own_imports_a_table(stage, route, is_imported):
+    head = await stage.head()
+    await head.tap_data(route)
+    await head.send_file("bang.docx", FILES["bang.docx"])
+
+    assert list_imports(stage) == (["bang.docx"] if is_imported else [])
+    assert (PURPOSE_UNKNOWN in head.card) != is_imported

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 
 from handlers.scoring.appraising.explanations_view import is_item_open_for_explanation
 from handlers.scoring.sheets.loading import load_sheet
+from handlers.toolkit import on
 from handlers.toolkit.route import is_home
 from handlers.toolkit.turn import Turn
 from models.reports.queries.papers import SheetPaper, list_papers, select_missing_papers
@@ -14,6 +15,7 @@ from models.scoring.queries.appraisal import load_own_appraisal
 from models.scoring.queries.progress_board import find_latest_period, find_sheet_id
 from models.scoring.queries.sheets.sheet import SheetDetails, SheetStatus
 from models.scoring.refusals import (
+    FileBeforeChoice,
     FileBeforeScoring,
     FileBesideQuestion,
     FileNeedsWithdrawal,
@@ -108,15 +110,17 @@ def explain_closed_sheet(status: SheetStatus) -> Refusal:
 def explain_unkept_file(turn: Turn, about: str, route: str) -> Refusal:
     """Return the refusal of a file that nothing has taken, with what its sender can do.
 
-    `route` is that of her screen. One with a subject of its own says nothing of self-scoring.
+    `route` is that of her screen. Only home says that self-scoring has not opened yet.
     """
     sheet = next(_load_own_sheets(turn, about), None)
-    if sheet is None:
-        is_early = is_home(route) and _awaits_first_period(turn)
-        return FileBeforeScoring() if is_early else FileNotExpected()
-    if sheet.status.editable or find_questioned_items(turn, sheet):
+    if sheet and (sheet.status.editable or find_questioned_items(turn, sheet)):
         return FileBesideQuestion()
-    return explain_closed_sheet(sheet.status)
+    if on.get_traits(route).has_papers:
+        return FileBeforeChoice()
+    if sheet:
+        return explain_closed_sheet(sheet.status)
+    is_early = is_home(route) and _awaits_first_period(turn)
+    return FileBeforeScoring() if is_early else FileNotExpected()
 
 
 def _awaits_first_period(turn: Turn) -> bool:

@@ -26,13 +26,15 @@ def may_send_criteria(turn: Turn) -> bool:
     return turn.me.seat is not None and has_right(turn.seat, Right.RUN)
 
 
-def try_as_criteria(turn: Turn, sheet_id: int | None) -> Screen | None:
+def try_as_criteria(turn: Turn, sheet_id: int | None, route: str) -> Screen | None:
     """Import or offer the upload as criteria; None if it holds none, or her sheet claims it.
 
     `sheet_id` is the sheet that still takes files. Without one, a file that cannot be read is
-    refused with the reason.
+    refused with the reason. `route` is that of her screen, whose own paper the file may be.
     """
     if not may_send_criteria(turn) or turn.require_upload().kind == "image":
+        return None
+    if sheet_id is None and on.get_traits(route).has_papers:
         return None
     if sheet_id is None:
         with suppress(NoTableFound, PictureNotRead):

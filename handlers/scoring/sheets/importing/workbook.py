@@ -275,7 +275,7 @@ def _apply_corrections(
 def _receive_other_file(turn: Turn, about: str, route: str) -> Screen:
     """Read a file that we have not made as the head's criteria, a filled table, or evidence."""
     sheet_id = file_targets.find_sheet_for_file(turn, about)
-    if screen := try_as_criteria(turn, sheet_id):
+    if screen := try_as_criteria(turn, sheet_id, route):
         return screen
     if sheet_id is None:
         raise file_targets.explain_unkept_file(turn, about, route)
