@@ -7,7 +7,7 @@ or its small letter show that it is none.
 import re
 from unicodedata import normalize
 
-from models.shared.refusals import TitleInName
+from models.shared.refusals import TitleInName, UnitForName
 from models.shared.text import fold_text, match_any
 from models.shared.vocabulary import CLOSING, ENDING, OPENING, THANKS
 
@@ -16,6 +16,13 @@ JOB_TITLE = re.compile(
     r"|(?:hiệu|chi cục|cục|viện|thủ|chỉ huy) trưởng|trưởng (?:phòng|ban)|chuyên viên)\b ?",
     re.IGNORECASE,
 )
+PUBLIC_BODY = (
+    r"(?:Sở|Ban|Phòng|Cục|Chi cục|Chi nhánh|Văn phòng|UBND|Ủy ban|Uỷ ban|Trường|Trung tâm|Viện"
+    r"|Bệnh viện|Công ty|Ngân hàng|Kho bạc|Bảo hiểm|Thanh tra|Tòa án|Toà án|Công an|Đài|Báo"
+    r"|Hội(?! đồng)|Liên đoàn|Liên minh|Bưu điện|Điện lực|Xã|Phường|Huyện"
+    r"|Thị trấn|Tổng [cC]ông ty|Xí nghiệp|Nhà máy|Hợp tác xã)\b"
+)
+"""Words with which the name of a public body begins."""
 _YES = match_any(f"{OPENING}|thưa|xin chào|chào bạn|chào")
 _SELF = match_any("tôi|em|mình|tui|cháu|anh|chị|tớ")
 _OTHER = match_any("đồng chí ấy|đồng chí đó|anh ấy|chị ấy|người đó|người thay|người dự thay|đó")
@@ -63,8 +70,14 @@ def has_title_in_name(typed: str) -> bool:
 
 
 def split_name_and_title(typed: str) -> tuple[str, str]:
-    """Split “Lê An, Giám đốc” at its comma; the title may be missing. Raises TitleInName."""
+    """Split “Lê An, Giám đốc” at its comma; the title may be missing.
+
+    Raises TitleInName, UnitForName. A few family names, such as Ban, also begin the name of a
+    public body, so whoever is given a title is a person.
+    """
     if has_title_in_name(typed):
         raise TitleInName
     name, _, title = strip_name_courtesies(typed).partition(",")
+    if not title.strip() and re.match(PUBLIC_BODY, name, re.IGNORECASE):
+        raise UnitForName
     return name.strip(), title.strip()

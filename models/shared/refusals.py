@@ -110,6 +110,10 @@ class TitleInName(Refusal):
     words = "Please send the name first, then a comma and the title: An Nguyen, Director"
 
 
+class UnitForName(Refusal):
+    words = "Please send a person's name and title, not a unit's name: An Nguyen, Director"
+
+
 @dataclass(eq=False)
 class NotAName(Refusal):
     text: str

@@ -9,6 +9,7 @@ from itertools import pairwise
 
 from models.admin.rules.unit_line import OFFICES, find_office, read_personal_name, split_line
 from models.people.rules.unit_change import SHORT_NAME_LIMIT, shorten_name
+from models.shared.name_parsing import PUBLIC_BODY
 from models.shared.spaced_cells import SPACED_TAB, restore_tabs
 from models.shared.text import fold_text, has_hidden, make_spelling_key
 
@@ -28,15 +29,8 @@ _REGION = re.compile(
     r" (?:tỉnh(?! (?:ủy|uỷ|đoàn|hội))|thành phố|[kK]hu vực|(?:[-–] )?[cC]hi nhánh)\b.*"
 )
 _SLUG_LIMIT = 26
-_BODY = (
-    r"(?:Sở|Ban|Phòng|Cục|Chi cục|Chi nhánh|Văn phòng|UBND|Ủy ban|Uỷ ban|Trường|Trung tâm|Viện"
-    r"|Bệnh viện|Công ty|Ngân hàng|Kho bạc|Bảo hiểm|Thanh tra|Tòa án|Toà án|Công an|Đài|Báo"
-    r"|Hội(?! đồng)|Liên đoàn|Liên minh|Bưu điện|Điện lực|Xã|Phường|Huyện"
-    r"|Thị trấn|Tổng [cC]ông ty|Xí nghiệp|Nhà máy|Hợp tác xã)\b"
-)
-"""Words with which the name of a public body begins."""
-_NEXT_BODY = re.compile(rf"(?:, |(?<!HĐND) và )(?:và )?(?=(?:[Cc]ác )?{_BODY})")
-_INTRODUCTION = re.compile(rf"(?:[^:]*(?::| gồm(?: có)?:?) ?|{_LABEL.pattern})?(?={_BODY})")
+_NEXT_BODY = re.compile(rf"(?:, |(?<!HĐND) và )(?:và )?(?=(?:[Cc]ác )?{PUBLIC_BODY})")
+_INTRODUCTION = re.compile(rf"(?:[^:]*(?::| gồm(?: có)?:?) ?|{_LABEL.pattern})?(?={PUBLIC_BODY})")
 _NUMBER_WORDS = ("hai", "ba", "bốn", "năm", "sáu", "bảy", "tám", "chín", "mười")
 _NUMBERS = {fold_text(word): number for number, word in enumerate(_NUMBER_WORDS, 2)}
 _COUNT = re.compile(
@@ -147,7 +141,7 @@ def _has_whole_names(rows: Sequence[Cells]) -> bool:
     split = [row for row in rows if len(row) > 1]
     return all(
         any(not _has_letters(cell) or find_office(cell) or read_personal_name(cell) for cell in row)
-        and not any(re.fullmatch(_BODY, cell) or cell[:1].islower() for cell in row)
+        and not any(re.fullmatch(PUBLIC_BODY, cell) or cell[:1].islower() for cell in row)
         and sum(map(_has_letters, row)) > 1
         for row in split
     )
@@ -191,7 +185,7 @@ def read_list(rows: Sequence[Cells], roles: Mapping[int, str] | None = None) -> 
 
 
 def _sounds_like_unit(text: str) -> bool:
-    return re.match(_BODY, _drop_numbering(text.strip())) is not None
+    return re.match(PUBLIC_BODY, _drop_numbering(text.strip())) is not None
 
 
 def _split_sentences(rows: Sequence[Cells]) -> list[Cells]:

@@ -63,6 +63,19 @@ async def test_a_title_is_not_stored_as_part_of_the_name(stage):
     assert read_signer(stage) is None
 
 
+@pytest.mark.parametrize("unit", ["Sở Tư Pháp", "cục thuế", "UBND xã Hoằng Lộc"])
+async def test_a_unit_is_no_signer_but_a_person_with_a_like_name_is(stage, unit):
+    hall = await open_unasked_hall(stage)
+    await hold_vote(hall)
+
+    await hall.phone.send(unit)
+    assert "không ghi tên đơn vị" in hall.phone.text
+    assert read_signer(stage) is None
+
+    await hall.phone.send("Ban Văn An, Giám đốc")
+    assert read_signer(stage).name == "Ban Văn An"
+
+
 async def test_more_than_a_usual_title_is_stored_only_when_confirmed(stage):
     hall = await open_unasked_hall(stage)
     await hold_vote(hall)
@@ -76,7 +89,7 @@ async def test_more_than_a_usual_title_is_stored_only_when_confirmed(stage):
     assert read_signer(stage).title == "Giám đốc phụ trách"
 
 
-@pytest.mark.parametrize("text", ["Sở Tư Pháp", "Không Biết", "Nguyễn Văn An"])
+@pytest.mark.parametrize("text", ["Không Biết", "Nguyễn Văn An"])
 async def test_words_without_a_title_are_stored_only_when_confirmed(stage, text):
     hall = await open_unasked_hall(stage)
     await hold_vote(hall)

@@ -345,15 +345,22 @@ async def test_a_second_difference_is_not_added_to_the_first(stage):
     assert head.text.count("Sửa điểm: ") == 2
 
 
-@pytest.mark.parametrize("text", ["giám đốc Trần Văn Bình", "Trần Văn Bình Giám Đốc"])
-async def test_a_title_does_not_become_part_of_the_chairs_name(stage, text):
+@pytest.mark.parametrize(
+    ("text", "advice"),
+    [
+        ("giám đốc Trần Văn Bình", "họ tên trước"),
+        ("Trần Văn Bình Giám Đốc", "họ tên trước"),
+        ("Sở Tư Pháp", "không ghi tên đơn vị"),
+    ],
+)
+async def test_neither_a_title_nor_a_unit_becomes_the_chairs_name(stage, text, advice):
     head = await stage.head()
     past = PastConference(stage)
     past.forget_signer()
     await past.wait()
     for answer in ("đã họp rồi", VENUE, text):
         await head.send(answer)
-    assert "họ tên trước" in head.text
+    assert advice in head.text
 
     await head.send("Trần Văn Bình, Giám đốc")
     assert "Đơn vị nào vắng?" in head.card
