@@ -11,6 +11,7 @@ from models.shared.text import fold_text
 
 _LISTED = re.compile(r"\s*(?:(?:điều )?\d{1,3}[.)/:]|[-•*+–])|[^\t]*\t", re.IGNORECASE)
 _BASIS = re.compile(r"\W*can cu\b")
+_APPENDIX = re.compile(r"(?:phu luc|appendix|annex)\b")
 _SIGNATURE_COLUMNS = {"chu ky", "ky ket", "ky ten", "ky xac nhan", "ky ten, dong dau", "signature"}
 _SENTENCE_END = re.compile(r"(?<=\D[.;])\s+")
 
@@ -22,8 +23,7 @@ def parse_agreement_file(content: bytes) -> WordText:
     """
     text = read_word_text(content)
     lines = text.lines
-    end = next((index for index, line in enumerate(lines) if _ends_contents(line)), len(lines))
-    body = [index for index in range(end) if not _is_heading_or_basis(lines[index])]
+    body = [index for index in range(_find_end(lines)) if not _is_heading_or_basis(lines[index])]
     listed = [index for index in body if _LISTED.match(lines[index])] or body
     taken = {index for index in body if listed[0] <= index <= listed[-1]}
     return replace(
@@ -36,6 +36,16 @@ def parse_agreement_file(content: bytes) -> WordText:
 def write_closing_sentence(t: Translator) -> str:
     """Write the sentence that stands between an agreement's contents and its signatures."""
     return t("The units will carry out what they have agreed to.")
+
+
+def _find_end(lines: list[str]) -> int:
+    """Return where the signatures or an appendix begin. A file may also be an appendix alone."""
+    has_contents = False
+    for index, line in enumerate(lines):
+        if _ends_contents(line) or (has_contents and _APPENDIX.match(fold_text(line))):
+            return index
+        has_contents = has_contents or bool(_LISTED.match(line))
+    return len(lines)
 
 
 def _ends_contents(line: str) -> bool:

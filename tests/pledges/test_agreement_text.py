@@ -46,6 +46,17 @@ async def test_a_word_file_adds_its_contents_once_and_names_the_rest(stage):
     ]
 
 
+@pytest.mark.parametrize("heading", ["PHỤ LỤC: BẢNG TIÊU CHÍ", "Phụ lục 1", "Appendix"])
+def test_an_appendix_is_named_but_not_taken_unless_it_is_the_whole_file(heading):
+    appendix = (heading, "1. Cải cách hành chính: 20")
+
+    text = parse_agreement_file(make_docx(*map(paragraph, (*LINES, *appendix))))
+    assert text.lines == ["1. Chấp hành pháp luật", "2. Trồng cây: 500 cây"]
+    assert tuple(text.left_out[-2:]) == appendix
+
+    assert parse_agreement_file(make_docx(*map(paragraph, appendix))).lines == [appendix[1]]
+
+
 async def test_our_own_word_file_reads_back(stage):
     head = await put_up(stage)
     await head.tap("Word")
