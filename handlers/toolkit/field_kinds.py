@@ -56,6 +56,9 @@ class OwnValue:
 
     is_bare: Callable[..., bool] = is_plain_value
     """Takes the turn and, if it needs them, the handler's first parameters."""
+    read_back: Callable[..., Markup] | None = None
+    """Returns the question about a proposed text, if its words alone do not show what would be
+    saved. Called like `is_bare`."""
 
 
 @dataclass(frozen=True, slots=True)

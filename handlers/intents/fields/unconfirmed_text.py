@@ -213,13 +213,21 @@ def _show_proposal(turn: Turn, question: Screen, proposal: TextProposal) -> Scre
         kind = get_kind(proposal.asks)
         is_own = not isinstance(kind, ForOthers)
         is_long = _is_continued(turn, proposal)
-        doubt = word_doubt(replace(turn, text=text), proposal.asks)
+        doubt = _word_question(replace(turn, text=text), proposal.asks)
         screen = view.propose_text(
             question, text, digest, turn.t, is_own=is_own, doubt=doubt, is_long=is_long
         )
     # The proposal takes the place of a guess, and of a text that was set aside.
     kept = {**drop_keys(turn.kept, GUESSED, SET_ASIDE), **question.kept}
     return Conversation(proposal=proposal).add_to(replace(screen, asks=proposal.asks, kept=kept))
+
+
+def _word_question(turn: Turn, asks: str) -> Markup:
+    """Return a field's own question about a proposed text; else nothing."""
+    kind = get_kind(asks)
+    if isinstance(kind, OwnValue) and kind.read_back:
+        return with_args(kind.read_back)(_address(turn, asks))
+    return word_doubt(turn, asks)
 
 
 def _is_continued(turn: Turn, proposal: TextProposal) -> bool:

@@ -317,3 +317,22 @@ async def test_only_a_no_drops_what_may_be_the_signed_sheet(stage, tmp_path, rep
     assert "đã ký" in await chat.send("", picture())
 
     assert ("1 tệp" in await chat.send(reply)) == waits
+
+
+@pytest.mark.by_page_too
+@pytest.mark.parametrize("is_moved", [False, True])
+async def test_the_item_that_is_found_in_a_sentence_is_named_before_filing(
+    stage, tmp_path, is_moved
+):
+    phone = await at_list(stage, tmp_path, *write_table(""))
+    await phone.send_photo(picture())
+    if is_moved:
+        await phone.tap(NAMES[0])
+        await phone.tap("sang mục khác")
+
+    await phone.send("đây là quyết định giải ngân năm 2027")
+    assert f"Đây là minh chứng cho mục 2. {NAMES[1]} phải không ạ?" in phone.card
+    assert list_proved(stage) == (["I.1"] if is_moved else [])
+
+    await phone.tap("Đúng, lưu lại")
+    assert [piece.code for piece in stage.rows(Evidence, removed_at=None)] == ["I.2"]

@@ -2,6 +2,8 @@
 
 from dataclasses import replace
 
+from markupsafe import Markup
+
 from handlers.scoring.layouts import SHEET_PAGE
 from handlers.scoring.sheets import answer_confirmation_view
 from handlers.scoring.sheets.answer_confirmation import confirm_doubtful_answer
@@ -33,6 +35,7 @@ from models.criteria.queries import get_cached_table
 from models.criteria.rules.partial_answers import is_answer, read_lone_amount
 from models.criteria.rules.readings import list_readings
 from models.criteria.rules.sentence_answers.answers import is_bare_answer
+from models.criteria.rules.table import Item
 from models.people.refusals import NotForYou
 from models.scoring import access
 from models.scoring.access import OpenSheet
@@ -419,18 +422,24 @@ def _names_item(turn: Turn, evidence_id: int) -> bool:
     return only_names_item(turn, _load_sheet_of(turn, _load_piece(turn, evidence_id))[1].loaded)
 
 
+def _find_destination(turn: Turn, sheet: SheetDetails, piece: Piece) -> Item:
+    listed = (state.number for state in view.list_destinations(sheet, piece))
+    return find_named_item(sheet.loaded, turn.text, *listed)
+
+
+def _read_destination_back(turn: Turn, evidence_id: int) -> Markup:
+    piece = _load_piece(turn, evidence_id)
+    item = _find_destination(turn, _load_sheet_of(turn, piece)[1], piece)
+    return evidence_words.ask_if_proven(item, turn.t)
+
+
 @on.act("evidence.move", light=True, amends=True)
-@on.text("evidence.moved", kind=OwnValue(_names_item))
+@on.text("evidence.moved", kind=OwnValue(_names_item, _read_destination_back))
 def move_evidence(turn: Turn, evidence_id: int, pressed: str, first_id: int) -> Screen:
     """Move a piece, or all from `first_id` on, to the item that was pressed or typed."""
     piece = _load_piece(turn, evidence_id)
     sheet = _load_sheet_of(turn, piece)[1]
-    listed = (state.number for state in view.list_destinations(sheet, piece))
-    item = (
-        find_state(sheet, pressed).item
-        if pressed
-        else find_named_item(sheet.loaded, turn.text, *listed)
-    )
+    item = find_state(sheet, pressed).item if pressed else _find_destination(turn, sheet, piece)
     piece_ids = act.list_sent_together(turn.session, turn.me, first_id, evidence_id)
     album = f"moved:{evidence_id}"  # so that they can be moved back together
     for piece_id in piece_ids:

@@ -123,6 +123,11 @@ def name_proven_item(item: Item, t: Translator) -> str:
     return to_plain_text(f"{cite_item(item.label, t)}. {name}", ITEM_NAME_LENGTH)
 
 
+def ask_if_proven(item: Item, t: Translator) -> Markup:
+    """Ask whether evidence is for the item that was found in a sentence."""
+    return t("Is this evidence for %(item)s?", item=name_proven_item(item, t))
+
+
 def confirm_received(item: Item, t: Translator) -> Markup:
     """Say under which item a file or link has been filed."""
     return t("✅ Received as evidence for %(item)s.", item=name_proven_item(item, t))

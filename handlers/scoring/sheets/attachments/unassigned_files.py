@@ -5,8 +5,11 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import asdict, replace
 from typing import Any
 
+from markupsafe import Markup
+
 from handlers.scoring.appraising import explanations
 from handlers.scoring.sheets.attachments import evidence, sheet_files, unassigned_files_view
+from handlers.scoring.sheets.attachments.evidence_words import ask_if_proven
 from handlers.scoring.sheets.attachments.file_targets import (
     explain_closed_sheet,
     find_questioned_items,
@@ -305,7 +308,12 @@ def _names_item(turn: Turn, sheet_id: int) -> bool:
     return only_names_item(turn, load_sheet(turn, sheet_id).loaded)
 
 
-@on.text("filing.typed", kind=OwnValue(_names_item))
+def _read_item_back(turn: Turn, sheet_id: int, listed: int = 0) -> Markup:
+    item = find_named_item(load_sheet(turn, sheet_id).loaded, turn.text, listed)
+    return ask_if_proven(item, turn.t)
+
+
+@on.text("filing.typed", kind=OwnValue(_names_item, _read_item_back))
 def attach_to_typed_item(turn: Turn, sheet_id: int, listed: int = 0) -> Screen:
     """Attach the waiting files to the item whose name, number or code was typed."""
     item = find_named_item(load_sheet(turn, sheet_id).loaded, turn.text, listed)
