@@ -125,6 +125,7 @@ async def test_a_filled_table_is_put_right_on_its_grid(stage, route, save):
     await correct(phone, "Công đoàn", points="9")
 
     assert "Tổng 86 khớp với bảng" in read_grid(phone)
+    assert "Đọc từ bảng: 8/8 mục · 86 điểm" in read_grid(phone)
 
     await phone.tap(save)
 

@@ -172,7 +172,7 @@ def add_grid(
         f"{describe_use(len(filled) - unused, unused, ignored, t)} {hint}",
         tuple(filter(None, sections)),
         t(
-            "%(done)s/%(all)s items · %(points)s points",
+            "Read from the table: %(done)s/%(all)s items · %(points)s points",
             points=points,
             done=len(filled_table.answers),
             all=len(table.codes),
