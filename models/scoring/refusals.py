@@ -154,7 +154,7 @@ class FileNeedsWithdrawal(Refusal):
 class FileTooLate(Refusal):
     words = (
         "The file was not kept, because the sheet is closed. Only an item that you may still "
-        "explain takes evidence; for any other, please contact the head of the cluster."
+        "explain takes evidence."
     )
 
 
