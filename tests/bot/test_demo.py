@@ -303,10 +303,11 @@ async def others_need_no_telegram(stage):
     for column in (by_office, by_zalo):
         await column.get_by_test_id("arrivals-tab").click()
         await expect(column.get_by_test_id("arrivals")).to_contain_text("/tucham: Tự chấm điểm")
-        await column.get_by_role("textbox").fill("Xin hỏi hạn nộp?")
+        await column.get_by_role("textbox").fill("Xin hỏi\nhạn nộp?")
         await column.get_by_role("textbox").press("Enter")
         arrivals = column.get_by_test_id("arrivals")
         await expect(arrivals).to_contain_text("Hạn nộp là")
+        assert await arrivals.locator(".own .words").last.text_content() == "Xin hỏi\nhạn nộp?"
     photo = {"name": "a.jpg", "mimeType": "image/jpeg", "buffer": picture()}
     await by_zalo.get_by_role("textbox").fill("mục I.1.1")
     await by_zalo.get_by_test_id("zalo-photo").set_input_files(photo)

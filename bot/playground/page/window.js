@@ -30,7 +30,7 @@ export class Messages {
 
   #writer(label) {
     const placeholder = this.chat === "own" ? t("Nhắn tin…") : t("Hỏi bot trong nhóm…");
-    const field = el("input", { "aria-label": `${t("Nhắn trong")} ${label}`, placeholder, maxlength: 500 });
+    const field = el("textarea", { "aria-label": `${t("Nhắn trong")} ${label}`, placeholder, rows: 1, maxlength: 2000 });
     const send = async (file) => {
       const text = field.value.trim();
       if (!text && !file) return;
@@ -43,6 +43,11 @@ export class Messages {
     };
     const form = el("form", { class: "answer" }, field, el("button", { class: "round", "aria-label": t("Gửi") }, icon("send")));
     form.addEventListener("submit", (event) => {
+      event.preventDefault();
+      send();
+    });
+    field.addEventListener("keydown", (event) => {
+      if (event.key !== "Enter" || event.shiftKey || event.isComposing) return;
       event.preventDefault();
       send();
     });
