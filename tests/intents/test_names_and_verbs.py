@@ -37,7 +37,7 @@ async def test_no_verb_is_proposed_as_the_signer(stage):
         assert read_signer(stage) is None
 
     await hall.show()
-    await hall.phone.send("Bế Văn Mạc")
+    await hall.phone.send("Bế Văn Mạc, Giám đốc")
     assert read_signer(stage).name == "Bế Văn Mạc"
 
 
