@@ -359,10 +359,11 @@ def _describe_preview(turn: Turn, sheet_id: int) -> UnsavedInput | None:
 
 
 @on.show("workbook.preview", holds=_describe_preview)
-def show_preview(turn: Turn, sheet_id: int, page: int) -> Screen:
+def show_preview(turn: Turn, sheet_id: int, page: int, _stamp: str = "") -> Screen:
     """Show a page of the workbook's changes, if the sheet has not changed since.
 
-    If only the file is left of the preview, ask for its item.
+    If only the file is left of the preview, ask for its item. The stamp only tells the routes of
+    two files apart.
     """
     if "workbook" not in turn.kept and unassigned_files.get_held_files(turn.kept, sheet_id):
         return unassigned_files.ask_item(turn, sheet_id)
