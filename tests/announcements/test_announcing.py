@@ -1,6 +1,7 @@
 """Talks about announcements: sent once and by day, confirmed by the units, followed by the head."""
 
 from dataclasses import replace
+from functools import partial
 
 import pytest
 from sqlmodel import select
@@ -13,6 +14,7 @@ from handlers.announcements.announcement_draft_view import (
     render_recipients,
 )
 from handlers.toolkit.i18n import translator
+from models.announcements.actions import correct_announcement, withdraw_announcement
 from models.announcements.queries import (
     Announced,
     AnnouncementAudience,
@@ -22,6 +24,7 @@ from models.announcements.queries import (
     count_unconfirmed_announcements,
     find_missing_confirmations,
 )
+from models.announcements.refusals import AnnouncementWithdrawn
 from models.announcements.tables import Announcement, AnnouncementRead, AnnouncementUnit
 from models.people.actions import mandates
 from models.people.queries.members import MemberUnit, list_member_units
@@ -35,6 +38,7 @@ from tests.people.consents import accept
 from tests.remembered import remembered_conversation
 from tests.scoring.sheets.submission_helpers import presses
 from tests.stage import MONDAY
+from tests.voting.sessions import SessionDriver
 
 WORDS = "Đề nghị các đơn vị gửi báo cáo <quý & năm> trước ngày 15/12."
 SEND = "📤 Gửi thông báo"
@@ -183,6 +187,18 @@ async def test_a_person_who_has_confirmed_is_asked_again_only_if_the_head_wants_
     await customs.tap(SEEN)
 
     assert (1, unit_id(stage, "Cục Hải quan")) in reads(stage)
+
+
+async def test_an_announcement_is_corrected_only_until_it_is_withdrawn(stage):
+    await announces(stage)
+    head = SessionDriver(stage)
+    correct = partial(correct_announcement, anew=False)
+    assert head.by(correct, 1, "Họp lúc 8 giờ")
+
+    head.by(withdraw_announcement, 1, "Gửi nhầm cụm")
+
+    with pytest.raises(AnnouncementWithdrawn):
+        head.by(correct, 1, "Họp lúc 9 giờ")
 
 
 async def test_a_withdrawn_announcement_says_so_and_asks_for_nothing(stage):

@@ -6,8 +6,9 @@ import pytest
 
 from handlers.pledges.agreement_text import parse_agreement_file
 from models.pledges.actions.agreement import record_paper_signature
+from models.pledges.refusals import SignedAlready
 from models.pledges.rules.agreement import deserialize_contents, read_contents
-from models.pledges.tables import Agreement
+from models.pledges.tables import Agreement, AgreementWord
 from models.shared.messaging_tables import Card
 from models.year.queries.calendar import load_year_calendar
 from models.year.rules.steps import YearStep
@@ -134,3 +135,16 @@ async def test_signing_before_the_calendar_is_issued_completes_its_step(stage):
         .get_state(YearStep.SIGNING)
         .done
     )
+
+
+async def test_a_signed_page_may_come_twice_but_no_other_replaces_it(stage):
+    await put_up(stage)
+    sitting = SessionDriver(stage)
+    signer = (stage.rows(Agreement)[0].id, sitting.units()[1][0])
+    for _ in range(2):
+        sitting.by(record_paper_signature, *signer, "a" * 64, "trang-ky.pdf")
+
+    with pytest.raises(SignedAlready):
+        sitting.by(record_paper_signature, *signer, "b" * 64, "trang-khac.pdf")
+
+    assert [word.file_name for word in stage.rows(AgreementWord)] == ["trang-ky.pdf"]

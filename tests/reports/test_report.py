@@ -7,12 +7,17 @@ import pytest
 from models.honours.actions import honours
 from models.people import access
 from models.people.tables import Role
+from models.reports.actions.report import hand_in, set_report_part
+from models.reports.refusals import ReportEmpty
 from models.reports.tables import UnitReport
+from models.scoring.tables import PeriodCode
 from models.shared.audit import Audit
 from models.shared.dates import get_local_date
+from models.year.queries.half_years import HalfYear
 from tests.databases import OTHER_CLUSTER
 from tests.documents.sample_files import EXE, docx
 from tests.reports.report_helpers import YEAR_END, cluster_in, opens
+from tests.voting.sessions import SessionDriver
 from tests.year.calendar_helpers import store_issued_calendar
 
 
@@ -149,3 +154,15 @@ async def test_on_a_page_all_parts_are_one_form_that_keeps_what_is_refused(stage
 
     assert "Hồ sơ của năm đã gửi" in officer.card
     assert "Đạt 107%" in officer.tree.text_content()
+
+
+def test_a_report_is_handed_in_only_with_its_results(flat):
+    head = SessionDriver(flat)
+    report = (HalfYear(head.cluster_id, 2026, PeriodCode.YEAR_END), head.units()[0][0])
+    with pytest.raises(ReportEmpty):
+        head.by(hand_in, *report)
+
+    head.by(set_report_part, *report, "results", "Hoàn thành kế hoạch năm")
+    head.by(hand_in, *report)
+
+    assert [row.handed_in_at for row in flat.rows(UnitReport)] == [flat.clock()]

@@ -1,10 +1,12 @@
 """What the actions on agendas, motions and the steps of a meeting refuse."""
 
 from datetime import timedelta
+from functools import partial
 
 import pytest
 
 from models.consultation.actions import consultation
+from models.consultation.actions.commenting import agree_to_draft
 from models.consultation.refusals import ConsultationEnded
 from models.consultation.rules.consultation import ConsultedKind
 from models.consultation.tables import ConsultedDraft
@@ -192,7 +194,7 @@ def test_a_step_is_not_skipped_while_its_vote_is_open(flat):
 
 
 @pytest.mark.in_ci
-def test_comments_of_an_ended_consultation_are_not_put_to_the_vote(flat):
+def test_an_ended_consultation_takes_neither_a_vote_nor_an_answer(flat):
     sitting = SessionDriver(flat)
     key = sitting.by(
         consultation.start_consultation, sitting.cluster_id, 2026, ConsultedKind.REGULATION
@@ -206,7 +208,10 @@ def test_comments_of_an_ended_consultation_are_not_put_to_the_vote(flat):
     )
     request = (key, 0, "Biểu quyết góp ý", "stamp", lambda *_: "Góp ý", "")
     assert sitting.by(put_to_vote, *request)[1] == 0
+    sitting.by(partial(agree_to_draft, wanted=True), key, 1, who="Kho bạc")
     sitting.by(lambda s, me, now: consultation.end_consultation(s, me, key, now, early=True))
 
     with refused(flat, ConsultationEnded):
         sitting.by(put_to_vote, *request)
+    with refused(flat, ConsultationEnded):
+        sitting.by(partial(agree_to_draft, wanted=False), key, 1, who="Kho bạc")

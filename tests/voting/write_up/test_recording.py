@@ -6,6 +6,7 @@ from datetime import date, timedelta
 import pytest
 
 from bot import verify
+from models.elections.refusals import SameUnitTwice
 from models.honours.tables import HonourProposal
 from models.meetings.actions.paper_conference import mark_conference_held
 from models.meetings.actions.rollcall import resume_meeting
@@ -16,15 +17,20 @@ from models.pledges.tables import AgreementWord
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
 from models.shared.messaging_tables import Letter
-from models.shared.refusals import DateInFuture, Refusal
+from models.shared.refusals import DateInFuture, Refusal, UnknownButton
 from models.voting.actions.witnessing import deny_hands
 from models.voting.actions.write_up.closing import settle_write_up
+from models.voting.actions.write_up.recording import plan_honours
+from models.voting.queries.conferences.conference import load_conference
 from models.voting.queries.witnessing import hash_hand_lists
 from models.voting.refusals import (
+    CountsDoNotAddUp,
     DeputyAgreedAlone,
     FiguresNeeded,
     HandsChanged,
+    HonoursTied,
     MembersChanged,
+    NoAgreedTable,
     OneNomineeAgreed,
 )
 from models.voting.rules.motion import NO, YES, MotionKind
@@ -34,6 +40,7 @@ from models.year.queries.half_years import HalfYear
 from tests.home.walking import draw, list_buttons
 from tests.meetings.meetings import STARTS
 from tests.record.record_helpers import exported
+from tests.voting.write_up import write_up_helpers
 from tests.voting.write_up.write_up_helpers import ENTERED, PastConference
 
 TABLE, HONOURS, HEAD, DEPUTY = HallMatter
@@ -82,6 +89,8 @@ def test_only_the_head_writes_up_and_only_what_is_past(flat):
         past.record(who=past.names[4])
     with pytest.raises(DateInFuture):
         past.record(past.draft(held_at=ENTERED + timedelta(days=1)))
+    with pytest.raises(UnknownButton):
+        past.record(past.draft(held_at=None))
 
     assert flat.rows(Presence) == []
 
@@ -170,6 +179,50 @@ def test_an_office_without_a_vote_has_one_nominee_and_a_deputy_follows_her_head(
         past.record(past.draft(Way.AGREED, nominees=rivals))
     with pytest.raises(DeputyAgreedAlone):
         past.record(past.draft(ways={HEAD: Way.UNANIMOUS, DEPUTY: Way.AGREED}))
+
+
+@pytest.mark.parametrize("way", [Way.AGREED, Way.UNANIMOUS])
+def test_one_unit_does_not_get_both_offices(flat, way):
+    past = PastConference(flat)
+    both = {HEAD: past.units[2:3], DEPUTY: past.units[2:3]}
+
+    with pytest.raises(SameUnitTwice):
+        past.record(past.draft(way, nominees=both))
+
+    assert flat.rows(Presence) == []
+
+
+def test_honours_are_not_recorded_while_equal_units_compete_for_them(flat, monkeypatch):
+    monkeypatch.setattr(write_up_helpers, "PERCENTS", (100,) * 8)
+    past = PastConference(flat)
+
+    with pytest.raises(HonoursTied):
+        past.record(past.draft(honours={}))
+
+    assert flat.rows(HonourProposal) == []
+
+
+def test_no_honours_are_planned_before_the_table_is_locked(flat):
+    past = PastConference(flat)
+
+    def plan(session):
+        review = load_conference(session, session.get_one(Meeting, past.id), ENTERED).review
+        return plan_honours(past.make_recorder(session), review, past.draft(level="", honours={}))
+
+    with pytest.raises(NoAgreedTable):
+        flat.do(plan)
+
+    past.record()
+    assert flat.do(plan).year == 2026
+
+
+def test_slips_for_an_answer_that_the_vote_lacks_are_refused(flat):
+    past = PastConference(flat)
+
+    with pytest.raises(CountsDoNotAddUp):
+        past.record(past.draft(ways={TABLE: Way.SLIPS}, slips={TABLE: {YES: 6, "unit:3": 1}}))
+
+    assert flat.rows(Motion) == []
 
 
 @pytest.mark.in_ci

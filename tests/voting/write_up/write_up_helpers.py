@@ -82,22 +82,22 @@ class PastConference(Gathering):
         )
         return replace(usual, **changes)
 
+    def make_recorder(self, session, who=None):
+        stage = self.stage
+        words, source = make_cluster_wording(session.get_one(Cluster, 1), 2026)
+        me, now = self.actor(session, who or self.head), stage.clock()
+        sign_by = now + timedelta(days=10)
+        return Recorder(session, stage.keys, me, now, stage.rng, "Hội nghị", words, source, sign_by)
+
     def record(self, draft=None, *, who=None, kind=MeetingKind.YEAR_END):
         """Record a write-up, by default the usual one; return the meeting's id."""
-        stage = self.stage
         draft = draft or self.draft()
 
         def work(session):
-            cluster = session.get_one(Cluster, 1)
-            words, source = make_cluster_wording(cluster, 2026)
-            me, now = self.actor(session, who or self.head), stage.clock()
-            sign_by = now + timedelta(days=10)
-            recorder = Recorder(
-                session, stage.keys, me, now, stage.rng, "Hội nghị", words, source, sign_by
-            )
-            return record_write_up(recorder, Occasion(cluster.id, kind, 2026, 0), draft).id
+            recorder = self.make_recorder(session, who)
+            return record_write_up(recorder, Occasion(1, kind, 2026, 0), draft).id
 
-        return stage.do(work)
+        return self.stage.do(work)
 
     def load_confirmation(self, place):
         """What the leader of the unit at this place is asked to confirm."""
