@@ -31,7 +31,14 @@ from tests.voting.write_up.write_up_helpers import (
 )
 from tests.zalo.zalo_chat_helpers import join_without_page
 
+pytestmark = pytest.mark.telegram  # the page has one form in place of the questions
+
 VENUE = "Hội trường tầng 2"
+NOT_NAMES = [
+    ("giám đốc Trần Văn Bình", "họ tên trước"),
+    ("Trần Văn Bình Giám Đốc", "họ tên trước"),
+    ("Sở Tư Pháp", "không ghi tên đơn vị"),
+]
 
 
 async def reach_ranking(stage):
@@ -345,14 +352,7 @@ async def test_a_second_difference_is_not_added_to_the_first(stage):
     assert head.text.count("Sửa điểm: ") == 2
 
 
-@pytest.mark.parametrize(
-    ("text", "advice"),
-    [
-        ("giám đốc Trần Văn Bình", "họ tên trước"),
-        ("Trần Văn Bình Giám Đốc", "họ tên trước"),
-        ("Sở Tư Pháp", "không ghi tên đơn vị"),
-    ],
-)
+@pytest.mark.parametrize(("text", "advice"), NOT_NAMES)
 async def test_neither_a_title_nor_a_unit_becomes_the_chairs_name(stage, text, advice):
     head = await stage.head()
     past = PastConference(stage)
@@ -364,6 +364,28 @@ async def test_neither_a_title_nor_a_unit_becomes_the_chairs_name(stage, text, a
 
     await head.send("Trần Văn Bình, Giám đốc")
     assert "Đơn vị nào vắng?" in head.card
+
+
+async def test_the_form_takes_neither_a_title_nor_a_unit_as_the_chairs_name(stage):
+    async with served(stage) as url:
+        head = await Visitor(stage, url).joins("Cục Thuế")
+        past = PastConference(stage)
+        past.forget_signer()
+        await past.wait()
+        await head.look("/")
+        await head.tap("Đã họp rồi")
+        answers = {f"absent-{unit_id}": "present" for unit_id in past.units}
+        answers |= {f"way-{matter}": "later" for matter in ("honours", "head", "deputy")}
+        answers |= {"way-table": "all", "place": VENUE, "level": "province", "ranking-5": "none"}
+
+        for text, advice in NOT_NAMES:
+            await head.fill_in(**answers, chair=text)
+            assert advice in head.tree.text_content()
+
+        await head.fill_in(**answers, chair="Trần Văn Bình, Giám đốc")
+
+    assert head.asked() == []
+    assert "Trần Văn Bình" in head.card
 
 
 async def test_the_signed_page_can_be_sent_after_the_write_up(stage):
@@ -384,6 +406,7 @@ async def test_the_signed_page_can_be_sent_after_the_write_up(stage):
     assert "ký bản giấy, ghi nhận lúc" in head.card
 
 
+@pytest.mark.by_page_too
 async def test_the_attendance_list_gives_no_time_of_entry(stage):
     head = await stage.head()
     past = PastConference(stage)
@@ -411,6 +434,7 @@ async def test_an_outgoing_head_is_not_sent_to_her_successor_for_the_minutes(sta
     assert "http" not in member.last
 
 
+@pytest.mark.by_page_too
 async def test_the_list_of_meetings_offers_a_conference_that_only_the_calendar_has(stage):
     head = await stage.head()
     await head.send("hạn nộp bảng điểm tổng kết là 1/12, hội nghị ngày 15/12")
