@@ -105,6 +105,21 @@ async def test_a_yes_to_several_votes_asks_which(stage):
     assert head.buttons[:2] == ["Tổ chức hội thao cụm", "Góp quỹ"]
 
 
+@pytest.mark.by_page_too
+async def test_the_question_which_vote_outlasts_another_units_ballot(stage):
+    voter = await stage.joins("Kho bạc")
+    head = await open_votes(stage, "Tổ chức hội thao cụm", "Góp quỹ")
+    await head.send("hủy biểu quyết")
+
+    await voter.tap_data("ballot.show:1")
+    await voter.tap("Đồng ý")
+    await stage.later(minutes=2)
+
+    assert len(stage.rows(OpenVote)) == 1
+    assert "cuộc biểu quyết nào?" in head.card
+    assert head.buttons[:2] == ["Tổ chức hội thao cụm", "Góp quỹ"]
+
+
 async def test_in_zalo_a_yes_takes_the_only_vote_that_was_offered(stage):
     head, _, _ = await open_table_vote_in_zalo(stage)
     await head.send("gia hạn biểu quyết tham quan thêm 10 phút")

@@ -155,7 +155,8 @@ def _list_entries(votes: Sequence[VoteProgress], routes: Sequence[str]) -> tuple
 
 def _ask_which_vote(turn: Turn, question: Markup, entries: tuple[Entry, ...]) -> Screen:
     layout = Layout(question, entries=entries)
-    return compose(layout, (make_home_row(turn.t),), route="ask.offer")
+    # The route cannot draw this question again, so a redraw must leave it as it is.
+    return compose(layout, (make_home_row(turn.t),), route="ask.offer", is_dialog=True)
 
 
 def accept_offered_vote(turn: Turn, place: TypingPlace) -> Reply | None:
