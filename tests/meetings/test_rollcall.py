@@ -63,6 +63,7 @@ def line(phone, unit):
 # -- talks ----------------------------------------------------------------------------------------
 
 
+@pytest.mark.telegram  # the page takes an old press for a repeat of its first request
 async def test_units_report_themselves_and_everybody_sees_it_live(either_stage):
     stage = either_stage
     head, tax = await stage.head(), await stage.joins("Hải quan")

@@ -157,9 +157,16 @@ class PagePhone(Phone):
     async def tap_data(self, data, message_id=None):
         await self._press(message_id or self.card_id, data)
 
-    async def _press(self, place, data, *, settle=True):
-        fields = self.at(place).form | {"to": data}
+    def prepare_press(self, label):
+        """Return the fields that a button would post, even if the page changes meanwhile."""
+        place, button = self._button(label)
+        return self.at(place).form | {"to": button["callback_data"]}
+
+    async def send_press(self, fields, *, settle=True):
         await self._do(lambda: self.wire.post("/bam", data=fields), settle=settle)
+
+    async def _press(self, place, data, *, settle=True):
+        await self.send_press(self.at(place).form | {"to": data}, settle=settle)
 
     # -- what is to be seen -------------------------------------------------------------------
 

@@ -5,6 +5,8 @@ from dataclasses import replace
 from functools import partial
 from unittest.mock import Mock
 
+import pytest
+
 from bot.sending.outbox import claim_due_letters
 from handlers.scoring.papers import score_table_words
 from handlers.scoring.papers.score_paper import _describe_steps
@@ -43,6 +45,7 @@ async def test_the_letters_of_the_closing_load_no_answers_and_alert_who_missed_i
     assert list_reads(statements, "entry") == []
 
 
+@pytest.mark.telegram  # the page draws a letter only when somebody looks
 async def test_the_letters_of_the_publication_read_the_agreed_table_once(stage):
     phones = [await stage.joins(unit) for unit in UNITS]
     way = await under_review(stage)

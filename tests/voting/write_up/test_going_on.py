@@ -97,6 +97,7 @@ async def test_a_cancelled_vote_is_asked_of_the_head_again(stage):
     assert [text for text in head.texts if "ghi tiếp các nội dung còn lại" in text]
 
 
+@pytest.mark.telegram  # the page has one form in place of the questions
 async def test_the_head_is_told_when_a_vote_has_run_out_without_its_witness(stage):
     await stage.joins("Dự trữ")
     head, _ = await enter_rejected_table(stage, "Giơ tay, đồng ý hết")
