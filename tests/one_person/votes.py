@@ -259,6 +259,7 @@ class VoteRules(SeatRules, metaclass=_AbstractMachine):
         ):
             self.press_offered(browser, "hands.all")
         self.press(browser, board)
+        self.press_offered(browser, "voting.options")
         self.press_offered(browser, "tellers.written")
         for _ in UNITS:
             if units := list(self.read_screen(browser, "tellers.opinion").values()):
