@@ -48,7 +48,12 @@ from models.pledges.queries.agreement import (
 )
 from models.pledges.queries.ceremony import list_joint_signers
 from models.pledges.refusals import TooManyContents
-from models.pledges.rules.agreement import CONTENTS_AT_MOST, AgreementItem, read_contents
+from models.pledges.rules.agreement import (
+    CONTENTS_AT_MOST,
+    AgreementItem,
+    read_contents,
+    read_points,
+)
 from models.shared.dates import compute_day_end, find_working_day_from
 from models.shared.refusals import DateInPast, UnknownButton
 from models.shared.text import clean_lines, require_reason
@@ -365,7 +370,7 @@ def import_word_contents(turn: Turn, cluster_id: int, year: int) -> Screen:
     if upload is None or upload.kind != "docx":
         raise WordNeeded
     text = turn.parse(parse_agreement_file, upload.content)
-    imported = read_contents("\n".join(text.lines)) if text.lines else ()
+    imported = read_points("\n".join(text.lines)) if text.lines else ()
     own = () if imported and _is_untouched_suggestion(turn, draft) else draft.contents
     screen = _render_draft(turn, _set_contents(draft, _join_contents(own, imported)))
     return prepend_import_summary(screen, text, len(imported), turn.t)
@@ -395,7 +400,7 @@ def save_agreement_clause(turn: Turn, cluster_id: int, year: int, number: int) -
     """Replace one content with those that were typed, one a line."""
     draft = _load_draft(turn, cluster_id, year)
     _check_number(draft, number)
-    return _replace_content(turn, draft, number, read_contents(turn.text))
+    return _replace_content(turn, draft, number, read_points(turn.text))
 
 
 @on.act("agreement.drop")

@@ -9,7 +9,12 @@ from handlers.pledges.agreement_view import format_agreement_clause
 from models.people.queries.members import list_member_units
 from models.people.tables import Membership, Role
 from models.pledges.refusals import TooManyContents
-from models.pledges.rules.agreement import CONTENTS_AT_MOST, AgreementItem, read_contents
+from models.pledges.rules.agreement import (
+    CONTENTS_AT_MOST,
+    AgreementItem,
+    read_contents,
+    read_points,
+)
 from models.pledges.tables import Agreement, AgreementWord
 from models.reminders.duties import agreements
 from models.shared.dates import compute_day_end, get_local_date
@@ -63,6 +68,39 @@ def test_targets_as_they_are_typed_on_a_phone():
         "Ba không: không muộn; không vắng; 3 sạch",
     ):
         assert read(plain) == (plain, "")
+
+
+@pytest.mark.parametrize(
+    "typed",
+    [
+        "GIAO ƯỚC THI ĐUA NĂM 2027\nCác đơn vị thống nhất:\n\n1. Đoàn kết\n2. Tiết kiệm",
+        "Giao ước năm 2027\n15/1/2027, chúng tôi cam kết như sau.\n1) Đoàn kết\nTiết kiệm",
+        "Giao ước năm 2027\nChúng tôi cam kết\n- Đoàn kết\n- Tiết kiệm",
+        "GIAO ƯỚC THI ĐUA\nNĂM 2027\nChúng tôi cam kết:\nĐoàn kết\nTiết kiệm",
+        "GIAO ƯỚC THI ĐUA\nĐoàn kết\nTiết kiệm",
+        "Giao ước năm 2027\nSTT\tNội dung\n1\tĐoàn kết\n2\tTiết kiệm",
+        "Đoàn kết\n2. Tiết kiệm",
+    ],
+)
+def test_the_title_and_the_lead_in_are_no_points(typed):
+    assert read_contents(typed) == (AgreementItem("Đoàn kết"), AgreementItem("Tiết kiệm"))
+
+
+@pytest.mark.parametrize(
+    "typed",
+    [
+        "ĐOÀN KẾT\nTIẾT KIỆM\nKỶ CƯƠNG",
+        "Tiết kiệm:\n- điện\nĐoàn kết",
+        "Điều 1. Tiết kiệm\n1. Điện\n2. Nước",
+        "- ĐOÀN KẾT\nTiết kiệm\nKỷ cương",
+    ],
+)
+def test_a_first_point_is_not_taken_for_a_title(typed):
+    assert len(read_contents(typed)) == 3
+
+
+def test_the_new_wording_of_a_point_keeps_each_line():
+    assert len(read_points("Tiết kiệm:\n1. Điện\n2. Nước")) == 3
 
 
 def test_an_empty_text_and_too_many_contents_are_refused():

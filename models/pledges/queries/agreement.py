@@ -18,7 +18,7 @@ from models.pledges.rules.agreement import (
     AgreementItem,
     compute_signing_deadline,
     deserialize_contents,
-    read_contents,
+    read_points,
 )
 from models.pledges.tables import Agreement, AgreementWord
 from models.shared.dates import get_local_date
@@ -233,7 +233,7 @@ def _load_consulted_contents(
     articles = load_published_articles(session, cluster_id, year, ConsultedKind.AGREEMENT)
     rows = [" ".join(article.text.split()) for article in articles if article.label]
     try:
-        return read_contents("\n".join(rows)) if rows else ()
+        return read_points("\n".join(rows)) if rows else ()
     except Refusal:
         return ()
 

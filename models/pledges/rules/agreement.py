@@ -16,6 +16,10 @@ CONTENTS_AT_MOST = 60
 CONTENT_AT_MOST = 500
 TARGET_AT_MOST = 120
 _NUMBER = re.compile(r"^\s*(?:\d{1,3}\s*[.)/]|[-•*+–])\s*(?=\D)")
+_LISTED = re.compile(
+    r"\s*(?:(?:điều\s+)?(?P<number>\d{1,3})\s*[.)/:|\t]|[-•*+–])(?!\d)", re.IGNORECASE
+)
+"""Matches the number or dash with which a line of a list, or a row of a table, begins."""
 _CELLS = re.compile(r"\s*[|\t]\s*")
 _PLAN = (
     r"(?:(?:[≥≤<>]=?|ít nhất|tối thiểu|tối đa|không quá|trên|dưới|đạt)\s*)?[0-9]+(?:[.,][0-9]+)*"
@@ -50,6 +54,27 @@ class AgreementItem:
 
 
 def read_contents(typed: str) -> tuple[AgreementItem, ...]:
+    """Parse an agreement's text, without its title and lead-in. Raises as `read_points`."""
+    lines = [line for line in _restore_table(typed).splitlines() if says_something(line)]
+    return read_points("\n".join(lines[_find_first_point(lines) :]))
+
+
+def _find_first_point(lines: Sequence[str]) -> int:
+    """Return the index of the first line after the title and the lead-in."""
+    marks = [_LISTED.match(line) for line in lines]
+    start = next((index for index, mark in enumerate(marks) if mark), 0)
+    if marks and (mark := marks[start]):
+        # Before a later number, or dashes among plain lines, a point may have lost its mark.
+        begins_list = int(mark["number"]) == 1 if mark["number"] else all(marks[start:])
+        if begins_list:
+            return start
+
+    after_title = next((i for i, line in enumerate(lines) if marks[i] or not line.isupper()), 0)
+    has_lead_in = 0 < after_title < len(lines) - 1 and lines[after_title].rstrip().endswith(":")
+    return after_title + 1 if has_lead_in else after_title
+
+
+def read_points(typed: str) -> tuple[AgreementItem, ...]:
     """Parse one content per line; a target is `text: plan unit`, or cells of text, unit, plan.
 
     Leading numbers and dashes are dropped, because the agreement numbers its contents itself.

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from models.pledges.refusals import TitleUnread, TooManyContents, TooManyTargets, TooManyTitles
-from models.pledges.rules.agreement import AgreementItem, read_contents
+from models.pledges.rules.agreement import AgreementItem, read_points
 from models.shared.refusals import TextTooLong
 from models.shared.text import clean_line, fold_text
 
@@ -23,7 +23,7 @@ def read_targets(typed: str, before: int = 0) -> tuple[AgreementItem, ...]:
     Raises NothingTyped, TextTooLong, HiddenCharacters, TooManyTargets.
     """
     try:
-        targets = read_contents(typed)
+        targets = read_points(typed)
     except TooManyContents as error:
         raise TooManyTargets(TARGETS_AT_MOST) from error
     if any(len(target.text) > TARGET_TEXT_AT_MOST for target in targets):
