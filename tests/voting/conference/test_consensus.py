@@ -99,11 +99,11 @@ async def test_the_table_takes_four_taps_and_closing_publishes_it(stage):
     assert stage.period().stage is Stage.PUBLISHED
 
 
-async def test_a_table_without_a_vote_is_not_published_by_closing(stage):
+async def test_a_table_without_a_vote_is_published_by_closing(stage):
     hall = await begin(stage, scored=True)
     await hall.tap("Trình bảng điểm", "không biểu quyết", "Cả chương trình", "Bế mạc")
     await hall.tap("Bế mạc ")
-    assert stage.period().stage is Stage.LOCKED
+    assert stage.period().stage is Stage.PUBLISHED
 
 
 async def test_an_order_stored_with_the_approval_as_a_step_still_holds(stage):

@@ -7,6 +7,7 @@ import pytest
 
 from models.honours.actions.honours import propose_units, set_quota, withdraw_proposal
 from models.honours.tables import HonourProposal, HonourState
+from models.meetings.actions.rollcall import open_roll
 from models.meetings.tables import Meeting
 from models.people.access import Right, holds_right
 from models.people.refusals import ChairNeedsVote, NotForYou
@@ -18,9 +19,11 @@ from models.scoring.tables import PeriodCode
 from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Card
 from models.voting.actions.conferences.acting_chair import take_chair
+from models.voting.actions.conferences.conference import close_meeting, waive_approval
 from models.voting.actions.corrections.revoting import NewQuestion, draft_revote
 from models.voting.actions.score_table_votes import lock_table, publish_table
 from models.voting.actions.witnessing import dispute_hand
+from models.voting.queries.conferences.conference import load_conference
 from models.voting.queries.session_heads import list_session_heads
 from models.voting.tables import Motion, MotionState
 from tests.honours.honour_years import edit_honours, list_proposed
@@ -150,6 +153,35 @@ async def test_she_publishes_a_table_only_after_its_vote(stage, is_voted):
         meeting.by(publish_table, stage.period().id, who=DEPUTY)
 
     assert stage.period().stage is (Stage.PUBLISHED if is_voted else Stage.LOCKED)
+
+
+@pytest.mark.parametrize(
+    ("who", "is_waived", "reached"),
+    [
+        ("Cục Thuế", True, Stage.PUBLISHED),
+        ("Cục Thuế", False, Stage.LOCKED),
+        (DEPUTY, True, Stage.LOCKED),
+    ],
+)
+async def test_only_the_heads_closing_publishes_a_table_taken_without_a_vote(
+    stage, who, is_waived, reached
+):
+    way = score_units(stage)
+    way.open()
+    meeting = seat_deputy(stage, "year_end")
+    meeting.by(open_roll, meeting.id, None, who=DEPUTY)
+    meeting.by(lock_table, way.period_id)
+    if is_waived:
+        meeting.by(waive_approval, meeting.id)
+
+    def close_it(session, me, now):
+        conference = load_conference(session, session.get_one(Meeting, meeting.id), now)
+        close_meeting(session, me, conference, now)
+
+    meeting.by(close_it, who=who)
+
+    assert stage.rows(Meeting)[0].closed_at == stage.clock()
+    assert stage.period().stage is reached
 
 
 @pytest.mark.parametrize(("who", "office"), [("Cục Thuế", "Cụm trưởng"), (DEPUTY, "Cụm phó")])

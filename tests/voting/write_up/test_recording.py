@@ -157,6 +157,7 @@ def test_agreeing_without_a_vote_closes_the_meeting_at_once(flat):
     past.record(past.draft(Way.AGREED))
 
     assert (flat.rows(Motion), past.row.closed_at) == ([], ENTERED)
+    assert get_stage(flat) is Stage.PUBLISHED
     assert len(flat.rows(HonourProposal)) == 4
     assert map_new_offices(flat) == {Office.HEAD: past.units[2], Office.DEPUTY: past.units[3]}
 

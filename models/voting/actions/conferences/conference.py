@@ -16,6 +16,7 @@ from models.people.access import Actor, Right, get_chaired_year, holds_right, re
 from models.people.queries.year_kind import load_year_kind
 from models.people.tables import Office
 from models.scoring.rules.stages import Stage, TableApproval
+from models.scoring.tables import Period
 from models.shared.dates import get_local_date
 from models.shared.refusals import UnknownButton
 from models.voting.actions.agenda import Wording, build_motion_row, lock_agenda
@@ -26,14 +27,14 @@ from models.voting.actions.opening import repeat_motion
 from models.voting.actions.score_table_votes import publish_table
 from models.voting.queries.conferences.conference import Conference, Step
 from models.voting.queries.conferences.conference_plan import NextVotes
-from models.voting.queries.due_decisions import map_won_elections
+from models.voting.queries.due_decisions import Decision, is_decision_due, map_won_elections
 from models.voting.queries.motion import (
     find_last_agenda_position,
     list_unit_ids_on_ballot,
     may_in_vote,
 )
 from models.voting.queries.provisional_results import require_final_year
-from models.voting.queries.score_table_votes import find_approval
+from models.voting.queries.score_table_votes import find_approval, find_unsettled_vote
 from models.voting.refusals import StillOpen
 from models.voting.rules.conference import SPOKEN_STEPS, StepKind, StepProgress
 from models.voting.tables import Motion, MotionState
@@ -165,16 +166,14 @@ def record_won_terms(
 
 
 def close_meeting(session: Session, me: Actor, conference: Conference, now: datetime) -> None:
-    """End a meeting, publish the table that it has approved, and record whom it has elected.
+    """End a meeting, publish the table that it has settled, and record whom it has elected.
 
     Who: the head. Refuses: ResultProvisional, and what `end_meeting` refuses.
     """
     name_usual_chair(session, me, conference.meeting, now)
     end_meeting(session, me, conference.meeting_id, now)
     require_final_year(session, conference.meeting.cluster_id, conference.meeting.year)
-    period = conference.period
-    is_locked = period is not None and period.stage is Stage.LOCKED
-    if period and is_locked and find_approval(session, period) is TableApproval.APPROVED:
+    if period := _find_table_to_publish(session, me, conference):
         publish_table(session, me, period.id, now, at_meeting=True)
     has_election = any(
         motion.kind in OFFICE_OF and motion.closed_at for motion in conference.motions
@@ -185,3 +184,19 @@ def close_meeting(session: Session, me: Actor, conference: Conference, now: date
     )
     if may_record and (has_election or conference.find_step(StepKind.ELECTION)):
         record_terms(session, me, conference, now)
+
+
+def _find_table_to_publish(session: Session, me: Actor, conference: Conference) -> Period | None:
+    """Find the locked table that a vote has passed, or that the head's meeting took without one."""
+    period = conference.period
+    if period is None or period.stage is not Stage.LOCKED:
+        return None
+    approval = find_approval(session, period)
+    if approval is TableApproval.APPROVED:
+        return period
+
+    if approval.needs_vote or find_unsettled_vote(session, period):
+        return None
+    is_head = holds_right(me, period.cluster_id, Right.MANAGE, period.year)
+    is_settled = not is_decision_due(session, conference.review, Decision.TABLE)
+    return period if is_head and is_settled else None
