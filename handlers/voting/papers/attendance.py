@@ -127,8 +127,6 @@ def _name_attendees(unit: RollUnit, state: Minutes) -> list[str]:
     officers = [member for member in (state.chair, state.secretary) if member.unit == unit.name]
     known = state.attendees.get(unit.unit_id, ())
     others = {officer.name: officer.title for officer in officers if officer.name}
-    if unit.reply is Reply.SUBSTITUTE and unit.delegate:
-        others[unit.delegate] = unit.delegate_title
     others |= {attendee.name: attendee.title for attendee in known}
     for people in (
         _name_roll_attendees(unit).splitlines(),

@@ -226,7 +226,7 @@ def test_the_figures_of_a_vote_add_up_to_its_total(flat, numbers, figures):
     assert describe_votes(result, (), VI).endswith(figures)
 
 
-def test_minutes_name_only_those_who_accepted_voted_or_counted(flat):
+def test_minutes_name_only_those_who_voted_counted_or_witnessed(flat):
     conference = Conference(flat)
     for _, unit in conference.units():
         conference.add_leader(unit, "Vũ Thứ Hai")
@@ -234,12 +234,13 @@ def test_minutes_name_only_those_who_accepted_voted_or_counted(flat):
     conference.vote_on_paper(yes=8, no=0, abstain=0, invalid=0)
     body, _ = conference.read_minutes()
 
-    for unit in ("Thống kê", "Hải quan", "Kho bạc", "Ngân hàng"):
+    for unit in ("Hải quan", "Kho bạc", "Ngân hàng"):
         assert conference.name_leader(unit) in body
+    assert conference.name_leader("Thống kê") not in body, "she has only accepted the invitation"
     assert conference.name_leader("Dự trữ") not in body
     assert "Vũ Thứ Hai" not in body
     assert flat.rows(Person, id=flat.rows(HandCheck)[0].witness_id)[0].name in body
-    assert len(re.findall(r"^- Đại diện [^:\n]+\.$", body.partition("II. ")[0], re.MULTILINE)) == 2
+    assert len(re.findall(r"^- Đại diện [^:\n]+\.$", body.partition("II. ")[0], re.MULTILINE)) == 3
     assert "Đại diện đơn vị" not in body
 
 
@@ -272,14 +273,27 @@ def test_of_two_leaders_the_one_who_witnessed_the_hands_is_named(flat):
     assert "Vũ Thứ Hai" not in body
 
 
-def test_a_leader_who_sends_a_substitute_is_not_named(flat):
+def test_a_teller_who_enters_her_figures_on_a_later_day_is_not_named(flat):
     conference = Conference(flat)
+    conference.vote_on_paper(yes=8, no=0, abstain=0, invalid=0)
+    late = update(PaperCount).filter_by(unit_id=conference.unit("Kho bạc"))
+    flat.do(lambda session: session.execute(late.values(at=at(24 * 60))).rowcount)
+    attendees = conference.end().attendees
+
+    assert attendees[conference.unit("Kho bạc")] == ()
+    assert len(attendees[conference.unit("Ngân hàng")]) == 1
+
+
+@pytest.mark.parametrize("is_on_roll", [True, False])
+def test_a_substitute_is_named_by_the_roll_and_not_by_the_reply(flat, is_on_roll):
+    conference = Conference(flat, "Kho bạc") if is_on_roll else Conference(flat)
     reply = {"reply": Reply.SUBSTITUTE, "delegate": "Trần Thị Thay", "delegate_title": "Kế toán"}
     change = update(Invitee).filter_by(unit_id=conference.unit("Kho bạc")).values(reply)
     flat.do(lambda session: session.execute(change).rowcount)
+    conference.meeting.doing(rollcall.mark_unit_present, conference.head, "Kho bạc", 0)
     body, _ = conference.read_minutes()
 
-    assert "Trần Thị Thay, Kế toán" in body
+    assert ("Trần Thị Thay, Kế toán" in body) is is_on_roll
     assert conference.name_leader("Kho bạc") not in body
 
 

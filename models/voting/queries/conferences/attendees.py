@@ -6,35 +6,48 @@ from sqlmodel import Session, col, select
 
 from models.meetings.queries.rollcall import Roll, RollUnit
 from models.meetings.rules import is_among_guests
-from models.meetings.tables import Invitee, Reply
 from models.people.queries.members import Speaker, list_representatives
 from models.people.tables import Role
 from models.shared.dates import get_local_date
 from models.voting.queries.results import Result
-from models.voting.tables import Elector, HandCheck, OpenVote, PaperCount, Turnout
+from models.voting.queries.show_of_hands import find_witnessing_time
+from models.voting.tables import (
+    Elector,
+    HandCheck,
+    Motion,
+    OpenVote,
+    PaperCount,
+    Substitute,
+    Turnout,
+)
 
 
 def find_attendees(
     session: Session, roll: Roll, motion_ids: Sequence[int]
 ) -> dict[int, tuple[Speaker, ...]]:
-    """Map each unit to who took part, else who accepted, else its proxy; else to nobody."""
+    """Map each unit to who took part in the hall, else to whom the head has given its vote."""
     people = list_representatives(session, roll.cluster_id, get_local_date(roll.starts_at))
     active = _list_active(session, roll, motion_ids)
-    replies = select(Invitee.unit_id, Invitee.replied_by).where(
-        Invitee.meeting_id == roll.meeting_id, Invitee.reply == Reply.COMES
+    proxies = select(Substitute).where(
+        Substitute.session_id == Motion.session_id,
+        Elector.motion_id == Motion.id,
+        Elector.person_id == Substitute.person_id,
+        col(Elector.present),
+        col(Motion.id).in_(motion_ids),
     )
-    accepted = set(session.exec(replies))
-    electors = select(Elector.unit_id, Elector.person_id).where(
-        col(Elector.motion_id).in_(motion_ids), col(Elector.present)
-    )
-    voters = set(session.exec(electors))
+    # Whom a unit announces itself may not come after all.
+    seats = {(speaker.unit_id, speaker.person_id) for speaker in people}
+    named_by_head = {
+        (proxy.unit_id, proxy.person_id)
+        for proxy in session.exec(proxies)
+        if (proxy.unit_id, proxy.by) not in seats
+    }
     attendees = {}
     for unit in roll.attended:
         staff = [speaker for speaker in people if speaker.unit_id == unit.unit_id]
         attendees[unit.unit_id] = tuple(
             [speaker for speaker in staff if (unit.unit_id, speaker.person_id) in active]
-            or [speaker for speaker in staff if (unit.unit_id, speaker.person_id) in accepted]
-            or [x for x in staff if x.role != Role.LEADER and (unit.unit_id, x.person_id) in voters]
+            or [speaker for speaker in staff if (unit.unit_id, speaker.person_id) in named_by_head]
         )
     return attendees
 
@@ -102,15 +115,12 @@ def _list_active(
         Turnout.motion_id == Elector.motion_id,
         Turnout.unit_id == Elector.unit_id,
     )
-    tellers = select(PaperCount.unit_id, PaperCount.person_id).where(
-        col(PaperCount.motion_id).in_(motion_ids)
-    )
-    witnesses = select(HandCheck.witness_unit_id, HandCheck.witness_id).where(
-        col(HandCheck.motion_id).in_(motion_ids)
-    )
-    return {
-        *session.exec(named),
-        *session.exec(secret),
-        *session.exec(tellers),
-        *session.exec(witnesses),
-    }
+    counts = session.exec(select(PaperCount).where(col(PaperCount.motion_id).in_(motion_ids)))
+    tellers = [(row.unit_id, row.person_id) for row in counts if not roll.is_entered_late(row.at)]
+    checks = session.exec(select(HandCheck).where(col(HandCheck.motion_id).in_(motion_ids))).all()
+    witnesses = []
+    for check in checks:
+        witnessed_at = find_witnessing_time(session, check.motion_id)
+        if not (witnessed_at and roll.is_entered_late(witnessed_at)):
+            witnesses.append((check.witness_unit_id, check.witness_id))
+    return {*session.exec(named), *session.exec(secret), *tellers, *witnesses}
