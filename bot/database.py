@@ -22,7 +22,7 @@ from bot.storage.group_commit import GroupCommitter, SavepointConnection
 from bot.storage.postgresql_checks import is_any_running, require_right_to_create, require_utf8
 from bot.storage.sqlite_dialect import SQLITE_DRIVER
 from bot.storage.topic_relay import Relay
-from bot.system.refusals import BusyDatabase, NewerDatabase, OlderVersionRunning, OldSqlite
+from bot.system.refusals import NewerDatabase, OlderVersionRunning, OldSqlite
 from models.shared.topic_versions import get_changed
 
 if TYPE_CHECKING:
@@ -40,7 +40,7 @@ NEWEST = max(path.name.partition("_")[0] for path in (MIGRATIONS / "versions").g
 POSTGRES_THREADS = 4
 """Enough to overlap waits for the server; more only compete for Python's interpreter lock."""
 POSTGRES_POOL = 8
-"""Backups, the readiness check and other callers of `do` connect beside those threads."""
+"""Backups, the readiness check and other callers of `read` connect beside those threads."""
 POSTGRES_LIMITS = {
     "connect_timeout": "10",
     "keepalives_idle": "10",
@@ -140,7 +140,11 @@ class Database:
         self.relay = Relay(self.engine)
 
     def do[T](self, work: Callable[[Session], T]) -> T:
-        """Run `work` in one transaction in this thread (command line, tests, worker threads)."""
+        """Run `work` in one transaction in this thread (command line, tests, worker threads).
+
+        SQLite gives its write lock to whoever asks at the right moment, so beside a busy queue
+        this may never get it. Other threads of a running program call `read` or `run_and_wait`.
+        """
         bind = self._committer.connection or self.engine
         with WorkSession(bind, expire_on_commit=False) as session, session.begin():
             result = work(session)
@@ -162,6 +166,14 @@ class Database:
         """Run `work` in one transaction in a worker thread, so the event loop is not blocked."""
         return await self.soon(partial(self.do, work))
 
+    def run_and_wait[T](self, work: Callable[[Session], T]) -> T:
+        """Like `run`, for a thread that is neither the event loop's nor a worker."""
+        return self._threads.submit(self.do, work).result()
+
+    async def look[T](self, work: Callable[[Session], T]) -> T:
+        """Run `read` in a worker thread. It does not wait for all work that is queued."""
+        return await self.in_thread(partial(self.read, work))
+
     def soon[T](self, work: Callable[[], T]) -> asyncio.Future[T]:
         """Schedule a function that calls `do` in a worker thread, and return its future.
 
@@ -177,22 +189,17 @@ class Database:
     def upgrade(self) -> None:
         """Migrate the schema to the newest revision, completely or not at all.
 
-        Raises NewerDatabase, BusyDatabase, and what `check_migration` does; nothing changes then.
+        Raises NewerDatabase, and what `check_migration` does; nothing changes then.
         """
-        try:
-            revision = self.revision()
-            if revision == NEWEST:
-                return
-            if revision > NEWEST:
-                raise NewerDatabase(revision, NEWEST)
-            self.check_migration()
-            from alembic import command  # most starts have nothing to migrate
+        revision = self.revision()
+        if revision == NEWEST:
+            return
+        if revision > NEWEST:
+            raise NewerDatabase(revision, NEWEST)
+        self.check_migration()
+        from alembic import command  # most starts have nothing to migrate
 
-            command.upgrade(alembic_config(self.url), "head")
-        except OperationalError as error:
-            if "locked" in str(error.orig):
-                raise BusyDatabase from error
-            raise
+        command.upgrade(alembic_config(self.url), "head")
 
     def check_migration(self) -> None:
         """Check that PostgreSQL can be migrated now; a SQLite file has a lock of its own.
@@ -204,17 +211,12 @@ class Database:
         with self.engine.connect() as connection:
             require_right_to_create(connection)
         # A process that started together with this one may have migrated meanwhile.
-        if self.do(is_any_running) and not self.is_current():
+        if self.read(is_any_running) and not self.is_current():
             raise OlderVersionRunning
 
     def revision(self) -> str:
         """Return the schema's revision; empty if the database has never been migrated."""
-        with self.engine.connect() as connection:
-            if not inspect(connection).has_table("alembic_version"):
-                return ""
-            return (
-                connection.execute(text("SELECT version_num FROM alembic_version")).scalar() or ""
-            )
+        return self.read(_read_revision)
 
     def is_current(self) -> bool:
         """Say whether the schema has the newest revision that this program knows."""
@@ -244,6 +246,12 @@ class Database:
         self._threads.shutdown(wait=True)
         self.relay.stop()
         self.engine.dispose()
+
+
+def _read_revision(session: Session) -> str:
+    if not inspect(session.connection()).has_table("alembic_version"):
+        return ""
+    return session.scalar(text("SELECT version_num FROM alembic_version")) or ""
 
 
 def alembic_config(url: str) -> AlembicConfig:

@@ -32,6 +32,11 @@ async def starts_in_chat(app: App, config: Config) -> bool:
     return config.has_bot and not await app.database.run(has_any_cluster)
 
 
+async def print_link(app: App, welcome: Welcome) -> None:
+    """Print the browser's link. Making it is a write, so that runs in the database's thread."""
+    await app.database.in_thread(partial(welcome.print_link, app.database, app.clock()))
+
+
 @asynccontextmanager
 async def offer_start_in_chat(app: App, config: Config, welcome: Welcome) -> AsyncIterator[None]:
     """During a block, print a start code for each chat once it is connected, and then the link."""
@@ -48,13 +53,13 @@ async def _print_offers(app: App, config: Config, welcome: Welcome) -> None:
     async with asyncio.TaskGroup() as tasks:
         codes = [tasks.create_task(_print_code(app, chat, welcome)) for chat in config.list_chats()]
         await asyncio.wait(codes, timeout=CHAT_AWAITED)
-        welcome.print_link(app.database, app.clock())
+        await print_link(app, welcome)
 
 
 async def _print_code(app: App, chat: str, welcome: Welcome) -> None:
     while not _is_connected(app, chat):  # noqa: ASYNC110 - Zalo's clients announce nothing
         await asyncio.sleep(LOOK_SECONDS)
-    welcome.print_code(app.database, app.clock(), chat)
+    await app.database.in_thread(partial(welcome.print_code, app.database, app.clock(), chat))
 
 
 def _is_connected(app: App, chat: str) -> bool:

@@ -44,7 +44,7 @@ def back_up(
         copy_database(database, copy, told)  # first: a file is stored before a row refers to it
         erase_envelopes(copy)
         with open_sqlite(copy) as copied, open_with_newest_schema(copied, path.parent) as current:
-            known = current.do(list_known_files)
+            known = current.read(list_known_files)
         files = _list_intact(store, sorted(known), told)
         size = copy.stat().st_size + sum(
             store.path_of(file_hash).stat().st_size for file_hash in files

@@ -12,7 +12,7 @@ from collections.abc import Iterable, Sequence
 from contextlib import closing
 from dataclasses import dataclass
 from datetime import UTC, datetime
-from functools import cache
+from functools import cache, partial
 from pathlib import Path
 from typing import Any
 
@@ -22,6 +22,7 @@ from sqlmodel import Session, col, select
 from bot.backups.archive import DATABASE, extract_database, is_damage
 from bot.backups.temp_folders import make_scratch
 from bot.config import Config
+from bot.database import Database
 from bot.settings.installation_folder import is_in_installation
 from bot.system.refusals import NotABackup
 from bot.system.tool_folders import path_exists
@@ -70,17 +71,25 @@ def find_mark(session: Session, config: Config) -> str:
     return hashlib.sha256(origin).hexdigest()[:MARK_LENGTH]
 
 
-def claim_mark(session: Session, config: Config, now: datetime) -> str:
+def claim_mark(database: Database, config: Config, now: datetime) -> str:
     """Return the installation's mark, and store it if it is new or the installation has moved."""
+    # A copy must find this folder, even without uploads.
+    config.files_dir.resolve().mkdir(0o700, parents=True, exist_ok=True)
+    if not database.read(partial(_is_mark_stored, config=config)):
+        database.run_and_wait(partial(_store_mark, config=config, now=now))
+    return database.read(partial(find_mark, config=config))
+
+
+def _is_mark_stored(session: Session, config: Config) -> bool:
     stored = load_stored_mark(session)
-    mark = find_mark(session, config)
-    files_dir = config.files_dir.resolve()
-    files_dir.mkdir(0o700, parents=True, exist_ok=True)  # a copy must find it, even without uploads
-    has_moved = stored is not None and not path_exists(stored.files_dir)
-    if stored is None or stored.mark != mark or has_moved:
-        facts = {"mark": mark, "files_dir": str(files_dir)}
-        write_audit_entry(session, now, "marked", _THING, new=facts)
-    return mark
+    if stored is None or not path_exists(stored.files_dir):
+        return False
+    return stored.mark == find_mark(session, config)
+
+
+def _store_mark(session: Session, config: Config, now: datetime) -> None:
+    facts = {"mark": find_mark(session, config), "files_dir": str(config.files_dir.resolve())}
+    write_audit_entry(session, now, "marked", _THING, new=facts)
 
 
 def load_stored_mark(session: Session) -> StoredMark | None:

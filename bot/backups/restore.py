@@ -58,8 +58,13 @@ def _is_in_use(path: Path) -> bool:
     """Tell whether the database at `path` has clusters; one without any may be replaced."""
     if not path.exists():
         return False
-    with open_sqlite(path) as there, there.engine.connect() as connection:
-        return inspect(connection).has_table("cluster") and not is_empty(connection)
+    with open_sqlite(path) as there:
+        return there.read(_has_clusters)
+
+
+def _has_clusters(session: Session) -> bool:
+    connection = session.connection()
+    return inspect(connection).has_table("cluster") and not is_empty(connection)
 
 
 def _put_in_place(copy: Path, target: Path) -> None:

@@ -5,12 +5,11 @@ import threading
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, suppress
 from datetime import datetime, timedelta
-from functools import partial
 
 from filelock import FileLock, Timeout
 
 from bot.backups.create import back_up
-from bot.backups.database_copy import Told, is_empty
+from bot.backups.database_copy import Told
 from bot.backups.nightly import delete_surplus_backups, find_newest_backup, make_room, name_backup
 from bot.backups.ownership import claim_mark
 from bot.backups.sign_outs import SignOutWatch
@@ -21,6 +20,7 @@ from bot.system.logs import LOG, log_error
 from bot.system.refusals import NoRoomForBackup
 from bot.timing.clock import Clock
 from bot.timing.scheduler import Scheduler, repeat_every
+from models.people.queries.members import has_any_cluster
 from models.shared.dates import convert_to_local
 
 NIGHT_HOUR = 2
@@ -34,10 +34,9 @@ def back_up_if_due(config: Config, database: Database, now: datetime, told: Told
     """Make the backup of the last night, unless it exists or another process is making it."""
     if not config.backup_keep or not _is_due(config, database, now):
         return
-    with database.engine.connect() as connection:
-        if is_empty(connection):  # a database begun by mistake must not displace real backups
-            return
-    mark = database.do(partial(claim_mark, config=config, now=now))
+    if not database.read(has_any_cluster):  # one begun by mistake must not displace real backups
+        return
+    mark = claim_mark(database, config, now)
     config.backup_dir.mkdir(0o700, parents=True, exist_ok=True)
     with suppress(Timeout), FileLock(config.backup_dir / f".nightly-{mark}.lock", blocking=False):
         if _is_due(config, database, now):

@@ -94,7 +94,7 @@ def note_sign_outs_of_command(config: Config, database: Database, now: datetime)
     Only the program begins the notes, so that root's command creates no folder in its way.
     """
     try:
-        mark = database.do(partial(find_mark, config=config))
+        mark = database.read(partial(find_mark, config=config))
         if path_exists(_locate_notes(config.backup_dir, mark)):
             _write_notes(config, database, (), now)
     except OSError as error:
@@ -141,7 +141,7 @@ def _write_notes(
     """Note which logins have ended, of the file's and those `seen`; return those that stand."""
     if not database.read(list_cluster_signs):  # there is no backup to restore yet
         return set()
-    mark = database.do(partial(claim_mark, config=config, now=now))
+    mark = claim_mark(database, config, now)
     path = _locate_notes(config.backup_dir, mark)
     path.parent.mkdir(0o700, parents=True, exist_ok=True)
     with FileLock(path.with_name(f".{path.stem}.lock"), timeout=_LOCK_SECONDS):

@@ -96,7 +96,7 @@ def print_first_link(config: Config, database: Database, now: datetime) -> None:
     watched = sys.stdout.isatty()
     t = get_translator()
     if link := database.do(lambda session: offer_first_link(session, config, now, watched=watched)):
-        if config.with_stored().has_bot and not database.do(has_any_cluster):
+        if config.with_stored().has_bot and not database.read(has_any_cluster):
             print_line(t("Or set things up in a browser:"))
         else:
             print_line(

@@ -14,7 +14,6 @@ from bot.commands.terminal import (
     open_database,
     open_migrated_database,
     print_line,
-    read_revision,
     read_time,
     require_installation_folder,
     show_progress,
@@ -55,7 +54,7 @@ def _write(path: Path | None) -> None:
         folder = Path() if os.access(".", os.W_OK | os.X_OK) else config.backup_dir
         path = folder / f"thidua-{convert_to_local(read_time()):%Y-%m-%d-%H%M%S}.tar"
     with open_database(config) as database:
-        if not read_revision(database):
+        if not database.revision():
             raise NoDatabaseYet(config.sqlite_path or Path("DATABASE_URL"))
         with show_progress(t("Copying")) as progress:
             file_count, missing = back_up(config, database, path, progress)

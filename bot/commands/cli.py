@@ -277,7 +277,7 @@ def files_sweep(
         from bot.timing.clock import system_clock
         from models.schema import list_known_files
 
-        known = database.do(list_known_files)
+        known = database.read(list_known_files)
         now = system_clock()
         swept = Store(config.files_dir).sweep(known, now - timedelta(days=days))
     t = get_translator()

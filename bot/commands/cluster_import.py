@@ -61,7 +61,7 @@ class Take:
     def files(self, database: Database, read: Sequence[Data], now: datetime) -> None:
         """Import each cluster, first printing who joins, moves and leaves."""
         for data in read:
-            database.do(partial(refuse_outdated, roster=read_roster(data)))
+            database.read(partial(refuse_outdated, roster=read_roster(data)))
         refused = ask_about_shared_units(database, read, sure=self.same_units, look=self.check)
         t = get_translator()
         today = get_local_date(now)
@@ -69,34 +69,34 @@ class Take:
             code = data["cluster"]["code"]
             roster = read_roster(data)
             look = partial(preview_people_changes, roster=roster, now=now)
-            changes = database.do(look)
+            changes = database.read(look)
             same = self.same_people or (not self.check and ask_if_names_corrected(code, changes, t))
             if same:
-                changes = database.do(partial(look, same_people=True))
+                changes = database.read(partial(look, same_people=True))
             _print_units_left_out(database, data, today, t)
             for line in people_lines(changes, t) if changes else ():
                 print_line(f"{code}: {line}")
             added = partial(describe_added_units, roster=roster, today=today, t=t)
-            for line in database.do(added):
+            for line in database.read(added):
                 print_line(f"{code}: {line}")
             if self.check or code in refused or not (self.yes or _agreed(code, changes, t)):
                 print_line(t("%(code)s: nothing changed", code=code))
                 continue
-            before = database.do(partial(find_beginning, code=code))
+            before = database.read(partial(find_beginning, code=code))
             database.do(partial(import_cluster, data=data, now=now, same_people=same))
-            beginning = database.do(partial(find_beginning, code=code))
+            beginning = database.read(partial(find_beginning, code=code))
             if beginning and (beginning != before or roster.cluster.first_step):
                 print_line(_describe_beginning(code, beginning.narrow_to_day(today), t), to=err)
             count = partial(count_members, code=code, year=roster.cluster.year, today=today)
-            members = database.do(count)
+            members = database.read(count)
             print_line(f"{code}: {members} units")  # for programs to read, so never translated
 
 
 def _print_units_left_out(database: Database, data: Data, today: date, t: Translator) -> None:
     """Name the members that a file omits, and say on standard error how to remove each."""
     code = data["cluster"]["code"]
-    left_out = database.do(partial(list_units_left_out, roster=read_roster(data), today=today))
-    stored = database.do(partial(find_stored_roster, data=data)) if left_out else None
+    left_out = database.read(partial(list_units_left_out, roster=read_roster(data), today=today))
+    stored = database.read(partial(find_stored_roster, data=data)) if left_out else None
     if stored is None:
         return
 
@@ -120,14 +120,14 @@ def read_again_if_stored(
     database: Database, path: Path, data: Data, t: Translator, defaults: RosterDefaults
 ) -> Data:
     """Return a file's roster; for a cluster that exists, stored values replace the defaults."""
-    defaults = database.do(partial(fit_defaults, entry=data["cluster"], defaults=defaults))
+    defaults = database.read(partial(fit_defaults, entry=data["cluster"], defaults=defaults))
     if defaults.today is None and defaults.year != data["cluster"]["year"]:
         data = read_cluster(path, t, defaults)
 
-    stored = database.do(partial(find_stored_roster, data=data))
+    stored = database.read(partial(find_stored_roster, data=data))
     if stored is None:
         return data
-    unjoined = database.do(partial(list_unjoined_codes, cluster_code=data["cluster"]["code"]))
+    unjoined = database.read(partial(list_unjoined_codes, cluster_code=data["cluster"]["code"]))
     return read_cluster(path, t, replace(defaults, stored=stored, unjoined_codes=unjoined))
 
 
@@ -184,7 +184,7 @@ def _known(database: Database, files: Sequence[Data]) -> Iterator[tuple[str, Kno
     before: dict[str, tuple[str, str]] = {}
     for data in files:
         cluster = data["cluster"]["code"]
-        stored = database.do(partial(list_renamed_or_shared_units, data=data))
+        stored = database.read(partial(list_renamed_or_shared_units, data=data))
         yield from ((cluster, unit) for unit in stored)
         for unit in data["units"]:
             code = unit["code"]

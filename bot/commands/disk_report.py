@@ -21,8 +21,8 @@ def disk_report(database: Database, config: Config, t: Translator) -> list[str]:
     """List the size of each cluster's evidence by year, largest first, then the totals."""
     store = Store(config.files_dir)
     sizes = {path.name: path.stat().st_size for path in store.root.glob("??/*")}
-    evidence = database.do(_evidence)
-    known = database.do(list_known_files)
+    evidence = database.read(_evidence)
+    known = database.read(list_known_files)
     of = {
         where: sum(sizes.get(file_hash, 0) for file_hash in files)
         for where, files in evidence.items()

@@ -13,7 +13,6 @@ from sqlmodel import Session
 
 from bot.admin.channel_status import describe_proof
 from bot.admin.connection_checks import advise_on_connection, find_zalo_url
-from bot.backups.database_copy import is_empty
 from bot.backups.nightly import find_newest_backup
 from bot.backups.schedule import OVERDUE_AFTER
 from bot.commands.key_checks import list_key_faults
@@ -56,6 +55,7 @@ from bot.zalo.service import map_zalo_clients
 from bot.zalo.zalo_bot import WEBHOOK_OK, ZaloBot
 from handlers.home.silent_channel_view import describe_usage
 from handlers.toolkit.i18n import N_
+from models.people.queries.members import has_any_cluster
 from models.people.tables import AddressKind
 from models.shared.channel_status import list_errors, load_proof
 from models.shared.refusals import Refusal
@@ -199,7 +199,7 @@ def _describe_key_place(config: Config) -> Finding:
 
 def _open_votes_keys(config: Config) -> list[Finding]:
     with closing(Database(config.database_url)) as database:
-        faults = database.do(partial(list_key_faults, keys_dir=config.keys_dir))
+        faults = database.read(partial(list_key_faults, keys_dir=config.keys_dir))
     translator = get_translator()
     return [
         Finding(t("keys"), good=False, said=fault.describe(translator).unescape())
@@ -217,7 +217,7 @@ def _database(config: Config) -> Finding:
             revision = database.revision()
             if revision == NEWEST and not database.is_sqlite:
                 check_pooling(database.engine)
-                database.do(partial(check_folders, config=config))
+                database.read(partial(check_folders, config=config))
             elif revision < NEWEST:
                 database.check_migration()
     except Refusal as refusal:
@@ -252,9 +252,8 @@ def _backups(config: Config, *, has_database: bool) -> list[Finding]:
         return []
     now = read_time()
     with closing(Database(config.database_url)) as database:
-        with database.engine.connect() as connection:
-            if is_empty(connection):
-                return []
+        if not database.read(has_any_cluster):
+            return []
         newest = find_newest_backup(config, database, now)
 
     said = describe_backup(config, newest, get_translator())
@@ -460,10 +459,10 @@ def _proofs(config: Config) -> list[Finding]:
     findings = []
     with closing(Database(config.database_url)) as database:
         for channel in config.list_channels():
-            findings += database.do(partial(_examine_channel, channel, names[channel]))
+            findings += database.read(partial(_examine_channel, channel, names[channel]))
         if config.zalo_bot_token:
             quota = Quota(config.zalo_bot_monthly)
-            findings.append(database.do(partial(examine_quota, quota, read_time())))
+            findings.append(database.read(partial(examine_quota, quota, read_time())))
     return findings
 
 

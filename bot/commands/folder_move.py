@@ -129,7 +129,7 @@ def _lock_target(target: Path) -> Iterator[None]:
 def _refuse_if_postgresql_is_served(config: Config) -> None:
     if config.sqlite_path is None:
         with closing(Database(config.database_url)) as database:
-            if database.do(is_any_running):
+            if database.read(is_any_running):
                 raise StillRunning
 
 

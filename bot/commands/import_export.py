@@ -148,8 +148,8 @@ def cluster_export(
         from handlers.people.roster_workbook import build_roster_workbook
 
         today = get_local_date(read_time())
-        chosen = database.do(lambda session: choose_year(session, code, year, today))
-        data = database.do(lambda session: export_roster_data(session, code, chosen))
+        chosen = database.read(lambda session: choose_year(session, code, year, today))
+        data = database.read(lambda session: export_roster_data(session, code, chosen))
         _give(data, form, output, build_roster_workbook)
 
 
@@ -271,8 +271,8 @@ def criteria_export(
         from handlers.criteria.criteria_workbook import write_criteria_workbook
 
         today = get_local_date(read_time())
-        chosen = database.do(lambda session: choose_criteria_year(session, cluster, year, today))
-        data = database.do(lambda session: export_criteria_data(session, cluster, chosen))
+        chosen = database.read(lambda session: choose_criteria_year(session, cluster, year, today))
+        data = database.read(lambda session: export_criteria_data(session, cluster, chosen))
         _give(data, form, output, write_criteria_workbook)
 
 

@@ -50,7 +50,7 @@ def create_invitations(
             for invitation in invite_people(session, row, whom, now, rng, valid_for, end_others=end)
         ]
 
-    codes = database.do(lambda session: _codes(session, asked.clusters))
+    codes = database.read(lambda session: _codes(session, asked.clusters))
     if not paths:
         return database.do(work)
     from bot.commands.invitation_files import (  # what makes files loads slowly

@@ -112,5 +112,6 @@ def consent(
         from bot.commands.seat_consent import confirm_or_list
 
         t = get_translator()
-        for line in database.do(lambda session: confirm_or_list(session, number, t)):
+        run = database.read if only_lists else database.do
+        for line in run(lambda session: confirm_or_list(session, number, t)):
             print_line(line)

@@ -29,7 +29,7 @@ def prepare_keys(config: Config, database: Database, *, adopt: bool) -> None:
     run out, whereas the time in which the bot is stopped is made up for.
     """
     follow_renamed_folder(config.keys_dir)
-    for fault in database.do(lambda session: list_key_faults(session, config.keys_dir)):
+    for fault in database.read(lambda session: list_key_faults(session, config.keys_dir)):
         if isinstance(fault, KeyOfOtherUser) and not adopt:
             raise fault
         print_warning(fault.describe(get_translator()).unescape())

@@ -61,7 +61,7 @@ def status() -> None:
         from bot.storage.disk_space import measure_database_and_disk, measure_folder
         from models.installation_status import load_overview
 
-        state = database.do(lambda session: load_overview(session, now))
+        state = database.read(lambda session: load_overview(session, now))
         t = get_translator()
         for line in status_lines(
             state, measure_database_and_disk(config), measure_folder(config.files_dir), t

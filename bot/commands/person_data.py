@@ -91,10 +91,9 @@ class PersonRequest:
         return dossiers[0]
 
     def _found(self, name: str, *, brief: bool = False) -> list[PersonalData]:
-        ids = self.database.do(partial(find_people_by_name, words=name))[:SHOWN_AT_MOST]
+        ids = self.database.read(partial(find_people_by_name, words=name))[:SHOWN_AT_MOST]
         look = partial(load_personal_data, now=self.now, brief=brief)
-        # One transaction each: on SQLite a long one would block the running bot.
-        dossiers = [self.database.do(partial(look, person_id=person_id)) for person_id in ids]
+        dossiers = [self.database.read(partial(look, person_id=person_id)) for person_id in ids]
         if not dossiers:
             t = get_translator()
             raise LookupError(str(t("Nobody is called %(name)s.", name=name)))

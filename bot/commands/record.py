@@ -43,7 +43,7 @@ def record_export(
         from models.voting.queries.record import export_record
 
         with open_database_for_reading() as database:
-            content = database.do(
+            content = database.read(
                 lambda session: export_record(
                     session, cluster_by_code(session, cluster), year, read_time()
                 )

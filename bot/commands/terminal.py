@@ -147,7 +147,7 @@ def open_migrated_database(
     from bot.database import NEWEST
 
     with open_database(config, begin=begin) as database:
-        if "" < read_revision(database) < NEWEST:
+        if "" < database.revision() < NEWEST:
             from bot.backups.snapshot import open_with_newest_schema
             from bot.commands.startup_checks import migrate_unless_served
 
@@ -188,20 +188,6 @@ def open_database(config: Config, *, begin: bool = False) -> Iterator[Database]:
         if path is None and not database.revision():
             _refuse_second_database()
         yield database
-
-
-def read_revision(database: Database) -> str:
-    """Return the schema's revision, empty if there is none. Raises BusyDatabase."""
-    from sqlalchemy.exc import OperationalError
-
-    from bot.system.refusals import BusyDatabase
-
-    try:
-        return database.revision()
-    except OperationalError as error:
-        if "locked" in str(error.orig):
-            raise BusyDatabase from error
-        raise
 
 
 def _refuse_second_database() -> None:
@@ -248,10 +234,10 @@ def exit_on_error() -> Iterator[None]:
 
 def _said(error: Exception) -> tuple[list[str], str]:
     """Return an error's detail lines and its summary; both are empty for a bug."""
-    from sqlalchemy.exc import SQLAlchemyError
+    from sqlalchemy.exc import OperationalError, SQLAlchemyError
 
     from bot.config import ConfigError
-    from bot.system.refusals import FaultyFileError
+    from bot.system.refusals import BusyDatabase, FaultyFileError
     from models.criteria.refusals import NoCriteria
     from models.shared.refusals import Refusal
 
@@ -265,6 +251,8 @@ def _said(error: Exception) -> tuple[list[str], str]:
             return [], error.describe(t).unescape()
         case LookupError() | OSError() | ConfigError():
             return [], _describe_error(error, t)
+        case OperationalError() if "database is locked" in str(error.orig):
+            return [], BusyDatabase().describe(t).unescape()
         case SQLAlchemyError():
             kind = type(error).__name__
             return [], str(t("The database is unusable (%(kind)s): see thidua doctor.", kind=kind))

@@ -30,7 +30,7 @@ class CalendarJob:
             return
 
         today = get_local_date(now)
-        for cluster_id, joined_at in (await self._database.run(map_first_joinings)).items():
+        for cluster_id, joined_at in (await self._database.look(map_first_joinings)).items():
             is_new = joined_at is not None and now < joined_at + SETTLING_IN
             if is_new or self._ran_on.get(cluster_id) == today:
                 continue

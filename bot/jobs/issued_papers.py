@@ -47,12 +47,12 @@ class PaperKeeper:
 
     async def load_backlog(self) -> None:
         """Find papers that an earlier version or an outage left without an edition."""
-        self._backlog = await self._database.run(list_unstored)
+        self._backlog = await self._database.look(list_unstored)
 
     async def render_waiting(self) -> int:
         """Render files that have only their wording; return how many were tried."""
         now = self._clock()
-        waiting = await self._database.run(list_unrendered)
+        waiting = await self._database.look(list_unrendered)
         # A retry that is too far ahead was set before the clock stepped back.
         paused = {
             file_id for file_id, at in self._retry_at.items() if now < at <= now + RETRY_AFTER
@@ -68,7 +68,9 @@ class PaperKeeper:
         now = self._clock()
         since = self._looked_at
         if get_local_date(since) != get_local_date(now):
-            self._backlog += await self._database.run(partial(list_expired, since=since, until=now))
+            self._backlog += await self._database.look(
+                partial(list_expired, since=since, until=now)
+            )
             self._looked_at = now
         for paper in self._backlog[:AT_ONCE]:
             await _run_and_log_failure(

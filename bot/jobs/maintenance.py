@@ -175,7 +175,7 @@ class Upkeep:
         """Once a day, match sheets to memberships, which begin and end on dates set earlier."""
         if self._aligned_on == get_local_date(now):
             return
-        for cluster_id in await self._database.run(list_scoring_clusters):
+        for cluster_id in await self._database.look(list_scoring_clusters):
             try:
                 await self._database.run(partial(align_sheets, cluster_id=cluster_id, now=now))
             except TRANSIENT:

@@ -67,7 +67,7 @@ class SilenceAlarm:
 
     async def log_outages(self) -> None:
         """Log each channel that has gone down since the last call."""
-        down = {outage.channel for outage in await self._database.run(self._list_outages)}
+        down = {outage.channel for outage in await self._database.look(self._list_outages)}
         for channel in sorted(down - self._logged_as_down):
             LOG.error("channel=%s is down; see `thidua doctor`", channel)
         self._logged_as_down = down

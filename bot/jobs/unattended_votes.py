@@ -25,13 +25,13 @@ async def settle_unattended_votes(database: Database, clock: Clock) -> None:
     Each has a transaction of its own. Safe in any number of processes.
     """
     now = clock()
-    for motion_id in await database.run(partial(list_unattended_counts, now=now)):
+    for motion_id in await database.look(partial(list_unattended_counts, now=now)):
         await _try(database, partial(close_agreed_count, motion_id=motion_id, now=now))
-    for session_id in await database.run(partial(list_unattended_sessions, now=now)):
+    for session_id in await database.look(partial(list_unattended_sessions, now=now)):
         await _try(database, partial(settle_unattended_results, session_id=session_id, now=now))
-    for meeting_id in await database.run(list_unclosed_write_ups):
+    for meeting_id in await database.look(list_unclosed_write_ups):
         await _try(database, partial(settle_write_up, meeting_id=meeting_id, now=now))
-    for motion_id in await database.run(partial(list_due_elections, today=get_local_date(now))):
+    for motion_id in await database.look(partial(list_due_elections, today=get_local_date(now))):
         await _try(database, partial(record_due_term, motion_id=motion_id, now=now))
 
 

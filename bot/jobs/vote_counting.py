@@ -96,7 +96,7 @@ class VoteCounter:
         here = self._keys.seals()
         if not here:
             return
-        known = self._database.do(partial(_load_states_by_seal, seals=here))
+        known = self._database.read(partial(_load_states_by_seal, seals=here))
         lost = set(self._keys.seals(UNKNOWN_KEY_GRACE)) - known.keys()
         ended = {seal for seal, state in known.items() if state is not MotionState.OPEN}
         for seal in sorted(ended | lost):

@@ -33,10 +33,10 @@ def monitor_app(app: App, config: Config) -> ASGIApp:
     async def metrics(_request: Request) -> Response:
         now = app.clock()
         try:
-            state = await app.database.run(partial(load_overview, now=now))
+            state = await app.database.look(partial(load_overview, now=now))
             channels = config.list_channels()
-            silent = await app.database.run(partial(list_silent_channels, channels=channels))
-            unheard = await app.database.run(partial(list_unheard_channels, channels=channels))
+            silent = await app.database.look(partial(list_silent_channels, channels=channels))
+            unheard = await app.database.look(partial(list_unheard_channels, channels=channels))
             backup = await asyncio.to_thread(find_newest_backup, config, app.database, now)
         except DBAPIError:
             return PlainTextResponse("the database does not answer", 503)

@@ -15,7 +15,7 @@ from sqlalchemy.exc import SQLAlchemyError
 from bot.admin.admin_request import AdminVisits, Services
 from bot.admin.routes import list_admin_routes
 from bot.admin.settings_reload import Bind, serve_with_stored_settings
-from bot.admin.welcome import Welcome, offer_start_in_chat, starts_in_chat
+from bot.admin.welcome import Welcome, offer_start_in_chat, print_link, starts_in_chat
 from bot.backups.schedule import run_backup_jobs
 from bot.config import Config
 from bot.database import Database
@@ -167,7 +167,7 @@ async def _greet(app: App, config: Config, telegram: Connection | None, welcome:
         if timekeeper and timekeeper.clock.is_fresh:
             await app.database.run(partial(redate_future_restore, now=app.clock()))
         if not await starts_in_chat(app, config):
-            welcome.print_link(app.database, app.clock())
+            await print_link(app, welcome)
     except SQLAlchemyError as error:  # the start waits for the database
         log_error("start", error)
 
