@@ -5,6 +5,7 @@ import threading
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, suppress
 from datetime import datetime, timedelta
+from pathlib import Path
 
 from filelock import FileLock, Timeout
 
@@ -108,12 +109,18 @@ def _is_due(config: Config, database: Database, now: datetime) -> bool:
 def _make_backup(config: Config, database: Database, mark: str, now: datetime, told: Told) -> None:
     made = config.backup_dir / f".nightly-{mark}.tar"
     made.unlink(missing_ok=True)  # what a killed process has left
-    while True:
-        try:
-            files, missing = back_up(config, database, made, told, reserve=LOW_BELOW)
-            break
-        except NoRoomForBackup as refusal:
-            if not make_room(config, database, now, refusal.megabytes * 10**6):
-                raise
+    files, missing = _prune_and_back_up(config, database, made, now, told)
     made.rename(config.backup_dir / name_backup(mark, now, complete=not missing))
     (LOG.error if missing else LOG.info)("backup files=%d missing=%d", files, missing)
+
+
+def _prune_and_back_up(
+    config: Config, database: Database, path: Path, now: datetime, told: Told
+) -> tuple[int, int]:
+    """Keep the disk from getting low if deleting old backups can; a new one matters more."""
+    while True:
+        try:
+            return back_up(config, database, path, told, reserve=LOW_BELOW)
+        except NoRoomForBackup as refusal:
+            if not make_room(config, database, now, refusal.megabytes * 10**6):
+                return back_up(config, database, path, told)

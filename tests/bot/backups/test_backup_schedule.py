@@ -15,7 +15,7 @@ from bot.backups.nightly import list_backups
 from bot.backups.ownership import find_mark
 from bot.backups.schedule import back_up_if_due, schedule_backups
 from bot.database import Database
-from bot.storage.disk_space import LOW_BELOW, measure_folder
+from bot.storage.disk_space import FULL_BELOW, LOW_BELOW, measure_folder
 from bot.system.refusals import NoRoomForBackup
 from models.shared.dates import ZONE
 from tests.bot.backups.backup_damage_helpers import attach_papers
@@ -103,7 +103,7 @@ def test_none_is_deleted_in_vain_and_never_the_newest_complete_one(flat, config,
     flat.store.path_of(paper).unlink()
     run_at(flat, config, at(10, 3))
     grow(config, 9, 10**8)
-    limit_disk(monkeypatch, config, measure_folder(config.backup_dir) - 10**7)
+    limit_disk(monkeypatch, config, measure_folder(config.backup_dir) - LOW_BELOW + FULL_BELOW)
 
     with pytest.raises(NoRoomForBackup):
         run_at(flat, config, at(11, 3))
@@ -112,6 +112,15 @@ def test_none_is_deleted_in_vain_and_never_the_newest_complete_one(flat, config,
     grow(config, 10, 10**8)
     limit_disk(monkeypatch, config, measure_folder(config.backup_dir))
     assert run_at(flat, config, at(11, 3)) == [at(11, 3), at(9, 3)]
+
+
+@pytest.mark.parametrize("free", [400 * 2**20, FULL_BELOW + 2 * 10**7])
+def test_one_is_made_on_a_low_disk_that_pruning_cannot_help(flat, config, monkeypatch, free):
+    config = config.model_copy(update={"backup_keep": 7})
+    run_at(flat, config, at(9, 3), at(10, 3))
+    limit_disk(monkeypatch, config, measure_folder(config.backup_dir) - LOW_BELOW + free)
+
+    assert run_at(flat, config, at(11, 3)) == [at(11, 3), at(10, 3), at(9, 3)]
 
 
 def grow(config, day, size):
