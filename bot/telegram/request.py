@@ -101,7 +101,7 @@ class AiohttpRequest(BaseRequest):
             # Only the error's type: its text may hold the URL, which contains the token.
             raise NetworkError(type(error).__name__) from error
         if method != "GET":  # a file has no envelope, and may come from a cache
-            self._calls.clock.note_answer(answer.headers.get("Date", ""), asked_at)
+            self._calls.clock.note_answer(answer.headers, asked_at)
         note_answer(self._calls, call, answer.status, body)
         return answer.status, body
 

@@ -5,6 +5,7 @@ The last answer is noted in KEYS_DIR, which stays with the PC, for commands and 
 
 import json
 import os
+from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
@@ -23,6 +24,8 @@ SLOWEST_ANSWER = timedelta(seconds=10)
 JITTER = timedelta(seconds=15)
 """Two measurements of the same error differ by less than this."""
 FRESH_FOR = timedelta(minutes=1)
+AGREEMENT = timedelta(minutes=10)
+"""For this long all answers must agree, before they overrule a clock that runs steadily."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,13 +39,17 @@ class _Answer:
     def age(self) -> timedelta:
         return timedelta(seconds=monotonic() - self.tick)
 
+    def agrees_with(self, time: datetime) -> bool:
+        """Say whether a time that is told now continues this one."""
+        return abs(self.time + self.age - time) <= JITTER
+
 
 class ServiceClock:
     """A `Clock` that follows the service. Without a `folder` it remembers nothing."""
 
     def __init__(self, folder: Path | None = None) -> None:
         self.error: timedelta | None = None
-        """How far the service was ahead of the PC at its last answer to this process."""
+        """How far the service was ahead of the PC at the last answer that was believed."""
         self.must_ask = True
         """The service has not been asked since the start, or since the PC's clock has stepped."""
         self._note = folder / NOTE if folder else None
@@ -50,6 +57,10 @@ class ServiceClock:
         self._answer: _Answer | None = None
         self._noted: _Answer | None = None
         self._is_guess = False
+        self._is_steady = False
+        """An answer has come since the start, and since the PC's clock last stepped or slept."""
+        self._first_dissent: _Answer | None = None
+        """The earliest of the answers in a row that agree on a very different time."""
         self._skipped: tuple[datetime, datetime] | None = None
         self._pc_offset = system_clock().timestamp() - monotonic()
         self._load_note()
@@ -66,6 +77,7 @@ class ServiceClock:
         self._pc_offset = now.timestamp() - monotonic()
         if abs(self._pc_offset - before) > JITTER.total_seconds():
             self.must_ask = True
+            self._is_steady = False
             self._guess_correction(now)
         return now
 
@@ -79,26 +91,43 @@ class ServiceClock:
         """Whether the service has confirmed the time within the last minute."""
         return self._answer is not None and not self._is_guess and self._answer.age < FRESH_FOR
 
-    def note_answer(self, date: str, asked_at: datetime) -> None:
+    def note_answer(self, headers: Mapping[str, str], asked_at: datetime) -> None:
         """Take the `Date` header of the service's own answer. `asked_at` is from `read_pc`."""
         now = self.read_pc()
-        if not timedelta() <= now - asked_at <= SLOWEST_ANSWER:
+        if _is_cached(headers) or not timedelta() <= now - asked_at <= SLOWEST_ANSWER:
             return
         try:
-            told = parsedate_to_datetime(date)
-            self.error = told - now
+            told = parsedate_to_datetime(headers.get("Date", ""))
+            error = told - now
         except ValueError, TypeError, OverflowError:  # the second: a date without a zone
             return
 
+        answer = _Answer(told, monotonic())
+        if self._is_steady and abs(error - self._correction) > TOLERANCE:
+            has_lasted = self._note_dissent(answer) >= AGREEMENT
+            if not has_lasted:
+                return
+        self._follow_answer(answer, now)
+
+    def _note_dissent(self, answer: _Answer) -> timedelta:
+        """Note an answer that contradicts the clock; return for how long all have said the same."""
+        if self._first_dissent is None or not self._first_dissent.agrees_with(answer.time):
+            self._first_dissent = answer
+        return self._first_dissent.age
+
+    def _follow_answer(self, answer: _Answer, now: datetime) -> None:
+        self.error = answer.time - now
         before = self._correction
         if abs(self.error - before) > JITTER:
             self._correction = self.error if abs(self.error) > TOLERANCE else timedelta()
         if self._correction > before and not self._is_guess:
             self._skipped = now + before, now + self._correction
-        self._answer = _Answer(told, monotonic())
+        self._answer = answer
+        self._first_dissent = None
         self._is_guess = False
+        self._is_steady = True
         self.must_ask = False
-        self._write_note(self._answer, has_changed=self._correction != before)
+        self._write_note(answer, has_changed=self._correction != before)
 
     def correct(self, moment: datetime) -> datetime:
         """Return a past reading as it would have been with the last correction forward."""
@@ -145,6 +174,12 @@ class ServiceClock:
             note = {"told": answer.time.isoformat(), "correction": seconds}
             draft.write_text(json.dumps(note), "utf-8")
             draft.replace(self._note)
+
+
+def _is_cached(headers: Mapping[str, str]) -> bool:
+    """Say whether an answer has an `Age`, or a header such as `X-Cache: HIT`."""
+    reports = [value for name, value in headers.items() if "cache" in name.lower()]
+    return headers.get("Age", "0") != "0" or any("hit" in report.lower() for report in reports)
 
 
 def forget_service_time(folder: Path) -> None:

@@ -182,7 +182,7 @@ class OfficialAccount:
         if not isinstance(reply, dict) or not isinstance(reply.get("error"), int):
             raise GatewayAnswered(answer.status_code)
 
-        self.calls.clock.note_answer(answer.headers.get("Date", ""), asked_at)
+        self.calls.clock.note_answer(answer.headers, asked_at)
         if not reply["error"]:
             self.calls.note_success(DIRECTIONS.get(path))
         else:

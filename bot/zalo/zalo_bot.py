@@ -212,7 +212,7 @@ class ZaloBot:
         reply = read_json(answer.content)
         code = _read_error_code(reply) or answer.status_code
         if _has_envelope(reply):
-            self.calls.clock.note_answer(answer.headers.get("Date", ""), asked_at)
+            self.calls.clock.note_answer(answer.headers, asked_at)
         elif (method, code) != ("getUpdates", NOTHING_NEW):  # an empty poll's status may be bare
             gateway = GatewayAnswered(answer.status_code)
             self.calls.note_error(CallError(method, gateway.code), direction)

@@ -35,8 +35,9 @@ class Pc:
         self.time.advance(time)
         self.slept += time
 
-    def answer(self, clock):
-        clock.note_answer(format_datetime(self.time(), usegmt=True), clock.read_pc())
+    def answer(self, clock, wrong_by=timedelta()):
+        date = format_datetime(self.time() + wrong_by, usegmt=True)
+        clock.note_answer({"Date": date}, clock.read_pc())
 
     def start_clock(self, *, has_line=True):
         clock = ServiceClock(self.folder)

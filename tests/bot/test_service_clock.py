@@ -53,7 +53,7 @@ def test_only_an_error_of_more_than_two_minutes_is_corrected(pc, seconds, left):
 def test_answers_that_differ_by_seconds_do_not_move_the_clock(pc):
     pc.error = timedelta(seconds=121)
     clock = pc.start_clock()
-    clock.note_answer(format_datetime(MONDAY + timedelta(seconds=3)), clock.read_pc())
+    pc.answer(clock, wrong_by=timedelta(seconds=3))
 
     assert clock() == MONDAY
 
@@ -62,7 +62,7 @@ def test_answers_that_differ_by_seconds_do_not_move_the_clock(pc):
 def test_a_missing_or_odd_date_says_nothing(pc, date):
     pc.error = WRONG
     clock = pc.start_clock(has_line=False)
-    clock.note_answer(date, clock.read_pc())
+    clock.note_answer({"Date": date}, clock.read_pc())
 
     assert (clock(), clock.error) == (pc.read(), None)
 
@@ -71,7 +71,7 @@ def test_an_answer_that_has_waited_while_the_pc_slept_says_nothing(pc):
     clock = pc.start_clock()
     asked_at = clock.read_pc()
     pc.sleep(HOUR)
-    clock.note_answer(DATE, asked_at)
+    clock.note_answer({"Date": DATE}, asked_at)
 
     assert (clock(), clock.must_ask) == (MONDAY + HOUR, True)
 
@@ -149,6 +149,55 @@ def test_a_commands_link_lasts_half_an_hour_by_the_bots_clock(pc, error):
     assert link.expires_at == MONDAY + 30 * MINUTE
 
 
+# -- wrong answers --------------------------------------------------------------------------------
+
+
+def answer_each_minute(pc, clock, errors):
+    """Let the service answer with these errors; return the clock's error after each."""
+    after = []
+    for error in errors:
+        pc.time.advance(MINUTE)
+        pc.answer(clock, wrong_by=error)
+        after.append(clock() - pc.time())
+    return after
+
+
+@ahead_or_behind
+@pytest.mark.parametrize("of_pc", [NONE, HOUR], ids=["right PC", "corrected PC"])
+def test_one_wrong_answer_moves_neither_the_bots_clock_nor_a_commands(pc, error, of_pc):
+    pc.error = of_pc
+    clock = pc.start_clock()
+
+    assert answer_each_minute(pc, clock, [error]) == [NONE]
+    assert (read_time(), clock.is_fresh) == (pc.time(), False)
+
+
+@ahead_or_behind
+def test_answers_that_agree_for_ten_minutes_overrule_a_steady_clock(pc, error):
+    assert answer_each_minute(pc, pc.start_clock(), [error] * 11) == [NONE] * 10 + [error]
+
+
+@pytest.mark.parametrize("other", [NONE, HOUR], ids=["with the clock", "with nobody"])
+def test_an_answer_that_disagrees_begins_the_ten_minutes_anew(pc, other):
+    errors = [WRONG] * 9 + [other] + [WRONG] * 11
+
+    assert answer_each_minute(pc, pc.start_clock(), errors) == [NONE] * 20 + [WRONG]
+
+
+@pytest.mark.parametrize("event", ["start", "step", "sleep"])
+def test_only_the_first_answer_after_a_doubt_is_taken_however_late(pc, event):
+    clock = pc.start_clock(has_line=event != "start")
+    if event == "step":
+        pc.error = HOUR
+    elif event == "sleep":
+        pc.sleep(HOUR)
+    clock.read_pc()
+    clock.must_ask = False  # as when the line was down
+    pc.time.advance(3 * HOUR)
+
+    assert answer_each_minute(pc, clock, [WRONG, NONE]) == [WRONG, WRONG]
+
+
 # -- asking ---------------------------------------------------------------------------------------
 
 
@@ -192,9 +241,9 @@ async def test_a_second_process_that_only_stands_by_follows_too(pc, error):
 
 
 @asynccontextmanager
-async def serve_dated(status, text):
+async def serve_dated(status, text, **headers):
     async def answer(_request):
-        return web.Response(status=status, text=text, headers={"Date": DATE})
+        return web.Response(status=status, text=text, headers={"Date": DATE, **headers})
 
     async with RawTestServer(answer) as server:
         yield f"http://127.0.0.1:{server.port}"
@@ -242,6 +291,26 @@ async def test_only_the_services_own_answer_tells_the_time(pc, ask, status, text
             await ask(url, CallLog(clock=clock))
 
     assert clock() == (MONDAY if is_own else MONDAY + WRONG)
+
+
+@pytest.mark.parametrize("ask", [ask_telegram, ask_zalo_bot, ask_official_account])
+@pytest.mark.parametrize(
+    ("headers", "is_cached"),
+    [
+        ({"age": "3600"}, True),
+        ({"X-Cache": "HIT from proxy"}, True),
+        ({"Cache-Status": "Proxy; hit"}, True),
+        ({"Age": "0", "X-Cache": "MISS", "Cache-Control": "no-cache"}, False),
+    ],
+)
+async def test_a_cached_answer_does_not_tell_the_time(pc, ask, headers, is_cached):
+    pc.error = WRONG
+    clock = ServiceClock()
+    async with serve_dated(200, '{"ok": true, "result": true, "error": 0}', **headers) as url:
+        with suppress(ChannelError):
+            await ask(url, CallLog(clock=clock))
+
+    assert clock() == (MONDAY + WRONG if is_cached else MONDAY)
 
 
 async def test_a_bare_end_of_a_poll_may_be_a_gateways(pc):
