@@ -234,10 +234,10 @@ def exit_on_error() -> Iterator[None]:
 
 def _said(error: Exception) -> tuple[list[str], str]:
     """Return an error's detail lines and its summary; both are empty for a bug."""
-    from sqlalchemy.exc import OperationalError, SQLAlchemyError
+    from sqlalchemy.exc import SQLAlchemyError
 
     from bot.config import ConfigError
-    from bot.system.refusals import BusyDatabase, FaultyFileError
+    from bot.system.refusals import FaultyFileError
     from models.criteria.refusals import NoCriteria
     from models.shared.refusals import Refusal
 
@@ -251,12 +251,18 @@ def _said(error: Exception) -> tuple[list[str], str]:
             return [], error.describe(t).unescape()
         case LookupError() | OSError() | ConfigError():
             return [], _describe_error(error, t)
-        case OperationalError() if "database is locked" in str(error.orig):
-            return [], BusyDatabase().describe(t).unescape()
         case SQLAlchemyError():
-            kind = type(error).__name__
-            return [], str(t("The database is unusable (%(kind)s): see thidua doctor.", kind=kind))
+            return [], _describe_database_error(error, t)
     return [], ""
+
+
+def _describe_database_error(error: Exception, t: Translator) -> str:
+    from bot.system.refusals import BusyDatabase
+
+    if "database is locked" in str(error):
+        return BusyDatabase().describe(t).unescape()
+    kind = type(error).__name__
+    return str(t("The database is unusable (%(kind)s): see thidua doctor.", kind=kind))
 
 
 def _describe_error(error: Exception, t: Translator) -> str:
