@@ -112,7 +112,7 @@ intents: $(VENV)/.dev ## train the models that read typed requests (five minutes
 migration: $(VENV)/.dev ## draft the next migration from the tables (NAME="Add a caption")
 	$(BIN)/python -m tests.new_migration "$(NAME)"
 
-LOCK := uv pip compile -q --universal --python-version 3.14 --generate-hashes \
+LOCK := uv pip compile -q --upgrade --universal --python-version 3.14 --generate-hashes \
   --no-emit-index-url --no-header --no-annotate
 
 lock: ## resolve the dependencies anew (needs uv); what tests add bounds what runs
