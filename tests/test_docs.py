@@ -1,7 +1,6 @@
 """What the pages say of the tree is so: files, links, commands, tables, the order of the rooms."""
 
 import re
-import shutil
 import subprocess
 import sys
 from configparser import ConfigParser
@@ -123,60 +122,6 @@ def test_make_puts_the_command_beside_its_python(tmp_path):
     )
 
     assert process.stdout == f"thidua {__version__}\n"
-
-
-def write_fake_python(path, minor):
-    """Write a program that runs `-c` as that version of Python, and does nothing else."""
-    pretend = f"import sys; sys.version_info = (3, {minor}, 0)"
-    script = f'[ "$1" != -c ] || exec "{sys.executable}" -S -c "{pretend}; $2"'
-    path.write_text(f"#!/bin/sh\n{script}\n")
-    path.chmod(0o755)
-
-
-@pytest.mark.parametrize(
-    ("installed", "named", "chosen"),
-    [
-        ({"python3": 14, "python3.14": 14}, [], "python3"),
-        ({"python3": 13, "python3.14": 14}, [], "python3.14"),
-        ({"python3": 15, "python3.14": 14}, [], "python3.14"),
-        ({"python3": 15}, [], None),
-        ({"python3": 15}, ["PYTHON=python3"], "python3"),
-        ({"python3": 13}, ["PYTHON=python3"], None),
-    ],
-)
-def test_make_chooses_a_python_that_needs_no_compiler(tmp_path, installed, named, chosen):
-    for name, minor in installed.items():
-        write_fake_python(tmp_path / name, minor)
-    venv = tmp_path / "venv"
-
-    made = subprocess.run(
-        [shutil.which("make"), f"VENV={venv}", *named, f"{venv}/bin/python"],
-        cwd=ROOT,
-        env={"PATH": str(tmp_path)},
-        capture_output=True,
-        text=True,
-        check=False,
-    )
-
-    assert (made.returncode == 0) is bool(chosen)
-    assert made.stdout.startswith(f"{chosen} -m venv" if chosen else "Python 3.14 is needed")
-
-
-@pytest.mark.parametrize(("minor", "is_usable"), [(13, False), (14, True)])
-def test_make_installs_nothing_into_the_environment_of_an_old_python(tmp_path, minor, is_usable):
-    (tmp_path / "bin").mkdir()
-    write_fake_python(tmp_path / "bin/python", minor)
-
-    made = subprocess.run(
-        ["make", f"VENV={tmp_path}", "UV=", f"{tmp_path}/.run"],
-        cwd=ROOT,
-        capture_output=True,
-        text=True,
-        check=False,
-    )
-
-    assert (tmp_path / ".run").exists() is is_usable
-    assert ("Run make clean" in made.stdout) is not is_usable
 
 
 def test_modules_that_are_to_be_run_exist():

@@ -136,7 +136,7 @@ CI = {
     },
     "a translation, the manual or a check is wrong": {
         ".": """
-            absent_words architecture catalogs docs docs_labels guards release_check tiers
+            absent_words architecture catalogs docs docs_labels guards make release_check tiers
             year_guesses
         """,
         "intents": "guides",
