@@ -22,6 +22,7 @@ from bot.commands.people import people
 from bot.commands.record import record
 from bot.commands.relocate import relocation
 from bot.commands.terminal import (
+    choose_bot_language,
     err,
     exit_on_error,
     get_translator,
@@ -114,8 +115,12 @@ def demo(
     text: Annotated[
         bool, typer.Option("--text", help="Play the tour in this terminal, without a browser.")
     ] = False,
+    empty: Annotated[
+        bool, typer.Option("--empty", help="Start a cluster of your own in imitated chats.")
+    ] = False,
     language: Annotated[
-        TourLanguage | None, typer.Option(help="The language of --text; otherwise LANGUAGE.")
+        TourLanguage | None,
+        typer.Option(help="The language of --text or --empty; otherwise LANGUAGE."),
     ] = None,
 ) -> None:
     """Take a tour of the real bot: a reminder, a score sheet and a vote. It needs no token."""
@@ -123,11 +128,16 @@ def demo(
     from bot.system.event_loop import run_server
     from bot.system.logs import set_up
 
-    if text and keep:
-        raise typer.BadParameter(get_translator()("--text keeps nothing."), param_hint="--keep")
-    if language and not text:
-        problem = get_translator()("Add --text, or choose the language in the browser.")
-        raise typer.BadParameter(problem, param_hint="--language")
+    if keep or language or empty:  # the plain demo shows its page before any texts are loaded
+        t = get_translator()
+        if text and keep:
+            raise typer.BadParameter(t("--text keeps nothing."), param_hint="--keep")
+        if empty and (text or keep):
+            problem = t("It goes with neither --text nor --keep.")
+            raise typer.BadParameter(problem, param_hint="--empty")
+        if language and not (text or empty):
+            problem = t("Add --text, or choose the language in the browser.")
+            raise typer.BadParameter(problem, param_hint="--language")
 
     set_up("WARNING")
     with exit_on_error():
@@ -137,7 +147,12 @@ def demo(
             run_server(run_text_demo(language or get_translator().locale, print_line))
             return
         require_free_port(f"127.0.0.1:{port}", "--port")
-        run_server(run_demo(port, keep, out))
+        if empty:
+            from bot.demo.own_cluster import run_empty_demo
+
+            run_server(run_empty_demo(port, str(language or choose_bot_language()), out))
+        else:
+            run_server(run_demo(port, keep, out))
 
 
 @app.command("run")
@@ -221,7 +236,7 @@ def playground(port: Port = 8081) -> None:
         require_free_port(f"127.0.0.1:{port}", "--port")
         from bot.demo.startup import run_playground
 
-        run_server(run_playground(port, out))
+        run_server(run_playground(port, choose_bot_language(), out))
 
 
 @app.command()

@@ -39,6 +39,13 @@ def choose_language() -> str:
     return read_language_setting() or ("vi" if sys.stdout.isatty() else "en")
 
 
+def choose_bot_language() -> str:
+    """Return the language in which `run` would start the bot, without loading its settings."""
+    from handlers.toolkit.i18n import translator
+
+    return translator(read_language_setting()).locale
+
+
 def spell_program() -> str:
     """Return the name by which a shell finds this program: `thidua`, or `.venv/bin/thidua`."""
     script = Path(sys.executable).with_name("thidua")

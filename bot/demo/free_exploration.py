@@ -19,6 +19,7 @@ from bot.database import Database
 from bot.demo.bloc import play_month
 from bot.demo.bot_runner import BEGINS, DemoBot
 from bot.demo.channels import begin_zalo_chats, open_pages, run_pages_mail_and_zalo
+from bot.demo.clock_controls import connect_clock_controls
 from bot.demo.cluster import (
     all_answered,
     link_groups,
@@ -50,8 +51,6 @@ from models.people.actions.features import set_features
 from models.people.rules.features import Feature
 from models.people.tables import Cluster
 from models.reminders.actions.due_reminders import queue_due_reminders
-from models.reminders.queries import find_next_deadline, find_next_reminder_time
-from models.reminders.requested import find_next_requested_time
 from models.shared.messaging_tables import Letter, LetterState
 
 JOINED_DAYS_AGO = 35
@@ -140,11 +139,7 @@ async def _play(
     ):
         begin_zalo_chats(world)
         world.language_changed.append(partial(_write_in_zalo_again, world))
-        world.next_deadline = lambda: database.do(
-            lambda session: find_next_deadline(session, clock())
-        )
-        world.next_reminder = lambda: database.do(partial(find_next_reminder, now=clock()))
-        world.clock_moved.append(app.upkeep.force_daily_redraw)
+        connect_clock_controls(world, app)
         mark_personas_reachable(world, cast)
         await app.settle()  # this Monday's digest lies above the cards
         open_chats(world, cast)
@@ -162,12 +157,6 @@ async def _play(
             soft_wrap=True,  # a broken address cannot be clicked
         )
         await stop.wait()
-
-
-def find_next_reminder(session: Session, now: datetime) -> datetime | None:
-    """Return when the next reminder is due, be it a scheduled one or one that was asked for."""
-    moments = (find_next_reminder_time(session, now), find_next_requested_time(session, now))
-    return min(filter(None, moments), default=None)
 
 
 async def _write_in_zalo_again(world: World) -> None:

@@ -18,9 +18,11 @@ FIRST_LOOK_SECONDS = 1.5
 """A waiting browser loads the tour before the other clusters take their share of the processor."""
 
 
-async def run_playground(port: int, out: Console) -> None:
+async def run_playground(port: int, language: str, out: Console) -> None:
     """Run only the local Bot API server, until interrupted."""
-    async with serve(World(MovableClock()), port) as url:
+    world = World(MovableClock())
+    world.language = language
+    async with serve(world, port) as url:
         out.print(f"Playground: [bold]{url}[/]   (TELEGRAM_API_URL={url}, any token)")
         await listen_for_stop().wait()
 

@@ -109,6 +109,11 @@ class Scheduler:
             replace_existing=True,
         )
 
+    def bring_forward(self, *names: str) -> None:
+        """Run these periodic jobs now, and from then on by their triggers."""
+        for name in names:
+            self._scheduler.modify_job(name, next_run_time=system_clock())
+
     def start(self) -> None:
         """Start running jobs."""
         self._clock_offset = self._measure_clock_offset()

@@ -22,16 +22,16 @@ def free_port():
 
 
 @contextlib.asynccontextmanager
-async def program():
+async def program(*command, ready=r"(http://\S+)/#people=(\S+)", env=None):
     """`python -m bot demo`, until it says where it is; it ends well when told to stop."""
     process = await asyncio.create_subprocess_exec(
-        sys.executable, "-m", "bot", "demo", "--port", str(free_port()),
-        stdout=asyncio.subprocess.PIPE, stderr=asyncio.subprocess.STDOUT,
+        sys.executable, "-m", "bot", *(command or ["demo"]), "--port", str(free_port()),
+        stdout=asyncio.subprocess.PIPE, stderr=asyncio.subprocess.STDOUT, env=env,
     )  # fmt: skip
     output = ""
     try:
         async with asyncio.timeout(STARTS_WITHIN):
-            while not (match := re.search(r"(http://\S+)/#people=(\S+)", output)):
+            while not (match := re.search(ready, output)):
                 line = await process.stdout.readline()
                 assert line, output
                 output += line.decode()

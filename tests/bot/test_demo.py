@@ -7,9 +7,10 @@ import pytest
 from playwright.async_api import expect
 
 from bot.backups.create import back_up
+from bot.demo.clock_controls import find_next_reminder
 from bot.demo.cluster import mark_personas_reachable
 from bot.demo.conference_data import WAITED_FOR
-from bot.demo.free_exploration import find_next_reminder, prepare_demo
+from bot.demo.free_exploration import prepare_demo
 from bot.demo.personas import CLUSTER, PROVINCES
 from models.shared.dates import convert_to_local
 from models.voting.rules.tally import read_count

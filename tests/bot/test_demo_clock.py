@@ -1,6 +1,6 @@
 """The demo's button for the next reminder."""
 
-from bot.demo.free_exploration import find_next_reminder
+from bot.demo.clock_controls import find_next_reminder
 from models.shared.dates import convert_to_local
 
 

@@ -93,6 +93,7 @@ async def stage(browser):
     world = World(clock)
     mai = world.add_person("Nguyễn Thị Mai", note="UBND Phường 5 · đại diện")
     hung = world.add_person(SCRIPT, note="Cục Thuế Thanh Hóa · cụm trưởng")
+    world.clock_moved.append(lambda: None)
     world.next_deadline = lambda: DEADLINE if clock() < DEADLINE else None
     world.next_reminder = lambda: REMINDER if clock() < REMINDER else None
     async with serve(world) as url, small_bot(url) as bot:

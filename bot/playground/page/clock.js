@@ -84,7 +84,10 @@ export function runClock(topbar, complain) {
       face.textContent = longForm(now);
       face.dateTime = now.toISOString();
     }
+    // A bot in another process keeps its own time.
+    topbar.querySelector(".steps").hidden = !state.moves_bot;
     for (const jump of jumps) {
+      jump.button.hidden = !state.moves_bot;
       jump.to = moment(state[jump.field]);
       jump.button.disabled = jump.to === null;
       jump.button.querySelector("small").textContent = jump.to ? deadlineForm(jump.to) : t(jump.none);

@@ -70,6 +70,7 @@ function ask(dialog, submit) {
 }
 
 export function askPerson(board) {
+  document.querySelector(`#new-person option[value=${document.documentElement.lang}]`).defaultSelected = true;
   ask(document.querySelector("#new-person"), async (data) => {
     const first_name = data.get("first_name").trim();
     if (!first_name) throw new Error(t("Xin ghi họ và tên."));

@@ -85,12 +85,13 @@ class StageEndpoints:
         return chat
 
     async def clock(self, _: Request) -> Response:
-        """Return the world's time, and the bot's next deadline and reminder."""
+        """Return the world's time, whether a bot follows it, and its next deadline and reminder."""
         deadline = self.world.next_deadline()
         reminder = self.world.next_reminder()
         return json_reply(
             {
                 "now": self.world.clock().isoformat(),
+                "moves_bot": bool(self.world.clock_moved),
                 "next_deadline": deadline.isoformat() if deadline else None,
                 "next_reminder": reminder.isoformat() if reminder else None,
             }
