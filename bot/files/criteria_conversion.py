@@ -12,6 +12,7 @@ from bot.system.refusals import UnsettledError
 from handlers.criteria.import_report_view import LISTED, describe_entry, describe_sums
 from handlers.criteria.proposals_view import describe_proposal
 from handlers.criteria.table_file_reader import read_file
+from handlers.criteria.table_question import WHICH_TABLE, label_tables
 from handlers.criteria.table_rules_view import describe_rules
 from handlers.criteria.transcript_view import format_question, label_answer
 from handlers.toolkit.i18n import Translator
@@ -19,15 +20,11 @@ from models.criteria.queries import Editable, OpenTranscript, apply_transcript_a
 from models.criteria.rules.editing.lines import read_lines
 from models.criteria.rules.table import read_table
 from models.criteria.rules.transcript.answers import convert_answers
+from models.criteria.rules.transcript.corrections import Corrections, read_corrected
 from models.criteria.rules.transcript.document import Written, write_document
-from models.criteria.rules.transcript.draft import (
-    DoubtAnswer,
-    NumberDoubt,
-    Open,
-    Say,
-    find_chosen_table,
-)
+from models.criteria.rules.transcript.draft import DoubtAnswer, NumberDoubt, Open, Say
 from models.criteria.rules.transcript.issues import note_open_rows
+from models.criteria.rules.transcript.model import Transcript
 from models.criteria.rules.transcript.proposals import list_proposals
 from models.criteria.rules.transcript.review import review_file
 from models.criteria.tables import SetState
@@ -60,34 +57,46 @@ def convert_own_table(
     row with points or words on scoring that no rule applies. The table is for `default_year`, or
     else this year, unless its heading names this year, the next, or the `closing` one.
     """
-    rows, transcripts = Workers().run(read_file, content, kind, False)
+    rows, tables = Workers().run(read_file, content, kind, False)
+    table = tables[0]
+    chosen: Corrections = ()
+    if len(tables) > 1:
+        chosen = [("table", _ask_for_table(tables, t, ask))]
+        table = Workers().run(read_corrected, rows, chosen).transcript
+
     default_year = default_year or today.year
     closing = closing or ClosingYear(default_year, before)
     years = sorted({closing.year, default_year, today.year, today.year + 1})
-    tables = tuple(
-        table if table.year in years else replace(table, sent_for=default_year)
-        for table in transcripts
-    )
+    if table.year not in years:
+        table = replace(table, sent_for=default_year)
 
     answers: tuple[DoubtAnswer, ...] = ()
     while True:
-        transcript = apply_transcript_answers(tables, answers, years)
+        transcript = apply_transcript_answers((table,), answers, years)
         doubt = transcript.doubt
-        if doubt is None and transcript.table and transcript.draft:
+        if doubt is None and transcript.draft:
             year = transcript.draft.year or default_year
             last_table = closing.table if year == closing.year else before
-            written = write_document(
-                transcript.draft, transcript.table.title, year, last_table, file_name
-            )
+            written = write_document(transcript.draft, table.title, year, last_table, file_name)
             doubt = _find_open_price(written, answers)
             if doubt is None or ask is None:
-                corrections = convert_answers(transcript.table, answers)
-                chosen = find_chosen_table(tables, answers)
-                review = Workers().run(review_file, rows, corrections, year, chosen)
+                corrections = [*chosen, *convert_answers(table, answers)]
+                review = Workers().run(review_file, rows, corrections, year)
                 return note_open_rows(written.data, review)
         if doubt is None or ask is None:
             raise UnsettledError(_questions(transcript, t))
         answers = (*answers, _answer(transcript, doubt, t, ask))
+
+
+def _ask_for_table(tables: Sequence[Transcript], t: Translator, ask: Ask | None) -> str:
+    """Return the value of the correction `table`. Raises UnsettledError if nobody can be asked."""
+    labels = {value: _join_lines(label) for value, label in label_tables(tables, t).items()}
+    question = _join_lines(t(WHICH_TABLE))
+    if ask is None:
+        names = [f"- {label}" for label in labels.values()]
+        advice = t("To import without this question, leave only one table in the file.")
+        raise UnsettledError([question, *names, _join_lines(advice)])
+    return list(labels)[ask(question, list(labels.values()))]
 
 
 def _find_open_price(written: Written, answers: Sequence[DoubtAnswer]) -> NumberDoubt | None:
@@ -128,7 +137,7 @@ def report_import(
 
 
 def _questions(transcript: OpenTranscript, t: Translator) -> list[str]:
-    doubts = transcript.draft.doubts if transcript.draft else filter(None, (transcript.doubt,))
+    doubts = transcript.draft.doubts if transcript.draft else ()
     return [_join_lines(format_question(transcript, doubt, t)) for doubt in doubts]
 
 

@@ -28,7 +28,6 @@ from handlers.toolkit.layout import Status
 from models.criteria.rules.editing.rows import ADDED_RULES, ITEM_RULES, RowEdit
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.transcript.corrections import (
-    ALL_TABLES,
     CHOSEN_KINDS,
     GROUP_KINDS,
     TIMES_PREFIX,
@@ -43,6 +42,7 @@ from models.criteria.rules.transcript.issues import (
     sort_issues,
 )
 from models.criteria.rules.transcript.model import (
+    ALL_TABLES,
     FULL_SCALE,
     SIGNS,
     STANDARD,
@@ -86,6 +86,7 @@ KINDS: Mapping[str, str] = {
     RowKind.DEDUCTION: N_("Deducted points"),
     RowKind.TOTAL: N_("Total row"),
     RowKind.SKIP: N_("Ignore"),
+    RowKind.JOINED: N_("Shares the points above"),
     RowKind.HEADING: N_("Column headings"),
     RowKind.LEVEL: N_("A level"),
     RowKind.UNUSED: N_("Not used yet"),

@@ -7,6 +7,7 @@ from markupsafe import Markup
 
 from handlers.criteria.issues_view import DIRECTIONS, ask_about
 from handlers.criteria.proposals_view import describe_proposal
+from handlers.criteria.table_question import WHICH_TABLE, label_tables
 from handlers.criteria.transcript_grid import (
     build_grid,
     describe_numbers,
@@ -34,6 +35,7 @@ from models.criteria.queries import OpenTranscript
 from models.criteria.rules.transcript.document import build_document
 from models.criteria.rules.transcript.draft import DoubtAnswer, NumberDoubt, Open, Say, TableDraft
 from models.criteria.rules.transcript.issues import Issue, sort_issues
+from models.criteria.rules.transcript.model import ALL_TABLES
 from models.criteria.rules.transcript.proposals import RuleProposal, list_proposals
 from models.criteria.rules.transcript.review import Review
 from models.criteria.rules.transcript.structure.tables import Line
@@ -244,7 +246,7 @@ def describe_import(transcript: OpenTranscript, t: Translator) -> Markup:
 
 
 _OF_ALL: Mapping[Open, str] = {
-    Open.TABLE: N_("The file has several tables. Which one should be used?"),
+    Open.TABLE: WHICH_TABLE,
     Open.YEAR: N_("Which year is the table for?"),
     Open.TOTAL: N_(
         "The file gives a total of %(given)s points, but its parts add up to %(found)s."
@@ -325,11 +327,8 @@ def label_answer(
     """Return the short label of an offered answer."""
     value = answer.value or doubt.found or ZERO
     if answer.what is Say.TABLE:
-        table = transcript.tables[int(answer.value or 0)]
-        name = to_plain_text(table.title or table.lines[0].name, NAME_SHOWN // 2)
-        return t.n(
-            "%(name)s (%(count)s line)", "%(name)s (%(count)s lines)", len(table.lines), name=name
-        )
+        chosen = ALL_TABLES if answer.value is None else str(answer.value)
+        return label_tables(transcript.tables, t)[chosen]
     if answer.what is Say.POINTS and answer.line != doubt.line:
         name = to_plain_text(str(_format_line_name(transcript, answer.line)), NAME_SHOWN // 4)
         return t("%(name)s: %(points)s points", name=name, points=t.points(value))

@@ -21,6 +21,7 @@ from models.criteria.rules.editing.values import read_name
 from models.criteria.rules.import_report import Unused, UnusedKind
 from models.criteria.rules.transcript.missing_table import explain_missing_table
 from models.criteria.rules.transcript.model import (
+    ALL_TABLES,
     ASIDE,
     STANDARD,
     SUMMING,
@@ -39,6 +40,7 @@ from models.criteria.rules.transcript.structure.blocks import (
     TableRun,
     change_columns,
     find_blocks,
+    join_tables,
     list_grids,
 )
 from models.criteria.rules.transcript.structure.cells import (
@@ -56,6 +58,7 @@ from models.criteria.rules.transcript.structure.tables import (
     choose_columns,
     clean_rows,
     find_tables,
+    name_table,
     transcribe_table,
 )
 from models.criteria.rules.transcript.structure.totals import TableBody, read_body
@@ -73,7 +76,6 @@ from models.shared.refusals import OutOfRange, UnknownButton
 
 Corrections = Sequence[tuple[str, str]]
 
-ALL_TABLES = "all"
 ACCEPT = "yes"
 DECLINE = "no"
 CHOSEN_KINDS = (*STANDARD, RowKind.NOTE, *ASIDE, RowKind.TOTAL, RowKind.SKIP)
@@ -149,7 +151,7 @@ class FileTable:
     marks: Mapping[str, str]
     """The last value of each corrected key."""
     names: Sequence[str]
-    """How each of the file's tables begins; `chosen` is an index, or ALL_TABLES."""
+    """The names of the file's tables; `chosen` is an index, or ALL_TABLES."""
     chosen: str
     last_corrected: Collection[int]
     """The rows that the last correction names."""
@@ -184,10 +186,11 @@ def list_declined(corrections: Corrections) -> set[str]:
     return {key[5:] for key, value in last if key.startswith("rule.") and value == DECLINE}
 
 
-def read_corrected(
-    file: Sequence[FileRow], corrections: Corrections = (), chosen: int | None = None
-) -> FileTable:
-    """Read the chosen or longest table of a file, or else its fullest grid. Raises NoTableFound."""
+def read_corrected(file: Sequence[FileRow], corrections: Corrections = ()) -> FileTable:
+    """Read a file's table, or else its fullest grid. Raises NoTableFound.
+
+    If the file has several, the caller has asked which, and passes that as the correction `table`.
+    """
     plain, hidden = clean_rows(file)
     rows = join_side_columns(plain)
     # What was corrected in another table says nothing about this one.
@@ -197,17 +200,19 @@ def read_corrected(
     corrections = [(single, x) for key, x in corrections[start:] for single in _split_key(key)]
     marks = {key: value for key, value in corrections if value not in (OUT, IN, *SUMMING)}
     tables = find_tables(rows) or [_take_fullest_grid(rows)]
-    named = _choose_table([block for block, _ in tables], marks, chosen)
-    block, body = tables[0 if named == ALL_TABLES else int(named)]
-    others = [other for other, _ in tables if other is not block]
-    known = {grid.end: grid for other, _ in tables for grid in other.grids}
+    blocks = [found for found, _ in tables]
+    names = [name_table(found, blocks, rows) for found in blocks]
+    named = marks.get("table", "0")
+    named = named if named == ALL_TABLES else str(min(int(named), len(tables) - 1))
+    block, body = _join_all(blocks, names, rows) if named == ALL_TABLES else tables[int(named)]
+    others = [other for other in blocks if other is not block]
+    known = {grid.end: grid for other in blocks for grid in other.grids}
     grids = [known.get(grid.end, grid) for grid in list_grids(rows)]
     if not block.grids:  # a table of one column has been read as prose, and is shown so
         grids = [grid for grid in grids if grid.columns.texts or not _holds_prose(grid, block)]
     first = {grid.columns: grid.start for grid in reversed(grids)}
     leaders = {grid.start: first[grid.columns] for grid in grids}
     roles = {}
-    joined = [grid for other in others for grid in other.grids if named == ALL_TABLES]
     for at, grid in enumerate(grids):
         roles[grid.start] = list_roles(grid, rows)
         changes = _list_role_changes(corrections, leaders[grid.start], len(roles[grid.start]))
@@ -217,7 +222,7 @@ def read_corrected(
             rows[grid.first : grid.end] = join_grid(plain, grids[at])
         is_marked = any(_is_taken(marks, row) for row in range(grid.start, grid.end))
         is_inside = block.start <= grid.first < block.end
-        is_asked = is_marked or grid in joined or (changes and leaders[grid.start] == grid.start)
+        is_asked = is_marked or (changes and leaders[grid.start] == grid.start)
         if changes if is_inside else is_asked:
             block = change_columns(block, rows, grids[at])
     # A ceiling or a direction is applied to the finished nesting, so that it moves no row.
@@ -240,8 +245,6 @@ def read_corrected(
     transcript = _apply_choices(transcript, _collect_choices(corrections), left_out)
     inside = range(block.start, block.end)
     elsewhere = [range(x.start, x.end) for x in others]
-    names = [x.entries[0].line.name if x.entries else "" for x, _ in tables]
-    sums = dict(body.sums)
     return FileTable(
         rows=rows,
         grids=grids,
@@ -250,7 +253,7 @@ def read_corrected(
         inside=inside,
         elsewhere=elsewhere,
         transcript=transcript,
-        sums=sums,
+        sums=dict(body.sums),
         marks=marks,
         names=names,
         chosen=named,
@@ -258,11 +261,11 @@ def read_corrected(
     )
 
 
-def _choose_table(blocks: Sequence[Block], marks: Mapping[str, str], chosen: int | None) -> str:
-    """Return ALL_TABLES, or the index of the marked, the chosen or else the longest table."""
-    longest = max(range(len(blocks)), key=lambda at: len(blocks[at].entries))
-    named = marks.get("table", str(longest if chosen is None else chosen))
-    return named if named == ALL_TABLES else str(min(int(named), len(blocks) - 1))
+def _join_all(
+    blocks: Sequence[Block], names: Sequence[str], rows: Sequence[FileRow]
+) -> tuple[Block, TableBody]:
+    block = join_tables(blocks, names, rows)
+    return block, _read_marked(block, rows, ())
 
 
 def _retype_total(body: TableBody, row: int, total: Decimal) -> TableBody:

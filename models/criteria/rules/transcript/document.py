@@ -111,7 +111,7 @@ def write_document(
     draft: TableDraft, title: str, year: int, before: Mapping[str, Any], file_name: str = ""
 ) -> Written:
     """Build what `build_document` returns, and say what has become of each line."""
-    source = draft.source or Transcript(title, year, None, ())
+    source = draft.source or Transcript(title, year, None, (), name=title)
     title = _move_year(title, year - (source.year or year)) or TITLE.format(year=year)
     writer = _Writer(source, draft.bonus_limits)
     grades = _write_grades(source.grades, draft.stated or draft.total)

@@ -20,6 +20,7 @@ from models.criteria.rules.transcript.bonuses_and_deductions import (
     mark_as_losses,
 )
 from models.criteria.rules.transcript.model import (
+    ALL_TABLES,
     ASIDE,
     STANDARD,
     USUAL_SCALES,
@@ -70,7 +71,7 @@ class Say(StrEnum):
     LEVELS = "levels"  # of what is inside, one is chosen
     CAP = "cap"  # all points beside the base together
     YEAR = "year"
-    TABLE = "table"  # of several in the file, this one
+    TABLE = "table"  # of several in the file, this one; without a number, all as one
     ONE_ITEM = "item"  # a group keeps its points, given freely; what is inside explains it
     ENOUGH = "enough"  # no more questions
     CEILING = "ceiling"  # a group counts what is inside up to its own points
@@ -225,20 +226,12 @@ def _choose_year(transcript: Transcript, years: Sequence[int]) -> int | None:
     return transcript.sent_for or transcript.year
 
 
-ALIKE = 2
-"""A table with half as many lines as the longest may be the one that is meant."""
-
-
-def find_chosen_table(tables: Sequence[Transcript], answers: Sequence[DoubtAnswer]) -> int | None:
-    """Return the index of the table that was chosen, or of the only long one; else None."""
-    named = [int(answer.value or 0) for answer in answers if answer.what is Say.TABLE]
-    if named:
-        return named[-1]
-    longest = max(len(transcript.lines) for transcript in tables)
-    likely = [
-        at for at, transcript in enumerate(tables) if ALIKE * len(transcript.lines) >= longest
-    ]
-    return likely[0] if len(likely) == 1 else None
+def find_chosen_table(answers: Sequence[DoubtAnswer]) -> str | None:
+    """Return the answer about a file's tables as the value of the correction `table`, if any."""
+    for answer in reversed(answers):
+        if answer.what is Say.TABLE:
+            return ALL_TABLES if answer.value is None else str(answer.value)
+    return None
 
 
 # -- the tree -------------------------------------------------------------------------------------

@@ -147,6 +147,7 @@ class _Audit:
         for at, code in written.codes:
             self.own.setdefault(self.lines[at].row, []).append(entries[code])
         self.owners = {self.lines[at].row: self.lines[x].row for at, x in written.owners.items()}
+        self.owners |= {at: line.row for line in self.lines for at in line.joined_rows}
         read = {line.row for line in self.lines}
         for row in file.rows:
             if file.marks.get(f"kind.{row.at}") == RowKind.NOTE and row.at not in read:

@@ -24,7 +24,8 @@ class RowKind(StrEnum):
     DEDUCTION = "deduction"
     TOTAL = "total"
     SKIP = "skip"
-    # The last three are only ever read, not chosen.
+    # The last four are only ever read, not chosen.
+    JOINED = "joined"  # one item with the row whose merged cell of points it shares
     HEADING = "heading"
     LEVEL = "level"
     UNUSED = "unused"
@@ -34,6 +35,8 @@ STANDARD = (RowKind.PART, RowKind.GROUP, RowKind.ITEM, RowKind.WHOLE, RowKind.LE
 ASIDE = (RowKind.BONUS, RowKind.DEDUCTION)
 SUMMING = (RowKind.CEILING, RowKind.SUM)
 """These say how a heading counts its rows, and never move one."""
+ALL_TABLES = "all"
+"""In place of a table's index: all tables of the file are read as one."""
 FULL_SCALE = 100
 USUAL_SCALES = (10, 50, 100, 200, 500, 1000)
 UNREAD_PAGE = "Trang {number} (ảnh quét, không đọc được)"
@@ -127,6 +130,8 @@ class Line:
     row: int = -1
     cell: int = -1
     """The row and the column of the file in which its name stands."""
+    joined_rows: Sequence[int] = ()
+    """The further rows beside its merged cell of points, whose names are part of its own."""
     marked: str = ""
     """The `RowKind` that the file's owner has given it."""
     summing: str = ""
@@ -177,6 +182,8 @@ class Transcript:
     year: int | None
     total: Decimal | None
     lines: tuple[Line, ...]
+    name: str
+    """What tells it from the file's other tables."""
     grades: tuple[Grade, ...] = ()
     unused: tuple[Unused, ...] = ()
     """What was left out above the first line."""
@@ -207,6 +214,7 @@ def deserialize_transcript(data: Mapping[str, Any]) -> Transcript:
         year=data["year"],
         total=_restore_number(data["total"]),
         lines=tuple(map(_restore_line, data["lines"])),
+        name=data.get("name") or data["title"] or next((x["name"] for x in data["lines"]), ""),
         grades=tuple(
             Grade(grade["name"], Decimal(grade["least"])) for grade in data.get("grades", ())
         ),

@@ -144,17 +144,16 @@ class Review:
         ]
 
 
-def review_file(
-    rows: Sequence[FileRow], corrections: Corrections, year: int, chosen: int | None = None
-) -> Review:
+def review_file(rows: Sequence[FileRow], corrections: Corrections, year: int) -> Review:
     """Read a file as the table of a year; review its rows, and those around it that hold points.
 
     Raises NoTableFound.
     """
-    table = read_corrected(rows, corrections, chosen)
+    table = read_corrected(rows, corrections)
     draft = build_draft(replace(table.transcript, sent_for=year), (), (year,))
     reviews = [RowReview(row, is_typed=f"points.{row.at}" in table.marks) for row in table.rows]
     _read_kinds(reviews, table, draft)
+    _mark_joined_rows(reviews, table.transcript.lines)
     for at in _list_split_off(draft):
         reviews[table.transcript.lines[at].row].kind = RowKind.BONUS
     shown = []
@@ -283,6 +282,13 @@ def _read_kinds(reviews: Sequence[RowReview], table: FileTable, draft: TableDraf
         reviews[at].points = points or None
         if points and points == table.transcript.total:
             reviews[at].sums[0] = draft.stated or points, draft.total
+
+
+def _mark_joined_rows(reviews: Sequence[RowReview], lines: Sequence[Line]) -> None:
+    for line in lines:
+        for at in line.joined_rows:
+            reviews[at].kind = RowKind.JOINED
+            reviews[at].depth = reviews[line.row].depth
 
 
 def _list_split_off(draft: TableDraft) -> list[int]:

@@ -211,7 +211,7 @@ def test_another_table_of_the_file_is_chosen_or_joined():
     second = "I | Đoàn thể | 30\n1 | Công đoàn | 10\n2 | Chi đoàn | 20"
     rows = make_rows(HEADINGS, PARTS, "Bảng thứ hai", HEADINGS, second)
 
-    assert shape(review(rows)[1]) == SHAPE
+    assert shape(review(rows, "table=0")[1]) == SHAPE
     assert shape(review(rows, "kind.2=skip", "table=1")[1]) == [[10, 20]]
     assert shape(review(rows, "table=all")[1]) == [*SHAPE, [10, 20]]
 

@@ -83,6 +83,30 @@ def find_blocks(rows: Sequence[FileRow]) -> list[Block]:
     return blocks
 
 
+def join_tables(blocks: Sequence[Block], names: Sequence[str], rows: Sequence[FileRow]) -> Block:
+    """Make one table of several. If each counts its rows from 1, each becomes a part."""
+    are_parts = all(entry.line.number in ("", "1") for x in blocks for entry in x.entries[:1])
+    joined = Block(blocks[0].start, blocks[-1].end, [], headed=blocks[0].headed)
+    for block, name in zip(blocks, names, strict=True):
+        if are_parts:
+            heading = _make_part_heading(block, name, rows)
+            joined.entries.append(heading)
+            joined.start = min(joined.start, heading.row.at)
+        joined.entries += block.entries
+        joined.unused += block.unused
+        joined.grids += block.grids
+    return joined
+
+
+def _make_part_heading(block: Block, name: str, rows: Sequence[FileRow]) -> UnplacedLine:
+    """Return the numbered paragraph just above a table, or else a heading with the table's name."""
+    above = rows[block.start - 1] if block.start else None
+    entry = _read_paragraph(above) if above and above.sheet == rows[block.start].sheet else None
+    if entry and entry.line.number.isupper():
+        return replace(entry, column=-1)
+    return UnplacedLine(Line(0, "", name), RowNumber(), FileRow((), at=block.start), -1)
+
+
 def read_prose(rows: Sequence[FileRow]) -> Block:
     """Read a file without a grid of points as a list, from its first numbered paragraph on."""
     flat = [

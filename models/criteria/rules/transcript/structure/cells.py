@@ -60,6 +60,8 @@ class UnplacedLine:
     bold: bool = False
     weighted: bool = False
     """Its points stand in a column of weights."""
+    shared_row: int | None = None
+    """The row of its sibling, if that one's merged cell of points reaches down beside it."""
 
 
 def read_entries(
@@ -68,10 +70,17 @@ def read_entries(
     """Return the entries of a table's rows, and what is left out above the first of them."""
     entries: list[UnplacedLine] = []
     above: list[Unused] = []
+    priced: UnplacedLine | None = None
     for row in _blank_repeated_groups(list(_share_merged_rules(rows, columns)), columns):
         row_columns = PROSE if row.loose else columns
         row_entries = [] if row.hidden else list(_read_row(row, row_columns))
         entries += row_entries
+        if row_entries and _find_price_column(row, columns) is not None:
+            priced = row_entries[-1]
+        elif priced and _find_price_column(priced.row, columns) not in row.merged:
+            priced = None
+        elif priced and len(row_entries) == 1 and _is_sibling(row_entries[0], priced):
+            row_entries[0].shared_row = priced.row.at
         if not row_entries:
             (entries[-1].unused if entries else above).append(report_row(row, columns))
     _mark_signed_bonuses(entries)
@@ -80,13 +89,66 @@ def read_entries(
     return entries, above
 
 
+def _find_price_column(row: FileRow, columns: Columns) -> int | None:
+    """Return the first column in which a row has points, a bonus or a deduction."""
+    places = (columns.points, *columns.spare, columns.plus, columns.minus)
+    return next((at for at in places if parse_cell_points(get_cell(row.cells, at))), None)
+
+
+def _is_sibling(entry: UnplacedLine, above: UnplacedLine) -> bool:
+    """Tell whether a row without points is a criterion like the one above, and no explanation."""
+
+    def find_rank(line: UnplacedLine) -> tuple[object, ...]:
+        if line.number.style:
+            return line.column, *_rank_number(line.number)
+        return line.column, line.bold, line.row.indent
+
+    is_rule = not entry.line.number and bool(list_point_mentions(entry.line.name))
+    return entry.line.points is None and not is_rule and find_rank(entry) == find_rank(above)
+
+
+def _rank_number(number: RowNumber) -> tuple[object, ...]:
+    """Return what the numbers of siblings have in common."""
+    return number.style, number.written.count("."), number.written.isdigit()
+
+
+def join_shared_points(entries: Sequence[UnplacedLine]) -> list[UnplacedLine]:
+    """Make one item of the rows that share a merged cell of points, with the names of all.
+
+    A row stays by itself once the file's owner has given it a kind or points.
+    """
+    joined: list[UnplacedLine] = []
+    places: dict[int | None, int] = {}
+    for entry in entries:
+        own = entry.line
+        if entry.shared_row not in places or own.marked or own.is_typed:
+            places[entry.row.at] = len(joined)
+            joined.append(entry)
+            continue
+        at = places[entry.shared_row]
+        first = joined[at].line
+        line = replace(
+            first,
+            name=f"{first.name.rstrip('.;, ')}; {own.name}",
+            more=_join_distinct((first.more, own.more), "\n"),
+            proof=_join_distinct((first.proof, own.proof), "; "),
+            joined_rows=(*first.joined_rows, own.row),
+        )
+        joined[at] = replace(joined[at], line=line, unused=[*joined[at].unused, *entry.unused])
+    return joined
+
+
+def _join_distinct(texts: Sequence[str], separator: str) -> str:
+    return separator.join(dict.fromkeys(filter(None, texts)))
+
+
 def _share_merged_rules(rows: Sequence[FileRow], columns: Columns) -> Iterator[FileRow]:
     """Give a rule in a merged cell to each row beside it that is an item like the first."""
 
     def find_rank(row: FileRow) -> tuple[object, ...]:
         number = parse_row_number(get_cell(row.cells, columns.number))
         has_points = parse_cell_points(get_cell(row.cells, columns.points)) is not None
-        return has_points, number.style, number.written.count("."), number.written.isdigit()
+        return has_points, *_rank_number(number)
 
     tops: dict[int, FileRow] = {}
     for row in rows:

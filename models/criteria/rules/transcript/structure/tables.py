@@ -278,7 +278,10 @@ def transcribe_table(
     tail = list(dict.fromkeys(entry.row for entry in body.tail))
     below = [*tail, *(rows[at] for at in range(block.end, len(rows)) if at not in taken)]
     above = [rows[at] for at in range(block.start) if at not in taken]
-    title, year = _find_title(rows, block.start)
+    title, year = _find_title(rows, block.start, _find_previous_end(block, blocks))
+    if not title:  # one title may head several tables
+        title, shared_year = _find_title(rows, block.start, 0)
+        year = year or shared_year
     grades, used = find_grades([*below, *above], body.total or body.reading.worth)
     points = {entry.row: entry.line.points for entry in body.tail}
     after = [
@@ -288,10 +291,7 @@ def transcribe_table(
     ]
     after += [unused for entry in body.tail for unused in entry.unused]
     after += [
-        Unused(
-            UnusedKind.TABLE,
-            _find_title(rows, other_block.start)[0] or other_block.entries[0].line.name,
-        )
+        Unused(UnusedKind.TABLE, name_table(other_block, blocks, rows))
         for other_block in blocks
         if other_block is not block
     ]
@@ -313,6 +313,7 @@ def transcribe_table(
         year=year,
         total=body.total,
         lines=tuple(lines),
+        name=name_table(block, blocks, rows),
         grades=grades,
         unused=unused,
         sent_for=None,
@@ -321,10 +322,24 @@ def transcribe_table(
     )
 
 
-def _find_title(rows: Sequence[FileRow], start: int) -> tuple[str, int | None]:
-    """Return the heading above a table, whatever its words, and the year that is named there."""
+def name_table(block: Block, blocks: Sequence[Block], rows: Sequence[FileRow]) -> str:
+    """Name one of a file's tables by its tab and its own title, or else by its first line."""
+    has_tabs = len({rows[other.start].sheet for other in blocks}) > 1
+    title, year = _find_title(rows, block.start, _find_previous_end(block, blocks))
+    first_line = block.entries[0].line.name if block.entries else ""
+    tab = rows[block.start].sheet if has_tabs else ""
+    name = " · ".join(filter(None, (tab, title or first_line)))
+    return f"{name} · {year}" if year and str(year) not in name else name
+
+
+def _find_previous_end(block: Block, blocks: Sequence[Block]) -> int:
+    return max((other.end for other in blocks if other.end <= block.start), default=0)
+
+
+def _find_title(rows: Sequence[FileRow], start: int, top: int) -> tuple[str, int | None]:
+    """Return the heading between row `top` and a table, and the year that is named there."""
     texts: list[tuple[str, bool]] = []
-    for row in rows[max(start - _ROWS_ABOVE, 0) : start]:
+    for row in rows[max(start - _ROWS_ABOVE, top) : start]:
         if row.sheet == rows[start].sheet and not row.hidden and sum(map(bool, row.cells)) == 1:
             texts += [(text, row.bold) for text in row.text.splitlines()[:_ROWS_ABOVE]]
     candidates: list[tuple[str, bool]] = []

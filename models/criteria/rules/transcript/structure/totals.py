@@ -11,7 +11,7 @@ from models.criteria.rules.import_report import Unused, UnusedKind
 from models.criteria.rules.transcript import vocabulary
 from models.criteria.rules.transcript.model import RowKind
 from models.criteria.rules.transcript.scoring import find_points, sounds_like_levels
-from models.criteria.rules.transcript.structure.cells import UnplacedLine
+from models.criteria.rules.transcript.structure.cells import UnplacedLine, join_shared_points
 from models.criteria.rules.transcript.structure.nesting_search import (
     ROOT,
     ZERO,
@@ -111,6 +111,7 @@ def is_remark(entry: UnplacedLine) -> bool:
 
 def read_body(entries: Sequence[UnplacedLine]) -> TableBody:
     """Take the sums out of a table's entries, and nest the rest so that the sums hold."""
+    entries = join_shared_points(entries)
     called = [read_total(entry) for entry in entries]
     block = ""
     for at, line in enumerate(entry.line for entry in entries):
