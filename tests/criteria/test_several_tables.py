@@ -151,7 +151,7 @@ async def test_an_earlier_versions_import_keeps_its_table_and_corrections(
         row.answers = json.dumps(answers)
 
     stage.do(store_as_before)
-    command.downgrade(alembic_config(stage.database.url), "0106")
+    command.downgrade(alembic_config(stage.database.url), "0107")
     stage.database.upgrade()
     await head.tap_data("transcript.show:1")
     await head.tap(CONFIRM)

@@ -2,7 +2,7 @@
 
 Earlier versions took the one table of a file that was over twice as long as each of the others.
 
-Revision: 0107, after 0106
+Revision: 0108, after 0107
 """
 
 import json
@@ -10,8 +10,8 @@ import json
 import sqlalchemy as sa
 from alembic import op
 
-revision = "0107"
-down_revision = "0106"
+revision = "0108"
+down_revision = "0107"
 branch_labels = None
 depends_on = None
 
