@@ -57,7 +57,7 @@ QUICK_TESTS = {
 """File -> the tests that are in the quick tier without the rest of it."""
 CI = {
     "a vote is lost, doubled or miscounted": {
-        "kills": "lost_votes unheard_votes votes wrong_clock",
+        "kills": "lost_votes missing_keys unheard_votes votes wrong_clock",
         "meetings/rules": "quorum",
         "page/voting": "ballots",
         "record": "record_votes verify",

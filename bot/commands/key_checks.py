@@ -18,15 +18,14 @@ from bot.key_places.moving import (
 from bot.system.refusals import KeyMissing, KeyOfOriginal, KeyOfOtherUser
 from bot.system.tool_folders import path_exists
 from models.shared.refusals import Refusal
-from models.voting.rules.motion import VotingForm
-from models.voting.tables import RESTORED, Motion, MotionState
+from models.voting.queries.interruptions import NEEDS_KEY
+from models.voting.tables import Motion
 
 
 def prepare_keys(config: Config, database: Database, *, adopt: bool) -> None:
     """Put the keys where this process will look for them, and warn of those that it lacks.
 
-    Raises KeyOfOtherUser unless `adopt` is set. Without its key the vote would take no ballots and
-    run out, whereas the time in which the bot is stopped is made up for.
+    Raises KeyOfOtherUser unless `adopt` is set, because the operator can mend that at once.
     """
     follow_renamed_folder(config.keys_dir)
     for fault in database.read(lambda session: list_key_faults(session, config.keys_dir)):
@@ -39,12 +38,7 @@ def prepare_keys(config: Config, database: Database, *, adopt: bool) -> None:
 
 def list_open_seals(session: Session) -> list[str]:
     """List the seals of the votes that need their keys."""
-    seals = select(Motion.seal).where(
-        Motion.state == MotionState.OPEN,
-        Motion.form == VotingForm.SECRET,
-        Motion.void_why != RESTORED,
-    )
-    return list(session.exec(seals))
+    return list(session.exec(select(Motion.seal).where(NEEDS_KEY)))
 
 
 def list_key_faults(session: Session, keys_dir: Path) -> list[Refusal]:

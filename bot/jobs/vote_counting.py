@@ -10,6 +10,7 @@ from bot.jobs.presence import Presence
 from bot.key_places.ballot_key_store import KeyStore
 from bot.system.logs import log_error
 from bot.timing.clock import Clock
+from models.reminders.actions.absence import follow_key_changes
 from models.voting.actions.counting import close_due
 from models.voting.actions.interruptions import DEAD_AFTER, Deadline, settle_deadline
 from models.voting.actions.open_votes import LONGEST, announce_full_turnout
@@ -17,7 +18,7 @@ from models.voting.actions.witnessing import invalidate_overdue_witness_screens
 from models.voting.actions.write_up.closing import continue_write_ups
 from models.voting.ballot_sealing import StoreAway
 from models.voting.queries.full_turnout import FullTurnout, find_full_turnouts
-from models.voting.queries.interruptions import find_next_deadline
+from models.voting.queries.interruptions import find_next_deadline, list_key_changes
 from models.voting.queries.open_votes import list_due_motions
 from models.voting.tables import Motion, MotionState
 
@@ -26,7 +27,7 @@ PARTIAL_KEY_GRACE = timedelta(hours=1)
 UNKNOWN_KEY_GRACE = LONGEST + timedelta(days=1)
 """A key without a vote may belong to another database, for as long as a vote can stay open."""
 RETRY_AFTER = timedelta(seconds=30)
-"""Until a vote that is held, or whose key is unavailable, is tried again."""
+"""Until a vote that is held, or whose count has failed, is tried again."""
 
 
 class VoteCounter:
@@ -47,6 +48,7 @@ class VoteCounter:
         """Count each due vote in its own transaction, destroy unused keys; return how many."""
         now = self._clock()
         self._since = min(self._since, now)  # the clock may step back
+        await self._watch_keys(now)
         motion_ids, self._announced = await self._database.run(partial(self._check_votes, now=now))
         counted = 0
         for motion_id in motion_ids:
@@ -54,6 +56,19 @@ class VoteCounter:
                 counted += await self._count_vote(motion_id, now)
         await self._database.in_thread(self._destroy_unused_keys)
         return counted
+
+    async def _watch_keys(self, now: datetime) -> None:
+        """Note which keys have gone out of reach, and make up for those that are back."""
+        changed = await self._database.look(partial(list_key_changes, keys=self._keys))
+        if not changed:
+            return
+        work = partial(follow_key_changes, keys=self._keys, motion_ids=changed, now=now)
+        try:
+            await self._database.run(work)
+        except TRANSIENT:
+            raise
+        except Exception as error:  # noqa: BLE001 - the other votes must still be counted
+            log_error("keys", error)
 
     def _check_votes(self, session: Session, now: datetime) -> tuple[list[int], set[FullTurnout]]:
         """Announce newly complete votes; return the due ones, and all that are complete."""

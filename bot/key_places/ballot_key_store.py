@@ -5,7 +5,7 @@ Each open secret vote has two files: `<seal>.key`, which is read only to decrypt
 outside the database, its replicas and every backup (`docs/security.md`): see `bot/key_places`.
 
 A missing key voids its vote, but if the whole key folder is missing, or the key was put outside it,
-the count waits. A key of an unknown vote may belong to another database, so it is kept for as long
+the vote waits. A key of an unknown vote may belong to another database, so it is kept for as long
 as a vote can stay open.
 """
 
@@ -18,6 +18,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from datetime import timedelta
 from pathlib import Path
+from typing import BinaryIO
 
 from nacl.encoding import HexEncoder
 from nacl.exceptions import CryptoError
@@ -37,7 +38,7 @@ from bot.key_places.key_files import (
     write_note,
 )
 from bot.timing.clock import system_clock
-from models.voting.ballot_sealing import KeyLost, StoreAway
+from models.voting.ballot_sealing import KeyLost, KeyState, StoreAway
 
 _SEAL = re.compile(r"[0-9a-f]{32}")
 _HALF_WRITTEN = re.compile(r"\.[a-z0-9_]{8}")
@@ -79,6 +80,16 @@ class KeyStore:
         write_durably(key_file.with_suffix(".veil"), os.urandom(KEY_BYTES))
         write_durably(key_file, bytes(key))
         return key.public_key.encode(HexEncoder).decode()
+
+    def find_state(self, seal: str) -> KeyState:
+        """Look for a vote's key, without reading it."""
+        try:
+            self._open(seal, "key").close()
+        except StoreAway:
+            return KeyState.AWAY
+        except KeyLost:
+            return KeyState.LOST
+        return KeyState.HERE
 
     def unseal(self, seal: str, envelopes: Sequence[bytes]) -> list[bytes | None]:
         """Decrypt envelopes in their order; None stands for one that the key does not open.
@@ -165,9 +176,20 @@ class KeyStore:
 
     def _read(self, seal: str, kind: str) -> bytes:
         try:
+            with self._open(seal, kind) as file:
+                content = file.read(KEY_BYTES + 1)
+        except OSError as error:
+            raise StoreAway from error
+        if len(content) != KEY_BYTES:
+            raise KeyLost
+        return content
+
+    def _open(self, seal: str, kind: str) -> BinaryIO:
+        try:
             for path in self._list_paths(seal, kind):
+                # Unbuffered: a vote reads twice, and each system call hands the interpreter over.
                 with suppress(FileNotFoundError):
-                    return _read_key_file(path)
+                    return path.open("rb", buffering=0)
             is_outside = read_note(self.root, seal) is not None
         except OSError as error:
             raise StoreAway from error
@@ -180,15 +202,6 @@ class KeyStore:
             return (self.root / MARKER).is_file()
         except OSError:
             return False
-
-
-def _read_key_file(path: Path) -> bytes:
-    # Unbuffered: a vote reads twice, and each system call hands the interpreter over.
-    with path.open("rb", buffering=0) as file:
-        content = file.read(KEY_BYTES + 1)
-    if len(content) != KEY_BYTES:
-        raise KeyLost
-    return content
 
 
 def _opened(box: SealedBox[PrivateKey], envelope: bytes) -> bytes | None:

@@ -16,6 +16,7 @@ from handlers.voting.progress import progress_view
 from handlers.voting.progress.interrupted_votes_view import (
     render_held_votes,
     render_restored_votes,
+    render_votes_without_keys,
 )
 from handlers.voting.result_screens.count_receipt import add_count_receipt, add_own_checkpoint
 from handlers.voting.result_screens.results_letters_view import render_results_letter
@@ -33,6 +34,7 @@ from models.voting.queries.motion import load_motion, load_session, may_in_sessi
 from models.voting.queries.open_votes import (
     VoteProgress,
     list_finished_votes,
+    load_opening_progress,
     load_session_progress,
     load_vote_board,
 )
@@ -124,8 +126,10 @@ def _offer_next_count(turn: Turn, result: Screen, session_id: int) -> Screen:
 
 
 def ask_about_interrupted_votes(turn: Turn, motion_id: int) -> Screen | None:
-    """Ask the head about the held or restored votes of this one's opening; None if it has none."""
+    """Ask the head about the interrupted votes of this one's opening; None if it has none."""
     motion = load_motion(turn.session, turn.me, motion_id, Right.RUN)
+    if motion.key_away_since and motion.state is MotionState.OPEN:
+        return tell_of_missing_keys(turn, motion_id)
     motions = list_interrupted_together(turn.session, motion)
     if not motions:
         return None
@@ -134,6 +138,15 @@ def ask_about_interrupted_votes(turn: Turn, motion_id: int) -> Screen | None:
     if boards[0].progress.is_restored:
         return render_restored_votes([board.progress for board in boards], turn.t)
     return render_held_votes(boards, choose_new_end(turn.session, motions, turn.now), turn.t)
+
+
+def tell_of_missing_keys(turn: Turn, motion_id: int) -> Screen | None:
+    """Tell the head which votes of this one's opening wait for their keys; None if none does."""
+    motion = load_motion(turn.session, turn.me, motion_id, Right.RUN)
+    votes = load_opening_progress(turn.session, motion.session_id, motion.opening, turn.now)
+    waiting = [vote for vote in votes if vote.awaits_key]
+    waiting.sort(key=lambda vote: vote.motion_id != motion_id)  # the button is for the first
+    return render_votes_without_keys(waiting, turn.t) if waiting else None
 
 
 def show_session(turn: Turn, session_id: int, page: int, *, offers_cancel: bool = True) -> Screen:

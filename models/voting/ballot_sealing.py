@@ -4,6 +4,7 @@ import hashlib
 import json
 import re
 from collections.abc import Collection, Mapping, Sequence
+from enum import Enum, auto
 from random import Random
 from typing import Any, Protocol
 
@@ -21,6 +22,14 @@ class StoreAway(Exception):  # noqa: N818 - a state of the store, not an error
     """The key store cannot be reached just now (not mounted, no permission): nothing is lost."""
 
 
+class KeyState(Enum):
+    """Whether a vote's key can be read just now, may come back, or is gone for good."""
+
+    HERE = auto()
+    AWAY = auto()
+    LOST = auto()
+
+
 class Keys(Protocol):
     """The key store of open secret votes. A vote is identified by its random `seal`."""
 
@@ -29,6 +38,9 @@ class Keys(Protocol):
 
         Raises OSError if it cannot be stored.
         """
+
+    def find_state(self, seal: str) -> KeyState:
+        """Look for a vote's key, without reading it."""
 
     def unseal(self, seal: str, envelopes: Sequence[bytes]) -> list[bytes | None]:
         """Decrypt envelopes, in order; None for one that this vote's key does not open.

@@ -61,7 +61,7 @@ def test_an_open_vote_is_counted_after_all_moves_and_its_copy_never(home, tmp_pa
 
     with serve(copy):
         reach_deadline(copy)
-        wait_until(lambda: "KeysUnavailable" in (tmp_path / "copy.log").read_text(), "it has tried")
+        wait_until(lambda: load_vote(copy).key_away_since, "it has missed the key")
     assert (load_vote(copy).state, read_keys(tmp_path / "state")) == (MotionState.OPEN, before)
 
     assert run("relocate", tmp_path / "relocated").exit_code == 0

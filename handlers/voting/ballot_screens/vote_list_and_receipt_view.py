@@ -28,6 +28,7 @@ from handlers.toolkit.shortening import shorten_among
 from handlers.voting.wording.correction_words import state_reason
 from handlers.voting.wording.motion_words import (
     as_links,
+    explain_missing_key,
     explain_restored_vote,
     format_numbered_title,
     format_title,
@@ -385,6 +386,8 @@ def _describe_end(state: BallotState, t: Translator) -> Markup:
         return t("The votes were counted at %(when)s.", when=when)
     if state.is_restored:
         return explain_restored_vote(t)
+    if state.is_key_away:
+        return explain_missing_key(t)
     return t("Voting closed at %(when)s. The result will follow after the count.", when=when)
 
 

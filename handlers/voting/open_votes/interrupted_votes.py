@@ -9,7 +9,11 @@ from handlers.toolkit import on
 from handlers.toolkit.route import encode_moment
 from handlers.toolkit.screen import Screen
 from handlers.toolkit.turn import Turn
-from handlers.voting.next_screen import ask_about_interrupted_votes, follow_vote
+from handlers.voting.next_screen import (
+    ask_about_interrupted_votes,
+    follow_vote,
+    tell_of_missing_keys,
+)
 from handlers.voting.open_votes.opening import preview_drafts
 from models.people.access import Right
 from models.voting.actions import interruptions
@@ -22,7 +26,9 @@ from models.voting.tables import RESTORED
 
 @on.letter("vote-interrupted", calls=True)
 def write_interruption_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
-    """Put the choice to the head, if it is still open."""
+    """Tell the head of missing keys or put a choice to her, if that is still true."""
+    if params.get("is_about_key"):
+        return tell_of_missing_keys(turn, params["motion"])
     return ask_about_interrupted_votes(turn, params["motion"])
 
 

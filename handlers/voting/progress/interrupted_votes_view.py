@@ -1,4 +1,4 @@
-"""The head's choice about votes that are held, or that a restore has stopped."""
+"""The head's choice about votes that are held, lack their keys, or were stopped by a restore."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -12,6 +12,7 @@ from handlers.toolkit.route import pack
 from handlers.toolkit.screen import Button, Screen, button, compose, join_lines, join_paragraphs
 from handlers.voting.wording.motion_words import (
     explain_missing_ballots,
+    explain_missing_key,
     explain_restored_vote,
     format_title,
     join_unit_names,
@@ -27,6 +28,8 @@ def explain_interruption(votes: Sequence[VoteProgress], t: Translator) -> Markup
     """Say why these votes of one opening are not counted."""
     if votes[0].is_restored:
         return explain_restored_vote(t)
+    if votes[0].awaits_key:
+        return explain_missing_key(t)
 
     units = {unit.unit_id: unit for vote in votes for unit in vote.unheard}
     if not units:
@@ -38,15 +41,6 @@ def render_held_votes(boards: Sequence[VoteBoard], new_end: datetime, t: Transla
     """Ask whether held votes are extended or counted."""
     votes = [board.progress for board in boards]
     first = votes[0]
-    lines = [
-        t(
-            "%(title)s (%(voted)s of %(all)s units have voted)",
-            title=format_title(vote.title, vote.round, t, _TITLE_LENGTH),
-            voted=vote.voted,
-            all=len(vote.roll),
-        )
-        for vote in votes
-    ]
     lacks_quorum = not all(board.has_quorum for board in boards)
     explanation = join_lines(
         explain_interruption(votes, t),
@@ -57,13 +51,14 @@ def render_held_votes(boards: Sequence[VoteBoard], new_end: datetime, t: Transla
         ),
     )
     layout = Layout(
-        t("Extend the vote, or count it?"), body=join_paragraphs(_join_votes(lines, t), explanation)
+        t("Extend the vote, or count it?"),
+        body=join_paragraphs(_list_turnouts(votes, t), explanation),
     )
 
     label = t("Keep it open until %(when)s", when=t.moment(new_end))
     extend = button(label, "voting.resume", first.motion_id, first.closes_at, style="primary")
     count = button(t("Count the votes now"), "voting.count_held", first.motion_id, first.closes_at)
-    return _compose_choice(first, layout, extend, count, t)
+    return _compose_choice(first, layout, (extend, count), t)
 
 
 def render_restored_votes(votes: Sequence[VoteProgress], t: Translator) -> Screen:
@@ -77,7 +72,33 @@ def render_restored_votes(votes: Sequence[VoteProgress], t: Translator) -> Scree
 
     repeat = button(t("Repeat the vote"), "voting.drop", first.motion_id, 1, style="primary")
     cancel = button(t("Cancel the vote"), "voting.drop", first.motion_id, 0)
-    return _compose_choice(first, layout, repeat, cancel, t)
+    return _compose_choice(first, layout, (repeat, cancel), t)
+
+
+def render_votes_without_keys(votes: Sequence[VoteProgress], t: Translator) -> Screen:
+    """Say that votes wait for their keys. Cancelling takes the usual way, with its consent."""
+    first = votes[0]
+    advice = t("Please tell the administrator. If the key cannot be found, cancel the vote.")
+    layout = Layout(
+        t("The secret vote is paused"),
+        body=join_paragraphs(_list_turnouts(votes, t), join_lines(explain_missing_key(t), advice)),
+    )
+
+    cancel = button(t("Cancel the vote"), "voting.voiding", first.motion_id)
+    return _compose_choice(first, layout, (cancel,), t)
+
+
+def _list_turnouts(votes: Sequence[VoteProgress], t: Translator) -> Markup:
+    lines = [
+        t(
+            "%(title)s (%(voted)s of %(all)s units have voted)",
+            title=format_title(vote.title, vote.round, t, _TITLE_LENGTH),
+            voted=vote.voted,
+            all=len(vote.roll),
+        )
+        for vote in votes
+    ]
+    return _join_votes(lines, t)
 
 
 def _join_votes(lines: Sequence[Markup], t: Translator) -> Markup:
@@ -87,11 +108,11 @@ def _join_votes(lines: Sequence[Markup], t: Translator) -> Markup:
 
 
 def _compose_choice(
-    vote: VoteProgress, layout: Layout, main: Button, other: Button, t: Translator
+    vote: VoteProgress, layout: Layout, choices: Sequence[Button], t: Translator
 ) -> Screen:
     return compose(
         layout,
-        ((main,), (other,), (home_button(t),)),
+        (*((choice,) for choice in choices), (home_button(t),)),
         route=pack("voting.show", vote.motion_id),
         topic=make_turnout_topic(vote.motion_id),
         link=button(t("Decide on the vote"), "voting.show", vote.motion_id, style="primary"),

@@ -55,7 +55,7 @@ ABOVE_BUTTONS = 200
 """Characters of a list of units that still leave the buttons on a phone's screen."""
 _STEPS_BELOW_LIST = 2
 LATE = timedelta(minutes=2)
-"""A count that is later than this is waiting for the key store."""
+"""A count that is later than this is reported as delayed."""
 _ROUND_UP = timedelta(seconds=59)
 
 
@@ -159,7 +159,7 @@ def list_vote_warnings(state: VoteBoard, now: datetime, t: Translator) -> tuple[
     if vote.is_interrupted:
         return list_warnings([explain_interruption([vote], t)])
     if is_count_overdue(vote, now):
-        return list_warnings([_explain_late_count(vote, t)])
+        return list_warnings([t("⚠️ The count is delayed. No votes have been lost.")])
     if not hand_list or state.awaits_witness or not vote.takes_votes(now):
         return ()
     objectors = [unit for unit in vote.roll if unit.unit_id in hand_list.objectors]
@@ -305,15 +305,6 @@ def is_count_overdue(progress: VoteProgress, now: datetime) -> bool:
         and progress.form is not VotingForm.PAPER
         and not progress.is_restored
         and now >= progress.closes_at + LATE
-    )
-
-
-def _explain_late_count(vote: VoteProgress, t: Translator) -> Markup:
-    if vote.form is not VotingForm.SECRET:
-        return t("⚠️ The count is delayed. No votes have been lost.")
-    return t(
-        "⚠️ The votes cannot be counted yet, because the key store is unavailable. No ballots "
-        "have been lost. Please tell the administrator."
     )
 
 

@@ -22,8 +22,9 @@ from models.shared.dates import get_local_date
 from models.shared.hearing import PROGRAM, Gap, find_last_heartbeat, forget_hearings
 from models.shared.messaging_tables import IS_WAITING, Card, Letter, LetterState
 from models.shared.restores import Restore
-from models.voting.actions.interruptions import make_up_for_gap_in_votes
+from models.voting.actions.interruptions import make_up_for_gap_in_votes, record_key_change
 from models.voting.actions.open_votes import SOON
+from models.voting.ballot_sealing import Keys
 from models.voting.queries.ballot_letters import map_ballot_letters
 from models.voting.queries.interruptions import (
     ENDS_BY_CLOCK,
@@ -62,6 +63,19 @@ def make_up_for_crash(session: Session, gap: Gap) -> None:
     if not _is_long_after_heartbeat(gap.until, gap):  # a longer gap is found by the channel's time
         make_up_for_gap_in_votes(session, gap)
     _send_ballots_again(session, gap, [gap.channel], _is_long_after_heartbeat)
+
+
+def follow_key_changes(
+    session: Session, keys: Keys, motion_ids: Sequence[int], now: datetime
+) -> None:
+    """Let votes wait whose keys are away, and call the voters of those whose keys are back.
+
+    Who: the scheduler, before it counts. Repeating it changes nothing.
+    """
+    for motion_id in motion_ids:
+        if gap := record_key_change(session, keys, motion_id, now):
+            motion = session.get_one(Motion, motion_id)
+            _call_missing_voters(session, motion, gap, _list_losing_channels(gap), _is_sent_lately)
 
 
 def record_restore(session: Session, now: datetime) -> Restore:
@@ -147,18 +161,28 @@ def _send_ballots_again(
         return voters
 
     for motion in session.exec(select(Motion).where(ENDS_BY_CLOCK).order_by(col(Motion.id))).all():
-        missing = list_voters(list_missing_units(session, motion, gap.until))
-        accounts = list_chat_accounts(session, missing, channels)
-        people = {account.person_id for account in accounts}
-        called = {
-            person_id
-            for person_id, letters in map_ballot_letters(session, motion, sorted(people)).items()
-            for letter in letters
-            if letter.state == LetterState.WAITING or is_fresh(letter.made_at, gap)
-        }
-        _send_ballot_again(session, motion, gap, sorted(people - called))
-        voters |= people
+        voters |= _call_missing_voters(session, motion, gap, channels, is_fresh)
     return voters
+
+
+def _call_missing_voters(
+    session: Session,
+    motion: Motion,
+    gap: Gap,
+    channels: Sequence[str],
+    is_fresh: Callable[[datetime, Gap], bool],
+) -> set[int]:
+    missing = list_voters(list_missing_units(session, motion, gap.until))
+    accounts = list_chat_accounts(session, missing, channels)
+    people = {account.person_id for account in accounts}
+    called = {
+        person_id
+        for person_id, letters in map_ballot_letters(session, motion, sorted(people)).items()
+        for letter in letters
+        if letter.state == LetterState.WAITING or is_fresh(letter.made_at, gap)
+    }
+    _send_ballot_again(session, motion, gap, sorted(people - called))
+    return people
 
 
 def _send_ballot_again(session: Session, motion: Motion, gap: Gap, people: Sequence[int]) -> None:

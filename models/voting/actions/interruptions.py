@@ -4,6 +4,9 @@ The first gap that hits the deadline extends the vote. After a second one, or wh
 dead, the vote is *held*: it still takes ballots, and the head chooses between counting and
 extending. If she does neither, it is counted at the end of the next working day. A vote is
 also held for a unit whose ballot Zalo has refused to send.
+
+A secret vote takes no ballots while its key is out of reach. It waits for as long as that lasts,
+and that time is then a gap for all its voters.
 """
 
 from collections.abc import Mapping, Sequence
@@ -19,8 +22,8 @@ from models.people.outbox import enqueue_daytime_letters, enqueue_letters
 from models.people.queries.delivery_settings import find_quiet_hours_ends
 from models.shared import audit_verbs
 from models.shared.audit import write_audit_entry
-from models.shared.dates import compute_working_day_end
-from models.shared.hearing import Gap
+from models.shared.dates import compute_working_day_end, get_local_date
+from models.shared.hearing import PROGRAM, Gap
 from models.voting.actions.counting import close_due
 from models.voting.actions.open_votes import (
     MADE_UP,
@@ -29,10 +32,11 @@ from models.voting.actions.open_votes import (
     record_unheard_units,
     tell_of_extension,
 )
-from models.voting.ballot_sealing import Keys
+from models.voting.ballot_sealing import Keys, KeyState
 from models.voting.queries.ballot_letters import find_units_without_ballot
 from models.voting.queries.interruptions import (
     ENDS_BY_CLOCK,
+    NEEDS_KEY,
     find_automatic_extension,
     find_dependent_units,
     list_interrupted_together,
@@ -201,10 +205,67 @@ def _wait_for_units(session: Session, motion: Motion, units: set[int], now: date
     record_unheard_units(session, motion, "held", now)
 
     invalidate_motion_screens(session, [motion], by=None)
+    _tell_heads(session, motion, f"{motion.closes_at}:{motion.held_until:%F}", now)
+
+
+def _tell_heads(
+    session: Session, motion: Motion, event: str, now: datetime, **params: object
+) -> None:
+    """Queue one letter about an `event` for all votes of this one's opening."""
     enqueue = enqueue_letters if _is_in_session(session, motion, now) else enqueue_daytime_letters
-    key = f"{motion.session_id}:{motion.opening}:{motion.closes_at}"
+    key = f"{motion.session_id}:{motion.opening}:{event}"
     heads = list_vote_heads(session, motion, now)
-    enqueue(session, now, "vote-interrupted", key, heads, motion=motion.id)
+    enqueue(session, now, "vote-interrupted", key, heads, motion=motion.id, **params)
+
+
+# -- when a key goes or returns -------------------------------------------------------------------
+
+
+def record_key_change(session: Session, keys: Keys, motion_id: int, now: datetime) -> Gap | None:
+    """Let a vote wait for a key that is away, or go on; return the gap that a key's return ends.
+
+    Who: the scheduler, in any process. Repeating it changes nothing.
+    """
+    running = select(Motion).where(Motion.id == motion_id, NEEDS_KEY).with_for_update()
+    motion = session.exec(running.execution_options(populate_existing=True)).first()
+    if motion is None:
+        return None
+
+    state = keys.find_state(motion.seal)
+    since = motion.key_away_since
+    if since is None:
+        if state is KeyState.AWAY:
+            _wait_for_key(session, motion, now)
+        return None
+    if state is KeyState.AWAY:
+        return None
+
+    motion.key_away_since = None
+    invalidate_motion_screens(session, [motion], by=None)
+    if state is KeyState.LOST:  # more time would help nobody
+        return None
+    gap = Gap(PROGRAM, since, now)
+    _make_up_for_missing_key(session, motion, gap)
+    return gap
+
+
+def _wait_for_key(session: Session, motion: Motion, now: datetime) -> None:
+    _, closes_at = _get_times(motion)
+    # A key that is missed only at the count may have gone before the end.
+    motion.key_away_since = min(now, motion.held_until or closes_at)
+    invalidate_motion_screens(session, [motion], by=None)
+    # By the day, so that a disk which comes and goes does not flood the head.
+    _tell_heads(session, motion, f"key:{get_local_date(now)}", now, is_about_key=True)
+
+
+def _make_up_for_missing_key(session: Session, motion: Motion, gap: Gap) -> None:
+    if motion.held_until is None:
+        _make_up_for_gap(session, motion, gap)
+    elif motion.held_until <= gap.reach:  # the time for which it was held begins anew
+        motion.held_until = None
+        missing = list_missing_units(session, motion, gap.until)
+        if missing:
+            _wait_for_units(session, motion, {unit.unit_id for unit in missing}, gap.until)
 
 
 # -- the head's choice ----------------------------------------------------------------------------

@@ -25,6 +25,7 @@ def stop_restored_votes(session: Session, now: datetime) -> list[Motion]:
     for motion in motions:
         motion.void_why = RESTORED
         motion.held_until = None
+        motion.key_away_since = None
         motion.unheard_units = []
         session.execute(delete(Envelope).where(col(Envelope.motion_id) == motion.id))
 

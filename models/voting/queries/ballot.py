@@ -125,6 +125,7 @@ class BallotState:
     is_poll: bool
     is_restored: bool
     """It was open in a restored backup, and can only be cancelled."""
+    is_key_away: bool
     ranking: tuple[RankedUnit, ...]
     terms: MotionTerms | None
     takes_objections: bool
@@ -208,6 +209,7 @@ _MOTIONS = (
         Motion.opening,
         BALLOTS_END,
         Motion.void_why,
+        Motion.key_away_since,
         Motion.closed_at,
         Motion.seal,
         Motion.sha256,
@@ -416,6 +418,7 @@ def _read_state(
         closes_at=motion.closes_at,
         closed_at=motion.closed_at,
         is_restored=motion.void_why == RESTORED,
+        is_key_away=motion.key_away_since is not None,
         seal=motion.seal,
         sha256=motion.sha256,
         file_name=motion.file_name,

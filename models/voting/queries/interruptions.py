@@ -1,4 +1,4 @@
-"""Which votes a gap in hearing or a restore concerns, and which units it has shut out."""
+"""Which votes a gap in hearing, a restore or a missing key concerns, and who was shut out."""
 
 from collections.abc import Collection, Sequence
 from datetime import datetime
@@ -11,6 +11,7 @@ from models.shared.audit import Audit
 from models.shared.audit_verbs import ABSENCE
 from models.shared.dates import get_local_date
 from models.shared.hearing import PROGRAM
+from models.voting.ballot_sealing import Keys, KeyState
 from models.voting.queries.motion import list_opened_together, list_units_in_room
 from models.voting.queries.open_votes import (
     OnRoll,
@@ -26,8 +27,25 @@ ENDS_BY_CLOCK = (
     (col(Motion.state) == MotionState.OPEN)
     & (col(Motion.form) != VotingForm.PAPER)
     & (col(Motion.void_why) != RESTORED)
+    & col(Motion.key_away_since).is_(None)
 )
 """Selects the votes that the scheduler counts when their time is over."""
+NEEDS_KEY = (
+    (col(Motion.state) == MotionState.OPEN)
+    & (col(Motion.form) == VotingForm.SECRET)
+    & (col(Motion.void_why) != RESTORED)
+)
+"""Selects the votes that take ballots and are counted only with their keys."""
+
+
+def list_key_changes(session: Session, keys: Keys) -> list[int]:
+    """List the ids of the votes whose keys have gone out of reach, or are no longer away."""
+    votes = select(Motion.id, Motion.seal, Motion.key_away_since).where(NEEDS_KEY)
+    return [
+        motion_id
+        for motion_id, seal, away_since in session.exec(votes.order_by(col(Motion.id)))
+        if (keys.find_state(seal) is KeyState.AWAY) != (away_since is not None)
+    ]
 
 
 def find_next_deadline(session: Session, after: datetime) -> datetime | None:
@@ -81,5 +99,6 @@ def list_interrupted_together(session: Session, motion: Motion) -> list[Motion]:
     return [
         other
         for other in list_opened_together(session, motion.session_id, motion.opening)
-        if other.state is MotionState.OPEN and (other.held_until or other.void_why == RESTORED)
+        if other.state is MotionState.OPEN and not other.key_away_since
+        if other.held_until or other.void_why == RESTORED
     ]

@@ -99,12 +99,19 @@ class VoteProgress:
     is_restored: bool
     """It was open in a restored backup, and can only be cancelled."""
     held_until: datetime | None = None
+    key_away_since: datetime | None
     unheard_ids: frozenset[int]
 
     @property
+    def awaits_key(self) -> bool:
+        """Whether it is secret, and stands still because its key is out of reach."""
+        return self.is_open and self.key_away_since is not None
+
+    @property
     def is_interrupted(self) -> bool:
-        """Whether it waits for the head's decision, after a lost connection or a restore."""
-        return self.is_open and (self.is_restored or self.held_until is not None)
+        """Whether it waits for its key, or for the head after a lost connection or a restore."""
+        awaits_head = self.is_open and (self.is_restored or self.held_until is not None)
+        return awaits_head or self.awaits_key
 
     @property
     def unheard(self) -> tuple[OnRoll, ...]:

@@ -10,7 +10,7 @@ import pytest
 from sqlalchemy import event
 from sqlalchemy.exc import DBAPIError
 
-from bot.jobs.vote_counting import RETRY_AFTER, VoteCounter
+from bot.jobs.vote_counting import VoteCounter
 from models.record.tables import RecordEntry
 from models.shared.messaging_tables import Inbox, Letter
 from models.voting.actions.counting import close_due
@@ -300,8 +300,6 @@ async def test_a_store_that_is_away_is_waited_for(town):
     assert await clock.count_due_votes() == 0
     assert town.motion(motion_id).state is MotionState.OPEN
     away.rename(town.keys.root)
-    assert await clock.count_due_votes() == 0  # it is put aside for a while
-    town.now += RETRY_AFTER
     assert await clock.count_due_votes() == 1
     assert len(town.rows(Ballot)) == UNITS
 
