@@ -16,6 +16,7 @@ from models.people.queries.login_owners import (
     list_others_reminded,
     list_stranded_seats,
     may_invite_another,
+    must_confirm_unit,
 )
 from models.people.queries.logins import (
     InvitationState,
@@ -27,20 +28,44 @@ from models.people.tables import Mandate, identify_channel
 from models.voting.queries.voters import find_uncast_ballot
 
 
-def confirm_joining(turn: Turn, state: InvitationState, *, is_newcomer: bool = False) -> Screen:
-    """Ask before a code is used. `is_newcomer`: its holder has said that he is not the owner."""
+def confirm_joining(turn: Turn, state: InvitationState) -> Screen:
+    """Ask the first question about a code that has just been presented."""
     t = choose_words(turn, state)
     owner = turn.person
-    if owner and is_newcomer and (warning := _warn_of_lockout(turn, owner, state.displaces)):
-        question = shared_login_view.confirm_lockout(state.invitation_id, owner.name, warning, t)
-        return _keep_off_home(turn, question)
-    if owner and may_invite_another(state, owner):
-        channel = identify_channel(turn.chat_id)
-        return _keep_off_home(turn, shared_login_view.ask_who_joins(state, owner.name, channel, t))
-    if turn.by_zalo:
-        loss = _say_reminders_end(turn, state.person_name, t)
-        return welcome_view.confirm_joining_in_zalo(state, loss, t)
-    return welcome_view.confirm_joining(state, t)
+    if owner is None:
+        if turn.by_zalo:
+            loss = _say_reminders_end(turn, state.person_name, t)
+            return welcome_view.confirm_joining_in_zalo(state, loss, t)
+        return welcome_view.confirm_joining(state, t)
+
+    if not must_confirm_unit(turn.session, state, owner):
+        return ask_who_joins(turn, state, owner)
+    # Under her own name no second question follows, which would say what the code takes.
+    is_last = not may_invite_another(state, owner)
+    warning = welcome_view.warn_of_held_seat(state, t) if turn.by_zalo and is_last else Markup()
+    return _keep_off_home(turn, shared_login_view.confirm_unit(state, warning, t))
+
+
+def ask_who_joins(turn: Turn, state: InvitationState, owner: Actor) -> Screen:
+    """Ask whether the login's owner or somebody new is writing, once the unit is settled."""
+    channel = identify_channel(turn.chat_id)
+    t = choose_words(turn, state)
+    return _keep_off_home(turn, shared_login_view.ask_who_joins(state, owner.name, channel, t))
+
+
+def confirm_lockout(turn: Turn, state: InvitationState, owner: Actor) -> Screen | None:
+    """Ask a newcomer before he takes the owner's last way in; None if she has another."""
+    warning = _warn_of_lockout(turn, owner, state.displaces)
+    if not warning:
+        return None
+    t = choose_words(turn, state)
+    question = shared_login_view.confirm_lockout(state.invitation_id, owner.name, warning, t)
+    return _keep_off_home(turn, question)
+
+
+def is_unit_settled(turn: Turn, state: InvitationState, owner: Actor) -> bool:
+    """Say whether the writer has said yes about the code's unit, or need not be asked."""
+    return "is_of_unit" in turn.kept or not must_confirm_unit(turn.session, state, owner)
 
 
 def _keep_off_home(turn: Turn, question: Screen) -> Screen:
@@ -89,8 +114,17 @@ def recall_confirmation(turn: Turn) -> Screen | None:
         state = find_valid_invitation(turn.session, invitation_id, turn.now, turn.today)
         if state is None:
             raise InvitationOver
-        return confirm_joining(turn, state, is_newcomer="is_newcomer" in turn.kept)
+        return _recall_question(turn, state)
     if code_hash := turn.kept_text("way"):
         offer = logins.recall_offer(turn.session, turn.chat_id, code_hash, turn.now, turn.today)
         return confirm_login(turn, offer) if offer else None
     return None
+
+
+def _recall_question(turn: Turn, state: InvitationState) -> Screen:
+    owner = turn.person
+    if owner is None or not is_unit_settled(turn, state, owner):
+        return confirm_joining(turn, state)
+    if "is_newcomer" in turn.kept and (question := confirm_lockout(turn, state, owner)):
+        return question
+    return ask_who_joins(turn, state, owner)

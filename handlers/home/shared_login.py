@@ -3,7 +3,12 @@
 from dataclasses import replace
 
 from handlers.home import home
-from handlers.home.code_questions import confirm_joining
+from handlers.home.code_questions import (
+    ask_who_joins,
+    confirm_joining,
+    confirm_lockout,
+    is_unit_settled,
+)
 from handlers.people.consent import render_claim
 from handlers.people.representatives_view import make_placeholder_name
 from handlers.toolkit import on
@@ -12,9 +17,8 @@ from handlers.toolkit.turn import LoginMoved, Turn
 from models.people.access import Actor
 from models.people.actions import joining
 from models.people.outbox import note_actor
-from models.people.queries.login_owners import list_stranded_seats
-from models.people.queries.logins import InvitationState, find_valid_invitation
-from models.people.refusals import ConsentNeeded, InvitationOver
+from models.people.queries.logins import InvitationState
+from models.people.refusals import ConsentNeeded
 from models.people.rules.consent import Newcomer
 from models.voting.actions.stand_ins import ask_consent_in_hall
 from models.voting.actions.voters.leaving import hold_back_successor
@@ -30,17 +34,16 @@ def join_as_newcomer(turn: Turn, invitation_id: int, may_lock_out: bool) -> Scre
     owner = turn.person
     if owner is None or turn.kept.get("invitation") != invitation_id:
         return home.show_earlier_outcome(turn, invitation_id)
-    invitation = find_valid_invitation(turn.session, invitation_id, turn.now, turn.today)
-    if invitation is None:
-        raise InvitationOver
+    invitation = home.load_presented_invitation(turn, invitation_id)
+    if not is_unit_settled(turn, invitation, owner):
+        return confirm_joining(turn, invitation)
 
     note_actor(turn.session, None)  # the letters to her are not about an act of her own
     if handover := hold_back_successor(turn.session, invitation_id, turn.now):
         sentence = VoteBeforeLeaving(handover.voter).describe(turn.t)
-        return confirm_joining(turn, invitation).with_notice("⚠️ " + sentence)
-    stranded = list_stranded_seats(turn.session, owner, turn.now, ending=invitation.displaces)
-    if stranded and not may_lock_out:
-        return confirm_joining(turn, invitation, is_newcomer=True)
+        return ask_who_joins(turn, invitation, owner).with_notice("⚠️ " + sentence)
+    if not may_lock_out and (question := confirm_lockout(turn, invitation, owner)):
+        return question
 
     newcomer = Newcomer(turn.device, may_lock_out, _choose_name(turn, owner, invitation))
     try:

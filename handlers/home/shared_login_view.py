@@ -15,6 +15,30 @@ from models.people.queries.logins import InvitationState
 from models.shared.text import is_placeholder_name
 
 
+def confirm_unit(invitation: InvitationState, warning: Markup, t: Translator) -> Screen:
+    """Ask in a known person's login whether the writer speaks for the code's unit.
+
+    Neither answer is the main one: she may only be trying a code that she is to forward.
+    """
+    layout = Layout(
+        welcome_view.ask_about_unit(invitation, t),
+        context=invitation.cluster_name,
+        body=join_paragraphs(_describe_code(invitation, t), warning),
+    )
+    rows = (
+        (button(t("Yes, that is right"), "join.accept", invitation.invitation_id),),
+        (button(t("No, it is somebody else's code"), "join.decline"),),
+    )
+    return compose(layout, rows, route="home.show", kept={"invitation": invitation.invitation_id})
+
+
+def _describe_code(invitation: InvitationState, t: Translator) -> Markup:
+    return join_lines(
+        welcome_view.name_invited_person(invitation, t),
+        welcome_view.describe_invited_seat(invitation, t),
+    )
+
+
 def ask_who_joins(invitation: InvitationState, owner: str, channel: str, t: Translator) -> Screen:
     """Ask whether the login's owner or somebody new is using a code. Neither is the main answer."""
     invited = invitation.person_name
@@ -28,10 +52,7 @@ def ask_who_joins(invitation: InvitationState, owner: str, channel: str, t: Tran
         t("Who are you?"),
         context=invitation.cluster_name,
         body=join_paragraphs(
-            join_lines(
-                welcome_view.name_invited_person(invitation, t),
-                welcome_view.describe_invited_seat(invitation, t),
-            ),
+            _describe_code(invitation, t),
             _describe_login(owner, channel, t),
             channel == "zalo" and welcome_view.describe_zalo_exposure(t),
         ),
@@ -41,7 +62,16 @@ def ask_who_joins(invitation: InvitationState, owner: str, channel: str, t: Tran
         (button(as_owner, "join.same", invitation.invitation_id),),
         welcome_view.make_decline_row(t),
     )
-    return compose(layout, rows, route="home.show", kept={"invitation": invitation.invitation_id})
+    kept = {"invitation": invitation.invitation_id, "is_of_unit": True}
+    return compose(layout, rows, route="home.show", kept=kept)
+
+
+def say_code_is_for_colleague(invitation: InvitationState, t: Translator) -> Markup:
+    """Tell a unit's present or former holder why her name has not used the code."""
+    return t(
+        "⚠️ This code is for %(who)s. If it was meant for you, ask for one in your own name.",
+        who=address_as_comrade(invitation.person_name, t),
+    )
 
 
 def _describe_login(owner: str, channel: str, t: Translator) -> Markup:
@@ -84,7 +114,7 @@ def confirm_lockout(invitation_id: int, owner: str, warning: Markup, t: Translat
         (button(t("Sign out, and join here"), "join.new", invitation_id, 1, style="danger"),),
         (button(t("No, leave it as it is"), "join.decline"),),
     )
-    kept = {"invitation": invitation_id, "is_newcomer": True}
+    kept = {"invitation": invitation_id, "is_of_unit": True, "is_newcomer": True}
     return compose(layout, rows, route="home.show", kept=kept)
 
 

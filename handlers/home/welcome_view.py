@@ -10,6 +10,7 @@ from handlers.toolkit.layout import Layout
 from handlers.toolkit.screen import Button, Screen, button, compose, join_lines, join_paragraphs
 from models.people.queries.logins import InvitationState, LinkOffer
 from models.people.refusals import InvitationOver
+from models.people.tables import Role
 from models.shared.refusals import Refusal
 from models.shared.text import is_placeholder_name
 
@@ -62,13 +63,22 @@ def describe_invited_seat(state: InvitationState, t: Translator) -> str:
     return Markup("{} · {}").format(role, state.unit_name) if state.unit_name else role
 
 
+def ask_about_unit(state: InvitationState, t: Translator) -> Markup:
+    """Ask whether the writer is the one who speaks for an invitation's unit."""
+    if state.role == Role.OBSERVER:
+        return t("Do you work for the standing body?")
+    if state.role == Role.LEADER:
+        return t("Are you the leader or the representative of %(unit)s?", unit=state.unit_name)
+    return t("Do you take part for %(unit)s?", unit=state.unit_name)
+
+
 def confirm_joining(state: InvitationState, t: Translator) -> Screen:
     """Say whom an invitation is for, and ask to confirm before it is used."""
     layout = Layout(
         name_invited_person(state, t),
         context=state.cluster_name,
         body=describe_invited_seat(state, t),
-        question=t("Is this right?"),
+        question=ask_about_unit(state, t),
     )
     yes = button(t("Yes, that is right"), "join.accept", state.invitation_id, style="primary")
     rows = ((yes,), make_decline_row(t))
@@ -96,6 +106,19 @@ def _advise_adding_zalo(t: Translator) -> Markup:
     )
 
 
+def warn_of_held_seat(state: InvitationState, t: Translator) -> Markup:
+    """Say in Zalo that another device loses the seat; nothing if nobody has joined for it."""
+    if not state.is_held:
+        return Markup()
+    return join_lines(
+        t(
+            "⚠️ This seat is in use on another device. If you join here, that device will lose "
+            "access."
+        ),
+        _advise_adding_zalo(t),
+    )
+
+
 def confirm_joining_in_zalo(state: InvitationState, loss: Markup, t: Translator) -> Screen:
     """Name an invitation's seat and what passes through Zalo, and ask to agree to both.
 
@@ -103,15 +126,8 @@ def confirm_joining_in_zalo(state: InvitationState, loss: Markup, t: Translator)
     """
     name = role_name(state.role, t) if is_placeholder_name(state.person_name) else state.person_name
     seat = Markup(", ").join(filter(None, (name, state.unit_name, state.cluster_name)))
-    warning = join_lines(
-        t(
-            "⚠️ This seat is in use on another device. If you join here, that device will lose "
-            "access."
-        ),
-        _advise_adding_zalo(t),
-    )
     yes = button(t("Yes, I agree to join"), "join.accept", state.invitation_id, style="primary")
-    screen = _ask_zalo_consent(seat, join_paragraphs(state.is_held and warning, loss), yes, t)
+    screen = _ask_zalo_consent(seat, join_paragraphs(warn_of_held_seat(state, t), loss), yes, t)
     return replace(screen, kept={"invitation": state.invitation_id})
 
 
@@ -161,8 +177,8 @@ def render_declined_invitation(t: Translator, presented: object) -> Screen:
     layout = Layout(
         t("Nothing has been confirmed"),
         body=t(
-            "The code and its link still work. If they are somebody else's, please tell the head "
-            "of the cluster."
+            "The code and its link still work. If they are somebody else's, please forward them to "
+            "that person, or tell the head of the cluster."
         ),
         question=t("If it is yours after all, just send the code again."),
     )

@@ -23,6 +23,7 @@ async def join_twice(stage, first, second, cluster=CLUSTER):
     """Return the Zalo chat of somebody who leads both units; the second seat is selected."""
     (chat,) = await join_without_page(stage, first)
     await chat.send(stage.code_for(second, cluster=cluster))
+    await chat.send("đúng")
     await chat.choose(f"Tôi là {name_last_joiner(stage)}")
     return chat
 
@@ -74,6 +75,7 @@ async def join_twice_on_page(stage, url, first, second):
     """Return the browser of somebody who leads both units; the second seat is selected."""
     visitor = await Visitor(stage, url).joins(first)
     await visitor.say(f"/start {stage.code_for(second)}")
+    await visitor.tap("Đúng")
     await visitor.tap(f"Tôi là {name_last_joiner(stage)}")
     return visitor
 

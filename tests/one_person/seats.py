@@ -168,7 +168,7 @@ class SeatRules(OnePerson):
         if browser is None:
             self.browsers.append(browser := self.stage.stranger())
         self.run(browser.send(f"/start {code}"))
-        for _ in range(2):  # a newcomer may be warned before he takes somebody's only browser
+        for _ in range(3):  # the unit, who is writing, and the warning of a lockout
             offers = read_offers(
                 browser.at(browser.card_id), ("join.accept", "join.same", "join.new")
             )

@@ -62,8 +62,14 @@ async def use(phone, code):
 
 async def accept(phone):
     """Confirm an invitation; whoever has joined before takes its seat as herself."""
-    is_asked = phone.stage.rows(Card, chat_id=phone.user_id, route="join.again")
-    await phone.tap(f"Tôi là {actor(phone).name}" if is_asked else "Đúng")
+    if not _is_asked_who(phone):
+        await phone.tap("Đúng")
+    if _is_asked_who(phone):
+        await phone.tap(f"Tôi là {actor(phone).name}")
+
+
+def _is_asked_who(phone):
+    return any("is_of_unit" in card.kept for card in phone.stage.rows(Card, chat_id=phone.user_id))
 
 
 def name_last_joiner(stage):

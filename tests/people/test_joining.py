@@ -202,7 +202,7 @@ async def test_an_unclear_reply_keeps_the_confirmation_and_does_not_join(stage):
     for text in ("dạ để tôi xem đã", "da de toi xem da"):
         await phone.send(text)
 
-        assert "Thông tin trên có đúng không?" in phone.card
+        assert "Đồng chí có đúng là lãnh đạo hoặc đại diện của" in phone.card
         assert f"bấm “{phone.buttons[0]}”" in phone.card
 
     assert not stage.rows(Account)

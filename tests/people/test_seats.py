@@ -185,13 +185,18 @@ async def test_a_pin_brings_the_holder_back_at_once_and_a_former_holder_only_by_
     def come_back():
         code = invite(head, mandate)
         stage.do(lambda s: pins.restore_seat_by_pin(s, code, person, stage.clock(), stage.rng))
+        return code
 
     come_back()
 
     assert not stage.rows(ConsentRequest)
 
     successor = await use(stage.stranger(), stage.code_for("Kho bạc"))
-    come_back()
+    code = come_back()
+
+    assert not stage.rows(ConsentRequest)
+
+    await use(leader, code)
 
     assert seat(leader) is None
 

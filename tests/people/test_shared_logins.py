@@ -211,17 +211,18 @@ async def test_she_still_counts_as_joined_so_that_no_code_makes_anybody_her(stag
 
 async def test_she_takes_a_seat_under_another_name_by_saying_who_she_is(stage, office):
     await office.present(stage.code_for("Hải quan"))
+    await office.send("đúng")
     await office.choose(f"Tôi là {HER}")
 
     assert find_seat(stage, "Hải quan").person_id == office.her
     assert count_logins(stage, office.her) == 1
 
 
-async def test_under_her_own_name_she_is_not_asked(stage, office):
+async def test_under_her_own_name_she_is_asked_only_about_the_unit(stage, office):
     rename_holder(stage, find_seat(stage, cluster=OTHER_CLUSTER), "Pham Anh Toan")
     await office.present(stage.code_for(UNIT, cluster=OTHER_CLUSTER))
 
-    assert ASKED not in await office.read()
+    assert "lãnh đạo hoặc đại diện của Kho bạc" in await office.read()
 
     await office.send("đúng")
 
@@ -392,6 +393,7 @@ async def test_only_that_browser_moves_and_her_other_one_is_told(either_stage):
         stage.do(lambda s: s.add(PushSubscription(device=device.token_hash, since=now, **keys)))
         stage.do(lambda s: s.add(Pin(person_id=her, hashed="", made_at=now)))
         await pc.enter(stage.code_for("Hải quan"))
+        await pc.tap("Đúng")
         await phone.look("/")
 
         assert ASKED not in phone.card

@@ -293,8 +293,13 @@ class Door:
         except Refusal:  # used meanwhile
             return await self.entry(request, code, 422)
         await self._store_language(request, number)
-        await self._say(number, f"/start {JOINED}", read_chosen_language(request))
-        return self._admit(request, token, Arrival.read(request))
+        is_unused = await self._database.run(partial(_is_valid_invitation, code=code, now=now))
+        opens = f"/start {code if is_unused else JOINED}"
+        await self._say(number, opens, read_chosen_language(request))
+        arrival = Arrival.read(request)
+        if is_unused:  # the question about it is her latest screen
+            arrival = Arrival("/s/", arrival.language)
+        return self._admit(request, token, arrival)
 
     async def _refuse_pin(self, request: Request, people: Sequence[int]) -> NoReturn:
         await self._database.run(partial(pins.report_wrong_pin, people=people, now=self._clock()))
@@ -503,6 +508,12 @@ class Door:
 
 def _whose(pin: str, known: list[pins.Known]) -> int | None:
     return next((person_id for person_id, rests in known if verify_pin(pin, rests)), None)
+
+
+def _is_valid_invitation(session: Session, code: str, now: datetime) -> bool:
+    code_hash = invitation_codes.hash_code(code)
+    state_and_validity = find_invitation_state(session, code_hash, now, get_local_date(now))
+    return state_and_validity is not None and state_and_validity[1]
 
 
 def _is_last_login(session: Session, who: int, now: datetime) -> bool:

@@ -47,6 +47,8 @@ class InvitationState:
     """The cluster's language."""
     mandate_id: int
     replaces_id: int | None
+    cluster_id: int
+    unit_id: int | None
 
     @property
     def displaces(self) -> tuple[int, int | None]:
@@ -87,6 +89,7 @@ def _load_invitation(
             is_usable_invitation(now).label("is_usable"),
             Person.name,
             Mandate.role,
+            Mandate.cluster_id,
             Mandate.unit_id,
             Mandate.replaces_id,
             col(Cluster.name).label("cluster_name"),
@@ -111,6 +114,8 @@ def _load_invitation(
         locale=row.locale,
         mandate_id=row.mandate_id,
         replaces_id=row.replaces_id,
+        cluster_id=row.cluster_id,
+        unit_id=row.unit_id,
     ), row.is_usable
 
 

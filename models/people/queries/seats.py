@@ -72,3 +72,13 @@ def _find_inviter(session: Session, speaker: Speaker, began: Audit) -> int | Non
 def name_person(session: Session, person_id: int | None) -> str:
     """Return a person's name; empty for nobody."""
     return session.get_one(Person, person_id).name if person_id else ""
+
+
+def list_seat_holders(session: Session, mandate: Mandate) -> list[int]:
+    """List the ids of a seat's person and of all who have ever taken it, the latest first."""
+    takers = session.exec(
+        select(Audit.person_id)
+        .where(Audit.thing == f"mandate:{mandate.id}", Audit.verb == audit_verbs.SEAT_TAKEN)
+        .order_by(col(Audit.id).desc())
+    )
+    return list(dict.fromkeys([mandate.person_id, *filter(None, takers)]))

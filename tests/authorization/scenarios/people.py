@@ -78,11 +78,16 @@ def play_seats(play):
     code = play.database.do(lambda s: mandates.create_invitation(s, None, 11, play.now, CHANCE))
     play.stranger.start(code)
     answers = ("join.accept:2", "join.same:2", "join.new:2:1")
-    play.stranger.press(*answers, keep=False)
+    play.stranger.press(answers[0], keep=False)
+    play.other_unit.start(code)
+    play.other_unit.press(answers[2], case="unit-unconfirmed", keep=False)
+    with play.preparing():
+        play.other_unit.press(answers[0])
+    play.other_unit.press(*answers[1:], keep=False)
     play.removed.press(*answers, case="no-code", keep=False)
 
     play.edit(Invitation, 2, made_by=ROLES["head"])
-    play.stranger.press(*answers[1:], case="heads-code", keep=False)
+    play.other_unit.press(*answers[1:], case="heads-code", keep=False)
 
     play.stranger.type("start.answer", "Cụm 2", keep=False)
     play.stranger.press("start.choose:head:0", "start.change:name", "start.create", keep=False)

@@ -204,6 +204,10 @@ async def test_without_the_pin_it_is_a_new_person_and_the_old_one_can_still_come
     await back.enter(stage.code_for("Hải quan"))
     await back.press("Tiếp tục bằng mã PIN", pin=PIN)
 
+    assert person_of(stage).person_id != before
+
+    await back.tap("Đúng")
+
     assert person_of(stage).person_id == before
     assert "Cục Hải quan" in back.card
 
@@ -246,6 +250,7 @@ async def test_two_people_at_one_computer_stay_two(stage, url, owner):
     """The invitation is opened in a browser where a colleague's page is open."""
     first = person_of(stage).person_id
     await owner.enter(stage.code_for("Kho bạc"))
+    await owner.tap("Đúng")
 
     assert "Đồng chí là ai?" in owner.card
 
@@ -259,6 +264,7 @@ async def test_two_people_at_one_computer_stay_two(stage, url, owner):
 
 async def test_one_person_takes_a_second_seat_in_the_same_browser(stage, url, owner):
     await owner.enter(stage.code_for("Kho bạc"))
+    await owner.tap("Đúng")
     await owner.tap(f"Tôi là {stage.rows(Person, id=person_of(stage).person_id)[0].name}")
 
     assert person_of(stage, "Kho bạc").person_id == person_of(stage).person_id
@@ -435,6 +441,7 @@ async def test_whose_seat_was_taken_reads_by_whose_invitation(stage, url, owner)
     )
     await head.tap("Mời lại")
     await head.send("/start " + next(w for w in head.text.split() if len(w) == 11 and w[5] == "-"))
+    await head.tap("Đúng")
     await head.tap("Tôi là Phạm Thanh Sơn")
     await confirm_latest(stage)
     await owner.look()

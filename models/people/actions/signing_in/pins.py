@@ -13,18 +13,17 @@ from sqlalchemy import bindparam, delete, update
 from sqlmodel import Session, col, select
 
 from models.people.access import Actor
-from models.people.actions.consent import ask_consent
 from models.people.actions.joining import accept_invitation, ask_to_return
 from models.people.actions.signing_in.devices import draw_account_number, hash_token
 from models.people.actions.signing_in.invitation_codes import hash_code
 from models.people.actions.signing_in.logins import ensure_page_account
 from models.people.outbox import enqueue_letters, invalidate_screens
-from models.people.queries.logins import LASTS
-from models.people.refusals import ConsentNeeded, PinLocked
+from models.people.queries.logins import LASTS, find_valid_invitation
+from models.people.queries.seats import list_seat_holders
+from models.people.refusals import InvitationOver, PinLocked
 from models.people.rules.pin import MOST_TRIES, WARN_AFTER
 from models.people.tables import Account, Device, Invitation, Mandate, Pin, is_usable_invitation
-from models.shared import audit_verbs
-from models.shared.audit import Audit, write_audit_entry
+from models.shared.audit import write_audit_entry
 from models.shared.dates import get_local_date
 from models.shared.tables import fetch_prepared, insert_new, select_columns
 from models.shared.topic_versions import make_chat_topic
@@ -48,12 +47,7 @@ def list_former_holders_with_pin(session: Session, code: str, now: datetime) -> 
     ).first()
     if mandate is None:
         return []
-    joined = session.exec(
-        select(Audit.person_id)
-        .where(Audit.thing == f"mandate:{mandate.id}", Audit.verb == audit_verbs.SEAT_TAKEN)
-        .order_by(col(Audit.id).desc())
-    ).all()
-    people = list(dict.fromkeys([mandate.person_id, *joined]))[:FORMER]
+    people = list_seat_holders(session, mandate)[:FORMER]
     pins = session.exec(select(Pin).where(col(Pin.person_id).in_(people))).all()
     return [(pin.person_id, pin.hashed) for pin in pins]
 
@@ -105,10 +99,10 @@ def restore_seat_by_pin(
 ) -> int:
     """Restore a person's seat and account by invitation and PIN; return their page's number.
 
-    The caller has compared the PIN. This uses the invitation; if somebody else holds the seat by
-    now, it asks for consent as for any newcomer. After too many wrong tries the PIN may be a guess:
-    unless the code is the operator's, the number is then that of an empty page, which waits for
-    consent. Raises InvitationOver.
+    The caller has compared the PIN. This uses the invitation, unless somebody else holds the seat
+    by now: a PIN does not say that she still speaks for the unit. After too many wrong tries the
+    PIN may be a guess: unless the code is the operator's, the number is then that of an empty page,
+    which waits for consent. Raises InvitationOver.
     """
     invitation = session.exec(
         select(Invitation).where(Invitation.code_hash == hash_code(code))
@@ -121,10 +115,10 @@ def restore_seat_by_pin(
         ask_to_return(session, number, invitation.id, person_id, now)
         return number
     number = ensure_page_account(session, person_id, now, rng)
-    try:
+    if session.get_one(Mandate, invitation.mandate_id).person_id == person_id:
         accept_invitation(session, number, invitation.id, now)
-    except ConsentNeeded as needed:
-        ask_consent(session, needed.change, now)
+    elif find_valid_invitation(session, invitation.id, now, get_local_date(now)) is None:
+        raise InvitationOver
     return number
 
 
