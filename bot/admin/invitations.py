@@ -1,6 +1,7 @@
 """Make a cluster's invitations, show them once as texts, and print them as slips or a list."""
 
 import asyncio
+from functools import partial
 from random import SystemRandom
 
 from sqlmodel import Session
@@ -16,6 +17,7 @@ from handlers.people.invitation_files import (
     get_zalo_link,
 )
 from handlers.people.invitation_slips import build_invitation_slips
+from handlers.people.representatives_view import name_unnamed_leader
 from models.admin.actions.invitations import ask_head_to_invite, describe_codes, invite_members
 from models.people.actions.bulk_invitations import InvitedPerson
 
@@ -31,7 +33,8 @@ async def create_invitations(visit: Visit) -> Response:
     def work(session: Session) -> list[InvitedPerson]:
         cluster = find_cluster(visit, session)
         heads = visit.get("whom") == "heads"
-        return invite_members(session, cluster, visit.now, SystemRandom(), heads=heads)
+        unnamed = partial(name_unnamed_leader, locale=cluster.locale)
+        return invite_members(session, cluster, unnamed, visit.now, SystemRandom(), heads=heads)
 
     made = await visit.run(work)
     ways = _find_ways_in(visit)

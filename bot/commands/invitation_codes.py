@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import timedelta
+from functools import partial
 from pathlib import Path
 from random import SystemRandom
 
@@ -14,7 +15,13 @@ from bot.database import Database
 from bot.files.import_export import cluster_by_code
 from bot.telegram.bot_name import read_bot_name
 from handlers.people.invitation_view import list_invitation_links
-from models.people.actions.bulk_invitations import InvitedPerson, Whom, invite_people
+from handlers.people.representatives_view import name_unnamed_leader
+from models.people.actions.bulk_invitations import (
+    InvitedPerson,
+    Whom,
+    add_seats_to_invite,
+    invite_people,
+)
 from models.people.tables import Cluster
 from models.shared.text import make_sort_key
 
@@ -42,13 +49,15 @@ def create_invitations(
     valid_for = timedelta(days=asked.days)
 
     def work(session: Session) -> list[InvitedPerson]:
-        clusters = [cluster_by_code(session, code) for code in codes]
-        end = asked.end_others
-        return [
-            invitation
-            for row in clusters
-            for invitation in invite_people(session, row, whom, now, rng, valid_for, end_others=end)
-        ]
+        made: list[InvitedPerson] = []
+        for code in codes:
+            cluster = cluster_by_code(session, code)
+            unnamed = partial(name_unnamed_leader, locale=cluster.locale)
+            add_seats_to_invite(session, cluster, whom, unnamed, now)
+            made += invite_people(
+                session, cluster, whom, now, rng, valid_for, end_others=asked.end_others
+            )
+        return made
 
     codes = database.read(lambda session: _codes(session, asked.clusters))
     if not paths:

@@ -22,7 +22,11 @@ from models.meetings.actions.attendee_names import correct_attendee_name
 from models.people.access import Right, holds_right
 from models.people.actions import person_moves as act
 from models.people.actions.person_names import read_name
-from models.people.queries.members import find_mandate_cluster_and_unit, list_member_units
+from models.people.queries.members import (
+    find_mandate_cluster_and_unit,
+    is_last_of_head_unit,
+    list_member_units,
+)
 from models.people.tables import Mandate
 from models.shared.refusals import UnknownButton
 from models.voting.queries.leaving_voters import find_waiting_handover
@@ -106,7 +110,9 @@ def ask_new_unit(turn: Turn, mandate_id: int, page: PageNumber = 0) -> Screen:
 def confirm_move(turn: Turn, mandate_id: int, unit_id: int) -> Screen:
     """Ask before moving the person to another unit."""
     cluster_id, speaker, place = load_managed_seat(turn, mandate_id)
-    return view.confirm_move(speaker, place, find_member_unit(turn, cluster_id, unit_id), turn.t)
+    unit = find_member_unit(turn, cluster_id, unit_id)
+    is_last_head = is_last_of_head_unit(turn.session, cluster_id, speaker, turn.today)
+    return view.confirm_move(speaker, place, unit, turn.t, is_last_head=is_last_head)
 
 
 @on.act("moving.move")

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from handlers.people.representatives_view import make_person_row
+from handlers.people.representatives_view import make_person_row, warn_of_headless_cluster
 from handlers.toolkit.correction_preview import Correction, preview_correction
 from handlers.toolkit.formatting import address_as_comrade, role_name
 from handlers.toolkit.i18n import Translator
@@ -146,7 +146,9 @@ def ask_new_unit(
     return compose(layout, rows, route=current.route, topic=make_cluster_topic(cluster_id))
 
 
-def confirm_move(representative: Speaker, before: str, unit: MemberUnit, t: Translator) -> Screen:
+def confirm_move(
+    representative: Speaker, before: str, unit: MemberUnit, t: Translator, *, is_last_head: bool
+) -> Screen:
     """Ask before moving the person to another unit."""
     footnote = (
         t("No new code is needed.")
@@ -155,11 +157,14 @@ def confirm_move(representative: Speaker, before: str, unit: MemberUnit, t: Tran
     )
     layout = Layout(
         t("Move %(who)s to another unit?", who=address_as_comrade(representative.name, t)),
-        body=t(
-            "From today, this person acts for %(new)s and loses access to %(old)s. Their past "
-            "work is kept.",
-            new=unit.name,
-            old=before,
+        body=join_paragraphs(
+            is_last_head and warn_of_headless_cluster(t),
+            t(
+                "From today, this person acts for %(new)s and loses access to %(old)s. Their past "
+                "work is kept.",
+                new=unit.name,
+                old=before,
+            ),
         ),
         footnote=footnote,
     )

@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import replace
 from datetime import date
+from functools import partial
 from typing import Any
 
 from markupsafe import Markup
@@ -34,6 +35,7 @@ from models.people.queries.members import (
     Speaker,
     find_mandate_cluster_and_unit,
     find_namesake,
+    is_last_of_head_unit,
     list_former_speakers,
     list_leavers,
     list_member_units,
@@ -236,13 +238,8 @@ def invite_missing_units(turn: Turn, cluster_id: int, expected_count: int) -> Sc
     if sum(not entry.invited for entry in missing) != expected_count:
         return confirm_invite_all(turn, cluster_id)
     t = turn.t
-
-    def name_placeholder(unit: MemberUnit) -> str:
-        return view.make_placeholder_name(unit.short_name, t)
-
-    invitations = act.invite_all(
-        turn.session, turn.me, cluster_id, name_placeholder, turn.now, turn.rng
-    )
+    unnamed = partial(view.name_unnamed_leader, locale=t.locale)
+    invitations = act.invite_all(turn.session, turn.me, cluster_id, unnamed, turn.now, turn.rng)
     people = {
         speaker.mandate_id: speaker
         for speaker in list_representatives(turn.session, cluster_id, turn.today)
@@ -264,7 +261,8 @@ def confirm_seat_end(turn: Turn, mandate_id: int) -> Screen:
     waits = guarded and speaker.joined and speaker.person_id != me
     if has_left:
         return view.confirm_former_seat_end(cluster_id, speaker, turn.t, waits=waits)
-    return view.confirm_seat_end(speaker, turn.t, waits=waits)
+    is_last_head = is_last_of_head_unit(turn.session, cluster_id, speaker, turn.today)
+    return view.confirm_seat_end(speaker, turn.t, waits=waits, is_last_head=is_last_head)
 
 
 @on.act("people.end")

@@ -26,6 +26,7 @@ from handlers.toolkit.screen import (
     button,
     compose,
     join_lines,
+    join_paragraphs,
     split_into_rows,
     to_plain_text,
 )
@@ -393,7 +394,17 @@ def _make_unit_row(cluster_id: int, unit_id: int, t: Translator) -> tuple[Button
     return (button(t("◀️ Back to the unit"), "people.unit", cluster_id, unit_id, role="back"),)
 
 
-def confirm_seat_end(representative: Speaker, t: Translator, *, waits: bool = False) -> Screen:
+def warn_of_headless_cluster(t: Translator) -> Markup:
+    """Say what it means that the last person of the head's unit leaves it."""
+    return t(
+        "⚠️ Nobody else has joined for the head's unit, so nobody could run the cluster until the "
+        "administrator invites somebody for it. To hand over, go back and choose “Somebody else”."
+    )
+
+
+def confirm_seat_end(
+    representative: Speaker, t: Translator, *, waits: bool, is_last_head: bool
+) -> Screen:
     """Ask before ending a seat. `waits`: it ends only once somebody else has consented."""
     body = (
         t(
@@ -408,6 +419,7 @@ def confirm_seat_end(representative: Speaker, t: Translator, *, waits: bool = Fa
             who=address_as_comrade(representative.name, t),
         )
     )
+    body = join_paragraphs(is_last_head and warn_of_headless_cluster(t), body)
     back = button(t("◀️ No"), "people.person", representative.mandate_id)
     return _ask_to_end_seat(representative, body, back, t, waits=waits)
 
@@ -441,6 +453,11 @@ def _ask_to_end_seat(
 def make_placeholder_name(unit: str, t: Translator) -> str:
     """Make the name under which a unit's representative is invited before anybody is named."""
     return to_plain_text(t("Representative of %(unit)s", unit=unit), NAME_AT_MOST)
+
+
+def name_unnamed_leader(unit: MemberUnit, locale: str) -> str:
+    """Make the placeholder for a unit that is invited without having a seat."""
+    return make_placeholder_name(unit.short_name, translator(locale))
 
 
 def is_placeholder_for_unit(name: str, unit: str) -> bool:

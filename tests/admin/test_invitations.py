@@ -5,12 +5,13 @@ import pytest
 from models.admin.tables import AdminRole
 from models.people.actions.mandates import add_speaker
 from models.people.rules.consent import ESTABLISHED_AFTER, ConsentState
-from models.people.tables import Account, ConsentRequest, Invitation, Role
+from models.people.tables import Account, ConsentRequest, Invitation, Mandate, Office, Role
 from tests.admin.clerk import CODE
 from tests.databases import CLUSTER
 from tests.people.consents import actor, answer, confirm_latest, invite, seat, sees, use
 
 AGAIN = "Mời lại Cụm trưởng"
+HEADLESS = "không có người điều hành"
 NOTICE = "Đã tham gia bằng lời mời của quản trị viên"
 
 
@@ -62,6 +63,67 @@ async def test_inviting_the_head_again_adds_no_colleague(admin):
     await admin.stage.head()
 
     assert len(await admin.invite(CLUSTER, AGAIN)) == 1
+
+
+async def end_heads_seat(head):
+    """Return what she was told before she ended her own seat."""
+    await head.tap_data(f"people.ending:{seat(head).mandate_id}")
+    question = head.card
+    await head.tap_data(f"people.end:{seat(head).mandate_id}")
+    return question
+
+
+@pytest.mark.parametrize("returns", [False, True])
+async def test_a_cluster_whose_head_has_no_seat_gets_one_by_consent(either_admin, returns):
+    stage = either_admin.stage
+    await either_admin.create()
+    head_code, deputy_code, _ = await either_admin.invite()
+    head, deputy = [await use(stage.stranger(), code) for code in (head_code, deputy_code)]
+
+    assert HEADLESS in await end_heads_seat(head)
+
+    seats = stage.rows(Mandate)
+    await either_admin.post(f"/cum/{CODE}/moi", whom="all")
+
+    assert "từ nay Cụm trưởng mời" in either_admin.words
+
+    await either_admin.invite(CODE, AGAIN)
+    [code] = await either_admin.invite(CODE, AGAIN)
+    claimant = await use(head if returns else stage.stranger(), code)
+
+    assert len(stage.rows(Mandate)) == len(seats) + 1
+    assert seat(claimant) is None
+
+    await answer(deputy)
+
+    assert seat(claimant) is None, "the deputy has just come by the desk's code too"
+
+    await confirm_latest(stage)
+
+    assert Office.HEAD in seat(claimant).offices
+
+
+async def test_only_the_heads_last_seat_is_said_to_leave_the_cluster_without_one(stage):
+    head, member = await stage.head(), await stage.joins("Kho bạc")
+    mine, other = seat(head).mandate_id, seat(member)
+    routes = (
+        f"people.ending:{mine}",
+        f"moving.to:{mine}:{other.unit_id}",
+        f"people.ending:{other.mandate_id}",
+    )
+
+    async def list_warnings():
+        warnings = []
+        for route in routes:
+            await head.tap_data(route)
+            warnings.append(HEADLESS in head.card)
+        return warnings
+
+    assert await list_warnings() == [True, True, False]
+
+    await stage.joins("Cục Thuế", Role.OFFICER)
+
+    assert await list_warnings() == [False, False, False]
 
 
 async def test_the_head_hears_of_codes_used_before_and_after_her_own(either_admin):

@@ -17,7 +17,7 @@ from pathlib import Path
 import pytest
 import yaml
 from openpyxl import load_workbook
-from sqlalchemy import text
+from sqlalchemy import text, update
 from sqlmodel import select
 
 from bot.commands.doctor import run_checks
@@ -396,6 +396,19 @@ def test_only_one_unit_is_invited_and_an_unknown_one_is_told(filled):
 
     assert result.stdout == ""
     assert "Nobody is left to invite" in result.stderr
+
+
+def test_a_unit_without_a_seat_gets_one_when_it_is_invited(filled):
+    with closing(Database(load_config().database_url)) as database:
+        ended = update(Mandate).values(from_on=date(2020, 1, 1), to_on=date(2020, 1, 1))
+        database.do(lambda session: session.execute(ended))
+        seats = database.do(lambda session: len(session.exec(select(Mandate)).all()))
+        for _ in range(2):
+            (line,) = run("invite", CLUSTER, "--heads", "--all").stdout.splitlines()
+
+            assert "Đại diện Cục Thuế" in line
+
+        assert database.do(lambda session: len(session.exec(select(Mandate)).all())) == seats + 1
 
 
 def test_all_clusters_are_invited_into_files_that_have_the_same_codes(filled, monkeypatch):

@@ -8,6 +8,7 @@ from models.people.refusals import ConsentNeeded
 from models.people.tables import Account, ConsentRequest, Mandate, Person
 from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Card
+from models.shared.text import is_placeholder_name
 
 
 async def confirm_latest(stage):
@@ -65,7 +66,8 @@ async def accept(phone):
     if not _is_asked_who(phone):
         await phone.tap("Đúng")
     if _is_asked_who(phone):
-        await phone.tap(f"Tôi là {actor(phone).name}")
+        name = actor(phone).name
+        await phone.tap("Tôi vẫn dùng từ trước" if is_placeholder_name(name) else f"Tôi là {name}")
 
 
 def _is_asked_who(phone):

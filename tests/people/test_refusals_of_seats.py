@@ -117,7 +117,7 @@ class Seats(Units):
     def invite_as_administrator(self):
         def work(session):
             cluster = session.get_one(Cluster, self.cluster_id)
-            return invite_members(session, cluster, self.now, self.stage.rng, heads=False)
+            return invite_members(session, cluster, str, self.now, self.stage.rng, heads=False)
 
         return self.stage.do(work)
 

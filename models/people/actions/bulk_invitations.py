@@ -1,12 +1,13 @@
 """Codes for many people at once: the operator hands them out for whole clusters."""
 
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from random import Random
 
 from sqlmodel import Session
 
-from models.people.actions.mandates import create_invitation, revoke_invitations
+from models.people.actions.mandates import add_missing_seats, create_invitation, revoke_invitations
 from models.people.queries.logins import map_unused_code_expiries
 from models.people.queries.members import (
     MemberUnit,
@@ -51,6 +52,19 @@ class Whom:
     """Only people who have no valid code."""
     unit: str = ""
     """Only units whose name contains this text."""
+
+
+def add_seats_to_invite(
+    session: Session,
+    cluster: Cluster,
+    whom: Whom,
+    unnamed: Callable[[MemberUnit], str],
+    now: datetime,
+) -> None:
+    """Give a seat to each unit that `whom` selects and that has none. The operator does this."""
+    units = list_member_units(session, cluster.id, get_local_date(now))
+    meant = [unit for unit in units if _is_unit_meant(whom, unit)]
+    add_missing_seats(session, None, cluster.id, meant, unnamed, now)
 
 
 def invite_people(
@@ -108,6 +122,10 @@ def invite_people(
 def _is_meant(whom: Whom, speaker: Speaker, unit: MemberUnit | None, *, has_code: bool) -> bool:
     if (speaker.joined and not whom.joined) or (has_code and whom.without_code):
         return False
+    return _is_unit_meant(whom, unit)
+
+
+def _is_unit_meant(whom: Whom, unit: MemberUnit | None) -> bool:
     if whom.heads and (unit is None or Office.HEAD not in unit.offices):
         return False
     return whom.unit.casefold() in (unit.name if unit else "").casefold()

@@ -234,6 +234,14 @@ def list_other_people(session: Session, me: Actor, cluster_id: int, today: date)
     return [person for person in person_ids if person != me.person_id]
 
 
+def is_last_of_head_unit(session: Session, cluster_id: int, speaker: Speaker, today: date) -> bool:
+    """Say whether a seat is the only one in the head's unit whose holder has joined."""
+    if Office.HEAD not in _map_offices(session, cluster_id, today).get(speaker.unit_id or 0, ()):
+        return False
+    people = list_representatives(session, cluster_id, today, unit_id=speaker.unit_id)
+    return [person.mandate_id for person in people if person.joined] == [speaker.mandate_id]
+
+
 def name_head_unit(session: Session, cluster_id: int, today: date) -> str:
     """Return the name of the unit that heads a cluster; a dash while none does."""
     units = list_member_units(session, cluster_id, today)
