@@ -1,5 +1,6 @@
 """Restores an installation from a backup. Nothing is written until all of it is checked."""
 
+from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
 from pathlib import Path
@@ -19,10 +20,19 @@ from models.reminders.actions.absence import announce_restore, record_restore
 from models.voting.actions.restored_votes import stop_restored_votes
 
 
+@dataclass(frozen=True, slots=True)
+class Restored:
+    """What the operator must know after a restore."""
+
+    stopped_votes: int
+    sign_outs_until: datetime
+    """Later sign-outs and handovers may have been undone."""
+
+
 def restore_backup(
     config: Config, path: Path, now: datetime, told: Told, *, allow_missing_files: bool = False
-) -> int:
-    """Restore into an empty database; return how many open votes have been stopped.
+) -> Restored:
+    """Restore into an empty database.
 
     The database comes last and in one step, so a restore that is killed can simply be repeated.
     Raises NotABackup, DamagedBackup, IncompleteBackup, DatabaseInUse, NewerDatabase.
@@ -37,21 +47,21 @@ def restore_backup(
             raise IncompleteBackup(path, len(missing))
         extract_files(path, Store(config.files_dir), told)
         with open_sqlite(copy) as copied:
-            stopped = copied.do(partial(_account_for_loss, config=config, backup=path, now=now))
+            restored = copied.do(partial(_account_for_loss, config=config, backup=path, now=now))
             if target is None:
                 move_into(copied, config.database_url, told)
         if target is not None:
             _put_in_place(copy, target)
-    return stopped
+    return restored
 
 
-def _account_for_loss(session: Session, config: Config, backup: Path, now: datetime) -> int:
-    """Record and announce the lost time, and stop what it may have changed; count those votes."""
+def _account_for_loss(session: Session, config: Config, backup: Path, now: datetime) -> Restored:
+    """Record and announce the lost time, and stop what it may have changed."""
     restore = record_restore(session, now)
-    repeat_sign_outs(session, config, backup, restore)
+    sign_outs_until = repeat_sign_outs(session, config, backup, restore)
     announce_restore(session, restore)
     drop_expired_codes(session, restore)
-    return len(stop_restored_votes(session, now))
+    return Restored(len(stop_restored_votes(session, now)), sign_outs_until)
 
 
 def _is_in_use(path: Path) -> bool:

@@ -101,10 +101,12 @@ def note_sign_outs_of_command(config: Config, database: Database, now: datetime)
         log_error("sign-outs", error)
 
 
-def repeat_sign_outs(session: Session, config: Config, backup: Path, restore: Restore) -> None:
-    """End the restored logins that have ended since the backup was made."""
+def repeat_sign_outs(session: Session, config: Config, backup: Path, restore: Restore) -> datetime:
+    """End the restored logins that have ended since the backup; return until when that is known."""
     ended: dict[str, list[_Entry]] = {}
+    known_until = restore.lost_from
     for notes in _list_own_notes(session, config, {config.backup_dir, backup.parent}):
+        known_until = max([known_until, *_list_times(notes)])
         for entry, noticed_at in notes.ended:
             if noticed_at >= restore.lost_from:
                 ended.setdefault(entry.name, []).append(entry)
@@ -115,6 +117,15 @@ def repeat_sign_outs(session: Session, config: Config, backup: Path, restore: Re
         if any(not _is_newer(login, entry) for entry in ended.get(_make_entry(login).name, ()))
     ]
     end_logins(session, logins, restore.at)
+    return known_until
+
+
+def _list_times(notes: _Notes) -> Iterator[datetime]:
+    """Yield the times that the notes mention. They were written at the latest one, or after it."""
+    if notes.last_change:
+        yield notes.last_change[1]
+    yield from (entry.since for entry in notes.standing if entry.since)
+    yield from (noticed_at for _, noticed_at in notes.ended)
 
 
 def _is_newer(login: Login, ended: _Entry) -> bool:

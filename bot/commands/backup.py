@@ -126,16 +126,23 @@ def restore(
         require_installation_folder()
         t = get_translator()
         with lock_sqlite_file(config.sqlite_path), show_progress(t("Restoring")) as progress:
-            stopped = restore_backup(
+            restored = restore_backup(
                 config, path, read_time(), progress, allow_missing_files=allow_missing_files
             )
         print_line(t("Restored. thidua run goes on from here."))
-        if stopped:
+        print_line(
+            t(
+                "Sign-outs have been repeated up to %(time)s. Whoever signed out or handed over "
+                "after that must do so again.",
+                time=t.moment(restored.sign_outs_until),
+            )
+        )
+        if restored.stopped_votes:
             print_line(
                 t(
                     "Votes that were open have been stopped: %(count)s. Their heads are asked to "
                     "repeat or cancel them.",
-                    count=stopped,
+                    count=restored.stopped_votes,
                 )
             )
 

@@ -57,7 +57,7 @@ async def test_a_backup_made_while_it_runs_is_restored_elsewhere(flat, tmp_path)
     with tarfile.open(path) as archive:
         assert archive.getnames() == ["manifest.json", "thidua.db", f"files/{paper[:2]}/{paper}"]
     there = config_of(flat, tmp_path / "there")
-    assert restore_backup(there, path, now, unheard) == 2
+    assert restore_backup(there, path, now, unheard).stopped_votes == 2
 
     assert Store(there.files_dir).get(paper) == b"what is voted on"
     changed = ("motion", "envelope", "recordentry", "mark", "alarm", "audit", *ANNOUNCING)
@@ -117,7 +117,7 @@ def test_half_a_backup_changes_nothing_and_a_whole_one_needs_no_ballots(sqlite_u
             restore_backup(there, half, stage.clock(), unheard)
     assert not there.sqlite_path.exists()
 
-    assert restore_backup(there, whole, stage.clock(), unheard) == 0
+    assert restore_backup(there, whole, stage.clock(), unheard).stopped_votes == 0
     assert rows_of(there.database_url, *ANNOUNCING) == rows_of(sqlite_url, *ANNOUNCING)
 
 

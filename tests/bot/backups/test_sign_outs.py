@@ -3,6 +3,7 @@
 # ruff: noqa: F811 - tests name the imported fixtures as parameters
 
 import asyncio
+import re
 import shutil
 from contextlib import closing
 from datetime import timedelta
@@ -17,6 +18,7 @@ from bot.backups.create import back_up
 from bot.backups.restore import restore_backup
 from bot.backups.sign_outs import SignOutWatch
 from bot.database import Database
+from handlers.toolkit.i18n import translator
 from models.admin.actions.restored_logins import list_logins
 from models.admin.actions.sign_in import make_spare_link, use_link, withdraw_key
 from models.admin.tables import AdminKey
@@ -162,6 +164,29 @@ def test_what_has_ended_stays_ended_and_all_else_returns(office, end):
     office.note()
 
     assert office.list_restored_names(backup) == office.list_names() < before
+
+
+def test_a_restore_says_up_to_when_it_knows_the_sign_outs(office, tmp_path, monkeypatch):
+    office.note()
+    backup = office.back_up()
+    stale = shutil.copytree(office.config.backup_dir, tmp_path / "stick")
+    office.stage.clock.advance(timedelta(days=2))
+    office.do(lambda session, now: lose_phone(office, session, now))
+    office.note()
+    noted_at = office.stage.clock()
+    office.stage.clock.advance(timedelta(days=2))
+    monkeypatch.setattr("bot.timing.service_clock.system_clock", office.stage.clock)
+
+    def restore_with(notes):
+        monkeypatch.setenv("THIDUA_HOME", mkdtemp(dir=tmp_path))
+        monkeypatch.setenv("BACKUP_DIR", str(notes))
+        return run("restore", str(backup)).stdout
+
+    known = translator("en").keep_dates_numeric().moment(noted_at)
+
+    assert f"repeated up to {known}" in restore_with(office.config.backup_dir)
+    for notes in (stale, tmp_path / "none"):
+        assert re.search("repeated up to [0-9:]+ on 09/11/2026", restore_with(notes))
 
 
 def test_an_account_that_was_handed_on_does_not_return_to_her(office):
