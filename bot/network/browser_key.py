@@ -6,6 +6,7 @@ import json
 from collections.abc import Mapping
 from typing import Any
 
+from nacl.exceptions import CryptoError
 from nacl.public import PrivateKey, PublicKey, SealedBox
 
 
@@ -17,10 +18,16 @@ class BrowserKey:
         self.public = bytes(self._key.public_key).hex()
 
     def decrypt(self, sealed: str) -> dict[str, Any]:
-        """Decrypt the JSON values that `encrypt_for` has encrypted for this browser."""
+        """Decrypt the JSON values that `encrypt_for` has encrypted for this browser.
+
+        Nothing is returned of what was encrypted for another of its tokens.
+        """
         if not sealed:
             return {}
-        return dict(json.loads(SealedBox(self._key).decrypt(base64.b64decode(sealed))))
+        try:
+            return dict(json.loads(SealedBox(self._key).decrypt(base64.b64decode(sealed))))
+        except CryptoError:
+            return {}
 
 
 def encrypt_for(public_key: str, content: Mapping[str, Any]) -> str:

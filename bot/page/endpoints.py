@@ -71,6 +71,7 @@ class Talk:
         route = request.path_params.get("route", "")
         is_bare = "route" not in request.path_params
         work = Screens.open_start if is_bare else partial(Screens.open, route=route)
+        await self._database.run(partial(self._visits.replace_inherited_token, request=request))
         shown = await self._read(request, work)
         if asked := await self._door.asks_pin(request, {"to": route}):
             return asked

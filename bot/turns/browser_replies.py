@@ -8,7 +8,7 @@ from typing import Any
 from sqlalchemy import Row, bindparam, delete, update
 from sqlmodel import Session, col
 
-from bot.network.browser_key import encrypt_for
+from bot.network.browser_key import BrowserKey, encrypt_for
 from bot.turns.events import Event
 from bot.turns.inbox import KEEP_DONE
 from handlers.home.typed_codes import is_meant_as_code
@@ -142,6 +142,16 @@ def list_replies(
 ) -> Sequence[Row[Any]]:
     """Return a browser's recent replies, newest first."""
     return fetch_prepared(session, _RECENT, chat=chat_id, device=device, limit=limit)
+
+
+def reseal_replies(
+    session: Session, chat_id: int, device: str, old: BrowserKey, new: BrowserKey
+) -> None:
+    """Encrypt a browser's replies for the key of its new token."""
+    for reply in list_replies(session, chat_id, device):
+        if content := old.decrypt(reply.sealed):
+            sealed = encrypt_for(new.public, content)
+            session.execute(update(PageReply).filter_by(id=reply.id).values(sealed=sealed))
 
 
 def find_reply(session: Session, update_id: int) -> Row[Any] | None:

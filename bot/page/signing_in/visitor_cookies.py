@@ -1,15 +1,19 @@
 """Identifies a visitor: the cookies, the kind of browser, and the language before signing in."""
 
 import re
+import secrets
 from functools import partial
 from urllib.parse import unquote, urlsplit
 
+from sqlmodel import Session
 from starlette.requests import Request
 from starlette.responses import Response
 
 from bot.database import Database
+from bot.network.browser_key import BrowserKey
 from bot.page.signing_in.language_choice import read_chosen_language
 from bot.timing.clock import Clock
+from bot.turns.browser_replies import reseal_replies
 from handlers.toolkit.i18n import Translator, choose_translator
 from models.people.actions.signing_in import devices
 from models.people.queries.logins import LASTS, SHOWN
@@ -20,6 +24,7 @@ COOKIE_HERE = "thidua"
 PLAIN_HTTP = "thidua.plain_http"
 """The key of the PLAIN_HTTP setting in a request's scope."""
 _CHOSEN_COOKIE = "thidua.cookie"
+_NEW_TOKEN = "thidua.token"  # noqa: S105 - a key of the request's scope
 POSTPONED_SECONDS = 600
 LOOPBACK = {"127.0.0.1", "localhost", "[::1]"}
 
@@ -101,8 +106,18 @@ class Visits:
         return bool(request.scope.get(PLAIN_HTTP)) and not self._cookie(request)[1]
 
     def token(self, request: Request) -> str:
-        """Return the token in the browser's cookie; empty if it has none."""
-        return request.cookies.get(self._cookie(request)[0], "")
+        """Return the token in the browser's cookie, or its new one; empty if it has none."""
+        renewed: str = request.scope.get(_NEW_TOKEN, "")
+        return renewed or request.cookies.get(self._cookie(request)[0], "")
+
+    def replace_inherited_token(self, session: Session, request: Request) -> None:
+        """Give a browser that has changed hands a new token, which `renew` puts into its cookie."""
+        token = request.cookies.get(self._cookie(request)[0], "")
+        renewed = devices.renew_inherited_token(session, token, secrets.token_hex(16))
+        request.scope[_NEW_TOKEN] = renewed
+        if renewed != token and (chat := devices.find_chat(session, renewed, self._clock())):
+            keys = BrowserKey(token), BrowserKey(renewed)
+            reseal_replies(session, chat, self.device(request), *keys)
 
     def device(self, request: Request) -> str:
         """Identify the browser by its id in the list of devices, which signs nobody in."""

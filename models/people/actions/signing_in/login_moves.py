@@ -31,9 +31,7 @@ def vacate_login(session: Session, owner: Actor, browser: str, now: datetime) ->
     chat = owner.chat
     rng = Random(f"{chat}/{browser}/{now}")  # noqa: S311 - a page's number opens nothing
     # A sign-in code opens the page of whoever has the account that made it.
-    session.execute(
-        delete(Device).where(col(Device.user_id) == chat, col(Device.until).is_not(None))
-    )
+    devices.end_sign_in_code(session, chat)
 
     number = chat
     match identify_channel(chat):
@@ -55,7 +53,10 @@ def vacate_login(session: Session, owner: Actor, browser: str, now: datetime) ->
 
 
 def _vacate_browser(session: Session, page: int, browser: str, number: int, now: datetime) -> None:
-    """Sign a browser in to an empty page instead. Its push subscription and PIN entry end."""
+    """Sign a browser in to an empty page instead. Its push subscription and PIN entry end.
+
+    It gets a new token when it next opens a screen: see `renew_inherited_token`.
+    """
     device = session.exec(
         select(Device.token_hash, Device.kind)
         .where(Device.user_id == page, col(Device.token_hash).startswith(browser))
@@ -66,7 +67,16 @@ def _vacate_browser(session: Session, page: int, browser: str, number: int, now:
 
     token_hash, kind = device
     devices.sign_out_browser(session, page, browser)
-    session.add(Device(token_hash=token_hash, user_id=number, made_at=now, seen_at=now, kind=kind))
+    session.add(
+        Device(
+            token_hash=token_hash,
+            inherited_hash=token_hash,
+            user_id=number,
+            made_at=now,
+            seen_at=now,
+            kind=kind,
+        )
+    )
 
 
 def _vacate_zalo(session: Session, owner: Actor, now: datetime) -> None:

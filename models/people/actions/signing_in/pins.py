@@ -14,10 +14,10 @@ from sqlmodel import Session, col, select
 
 from models.people.access import Actor
 from models.people.actions.joining import accept_invitation, ask_to_return
-from models.people.actions.signing_in.devices import draw_account_number, hash_token
+from models.people.actions.signing_in.devices import draw_account_number, hash_token, sign_out
 from models.people.actions.signing_in.invitation_codes import hash_code
 from models.people.actions.signing_in.logins import ensure_page_account
-from models.people.outbox import enqueue_letters, invalidate_screens
+from models.people.outbox import enqueue_letters
 from models.people.queries.logins import LASTS, find_valid_invitation
 from models.people.queries.seats import list_seat_holders
 from models.people.refusals import InvitationOver, PinLocked
@@ -26,7 +26,6 @@ from models.people.tables import Account, Device, Invitation, Mandate, Pin, is_u
 from models.shared.audit import write_audit_entry
 from models.shared.dates import get_local_date
 from models.shared.tables import fetch_prepared, insert_new, select_columns
-from models.shared.topic_versions import make_chat_topic
 
 Known = tuple[int, str]
 """A person's id and the hash of their PIN."""
@@ -178,8 +177,7 @@ def try_in_browser(session: Session, token: str, now: datetime) -> str | None:
     device, _ = device_and_person
     device.tries += 1
     if device.tries > MOST_TRIES:
-        session.delete(device)
-        invalidate_screens(session, make_chat_topic(device.user_id))
+        sign_out(session, device.user_id, token, others=False)
         return None
     counted = session.execute(
         update(Pin)
