@@ -26,7 +26,7 @@ QUICK = {
     "reminders/rules": "*",
     "scoring/rules": """
         appraiser_replies clauses evidence filled_table final_points item_matching periods ranking
-        sheet_shortcuts typed_figures typed_points verdict visibility
+        relative_points sheet_shortcuts typed_figures typed_points verdict visibility
     """,
     "scoring/sheets": "submission",
     "voting/casting": "ballot",

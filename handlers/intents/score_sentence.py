@@ -12,8 +12,8 @@ from handlers.intents.parsing.score_sentences import (
     read_score_clauses,
     split_off_units,
 )
+from handlers.scoring.score_table.correcting import describe_table_item
 from handlers.scoring.score_table.stage_changes import load_unit_scores
-from models.criteria.rules.settings import Layer
 from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.queries.progress_board import find_sheet_id
@@ -49,17 +49,16 @@ class ScoreSentence:
         if item is None or item.code not in row.items:
             return None
 
-        scores = row.items[item.code]
-        judged = JudgedItem(state.get_table(row), item, scores.final)
+        judged = describe_table_item(self.facts.turn, state, row, item)
         target = self.opened.targets.get(item.code)
-        ruling = read_ruling(self.clause, judged, target, scores.layers.get(Layer.SELF))
+        ruling = read_ruling(self.clause, judged, target)
         return ItemChange(list(row.items).index(item.code) + 1, judged, ruling)
 
     def is_difference(self, change: ItemChange) -> bool:
         """Say whether a change that was read counts from the present points: “cộng 1 điểm”."""
-        judged = replace(change.judged, points=None)
+        judged = replace(change.judged, points=None, declared=None)
         target = self.opened.targets.get(judged.item.code)
-        return read_ruling(self.clause, judged, target, None).value != change.ruling.value
+        return read_ruling(self.clause, judged, target).value != change.ruling.value
 
     def refuse_further_changes(self) -> None:
         """Raise WordsLeftOver if the sentence is also about another unit or item."""

@@ -90,7 +90,7 @@ def read_change(document, text):
     """Read a change to an item that has 8 points."""
     table = parse_stored_table(json.dumps(document, default=str))
     (clause,) = read_score_clauses(text, table)
-    return read_ruling(clause, JudgedItem(table.table, clause.item, Decimal(8)), None, None).value
+    return read_ruling(clause, JudgedItem(table.table, clause.item, Decimal(8)), None).value
 
 
 @pytest.mark.parametrize(

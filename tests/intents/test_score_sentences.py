@@ -56,11 +56,15 @@ def table():
 
 
 def read(text, table):
-    """Read a sentence about an item that has 8 points, and was self-scored 9."""
+    """Read a sentence about an item that has 8 points, and was self-scored 9.
+
+    Of the results that a deduction offers, return the one that counts from the 8.
+    """
     units, rest = split_off_units(text, UNITS)
     (clause,) = read_score_clauses(rest, table)
-    ruling = read_ruling(clause, JudgedItem(table.table, clause.item, Decimal(8)), None, Decimal(9))
-    return units, clause.item.code, ruling.value, ruling.reason
+    ruling = read_ruling(clause, JudgedItem(table.table, clause.item, Decimal(8), Decimal(9)), None)
+    value = ruling.choices[-1].value if ruling.choices else ruling.value
+    return units, clause.item.code, value, ruling.reason
 
 
 @pytest.mark.parametrize("seed", range(40))

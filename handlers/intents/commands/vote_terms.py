@@ -72,7 +72,8 @@ def _read_change(facts: Facts) -> OrderedChange | None:
     sheet_id = sentence.opened.sheet.id
     if change is None:
         return OrderedChange(sheet_id)
-    return OrderedChange(sheet_id, change.number, change.ruling.value, change.ruling.reason)
+    ruling = change.ruling
+    return OrderedChange(sheet_id, change.number, ruling.value, ruling.reason, ruling.choices)
 
 
 def _read_deadline(words: Sentence, now: datetime) -> tuple[int, datetime | None]:

@@ -87,31 +87,25 @@ def list_other_names(clause: Clause, units: Sequence[MemberUnit], *, has_unit: b
     return named if has_unit or named else [" ".join(lead), *initials]
 
 
-def _read_worded_points(
-    clause: Clause, judged: JudgedItem, declared: Decimal | None
-) -> Decimal | None:
+def _read_worded_points(clause: Clause, judged: JudgedItem) -> Decimal | None:
     """Read “bỏ điểm”, “cho tối đa” and “như tự chấm”, unless they are denied."""
     words = fold_text(BECAUSE.split(clause.text, maxsplit=1)[0])
-    meanings = {_NO_POINTS: Decimal(0), _ALL_POINTS: judged.item.max, _OWN_POINTS: declared}
+    meanings = {_NO_POINTS: Decimal(0), _ALL_POINTS: judged.item.max, _OWN_POINTS: judged.declared}
     for pattern, points in meanings.items():
         if (match := pattern.search(words)) and not _DENIAL.search(words[: match.start()]):
             return points
     return None
 
 
-def read_ruling(
-    clause: Clause, judged: JudgedItem, target: Decimal | None, declared: Decimal | None
-) -> Ruling:
+def read_ruling(clause: Clause, judged: JudgedItem, target: Decimal | None) -> Ruling:
     """Return a clause's points and reason; a result becomes its points. Raises WordsLeftOver."""
-    return read_whole_clause(clause, lambda x: _read_clause(x, judged, target, declared))
+    return read_whole_clause(clause, lambda x: _read_clause(x, judged, target))
 
 
-def _read_clause(
-    clause: Clause, judged: JudgedItem, target: Decimal | None, declared: Decimal | None
-) -> Ruling:
+def _read_clause(clause: Clause, judged: JudgedItem, target: Decimal | None) -> Ruling:
     """Read points or a result, whichever the clause states; no other reader gets a second try."""
     if not (names_points(clause.words) or judged.is_computed):
-        points = _read_worded_points(clause, judged, declared)
+        points = _read_worded_points(clause, judged)
         bare = Ruling(strip_wording(clause.value))  # “dc 7,5 ạ”
         told = infer_ruling(clause, judged) or (Ruling() if bare.points is None else bare)
         return Ruling(told.value if points is None else write_figure(points), clause.reason)
@@ -123,4 +117,4 @@ def _read_clause(
     # The minutes print the reason, so words that only lead up to the points are none.
     is_lead_in = not clause.reason and not clause.words.endswith(ruling.reason)
     reason = split_off_second_thought(clause.reason)[0] or ruling.reason
-    return Ruling(ruling.value, "" if is_lead_in else reason)
+    return replace(ruling, reason="" if is_lead_in else reason)

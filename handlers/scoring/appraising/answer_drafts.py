@@ -19,8 +19,6 @@ def weigh_answer(
     t = turn.t
     given = parse_recognition(item, ruling.value) if ruling.value else None
     outcome = weigh_recognition(turn.session, appraisal, item, given)
-    if ruling.lacks_points:
-        outcome = Outcome.ACCEPTED
 
     usual = [t("Accept the explanation").unescape(), t("Accept the explanation in part").unescape()]
     ruling = fit_to_outcome(ruling, outcome, usual)
@@ -37,6 +35,8 @@ def read_answer_back(
     ruling: Ruling,
 ) -> Screen:
     """Show an answer above the button that sends it, or ask for what it lacks."""
+    if ruling.lacks_points:
+        return view.ask_answered_points(appraisal, item, explanation, ruling, turn.t)
     ruling, outcome = weigh_answer(turn, appraisal, item, ruling)
     value = read_back_value(turn, appraisal, item, ruling.value)
     return view.confirm_answer(appraisal, item, explanation, ruling, outcome, turn.t, value)

@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import replace
+from decimal import Decimal
 from typing import Any
 
 from markupsafe import Markup
@@ -29,6 +30,7 @@ from handlers.scoring.rulings.typed_points import (
     check_reason,
     list_subjects,
     load_ruling,
+    rewind_if_retracted,
 )
 from handlers.scoring.rulings.typed_points_view import (
     point_to_main_button,
@@ -60,6 +62,7 @@ from models.scoring.queries.appraisal import (
     load_exchange_with_item,
 )
 from models.scoring.queries.appraised_total import map_computed_points, sum_appraised
+from models.scoring.queries.earlier_points import list_earlier_points
 from models.scoring.queries.sheets.evidence import find_cross_duplicates, list_evidence_pieces
 from models.scoring.queries.sheets.sheet import list_item_history
 from models.scoring.rules.answer_outcomes import Outcome
@@ -179,7 +182,7 @@ def read_typed_points(
     appraisal = _load_appraisal(turn, sheet_id)
     if not number:
         turn = replace(turn, kept={**turn.kept, RETURN_ROUTE: "appraisal.sheet"})
-    if not load_ruling(turn).value and parse_appraisal_command(turn.text):
+    if not load_ruling(turn).may_change and parse_appraisal_command(turn.text):
         return point_to_main_button(check_sheet(turn, sheet_id), turn.t)
     pending = load_rulings(turn, number, version)
     text = drop_agreement_with_rest(turn.text)
@@ -233,7 +236,7 @@ def _describe_sheet(turn: Turn, appraisal: AppraisalDetails) -> ScoredSheet:
         "appraisal",
         status.sheet_id,
         status.unit_name,
-        judge=lambda number: describe_judged_item(appraisal, find(number)),
+        judge=lambda number: describe_judged_item(turn, appraisal, find(number)),
         get_version=lambda number: find(number).version,
         needs_reason=lambda number, typed: act.parse_recognition(find(number), typed).differs,
         read_back=lambda number, typed: read_back_value(turn, appraisal, find(number), typed),
@@ -252,9 +255,17 @@ def _find_just_saved(turn: Turn, appraisal: AppraisalDetails, shown: int | None)
     return find_just_saved(saved_at, shown, turn.now)
 
 
-def describe_judged_item(appraisal: AppraisalDetails, item: AppraisedItem) -> JudgedItem:
-    """Return an item with the points that count at present."""
-    return JudgedItem(appraisal.sheet.loaded.table, item.state.item, item.points, item.declared)
+def describe_judged_item(
+    turn: Turn, appraisal: AppraisalDetails, item: AppraisedItem
+) -> JudgedItem:
+    """Return an item with the points that count at present, and those that it had before."""
+    sheet = appraisal.sheet
+    earlier: tuple[Decimal, ...] = ()
+    if item.version > 1:
+        earlier = list_earlier_points(
+            turn.session, sheet.status.sheet_id, item.code, Layer.STANDING
+        )
+    return JudgedItem(sheet.loaded.table, item.state.item, item.points, item.declared, earlier)
 
 
 def _propose_points(
@@ -262,16 +273,16 @@ def _propose_points(
 ) -> Screen:
     item = appraisal.get_by_number(subject.number)
     ruling = load_ruling(turn)
-    if not subject.text or (not ruling.value and is_only_agreement(subject.text)):
+    if not subject.text or (not ruling.may_change and is_only_agreement(subject.text)):
         screen = _render_item(turn, appraisal, item)
         return point_to_main_button(screen, turn.t) if subject.text else screen
     if subject.is_worded and not names_points(subject.text) and not ends_by_keeping(subject.text):
         screen = _render_item(turn, appraisal, item)
         return item_view.offer_as_reason(screen, turn.text, turn.t) if screen.asks else screen
-    judged = describe_judged_item(appraisal, item)
+    judged = describe_judged_item(turn, appraisal, item)
     if subject.corrects_saved and item.judgement:
         # “à nhầm, trừ 3” takes the place of the last cut, and its reason still holds.
-        judged = replace(judged, points=item.declared)
+        judged = rewind_if_retracted(turn, judged)
         ruling = replace(ruling, reason=ruling.reason or item.judgement.reason)
     amended = amend_points(ruling, subject.text, judged)
     if amended is None:
@@ -319,7 +330,7 @@ def _render_proposal(
 ) -> Screen:
     if not view.can_appraise(appraisal):
         return _render_item(turn, appraisal, item)
-    differs = act.parse_recognition(item, ruling.value).differs
+    differs = ruling.lacks_points or act.parse_recognition(item, ruling.value).differs
     ruling = check_reason(ruling) if differs else Ruling(ruling.value)
     read_back = read_back_value(turn, appraisal, item, ruling.value)
     return item_view.propose_points(
@@ -351,10 +362,10 @@ def show_proposed_points(
     if keeps_reason and ruling.value and item.judgement:
         ruling = replace(ruling, reason=item.judgement.reason)
     reason = ruling.reason or turn.kept_text(item_view.REMARK)
-    if reason and not ruling.value and version is not None and view.can_appraise(appraisal):
+    if reason and not ruling.may_change and version is not None and view.can_appraise(appraisal):
         ruling = check_reason(Ruling(reason=reason))
         return item_view.propose_points(appraisal, item, ruling, version, turn.t, needs_reason=True)
-    if not ruling.value or version is None:
+    if not ruling.may_change or version is None:
         return _render_item(turn, appraisal, item)
     if (
         view.can_appraise(appraisal)

@@ -24,9 +24,15 @@ from handlers.scoring.appraising.explanations_view import (
 from handlers.scoring.appraising.uncounted_words import warn_of_uncounted
 from handlers.scoring.buttons import make_secondary_button, offer_evidence, set_button_role
 from handlers.scoring.layouts import join_with_dots, list_warnings, name_author, name_item
+from handlers.scoring.rulings.offered_points import (
+    list_answer_buttons,
+    list_choice_buttons,
+    offer_points,
+)
 from handlers.scoring.rulings.typed_points_view import (
     ask_for_points,
     lay_out_proposal,
+    list_waiting_reason,
     store_ruling,
     write_fewer_points,
 )
@@ -55,6 +61,7 @@ from handlers.toolkit.screen import (
     to_plain_text,
 )
 from models.criteria.rules.answers import Answer
+from models.criteria.rules.sentence_answers.sentences import write_figure
 from models.criteria.rules.settings import Layer
 from models.scoring.queries.appraisal import (
     AppraisalDetails,
@@ -230,13 +237,13 @@ def propose_points(
         question = ask_for_points(item.state.item, t)
     entries = (
         *list_points(item, t),
-        Entry(t("New appraisal"), read_back or ruling.value, note=ruling.reason),
+        Entry(t("New appraisal"), read_back or ruling.value or "?", note=ruling.reason),
         *list_warnings(warn_of_uncounted(view, [item], t)),
     )
     label = t("✅ Save %(code)s: %(value)s", code=item.label, value=ruling.value)
     save = button(label, "appraisal.save", *args, ruling.stamp, style="primary")
     back = make_back_row(t, "appraisal.item", *args[:2])
-    return compose(
+    screen = compose(
         lay_out_proposal(lay_out_appraised_item(view, item, t), entries, question, t),
         ((save,), back) if is_complete else (back,),
         route=pack("appraisal.why", *args),
@@ -244,6 +251,7 @@ def propose_points(
         asks=pack("appraisal.because", *args),
         kept=store_ruling(ruling),
     )
+    return offer_points(screen, list_choice_buttons(ruling.choices, t))
 
 
 def offer_as_correction(
@@ -387,6 +395,7 @@ def ask_reason_to_keep(
         route=pack("appraisal.keep", exchange.exchange_id),
         topic=make_sheet_topic(view.sheet.status.sheet_id),
         asks=pack("appraisal.kept", exchange.exchange_id),
+        kept=store_ruling(Ruling()),
     )
 
 
@@ -404,6 +413,21 @@ def name_verdict(item: AppraisedItem, ruling: Ruling, outcome: Outcome, t: Trans
     return t("Accept the explanation in part") if is_partial else t("Accept the explanation")
 
 
+def ask_answered_points(
+    view: AppraisalDetails,
+    item: AppraisedItem,
+    explanation: ItemExchange,
+    ruling: Ruling,
+    t: Translator,
+) -> Screen:
+    """Ask for the points of an answer that neither names them nor declines the explanation."""
+    entries = (*list_waiting_reason(ruling, t), *list_points(item, t))
+    question = ask_for_points(item.state.item, t)
+    screen = _compose_answer(view, item, explanation, ruling, entries, question, t)
+    requested = "" if item.computed or item.declared is None else write_figure(item.declared)
+    return offer_points(screen, list_answer_buttons(ruling.choices, requested, t))
+
+
 def confirm_answer(
     view: AppraisalDetails,
     item: AppraisedItem,
@@ -413,13 +437,11 @@ def confirm_answer(
     t: Translator,
     read_back: str,
 ) -> Screen:
-    """Read the answer to an explanation back before it is sent; ask for what it lacks.
+    """Read the answer to an explanation back before it is sent; ask for a missing reason.
 
     `read_back` stands for the typed value, if that is a result.
     """
     question = "" if ruling.reason else t("Please type the reason. The unit will see it.")
-    if ruling.lacks_points:
-        question = ask_for_points(item.state.item, t)
     verdict = name_verdict(item, ruling, outcome, t)
     reason = "" if ruling.reason == verdict else ruling.reason
     # The answer comes first: on a small phone the button covers what stands lower.
@@ -428,6 +450,18 @@ def confirm_answer(
         *list_points(item, t),
         *list_warnings(warn_of_uncounted(view, [item], t)),
     )
+    return _compose_answer(view, item, explanation, ruling, entries, question, t)
+
+
+def _compose_answer(
+    view: AppraisalDetails,
+    item: AppraisedItem,
+    explanation: ItemExchange,
+    ruling: Ruling,
+    entries: tuple[Entry, ...],
+    question: str,
+    t: Translator,
+) -> Screen:
     layout = replace(
         lay_out_proposal(lay_out_appraised_item(view, item, t), entries, question, t),
         status=Status(t("Not sent yet"), "waiting"),

@@ -46,7 +46,7 @@ def read_back_answer(turn: Turn, exchange_id: int) -> Screen:
     if not explanation.waits:
         raise AnsweredAlready
     usual_reason = turn.t("Accept the explanation").unescape()
-    ruling = read_answer(turn, describe_judged_item(appraisal, item), usual_reason)
+    ruling = read_answer(turn, describe_judged_item(turn, appraisal, item), usual_reason)
     return _render_answer(turn, exchange, ruling)
 
 

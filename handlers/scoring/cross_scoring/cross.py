@@ -21,6 +21,7 @@ from handlers.scoring.rulings.typed_points import (
     check_reason,
     list_subjects,
     load_ruling,
+    rewind_if_retracted,
 )
 from handlers.scoring.rulings.typed_points_view import (
     point_to_main_button,
@@ -44,6 +45,7 @@ from models.scoring.queries.cross_scores import (
     list_own_tasks,
     load_task_details,
 )
+from models.scoring.queries.earlier_points import list_earlier_cross_scores
 from models.scoring.rules.appraiser_replies import Order, is_only_agreement, parse_appraisal_command
 from models.scoring.rules.clauses import drop_agreement_with_rest
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_points, find_just_saved
@@ -108,12 +110,12 @@ def read_typed_points(
     task = _load_task(turn, task_id)
     if not task.editable:
         return view.render_cross_scoring_task(task, turn.t)
-    if not load_ruling(turn).value and (order := parse_appraisal_command(turn.text)):
+    if not load_ruling(turn).may_change and (order := parse_appraisal_command(turn.text)):
         return _lead_to_confirmation(turn, task, order)
     pending = load_rulings(turn, number, version)
     text = drop_agreement_with_rest(turn.text)
     pending = replace(pending, accepts_rest=pending.accepts_rest or text != turn.text)
-    sheet = _describe_sheet(task)
+    sheet = _describe_sheet(turn, task)
     just_saved = _find_just_saved(turn, task, number)
     subjects = list_subjects(
         replace(turn, text=text), task.loaded, number, just_saved, sheet.judge, listed
@@ -127,12 +129,15 @@ def read_typed_points(
     return _propose_points(turn, task, subject, version)
 
 
-def _describe_judged_item(task: TaskDetails, item: CrossItem) -> JudgedItem:
+def _describe_judged_item(turn: Turn, task: TaskDetails, item: CrossItem) -> JudgedItem:
     points = item.given.points if item.given and item.done else item.declared
-    return JudgedItem(task.loaded.table, item.state.item, points, item.declared)
+    is_rescored = item.done and item.version > 1
+    code = item.state.item.code
+    earlier = list_earlier_cross_scores(turn.session, task.task_id, code) if is_rescored else ()
+    return JudgedItem(task.loaded.table, item.state.item, points, item.declared, earlier)
 
 
-def _describe_sheet(task: TaskDetails) -> ScoredSheet:
+def _describe_sheet(turn: Turn, task: TaskDetails) -> ScoredSheet:
     def needs_comment(number: int, typed: str) -> bool:
         item = task.get_by_number(number)
         return item.needs_comment(act.parse_cross_points(item, typed))
@@ -141,7 +146,7 @@ def _describe_sheet(task: TaskDetails) -> ScoredSheet:
         routes="cross",
         key=task.task_id,
         unit_name=task.unit_name,
-        judge=lambda n: _describe_judged_item(task, task.get_by_key(str(n))),
+        judge=lambda n: _describe_judged_item(turn, task, task.get_by_key(str(n))),
         get_version=lambda n: task.get_by_number(n).version,
         needs_reason=needs_comment,
     )
@@ -168,12 +173,12 @@ def _find_just_saved(turn: Turn, task: TaskDetails, shown: int | None) -> int | 
 def _propose_points(turn: Turn, task: TaskDetails, subject: Subject, version: int) -> Screen:
     item = task.get_by_number(subject.number)
     ruling = load_ruling(turn)
-    if not subject.text or (not ruling.value and is_only_agreement(subject.text)):
+    if not subject.text or (not ruling.may_change and is_only_agreement(subject.text)):
         screen = view.render_item(task, item, turn.t)
         return point_to_main_button(screen, turn.t) if subject.text else screen
-    judged = _describe_judged_item(task, item)
+    judged = _describe_judged_item(turn, task, item)
     if item.given and subject.corrects_saved:
-        judged = replace(judged, points=item.declared)
+        judged = rewind_if_retracted(turn, judged)
         ruling = replace(ruling, reason=ruling.reason or item.given.comment)
     amended = amend_points(ruling, subject.text, judged)
     if amended is None:
@@ -184,7 +189,9 @@ def _propose_points(turn: Turn, task: TaskDetails, subject: Subject, version: in
 def _render_proposal(
     turn: Turn, task: TaskDetails, item: CrossItem, ruling: Ruling, version: int
 ) -> Screen:
-    is_far = item.needs_comment(act.parse_cross_points(item, ruling.value))
+    is_far = not ruling.lacks_points and item.needs_comment(
+        act.parse_cross_points(item, ruling.value)
+    )
     ruling = (
         check_reason(ruling)
         if is_far
@@ -199,7 +206,7 @@ def _describe_points(
     task = _load_task(turn, task_id)
     if not task.editable:
         return None
-    return describe_rulings(turn, _describe_sheet(task), number, version, Work.CROSS_SCORES)
+    return describe_rulings(turn, _describe_sheet(turn, task), number, version, Work.CROSS_SCORES)
 
 
 @on.show("cross.why", holds=_describe_points)
@@ -209,10 +216,10 @@ def show_proposed_points(
     """Show the proposed points again; the item if none were typed."""
     task = _load_task(turn, task_id)
     ruling = load_ruling(turn)
-    if not task.editable or not ruling.value or version is None:
+    if not task.editable or not ruling.may_change or version is None:
         return show_item(turn, task_id, number)
     if not (rulings := load_rulings(turn, number, version)).is_single:
-        return propose_rulings(_describe_sheet(task), rulings, turn.t)
+        return propose_rulings(_describe_sheet(turn, task), rulings, turn.t)
     return _render_proposal(turn, task, task.get_by_number(number), ruling, version)
 
 

@@ -6,7 +6,9 @@ from markupsafe import Markup
 
 from handlers.scoring.buttons import make_secondary_button, offer_evidence, set_button_role
 from handlers.scoring.layouts import join_with_dots, list_warnings, name_author, name_row
+from handlers.scoring.rulings.offered_points import list_choice_buttons, offer_points
 from handlers.scoring.rulings.typed_points_view import (
+    ask_for_points,
     explain_quick_entry,
     lay_out_proposal,
     store_ruling,
@@ -369,16 +371,18 @@ def propose_points(
 ) -> Screen:
     """Show typed points and their comment above the button that saves them, or ask for it."""
     args = (task.task_id, item.state.number, version)
-    is_complete = bool(ruling.reason) or not needs_comment
+    is_complete = bool(ruling.value and (ruling.reason or not needs_comment))
     question = "" if is_complete else t("Please type a comment: why do the points differ?")
+    if ruling.lacks_points:
+        question = ask_for_points(item.state.item, t)
     entries = (
         Entry(t("Scored by the unit"), t.points(item.declared)),
-        Entry(t("Cross-score"), ruling.value, note=ruling.reason),
+        Entry(t("Cross-score"), ruling.value or "?", note=ruling.reason),
     )
     label = t("✅ Save %(code)s: %(value)s", code=item.label, value=ruling.value)
     save = button(label, "cross.save", *args, ruling.stamp, style="primary")
     back = make_back_row(t, "cross.item", *args[:2])
-    return compose(
+    screen = compose(
         lay_out_proposal(_lay_out_item(task, item, t), entries, question, t),
         ((save,), back) if is_complete else (back,),
         route=pack("cross.why", *args),
@@ -386,6 +390,7 @@ def propose_points(
         asks=pack("cross.because", *args),
         kept=store_ruling(ruling),
     )
+    return offer_points(screen, list_choice_buttons(ruling.choices, t))
 
 
 # -- the unit's tasks, on its home screen and as a list -------------------------------------------

@@ -9,7 +9,8 @@ from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from handlers.scoring.layouts import list_warnings, name_item
-from handlers.scoring.rulings.typed_points import Subject, check_reason, load_ruling
+from handlers.scoring.rulings.offered_points import list_choice_buttons, offer_points
+from handlers.scoring.rulings.typed_points import Subject, check_reason, load_ruling, restore_ruling
 from handlers.scoring.rulings.typed_points_view import lay_out_proposal, store_ruling
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.layout import Entry, Layout
@@ -77,10 +78,10 @@ class ScoredSheet(NamedTuple):
 def load_rulings(turn: Turn, shown: int | None, version: int | None) -> RulingList:
     """Return all rulings that the screen proposes."""
     rows = {
-        number: ProposedRuling(Ruling(value, reason), seen)
-        for number, value, reason, seen in turn.kept.get("others", ())
+        number: ProposedRuling(restore_ruling(value, reason, choices), seen)
+        for number, value, reason, seen, *choices in turn.kept.get("others", ())
     }
-    if shown and version is not None and (ruling := load_ruling(turn)).value:
+    if shown and version is not None and (ruling := load_ruling(turn)).may_change:
         rows[shown] = ProposedRuling(ruling, version)
     return RulingList(rows, bool(turn.kept.get("accepts_rest")))
 
@@ -140,7 +141,7 @@ def join_rulings(
             if earlier := rows.get(other := unexplained.pop()):
                 shared = replace(earlier.ruling, reason=rows[number].ruling.reason)
                 rows[other] = earlier._replace(ruling=shared)
-        if not ruling.reason and sheet.needs_reason(number, ruling.value):
+        if not ruling.reason and (ruling.choices or sheet.needs_reason(number, ruling.value)):
             unexplained.append(number)
     if not rows:
         return None
@@ -149,7 +150,7 @@ def join_rulings(
 
 
 def propose_rulings(sheet: ScoredSheet, rulings: RulingList, t: Translator) -> Screen:
-    """Show the list above the button that saves it, or ask for the first missing reason."""
+    """Show the list above the button that saves it, or ask for the first thing that it lacks."""
     rows = rulings.rows
     entries = []
     lacking = []
@@ -158,11 +159,11 @@ def propose_rulings(sheet: ScoredSheet, rulings: RulingList, t: Translator) -> S
         item = judged.item
         before = None if judged.is_computed else judged.points
         name = name_item(item, t, min(_NAME_LENGTH, _NAMES_LENGTH // len(rows)))
-        value = sheet.read_back(number, ruling.value)
+        value = "?" if ruling.choices else sheet.read_back(number, ruling.value)
         change = value if before is None else f"{t.points(before)} → {value}"
         reason = to_plain_text(ruling.reason, _REASONS_LENGTH // len(rows))
         entries.append(Entry(name, change, note=reason))
-        if sheet.needs_reason(number, ruling.value) and not ruling.reason:
+        if ruling.choices or (sheet.needs_reason(number, ruling.value) and not ruling.reason):
             lacking.append(number)
     if rulings.accepts_rest:
         entries.append(Entry(t("Agree with the rest")))
@@ -171,10 +172,16 @@ def propose_rulings(sheet: ScoredSheet, rulings: RulingList, t: Translator) -> S
     args = (sheet.key, current, rows[current].version)
     code = sheet.judge(current).item.label
     question = t("What is the reason for %(code)s?", code=code) if lacking else ""
+    if choices := rows[current].ruling.choices:
+        question = t("How many points should %(code)s get in total?", code=code)
     save = button(t("Yes, save it"), f"{sheet.routes}.save", *args, rulings.stamp, style="primary")
     back = make_back_row(t, f"{sheet.routes}.item", *args[:2], label=t("◀️ Back"))
-    others = [[n, x.value, x.reason, seen] for n, (x, seen) in rows.items() if n != current]
-    return compose(
+    others = [
+        [number, ruling.value, ruling.reason, seen, *map(list, ruling.choices)]
+        for number, (ruling, seen) in rows.items()
+        if number != current
+    ]
+    screen = compose(
         lay_out_proposal(Layout(sheet.unit_name), tuple(entries), question, t),
         (back,) if lacking else ((save,), back),
         route=pack(f"{sheet.routes}.why", *args),
@@ -182,3 +189,4 @@ def propose_rulings(sheet: ScoredSheet, rulings: RulingList, t: Translator) -> S
         kept=store_ruling(rows[current].ruling)
         | {"others": others, "accepts_rest": rulings.accepts_rest},
     )
+    return offer_points(screen, list_choice_buttons(choices, t))

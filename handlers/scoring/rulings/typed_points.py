@@ -1,7 +1,7 @@
 """Typed points for another unit, as appraisers and peers alike enter them."""
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from functools import partial
 from typing import NamedTuple
@@ -15,9 +15,11 @@ from models.criteria.rules.numbering import spell_as_code
 from models.criteria.rules.sentence_answers.answers import read_worded_answer
 from models.scoring.refusals import ItemUnclear, UnknownItem
 from models.scoring.rules.appraiser_replies import (
+    Choice,
     ends_by_keeping,
     is_confirmation,
     is_only_keeping,
+    is_retraction,
     names_points,
     parse_appraisal_command,
     restores_points,
@@ -80,7 +82,29 @@ SCORING_FIELD = ForOthers(draft="why", claims=_steers_scoring)
 
 def load_ruling(turn: Turn) -> Ruling:
     """Return the ruling that the screen proposes; an empty one if there is none."""
-    return Ruling(turn.kept_text("typed"), turn.kept_text("why"), "lacks_points" in turn.kept)
+    choices = restore_choices(turn.kept.get("choices", ()))
+    lacks_points = "lacks_points" in turn.kept
+    return Ruling(turn.kept_text("typed"), turn.kept_text("why"), lacks_points, choices)
+
+
+def restore_choices(stored: Iterable[Sequence[str]]) -> tuple[Choice, ...]:
+    """Return the choices that a screen has kept."""
+    return tuple(Choice(*choice) for choice in stored)
+
+
+def restore_ruling(value: str, reason: str, stored: Iterable[Sequence[str]]) -> Ruling:
+    """Return a ruling from its kept parts."""
+    choices = restore_choices(stored)
+    return Ruling(value, reason, lacks_points=bool(choices), choices=choices)
+
+
+def rewind_if_retracted(turn: Turn, judged: JudgedItem) -> JudgedItem:
+    """Return the item before its last change, if the text takes that back: “à nhầm, trừ 3”.
+
+    While points are proposed, it takes back those instead.
+    """
+    is_retracted = is_retraction(turn.text) and not load_ruling(turn).may_change
+    return judged.retract_last_change() if is_retracted else judged
 
 
 def load_confirmed_ruling(turn: Turn, stamp: str) -> Ruling:
@@ -144,7 +168,7 @@ def _read_subjects(
     beside: int,
 ) -> list[Subject]:
     address = split_off_address(turn.text)
-    is_proposing = bool(load_ruling(turn).value)
+    is_proposing = load_ruling(turn).may_change
 
     def has_points(clause: Clause) -> bool:
         # A result may be another item's reason, unless it has a code or a sentence of its own.
@@ -237,7 +261,9 @@ def read_answer(turn: Turn, judged: JudgedItem, usual_reason: str) -> Ruling:
 
     Raises ReasonNeeded, TextTooLong.
     """
-    ruling = amend_answer(load_ruling(turn), read_own_part(turn, judged), judged, usual_reason)
+    # A screen that asks for the reason of a refusal keeps an empty ruling; the first one, none.
+    earlier = load_ruling(turn) if "why" in turn.kept else Ruling(lacks_points=True)
+    ruling = amend_answer(earlier, read_own_part(turn, judged), judged, usual_reason)
     return check_reason(ruling)
 
 

@@ -19,7 +19,16 @@ from models.scoring.rules.typed_points import Ruling
 def store_ruling(ruling: Ruling) -> dict[str, Any]:
     """Return what a screen keeps of a ruling."""
     stored: dict[str, Any] = {"typed": ruling.value, "why": ruling.reason}
-    return {**stored, "lacks_points": True} if ruling.lacks_points else stored
+    if ruling.lacks_points:
+        stored["lacks_points"] = True
+    if ruling.choices:
+        stored["choices"] = [[*choice] for choice in ruling.choices]
+    return stored
+
+
+def list_waiting_reason(ruling: Ruling, t: Translator) -> tuple[Entry, ...]:
+    """Return the row of a reason that waits for its points; none without a reason."""
+    return (Entry(t("Reason"), note=ruling.reason),) if ruling.reason else ()
 
 
 def lay_out_proposal(
@@ -69,7 +78,7 @@ def say_items_wait(t: Translator) -> Markup:
 
 
 def ask_for_points(item: Item, t: Translator) -> Markup:
-    """Ask for the points, or the result, with which a unit's request is accepted."""
+    """Ask for an item's points, or for its result."""
     if isinstance(item.rule, Compared):
         return t("What is the correct result? The points are calculated from it.")
     return t(

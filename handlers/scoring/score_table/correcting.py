@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import replace
+from decimal import Decimal
 from typing import Any
 
 from handlers.documents.stored_editions import in_cluster_language
@@ -24,6 +25,7 @@ from handlers.toolkit.screen import Screen, to_plain_text
 from handlers.toolkit.turn import Turn
 from handlers.toolkit.unsaved_input import describe_kept_text
 from models.criteria.rules.kinds.rule import Compared
+from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Item
 from models.honours.queries.proposed import load_voted_honours
 from models.people.access import Actor, load_actor
@@ -33,6 +35,7 @@ from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions.score_table import review
 from models.scoring.actions.score_table.correcting import ask_correction
+from models.scoring.queries.earlier_points import list_earlier_points
 from models.scoring.queries.progress_board import find_item_label
 from models.scoring.queries.score_table.changes import list_favoured_units
 from models.scoring.queries.score_table.ranking import Objection, find_objection
@@ -46,7 +49,7 @@ from models.scoring.queries.score_table.reopening import (
     may_correct_alone,
     needs_two_confirmations,
 )
-from models.scoring.queries.score_table.scores import TableRow
+from models.scoring.queries.score_table.scores import ScoreTable, TableRow
 from models.scoring.refusals import PointsNeeded, ReopeningWaits, WrongStage
 from models.scoring.rules.appraiser_replies import (
     is_confirmation,
@@ -84,9 +87,18 @@ def load_editable_item(
     if not period.stage.is_open:
         raise WrongStage(period.stage)
     state, row = load_unit_scores(turn, opened)
-    table = state.get_table(row)
     item = get_numbered_item(state, row, number)
-    return opened, row, JudgedItem(table, item, row.items[item.code].final)
+    return opened, row, describe_table_item(turn, state, row, item)
+
+
+def describe_table_item(turn: Turn, state: ScoreTable, row: TableRow, item: Item) -> JudgedItem:
+    """Return a unit's item with the points that count, and those that it had before."""
+    scores = row.items[item.code]
+    layers = scores.layers
+    earlier: tuple[Decimal, ...] = (layers[Layer.STANDING],) if Layer.STANDING in layers else ()
+    if Layer.AGREED in layers:
+        earlier += list_earlier_points(turn.session, row.sheet_id, item.code, Layer.AGREED)
+    return JudgedItem(state.get_table(row), item, scores.final, layers.get(Layer.SELF), earlier)
 
 
 def weigh_change(
@@ -219,7 +231,7 @@ def read_right_points(turn: Turn, sheet_id: int, number: int, for_vote: bool = F
     if earlier.value and earlier.reason and is_confirmation(text):
         notice = turn.t("Nothing has been saved yet. If this is right, press the button.")
         return preview_request(turn, sheet_id, number, for_vote).with_notice(notice)
-    if not (earlier.value or judged.is_computed or names_points(text)):
+    if not (earlier.may_change or judged.is_computed or names_points(text)):
         raise PointsNeeded
     ruling = amend_points(earlier, text, judged)
     if ruling is None:

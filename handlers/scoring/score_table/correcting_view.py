@@ -9,7 +9,12 @@ from markupsafe import Markup
 
 from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.layouts import lay_out_news, name_item
-from handlers.scoring.rulings.typed_points_view import store_ruling
+from handlers.scoring.rulings.offered_points import list_choice_buttons, offer_points
+from handlers.scoring.rulings.typed_points_view import (
+    ask_for_points,
+    list_waiting_reason,
+    store_ruling,
+)
 from handlers.scoring.score_table.ranking_view import name_honour_in_sentence
 from handlers.scoring.score_table.stage_changes_view import render_letter_with_table_link
 from handlers.scoring.score_table.unit_result_view import list_layers
@@ -125,6 +130,8 @@ def ask_right_points(
     """Ask for the right points and the reason; once there are points, for the reason alone."""
     if typed := ruling.value:
         question = t("Why should it be %(points)s?", points=typed)
+    elif ruling.choices:
+        question = ask_for_points(item, t)
     elif isinstance(item.rule, Compared):
         question = t("Please type the correct result and the reason: 108.5 because …")
     else:
@@ -137,7 +144,7 @@ def ask_right_points(
         name_item(item, t, 200),
         context=row.name,
         figure=Figure(format_points(row.items[item.code].final, t), caption),
-        entries=list_layers(row, item, t),
+        entries=(*list_layers(row, item, t), *list_waiting_reason(ruling, t)),
         question=question,
         section=t("Correct the points of %(unit)s", unit=row.short_name),
         placeholder=t("Reason") if typed else t("Correction and reason"),
@@ -145,13 +152,14 @@ def ask_right_points(
     details = make_secondary_button(t("Evidence, history"), "ranking.item", row.sheet_id, number)
     back = make_back_row(t, "decide.unit" if for_vote else "ranking.unit", row.sheet_id, 0)
     purpose = [1] if for_vote else []
-    return compose(
+    screen = compose(
         layout,
         ((*links, details), back),
         route=pack("agreeing.correcting", row.sheet_id, number, *purpose),
         asks=pack("agreeing.corrected", row.sheet_id, number, *purpose),
-        kept=store_ruling(ruling) if typed or ruling.reason else {},
+        kept=store_ruling(ruling) if ruling.may_change or ruling.reason else {},
     )
+    return offer_points(screen, list_choice_buttons(ruling.choices, t))
 
 
 def _describe(change: ChangeEffect, t: Translator, confirming: Entry | None = None) -> Correction:

@@ -10,7 +10,12 @@ from handlers.criteria.final_score_words import label_score_layer
 from handlers.scoring.layouts import add_entries, join_with_dots, list_warnings
 from handlers.scoring.rulings.typed_points import ANSWER_FIELD, load_ruling, read_answer
 from handlers.scoring.score_table import objections_view as view
-from handlers.scoring.score_table.correcting import read_proposal, weigh_change, weigh_proposal
+from handlers.scoring.score_table.correcting import (
+    describe_table_item,
+    read_proposal,
+    weigh_change,
+    weigh_proposal,
+)
 from handlers.scoring.score_table.correcting_view import describe_new_result
 from handlers.scoring.score_table.ranking import get_numbered_item, leads_period, show_table
 from handlers.scoring.score_table.stage_changes import load_unit_scores
@@ -33,9 +38,14 @@ from models.scoring.queries.score_table.scores import TableRow
 from models.scoring.queries.sheets.sheet import load_sheet_table
 from models.scoring.refusals import PointsNeeded
 from models.scoring.rules.answer_outcomes import Outcome, fit_to_outcome
-from models.scoring.rules.appraiser_replies import asks_for_vote, strip_own_request
+from models.scoring.rules.appraiser_replies import (
+    asks_for_vote,
+    parse_points_and_reason,
+    strip_own_request,
+)
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_answer
 from models.scoring.visibility import build_reader
+from models.shared.points import parse_points
 from models.shared.refusals import Refusal
 from models.shared.text import require_reason
 from models.shared.topic_names import make_cluster_topic
@@ -63,15 +73,30 @@ def read_back_objection(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Read the typed objection back; the next button sends it."""
     _, item = _load_item(turn, sheet_id, number)
     opened = access.load_any_sheet(turn.session, turn.me, sheet_id, turn.today)
+    judged = _load_judged_item(turn, opened, item.code)
+    reply = parse_points_and_reason(turn.text)
+    if load_ruling(turn).choices and reply.value and not reply.reason:  # the points that were asked
+        return propose_objection(turn, opened, number, turn.kept_text("said"), Ruling(reply.value))
+
     text = require_reason(turn.text)
-    typed = ""
     with suppress(Refusal):  # a figure that cannot be the item's points stays a part of the text
-        judged = _load_judged_item(turn, opened, item.code)
         ruling = amend_answer(Ruling(), strip_own_request(text), judged, "")
-        typed = ruling.value and act.check_proposed_points(
-            turn.session, opened, item.code, ruling.value
-        )
-    return confirm_objection(replace(turn, kept={"said": text, "typed": typed}), sheet_id, number)
+        return propose_objection(turn, opened, number, text, ruling)
+    return propose_objection(turn, opened, number, text, Ruling())
+
+
+def propose_objection(
+    turn: Turn, opened: OpenSheet, number: int, text: str, ruling: Ruling
+) -> Screen:
+    """Read an objection back with the ruling's points, or ask for them. Refuses impossible ones."""
+    row, item = _load_item(turn, opened.sheet.id, number)
+    typed = ruling.value and act.check_proposed_points(
+        turn.session, opened, item.code, ruling.value
+    )
+    present = row.items[item.code].final
+    choices = [choice for choice in ruling.choices if parse_points(choice.value) != present]
+    draft = {"said": text, "typed": typed, "choices": choices}
+    return confirm_objection(replace(turn, kept=draft), opened.sheet.id, number)
 
 
 @on.show("objections.resaid", holds=describe_kept_text("said"))
@@ -80,6 +105,8 @@ def confirm_objection(turn: Turn, sheet_id: int, number: int) -> Screen:
     row, item = _load_item(turn, sheet_id, number)
     text = turn.kept_text("said")
     typed = turn.kept_text("typed")
+    if choices := load_ruling(turn).choices:
+        return view.ask_proposed_points(row, item, number, text, choices, turn.t)
     if typed and isinstance(item.rule, Compared):
         opened = access.load_any_sheet(turn.session, turn.me, sheet_id, turn.today)
         change = weigh_change(turn, opened, item.code, Ruling(typed, text), turn.me)
@@ -159,8 +186,7 @@ def _load_disputed_item(turn: Turn, exchange_id: int) -> tuple[Objection, Judged
 
 def _load_judged_item(turn: Turn, opened: OpenSheet, code: str) -> JudgedItem:
     state, row = load_unit_scores(turn, opened)
-    table = state.get_table(row)
-    return JudgedItem(table, table.get_item(code), row.items[code].final)
+    return describe_table_item(turn, state, row, state.get_table(row).get_item(code))
 
 
 def _weigh_answer(turn: Turn, exchange_id: int, ruling: Ruling) -> tuple[Ruling, Outcome]:
@@ -184,11 +210,12 @@ def read_back_objection_answer(turn: Turn, exchange_id: int) -> Screen:
 def _prepare_vote(turn: Turn, objection: Objection, item: Item) -> Screen:
     """Show the points that could be voted on, or ask for them."""
     ruling = load_ruling(turn)
-    if ruling.accepts:
+    if ruling.may_change:
         return _render_answer(turn, objection, item, ruling)
     if objection.typed:
         return show_objection(turn, objection.exchange_id)
-    return view.ask_accepted_points(objection, item, read_proposal(objection).reason, turn.t)
+    ruling = Ruling(reason=read_proposal(objection).reason, lacks_points=True)
+    return view.ask_answered_points(objection, item, ruling, turn.t)
 
 
 @on.show("objections.answered", holds=describe_kept_text("typed", "why"), about={"dispute"})
@@ -200,7 +227,7 @@ def confirm_answer(turn: Turn, exchange_id: int) -> Screen:
 
 def _render_answer(turn: Turn, objection: Objection, item: Item, ruling: Ruling) -> Screen:
     if ruling.lacks_points:
-        return view.ask_accepted_points(objection, item, ruling.reason, turn.t)
+        return view.ask_answered_points(objection, item, ruling, turn.t)
 
     ruling, outcome = _weigh_answer(turn, objection.exchange_id, ruling)
     change = None

@@ -1,5 +1,6 @@
 """The screens and letters about objections and agreed points."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 from decimal import Decimal
 
@@ -7,7 +8,16 @@ from markupsafe import Markup
 
 from handlers.scoring.buttons import make_secondary_button
 from handlers.scoring.layouts import join_with_dots, name_item
-from handlers.scoring.rulings.typed_points_view import ask_for_points, store_ruling
+from handlers.scoring.rulings.offered_points import (
+    list_answer_buttons,
+    list_choice_buttons,
+    offer_points,
+)
+from handlers.scoring.rulings.typed_points_view import (
+    ask_for_points,
+    list_waiting_reason,
+    store_ruling,
+)
 from handlers.scoring.score_table.correcting_view import (
     ChangeEffect,
     format_points,
@@ -34,10 +44,12 @@ from handlers.toolkit.screen import (
     to_plain_text,
 )
 from models.criteria.rules.kinds.rule import Compared
+from models.criteria.rules.sentence_answers.sentences import write_figure
 from models.criteria.rules.table import Item
 from models.scoring.queries.score_table.ranking import Objection
 from models.scoring.queries.score_table.scores import TableRow
 from models.scoring.rules.answer_outcomes import Outcome
+from models.scoring.rules.appraiser_replies import Choice
 from models.scoring.rules.typed_points import Ruling
 from models.shared.points import round_points
 
@@ -107,6 +119,28 @@ def confirm_objection(
         asks=pack("objections.said", *args),
         kept={"said": text, "typed": typed},
     )
+
+
+def ask_proposed_points(
+    row: TableRow, item: Item, number: int, text: str, choices: Sequence[Choice], t: Translator
+) -> Screen:
+    """Ask which points an objection proposes, since its difference has several readings."""
+    layout = replace(
+        _lay_out_item(t("Object"), row.name, item, t),
+        body=quote(text),
+        entries=list_layers(row, item, t),
+        question=ask_for_points(item, t),
+    )
+    args = (row.sheet_id, number)
+    send = button(t("Send it without proposing points"), "objections.objected", *args)
+    screen = compose(
+        layout,
+        ((send,), make_back_row(t, "ranking.item", *args)),
+        route=pack("objections.resaid", *args),
+        asks=pack("objections.said", *args),
+        kept={"said": text, "typed": "", "choices": [[*choice] for choice in choices]},
+    )
+    return offer_points(screen, list_choice_buttons(choices, t))
 
 
 def render_objections(
@@ -242,11 +276,11 @@ def _explain_answering(item: Item, t: Translator) -> Markup:
     if isinstance(item.rule, Compared):
         return t(
             "To accept, type the correct result and the reason (108.5 because …). To keep the "
-            "points, type only the reason."
+            "points, type “keep because …”."
         )
     return t(
         "To accept, type the new points and the reason (%(points)s because …). To keep the points, "
-        "type only the reason.",
+        "type “keep because …”.",
         points=pick_example_points(item, t),
     )
 
@@ -305,15 +339,18 @@ def _explain_correcting(t: Translator) -> Markup:
     )
 
 
-def ask_accepted_points(objection: Objection, item: Item, why: str, t: Translator) -> Screen:
-    """Ask for the points of an answer that accepts the objection without naming them."""
+def ask_answered_points(objection: Objection, item: Item, ruling: Ruling, t: Translator) -> Screen:
+    """Ask for the points of an answer that neither names them nor declines the objection."""
     layout = replace(
         _lay_out_dispute(objection, item, t),
-        entries=(Entry(t("Reason"), note=why),) if why else (),
+        entries=list_waiting_reason(ruling, t),
         question=ask_for_points(item, t),
-        footnote=t("To keep the points, type “keep because …”."),
     )
-    return _compose_answer(layout, (), objection, Ruling("", why, lacks_points=True), t)
+    screen = _compose_answer(layout, (), objection, ruling, t)
+    # A result is free text, which no button can carry.
+    proposed = Ruling(objection.typed).points if not isinstance(item.rule, Compared) else None
+    requested = "" if proposed is None else write_figure(proposed)
+    return offer_points(screen, list_answer_buttons(ruling.choices, requested, t))
 
 
 def render_objection_letter(objection: Objection, t: Translator) -> Screen:

@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+from handlers.scoring.rulings.typed_points import restore_ruling
 from handlers.scoring.score_table.correcting import preview_ruling
 from handlers.scoring.score_table.session_view import render_items
 from handlers.scoring.score_table.stage_changes import (
@@ -24,7 +25,6 @@ from handlers.voting.due_decisions.words import say_changed_meanwhile
 from handlers.voting.opening_preview.ordered_terms import OrderedChange, get_ordered_terms
 from models.scoring import access
 from models.scoring.actions.stage_changes import close_and_open_table
-from models.scoring.rules.typed_points import Ruling
 from models.scoring.tables import Period
 from models.shared.dates import compute_day_end
 from models.shared.refusals import Refusal, UnknownButton
@@ -81,7 +81,7 @@ def _read_change_back(turn: Turn, change: OrderedChange) -> Screen:
     if not change.number:
         return ask_item(turn, change.sheet_id)
 
-    ruling = Ruling(change.value, change.reason)
+    ruling = restore_ruling(change.value, change.reason, change.choices)
     try:
         screen = preview_ruling(turn, change.sheet_id, change.number, ruling, for_vote=True)
     except Refusal as refusal:  # which must not undo the presenting of the table

@@ -20,6 +20,8 @@ class OrderedChange(NamedTuple):
     """The item's number on the sheet; 0 if the order names none."""
     value: str = ""
     reason: str = ""
+    choices: Sequence[Sequence[str]] = ()
+    """In place of the value, the points that its difference may mean."""
 
 
 class OrderedTerms(NamedTuple):

@@ -35,6 +35,13 @@ class Stance(Enum):
     """It speaks of other points, but not of which exactly: “cộng thêm 2 điểm”."""
 
 
+class Choice(NamedTuple):
+    """One of the results that a difference may mean, and how it comes about: “30 − 4”."""
+
+    value: str
+    working: str = ""
+
+
 @dataclass(frozen=True, slots=True)
 class TypedReply:
     """A reply's new points (or result) and its reason, both still text; either may be empty."""
@@ -42,6 +49,8 @@ class TypedReply:
     value: str
     reason: str
     stance: Stance = Stance.NONE
+    choices: tuple[Choice, ...] = ()
+    """In place of the value, if its difference could count from several figures."""
 
     def gives_points(self, points: Decimal | None) -> bool:
         """Say whether the reply names exactly these points."""
@@ -60,7 +69,9 @@ class PointsDelta(NamedTuple):
 
     points: Decimal
     is_further: bool
-    """It goes on from the points that are proposed: “trừ thêm 1 điểm”."""
+    """It goes on from an earlier change: “trừ thêm 1 điểm”."""
+    is_restated: bool
+    """It confirms or limits an earlier change: “vẫn trừ 4”, “cộng thêm 1 thôi”."""
 
 
 class Address(NamedTuple):
@@ -110,6 +121,7 @@ _CHANGE = match_any(
 _SETS_TO = r"\b(?:(?:put|set|go|raise|restore|change)(?: it| them| the points)? )?(?:back )?to\b"
 _CUE = f"{_SETS_TO}|" + match_any(
     "cho họ|cho|chấm|tính|được|đạt|lên|thành|còn|xuống|về|chốt|lấy|thống nhất|điểm mới"
+    "|tổng cộng"
     "|give|get|gets|award|should be|should get|make it"
 )
 _COURTESY = match_any(f"{CLOSING}|thôi|vậy|nhỉ|đi|mới đúng|chứ|rồi|luôn")
@@ -181,18 +193,19 @@ _ITEM_IS_FINE = _compile_pattern(
 _EDGE = " \n,;.:!-–"
 _DIFFERENCE = _compile_pattern(
     rf"(?:(?P<less>{match_any('trừ|bớt|giảm|hạ|deduct|take off|dock')}|\btake(?= .{{1,12}} off\b))"
-    rf"|{match_any('cộng|tăng|nâng|thêm')})"
+    rf"|(?<!t[ổo]ng ){match_any('cộng|tăng|nâng|thêm')})"
     rf"(?:\s+{match_any('đi|bớt|cho')}|\s+(?P<further>{match_any('thêm|tiếp')}))?\s+"
     rf"(?:(?P<just_half>{match_any('nửa')} {_UNIT})|{_AMOUNT.pattern})"
     rf"(?: (?:off|from)\b)?(?P<more>\s+{match_any('nữa')})?"
 )
+_RESTATING = _compile_pattern(match_any("vẫn|chỉ|giữ|thôi|thay vì|như cũ|still|only|just"))
 _GIVES = _compile_pattern(rf"{match_any('cho họ|cho|chấm|để|chốt|xuống')}\s+$")
 _GIVES_TO = _compile_pattern(rf"{match_any('cho')}(?:\s+[^\W\d]+){{1,3}}\s+$")
 _SHORT = 5
 """So few words around a figure are no reason."""
 _AS_DECLARED = _compile_pattern(rf"{match_any('như')}(?: \w+){{1,2}} {match_any('tự chấm')}")
 _GIVING_BACK = _compile_pattern(
-    rf"{match_any('trả lại|cho lại|cộng lại|cho đủ')}\s+{_AMOUNT.pattern}"
+    rf"{match_any('trả lại|cho lại|cộng lại|cho đủ|nâng lên|tăng lên')}\s+{_AMOUNT.pattern}"
 )
 _RETURNING = _compile_pattern(
     rf"(?<!bị )(?<!bi ){match_any('trả lại')}(?: {match_any('cho họ|cho đơn vị')})? "
@@ -420,8 +433,7 @@ def split_off_address(text: str) -> Address:
     before = rest[: named.start()] if named else ""
     lead = _BEFORE_CODE.sub("", before)
     if named is None or _has_substance(_AMOUNT.sub("", _DIFFERENCE.sub("", lead))):
-        corrects_last = bool(corrections) or reply.lower().rstrip(_EDGE).endswith("mới đúng")
-        return Address("", corrects_last, rest.lstrip(_EDGE) if corrections else rest)
+        return Address("", is_retraction(reply), rest.lstrip(_EDGE) if corrections else rest)
     rest = f"{lead.strip()} {rest[named.end() :].strip()}".lstrip(" \n,;.:!–").removeprefix("- ")
     code = named[named.lastindex] if named.lastindex else ""
     return Address(
@@ -429,6 +441,12 @@ def split_off_address(text: str) -> Address:
         not code,
         rest.strip() if _has_substance(rest) or _read_stance(rest) is not Stance.NONE else "",
     )
+
+
+def is_retraction(text: str) -> bool:
+    """Say whether a text takes back what was just said or saved: “à nhầm, …”, “… mới đúng”."""
+    reply = normalize("NFC", text).strip()[:WORDS_AT_MOST]
+    return bool(_SECOND_THOUGHT.match(reply)) or reply.lower().rstrip(_EDGE).endswith("mới đúng")
 
 
 def split_off_reason(text: str) -> tuple[str, str]:
@@ -470,8 +488,12 @@ def split_off_difference(text: str) -> tuple[PointsDelta | None, str]:
         points = Decimal("0.5") if match["just_half"] else parse_points(_format_amount(match))
     except Refusal:
         return None, reply
-    is_further = bool(match["further"] or match["more"])
-    return PointsDelta(-points if match["less"] else points, is_further), _cut_points(reply, match)
+    difference = PointsDelta(
+        -points if match["less"] else points,
+        is_further=bool(match["further"] or match["more"]),
+        is_restated=bool(_RESTATING.search(BECAUSE.split(reply)[0])),
+    )
+    return difference, _cut_points(reply, match)
 
 
 def _is_ordered(reply: str, difference: re.Match[str]) -> bool:
@@ -617,7 +639,8 @@ def _format_amount(match: re.Match[str]) -> str:
 
 def _cut_points(reply: str, match: re.Match[str]) -> str:
     """Return the reason: the sentence without its points, which may yet be corrected."""
-    cues = rf"{match_any('từ|from')} [0-9][0-9.,]*|{_CHANGE}|{_CUE}|{_FILLER}"
+    restating = match_any("giữ nguyên mức|giữ mức|still|just")
+    cues = rf"{match_any('từ|from')} [0-9][0-9.,]*|{restating}|{_CHANGE}|{_CUE}|{_FILLER}"
     before = _compile_pattern(rf"(?:(?:{cues})\s*)+$").sub("", reply[: match.start()])
     after = _compile_pattern(f"^{_TAIL}").sub("", reply[match.end() :]).strip(_EDGE)
     # What is left of the points' own clause, such as “vậy” or “cho họ”, is no part of the reason.

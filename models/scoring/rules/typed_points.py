@@ -20,6 +20,8 @@ from models.criteria.rules.table import CriteriaTable, Item
 from models.scoring.refusals import PointsNeeded
 from models.scoring.rules.appraiser_replies import (
     BECAUSE,
+    Choice,
+    PointsDelta,
     Stance,
     TypedReply,
     drop_same_reason,
@@ -27,7 +29,6 @@ from models.scoring.rules.appraiser_replies import (
     is_confirmation,
     is_only_hesitation,
     is_only_keeping,
-    list_possible_points,
     may_give_points,
     names_points,
     parse_points_and_reason,
@@ -36,6 +37,7 @@ from models.scoring.rules.appraiser_replies import (
     restores_points,
     split_off_denial,
     split_off_difference,
+    split_off_reason,
     split_off_second_thought,
     strip_because,
 )
@@ -61,11 +63,13 @@ class Ruling:
     value: str = ""
     reason: str = ""
     lacks_points: bool = False
-    """It accepts a unit's request, and does not say with which points."""
+    """Its points are to be asked for."""
+    choices: tuple[Choice, ...] = ()
+    """The points that it may mean, if it lacks them because a difference has several readings."""
 
     @property
-    def accepts(self) -> bool:
-        """Whether, as the answer to a request, it changes the points."""
+    def may_change(self) -> bool:
+        """Whether it has points, or waits for them. As an answer, any other ruling declines."""
         return bool(self.value) or self.lacks_points
 
     @property
@@ -88,6 +92,23 @@ class JudgedItem:
     points: Decimal | None
     declared: Decimal | None = None
     """The points that the unit gave itself."""
+    earlier: tuple[Decimal, ...] = ()
+    """The points that it has had since then, oldest first."""
+    retracted: Decimal | None = None
+    """Saved points that are being taken back; `points` are then those before them."""
+
+    @property
+    def former(self) -> list[Decimal]:
+        """The figures from which it was changed, oldest first."""
+        figures = (self.declared, *self.earlier)
+        return [figure for figure in figures if figure is not None and figure != self.points]
+
+    def retract_last_change(self) -> JudgedItem:
+        """Return the item as it was before its last change."""
+        if not self.former:
+            return self
+        *earlier, before = self.former
+        return replace(self, points=before, earlier=tuple(earlier), retracted=self.points)
 
     @property
     def is_computed(self) -> bool:
@@ -114,22 +135,23 @@ def amend_points(ruling: Ruling, text: str, judged: JudgedItem) -> Ruling | None
     """
     typed = text
     text = drop_same_reason(text) if ruling.reason else text
-    if ruling.value and (not text or is_confirmation(text)):
+    if ruling.may_change and (not text or is_confirmation(text)):
         return ruling
     reply = _read_reply(ruling, text, judged)
     is_undone = ruling.value and restores_points(text) and judged.declared == judged.points
     if (is_undone or is_only_keeping(text) or ends_by_keeping(text)) and not reply.value:
         return None
-    if reply.value:
+    if reply.value or reply.choices:
         # Too short a reason is asked for again, and must not cost the points.
         is_reason = len(reply.reason) >= REASON_AT_LEAST
         is_reason = is_reason and not (ruling.value and ruling.reason and is_only_hesitation(text))
         is_stale = typed == text and _is_reason_stale(ruling, reply, judged)
         earlier = "" if is_stale else ruling.reason
-        return Ruling(reply.value, reply.reason if is_reason else earlier)
+        reason = reply.reason if is_reason else earlier
+        return Ruling(reply.value, reason, lacks_points=not reply.value, choices=reply.choices)
     if reply.stance is Stance.UNCLEAR:
         raise PointsNeeded
-    if ruling.value:
+    if ruling.may_change:
         return replace(ruling, reason=_choose_reason(ruling, reply))
     verdict = read_spoken_verdict(text, computed=judged.is_computed)
     return Ruling(verdict.value, verdict.reason)
@@ -201,20 +223,25 @@ def read_whole_clause(clause: Clause, read: Callable[[Clause], Ruling]) -> Rulin
         # A reason that only repeats the whole clause does not show what became of its words.
         ruling = read(variant)
         is_whole = ruling.reason in (variant.words, variant.text)
-        return ruling.value, "" if is_whole else _OTHER_POINTS.sub("", ruling.reason)
+        return _get_figure(ruling), "" if is_whole else _OTHER_POINTS.sub("", ruling.reason)
 
-    if (ruling := read(clause)).value:
-        unread = f"{ruling.value} {ruling.reason}" if names_points(clause.words) else clause.words
+    ruling = read(clause)
+    if figure := _get_figure(ruling):
+        unread = f"{figure} {ruling.reason}" if names_points(clause.words) else clause.words
         refuse_leftovers(list_unused(clause, read_shown), list_second_thoughts(unread))
     return ruling
+
+
+def _get_figure(ruling: Ruling) -> str:
+    return ruling.choices[0].value if ruling.choices else ruling.value
 
 
 def amend_answer(ruling: Ruling, text: str, judged: JudgedItem, usual_reason: str) -> Ruling:
     """Return the answer to a unit's explanation or objection as a further text makes it.
 
-    Points accept, and a reason alone declines. Once the answer accepts, a text corrects its points
-    or its reason; only one that says so turns it into a refusal. An acceptance in so many words
-    needs no reason, and gets the `usual_reason`.
+    An answer begins as one that lacks points. Only points or a clear no decide it; a reason alone
+    is kept for either. Once it is decided, a text corrects its points or its reason. An acceptance
+    in so many words needs no reason, and gets the `usual_reason`.
     """
     if is_confirmation(text):
         return ruling
@@ -222,29 +249,29 @@ def amend_answer(ruling: Ruling, text: str, judged: JudgedItem, usual_reason: st
         return Ruling(write_figure(judged.declared), text)
     reply = _convert_percentage(_read_reply(ruling, text, judged), judged)
     if reply.keeps_points(judged.points) or (is_only_keeping(text) and not reply.value):
-        earlier = "" if ruling.accepts else ruling.reason
-        return Ruling(reason=text if reply.reason else earlier)
-    if reply.stance is Stance.NONE and not reply.value and not ruling.accepts:
-        return Ruling(lacks_points=True) if _may_restore(text, judged) else Ruling(reason=text)
+        return Ruling(reason=text if reply.reason else _get_reason_to_decline(ruling))
     is_unclear = reply.stance is Stance.UNCLEAR and not reply.value
-    value = reply.value or ("" if is_unclear else ruling.value)
-    reason = ruling.reason if ruling.accepts else ""
-    if reply.reason and not is_unclear:
+    is_about_points = bool(reply.value or reply.choices or is_unclear)
+    if reply.stance is Stance.NONE and not (is_about_points or ruling.may_change):
+        return Ruling(reason=text)
+
+    if is_unclear:  # only the words after “vì” are surely a reason
+        reply = replace(reply, reason=strip_because(split_off_reason(text)[1]))
+    reason = ruling.reason if ruling.may_change or reply.choices else ""
+    # Too short a reason is asked for again, and must not cost the points.
+    if len(reply.reason) >= REASON_AT_LEAST or not is_about_points:
         reason = _choose_reason(ruling, reply)
     if not reason and reply.stance is Stance.ACCEPTS:
         reason = usual_reason
-    return Ruling(value, reason, lacks_points=not value)
+    if not is_about_points:
+        return replace(ruling, reason=reason, lacks_points=not ruling.value)
+    return Ruling(reply.value, reason, lacks_points=not reply.value, choices=reply.choices)
 
 
-def _may_restore(text: str, judged: JudgedItem) -> bool:
-    """Say whether a text whose points were not read may grant a request, wholly or in part."""
-    if judged.points is None:
-        return False
-
-    wanted = judged.item.max if judged.declared is None else judged.declared
-    least, most = sorted((judged.points, wanted))
-    figures = {_parse_or_none(figure) for figure in list_possible_points(text)} - {judged.points}
-    return any(figure is not None and least <= figure <= most for figure in figures)
+def _get_reason_to_decline(ruling: Ruling) -> str:
+    """Return an answer's reason, unless it was given for points or for an acceptance."""
+    accepts = ruling.value or parse_points_and_reason(ruling.reason).stance is Stance.ACCEPTS
+    return "" if accepts else ruling.reason
 
 
 def _convert_percentage(reply: TypedReply, judged: JudgedItem) -> TypedReply:
@@ -278,6 +305,8 @@ def _read_statement(ruling: Ruling, text: str, judged: JudgedItem) -> TypedReply
     reply = parse_points_and_reason(rest, computed=judged.is_computed)
     if ruling.value and "/" in reply.value and not judged.is_computed:
         return TypedReply("", text)  # a reason that begins with a date
+    if difference is None and (rise := _read_rise(ruling, text, judged)):
+        return rise
     if difference is None and not reply.value and (total := _read_total(text, judged)):
         return total
     is_unread = difference is None and not reply.value and reply.stance is Stance.NONE
@@ -285,14 +314,66 @@ def _read_statement(ruling: Ruling, text: str, judged: JudgedItem) -> TypedReply
         return replace(reply, stance=Stance.UNCLEAR)
     if difference is None or reply.value:
         return replace(reply, reason="") if is_only_keeping(text, allows_reason=False) else reply
-    base = _parse_or_none(ruling.value) if difference.is_further and ruling.value else judged.points
-    if base is None or not judged.takes_difference:
-        return TypedReply("", "", Stance.UNCLEAR)
-    value = f"{(base + difference.points).normalize():f}".replace(".", ",")
+    reason = strip_because(reply.reason) or read_verdict(text).reason
     stance = (
         Stance.ACCEPTS if parse_points_and_reason(text).stance is Stance.ACCEPTS else Stance.NONE
     )
-    return TypedReply(value, strip_because(reply.reason) or read_verdict(text).reason, stance)
+    return _apply_difference(ruling, difference, judged, TypedReply("", reason, stance))
+
+
+def _apply_difference(
+    ruling: Ruling, difference: PointsDelta, judged: JudgedItem, reply: TypedReply
+) -> TypedReply:
+    """Give a reply the points that a difference leaves, or the choices if it has several bases."""
+    bases = _list_bases(ruling, difference, judged)
+    if not bases or not judged.takes_difference:
+        return TypedReply("", "", Stance.UNCLEAR)
+    possible = [base for base in bases if 0 <= base + difference.points <= judged.item.highest]
+    if len(bases) > 1 and possible:
+        choices = tuple(_make_choice(base, difference.points) for base in possible)
+        return replace(reply, choices=choices)
+    return replace(reply, value=write_figure(bases[-1] + difference.points))
+
+
+def _list_bases(ruling: Ruling, difference: PointsDelta, judged: JudgedItem) -> list[Decimal]:
+    """List the figures from which a difference could count, oldest first.
+
+    After a cut from 30 to 26, “trừ 1” may be a further cut or take the place of the first. The same
+    holds for an addition after a rise.
+    """
+    present = judged.points
+    proposed = ruling.points if ruling.value else judged.retracted
+    if difference.is_further and proposed is not None:
+        # Of a changed item, it may as well correct the further change that is proposed.
+        bases = [present, proposed] if judged.former and present is not None else [proposed]
+        return [*dict.fromkeys(bases)]
+    if present is None or (difference.is_further and ruling.value):
+        return []
+    if difference.is_further and not difference.is_restated:
+        return [present]
+
+    rivals = [figure for figure in judged.former if (present - figure) * difference.points > 0]
+    if difference.is_further and difference.points < 0:  # nobody calls a first cut a further one
+        rivals = [figure for figure in rivals if figure != judged.declared]
+    return [*dict.fromkeys([*rivals, present])]
+
+
+def _make_choice(base: Decimal, difference: Decimal) -> Choice:
+    sign = "−" if difference < 0 else "+"
+    working = f"{write_figure(base)} {sign} {write_figure(abs(difference))}"
+    return Choice(write_figure(base + difference), working)
+
+
+def _read_rise(ruling: Ruling, text: str, judged: JudgedItem) -> TypedReply | None:
+    """Offer “cho lại 2 điểm” as a rise too, if as the total it would lower a changed item."""
+    reply = parse_points_or_difference(text) if judged.former and judged.takes_difference else None
+    points = _parse_or_none(reply.value) if reply else None
+    present = ruling.points if ruling.value else judged.points
+    if reply is None or not points or present is None or points == judged.declared:
+        return None
+    if points >= present or present + points > judged.item.highest:
+        return None
+    return replace(reply, value="", choices=(_make_choice(present, points), Choice(reply.value)))
 
 
 def _read_total(text: str, judged: JudgedItem) -> TypedReply | None:

@@ -117,6 +117,7 @@ def play_inquiry(play):
     play.head.type("ask.drafted:1")
     play.head.press("ask.reply:*")
     play.attempt("ask.keep:0", "ask.take", "ask.confirm:0", "ask.append:0", "ask.drop:0")
+    play.attempt("points.choose:20")
     open_period(play)
     play.head.press("ask.command:extend", "ask.fill:units:4")
     play.head.type("ask.slot:at", "thêm 3 ngày")

@@ -21,6 +21,7 @@ from models.scoring.rules.typed_points import (
 from models.shared.text import fold_text
 
 PROPOSED = Ruling("19", "thiếu một biên bản")
+UNDECIDED = Ruling(lacks_points=True)
 USUAL = "Chấp nhận giải trình"
 
 
@@ -107,11 +108,19 @@ def test_a_further_sentence_corrects_or_withdraws_the_ruling(judged, text, expec
         (Ruling(), "it dates back to 2019", Ruling("", "it dates back to 2019")),
         (PROPOSED, "yes, send it", PROPOSED),
         (Ruling(), "văn bản ký sau hạn", Ruling("", "văn bản ký sau hạn")),
+        (UNDECIDED, "văn bản ký sau hạn", Ruling("", "văn bản ký sau hạn", lacks_points=True)),
+        (UNDECIDED, "Giải trình hợp lý", Ruling("", "Giải trình hợp lý", lacks_points=True)),
+        (UNDECIDED, "ok", UNDECIDED),
+        (UNDECIDED, "không chấp nhận vì muộn", Ruling("", "không chấp nhận vì muộn")),
+        (UNDECIDED, "tổng cộng 28 điểm", Ruling("28")),
+        (Ruling("", "ký sau hạn", lacks_points=True), "giữ nguyên", Ruling("", "ký sau hạn")),
+        (Ruling("", "ký đúng hạn", lacks_points=True), "28", Ruling("28", "ký đúng hạn")),
+        (Ruling("", "chấp nhận vì đã ký", lacks_points=True), "giữ nguyên", Ruling()),
         (PROPOSED, "giữ nguyên vì ký sau hạn", Ruling("", "giữ nguyên vì ký sau hạn")),
         (PROPOSED, "thôi, giữ nguyên như cũ", Ruling()),
     ],
 )
-def test_points_accept_a_request_and_a_reason_alone_declines_it(judged, before, text, expected):
+def test_only_points_or_a_clear_no_decide_a_request(judged, before, text, expected):
     assert amend_answer(before, text, judged, USUAL) == expected
 
 
@@ -148,33 +157,22 @@ def test_only_one_item_saved_a_moment_ago_can_be_corrected_without_its_code():
     assert find_just_saved({1: now}, 2, now + timedelta(hours=1)) is None
 
 
-def test_unread_words_with_the_units_own_points_are_asked_about(judged):
-    lowered = JudgedItem(judged.table, judged.item, Decimal(16), declared=Decimal(20))
-
-    assert amend_answer(Ruling(), "fine, they deserve 20", lowered, USUAL).lacks_points
-    assert amend_answer(Ruling(), "nộp vào tháng 6", lowered, USUAL) == Ruling(
-        "", "nộp vào tháng 6"
-    )
-
-
 @pytest.mark.parametrize(
-    ("text", "value", "accepts"),
+    ("text", "value"),
     [
-        ("OK, let's make it 17 since one report was only a day late", "17", True),
-        ("having read it again I could live with 17 since one was on time", "", True),
-        ("I think 17 is fair", "", True),
-        ("xem lại hồ sơ thì tôi thấy 17 là hợp lý", "", True),
-        ("we found that 17 reports were late", "", False),
-        ("báo cáo nộp vào ngày 17", "", False),
-        ("we cannot go up to 17", "", False),
-        ("I think 15 is fair", "", False),
+        ("OK, let's make it 17 since one report was only a day late", "17"),
+        ("having read it again I could live with 17 since one was on time", ""),
+        ("fine, they deserve 20", ""),
+        ("xem lại hồ sơ thì tôi thấy 17 là hợp lý", ""),
+        ("we found that 17 reports were late", ""),
+        ("báo cáo nộp vào ngày 17", ""),
     ],
 )
-def test_a_reply_that_may_give_some_points_back_is_no_refusal(judged, text, value, accepts):
+def test_a_reply_without_a_clear_no_is_no_refusal(judged, text, value):
     lowered = JudgedItem(judged.table, judged.item, Decimal(15), declared=Decimal(20))
-    ruling = amend_answer(Ruling(), text, lowered, USUAL)
+    ruling = amend_answer(UNDECIDED, text, lowered, USUAL)
 
-    assert (ruling.value, ruling.accepts) == (value, accepts)
+    assert (ruling.value, ruling.lacks_points) == (value, not value)
 
 
 @pytest.mark.slow
@@ -210,14 +208,6 @@ def test_returned_points_are_the_total_if_they_cannot_mean_more(judged, present,
     lowered = JudgedItem(judged.table, judged.item, Decimal(present), Decimal(declared))
 
     assert amend_answer(Ruling(), "trả lại 8 điểm cho họ", lowered, USUAL).value == value
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(("points", "accepts"), [(None, False), (Decimal(15), True)])
-def test_only_an_item_with_points_can_get_some_back(judged, points, accepts):
-    item = JudgedItem(judged.table, judged.item, points, declared=Decimal(20))
-
-    assert amend_answer(Ruling(), "I think 17 is fair", item, USUAL).accepts is accepts
 
 
 @pytest.mark.slow

@@ -1,7 +1,5 @@
 """Turn a sentence about points in the open table into the head's change or a member's proposal."""
 
-from dataclasses import replace
-
 from handlers.intents.current_screen import TypingPlace
 from handlers.intents.facts import Facts
 from handlers.intents.fields.item_answers import is_supposed
@@ -9,7 +7,7 @@ from handlers.intents.parsing import sentence_types
 from handlers.intents.request import LONGEST
 from handlers.intents.score_sentence import ScoreSentence, read_score_sentence
 from handlers.scoring.score_table.correcting import preview_ruling
-from handlers.scoring.score_table.objections import confirm_objection
+from handlers.scoring.score_table.objections import propose_objection
 from handlers.scoring.score_table.ranking import leads_period, show_unit
 from handlers.toolkit.grammar.sentence import Sentence
 from handlers.toolkit.route import get_route_name, unpack
@@ -19,7 +17,6 @@ from handlers.voting.conference.hall_scores import follow_chair
 from handlers.voting.deciding.unit_points import ask_item
 from models.scoring import access
 from models.scoring.access import OpenSheet
-from models.scoring.actions.score_table.review import check_proposed_points
 from models.scoring.rules.appraiser_replies import BECAUSE, names_points
 from models.scoring.tables import Period
 from models.voting.queries.conferences.scoring_session import find_scoring_meeting, may_object
@@ -143,10 +140,8 @@ def _preview(
 
     number, judged, ruling = change
     opened = sentence.opened
-    if is_head and (ruling.value or may_ask):
+    if is_head and (ruling.may_change or may_ask):
         return preview_ruling(turn, opened.sheet.id, number, ruling, for_vote=for_vote)
-    if not ruling.value or ruling.points == judged.points:  # it may be an objection in words alone
-        return None
-    typed = check_proposed_points(turn.session, opened, judged.item.code, ruling.value)
-    draft = {"said": turn.text, "typed": typed}
-    return confirm_objection(replace(turn, kept=draft), opened.sheet.id, number)
+    if not ruling.may_change or (ruling.value and ruling.points == judged.points):
+        return None  # it may be an objection in words alone
+    return propose_objection(turn, opened, number, turn.text, ruling)
