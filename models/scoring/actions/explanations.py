@@ -12,8 +12,8 @@ from models.people.tables import Charge, Office
 from models.scoring import access
 from models.scoring.actions.appraisal import (
     AppraisalDesk,
-    check_change_reason,
     enter_judgement,
+    keep_earlier_reason,
     note_appraisal,
     open_appraisal,
     parse_recognition,
@@ -195,7 +195,7 @@ def answer_explanation(
     if outcome is Outcome.CHANGED_OTHERWISE:
         explanation.typed = clean_line(typed, TYPED_AT_MOST)
     if given and outcome is not Outcome.KEPT:
-        enter_judgement(desk, item, given, check_change_reason(item, given, reason), None)
+        enter_judgement(desk, item, given, keep_earlier_reason(item, given, reason), None)
 
 
 # -- shared helpers --------------------------------------------------------------------------------

@@ -8,6 +8,7 @@ from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.table import Item
 from models.scoring.rules.typed_points import Ruling
 from models.shared.points import ZERO
+from models.shared.text import WORDS_AT_MOST
 
 
 class Outcome(Enum):
@@ -24,6 +25,23 @@ def compute_gain(item: Item, before: Decimal | None, after: Decimal | None) -> D
     """Return what a change of an item's points gives its unit; a smaller deduction is a gain."""
     rise = (after or ZERO) - (before or ZERO)
     return -rise if item.kind is RuleKind.DEDUCTION else rise
+
+
+def is_change_left(original: Decimal | None, before: Decimal | None, after: Decimal | None) -> bool:
+    """Say whether new points leave some of the cut, or the rise, from the `original` ones."""
+    if original is None or before is None or after is None:
+        return False
+    return (before - original) * (after - original) > 0
+
+
+def add_answer(reason: str, answer: str) -> str:
+    """Return the reason for a change that remains, followed by the answer to its dispute.
+
+    What does not fit is cut off, since the dispute keeps its whole answer.
+    """
+    earlier = reason.rstrip(". ")
+    joined = answer if earlier in answer else f"{earlier}; {answer}"
+    return joined if len(joined) <= WORDS_AT_MOST else joined[: WORDS_AT_MOST - 1] + "…"
 
 
 def fit_to_outcome(ruling: Ruling, outcome: Outcome, usual_reasons: Collection[str]) -> Ruling:

@@ -55,6 +55,56 @@ def test_an_explanation_is_accepted_only_if_the_points_rise(
     way.open()  # the answer has told the unit, so nothing is left to send
 
 
+@pytest.mark.parametrize(
+    ("code", "appraised", "typed", "answer", "reason"),
+    [
+        (PLAIN, "20", "25", "đã có sổ", f"{WHY}; đã có sổ"),
+        (PLAIN, "20", "12", "sổ ghi sai", f"{WHY}; sổ ghi sai"),
+        (PLAIN, "20", "25", f"{WHY}, nay đã có sổ", f"{WHY}, nay đã có sổ"),
+        (PLAIN, "20", "25", "a" * 1000, f"{WHY}; {'a' * 1000}"[:999] + "…"),
+        (PLAIN, "20", "20", "đã xem sổ", WHY),
+        (PLAIN, "20", "30", "đã có sổ", ""),
+        (PLAIN, "20", "35", "đã có sổ", "đã có sổ"),
+        (COMPUTED, "50", "55", "đã có sổ", f"{WHY}; đã có sổ"),
+    ],
+    ids=range(8),
+)
+def test_a_cut_that_remains_keeps_its_reason(flat, code, appraised, typed, answer, reason):
+    way = explain_cut(flat, code, appraised)
+    as_head(way, explanations.answer_explanation, 1, typed, answer)
+
+    assert flat.rows(Appraisal, sheet_id=way.sheet_id, code=code)[0].reason == reason
+    assert flat.rows(Exchange)[0].answer == answer
+
+
+def test_a_change_that_answers_the_explanation_keeps_the_reason_too(flat):
+    way = explain_cut(flat, PLAIN, "20")
+    way.do(way.head, appraisal.change_item, PLAIN, "25", "đã có sổ", None)
+
+    [row] = flat.rows(Appraisal, sheet_id=way.sheet_id, code=PLAIN)
+    assert (row.reason, flat.rows(Exchange)[0].answer) == (f"{WHY}; đã có sổ", "đã có sổ")
+
+
+@pytest.mark.parametrize(
+    ("code", "table", "cut", "typed", "reason"),
+    [
+        (PLAIN, Agreed, "20", "25", f"{WHY}; đã có sổ"),
+        (PLAIN, Agreed, "20", "30", "đã có sổ"),
+        (COMPUTED, Appraisal, "50", "55", f"{WHY}; đã có sổ"),
+        (COMPUTED, Appraisal, "50", "60", "đã có sổ"),
+    ],
+)
+def test_a_cut_in_the_open_table_keeps_its_reason_after_an_objection(
+    flat, code, table, cut, typed, reason
+):
+    way = start_review(flat)
+    as_head(way, review.record_agreed_points, way.sheet_id, code, cut, WHY)
+    way.do(way.unit, review.object_to, code, "đơn vị có sổ")
+    as_head(way, review.answer_objection, 1, typed, "đã có sổ")
+
+    assert flat.rows(table, sheet_id=way.sheet_id, code=code)[0].reason == reason
+
+
 @pytest.mark.parametrize(("typed", "is_accepted"), [("1", True), ("3", False)])
 def test_a_smaller_deduction_is_a_rise(flat, typed, is_accepted):
     way = PeriodDriver(flat)

@@ -54,7 +54,7 @@ from models.scoring.refusals import (
     UnknownItem,
     WrongStage,
 )
-from models.scoring.rules.answer_outcomes import Outcome, compute_gain
+from models.scoring.rules.answer_outcomes import Outcome, add_answer, compute_gain, is_change_left
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import (
     Agreed,
@@ -292,13 +292,43 @@ def change_points(
     if change.changes_nothing:
         return None
 
+    whole = (
+        _keep_earlier_reason(session, open_sheet, code, change, reason) if exchange_id else reason
+    )
     if change.result is None:
         points = change.after or ZERO
-        replaced = _agree_points(session, me, open_sheet, code, points, reason, exchange_id, now)
+        replaced = _agree_points(session, me, open_sheet, code, points, whole, exchange_id, now)
     else:
-        replaced = _recognise_result(session, me, open_sheet, code, change.result, reason, now)
+        replaced = _recognise_result(session, me, open_sheet, code, change.result, whole, now)
     points_moved = (change.before, change.after)
     return _write_version(session, me, open_sheet, code, points_moved, replaced, reason, now)
+
+
+def _keep_earlier_reason(
+    session: Session, opened: OpenSheet, code: str, change: PointsChange, answer: str
+) -> str:
+    """Return the reason that an answer leaves in its layer: a change that remains keeps its own."""
+    key = (opened.sheet.id, code)
+    if change.result is not None:
+        appraisal = session.get(Appraisal, key)
+        if appraisal is None or change.result == _find_declared_result(session, opened, code):
+            return answer
+        return add_answer(appraisal.reason, answer)
+
+    agreed = session.get(Agreed, key)
+    if agreed is None:
+        return answer
+    layers = gather_scores(session, opened.period).layers[opened.sheet.id]
+    original = layers[Layer.STANDING].get(code, layers[Layer.SELF].get(code))
+    is_left = is_change_left(original, agreed.points, change.after)
+    return add_answer(agreed.reason, answer) if is_left else answer
+
+
+def _find_declared_result(session: Session, opened: OpenSheet, code: str) -> Answer | None:
+    if opened.entry:
+        return opened.entry.answers.get(code)
+    entry = session.get(Entry, (opened.sheet.id, code))
+    return deserialize_answer(entry.answer) if entry is not None and entry.answer else None
 
 
 def read_change(session: Session, opened: OpenSheet, item: Item, typed: str) -> PointsChange:
@@ -311,10 +341,7 @@ def read_change(session: Session, opened: OpenSheet, item: Item, typed: str) -> 
     if not isinstance(item.rule, Compared):
         return PointsChange(before, parse_given_points(item, typed))
 
-    entry = session.get(Entry, (opened.sheet.id, item.code))
-    declared = deserialize_answer(entry.answer) if entry is not None and entry.answer else None
-    if opened.entry:
-        declared = opened.entry.answers.get(item.code)
+    declared = _find_declared_result(session, opened, item.code)
     result = parse_answer(item, append_target(declared, typed), opened.targets.get(item.code))
     appraisal = session.get(Appraisal, (opened.sheet.id, item.code))
     present = deserialize_answer(appraisal.answer) if appraisal and appraisal.answer else declared
