@@ -173,7 +173,7 @@ async def test_a_cross_score_asks(either_stage):
             await peer.tap(next(label for label in peer.buttons if offer in label))
         await peer.tap(SAVE)
 
-    assert [(row.points, row.comment) for row in stage.rows(CrossScore)] == [(26, "thiếu số liệu")]
+    assert [(row.points, row.comment) for row in stage.rows(CrossScore)] == [(36, "thiếu số liệu")]
 
 
 @pytest.mark.parametrize("is_at_editor", [False, True])

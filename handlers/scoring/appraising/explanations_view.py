@@ -124,12 +124,7 @@ def is_item_open_for_explanation(
     view: AppraisalDetails, item: AppraisedItem, now: datetime
 ) -> bool:
     """Return whether there is time to explain this item, and it is changed and unexplained."""
-    differs = item.mark is AppraisalMark.CHANGED
-    return (
-        is_explanation_period_open(view, now)
-        and differs
-        and not item.list_exchanges(ExchangeKind.EXPLANATION)
-    )
+    return is_explanation_period_open(view, now) and item.is_unexplained
 
 
 def render_result(view: AppraisalDetails, now: datetime, t: Translator, page: int = 0) -> Screen:
@@ -171,7 +166,9 @@ def _lay_out_result(view: AppraisalDetails, now: datetime, t: Translator) -> Lay
     count = len(view.differing)
     until = t.moment(view.explain_until)
     is_open = is_explanation_period_open(view, now)
-    if is_open and (view.accepted or _has_explained(view)):
+    if not view.has_unexplained_item:
+        body = t("Your unit has explained every changed item.")
+    elif is_open and (view.accepted or _has_explained(view)):
         body = t("Explanations are accepted until <b>%(when)s</b>.", when=until)
     elif is_open:
         body = t(

@@ -11,9 +11,9 @@ from sqlalchemy import Row, bindparam
 from sqlmodel import Session, col
 
 from models.reminders.duties.calendar import map_head_units
-from models.scoring.queries.sent_appraisals import list_accepted_sheets
+from models.scoring.queries.sent_appraisals import HAS_UNEXPLAINED_CHANGE, list_accepted_sheets
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import Appraisal, Exchange, ExchangeKind, Period, Sheet, SheetState
+from models.scoring.tables import Period, Sheet, SheetState
 from models.shared.dates import get_local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, fetch_prepared, select_columns
@@ -21,21 +21,10 @@ from models.voting.queries.full_turnout import HAS_VOTED
 from models.voting.rules.motion import MotionKind
 from models.voting.tables import Elector, Motion, MotionState
 
-_IS_EXPLAINED = (
-    select_columns(Exchange.id)
-    .where(
-        col(Exchange.sheet_id) == Appraisal.sheet_id,
-        col(Exchange.code) == Appraisal.code,
-        col(Exchange.kind) == ExchangeKind.EXPLANATION,
-    )
-    .exists()
-)
 _MAY_EXPLAIN = (
     (col(Period.stage) == Stage.APPRAISAL)
     & (col(Sheet.explain_until) >= bindparam("now"))
-    & select_columns(Appraisal.code)
-    .where(col(Appraisal.sheet_id) == Sheet.id, col(Appraisal.reason) != "", ~_IS_EXPLAINED)
-    .exists()
+    & HAS_UNEXPLAINED_CHANGE
 )
 _VOTES_ON_TABLE = select_columns(Motion.id).where(
     col(Motion.cluster_id) == Period.cluster_id,

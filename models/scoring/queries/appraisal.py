@@ -206,6 +206,12 @@ class AppraisedItem:
         return next((x for x in self.list_exchanges(ExchangeKind.EXPLANATION) if x.waits), None)
 
     @property
+    def is_unexplained(self) -> bool:
+        """Whether it is changed, and its unit has not used its one explanation."""
+        is_changed = self.mark is AppraisalMark.CHANGED
+        return is_changed and not self.list_exchanges(ExchangeKind.EXPLANATION)
+
+    @property
     def is_cut(self) -> bool:
         """Whether the appraisal leaves its unit less than it declared, or another result."""
         if self.computed:
@@ -282,6 +288,11 @@ class AppraisalDetails:
     def differing(self) -> tuple[AppraisedItem, ...]:
         """The items that are appraised differently from what the unit declared."""
         return self.list_marked(AppraisalMark.CHANGED)
+
+    @property
+    def has_unexplained_item(self) -> bool:
+        """Whether a changed item is left that the unit has not explained."""
+        return any(item.is_unexplained for item in self.items.values())
 
     @property
     def is_sent(self) -> bool:

@@ -311,6 +311,7 @@ class AppraisalSummary:
     changes: tuple[tuple[str, Decimal, Decimal], ...] = ()
     """Item label, declared points, recognised points; not of items whose points are computed."""
     explain_until: datetime | None = None
+    """None if the unit has nothing left to explain."""
 
 
 def summarize_appraisal(
@@ -331,7 +332,7 @@ def summarize_appraisal(
         for item in view.differing
         if item.judgement is not None and item.judgement.points is not None
     )
-    until = view.explain_until
+    until = view.explain_until if view.has_unexplained_item else None
     return AppraisalSummary(
         sheet_id=view.sheet.status.sheet_id,
         told=told,

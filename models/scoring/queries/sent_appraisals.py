@@ -1,10 +1,10 @@
-"""Whether a unit has been sent its appraisal as it stands, and whether it has accepted that."""
+"""Whether a unit has been sent its appraisal as it stands, and has accepted or explained that."""
 
 from datetime import datetime
 
 from sqlmodel import Session, col
 
-from models.scoring.tables import Appraisal, Entry, Exchange, Sheet, Submission
+from models.scoring.tables import Appraisal, Entry, Exchange, ExchangeKind, Sheet, Submission
 from models.shared.audit import Audit
 from models.shared.tables import select_columns
 
@@ -37,6 +37,29 @@ _UNSENT_CHANGES = select_columns(Appraisal.code).where(
 )
 IS_UNSENT = col(Sheet.appraised_at).is_(None) | _UNSENT_CHANGES.correlate(Sheet).exists()
 """The condition, during the appraisal, for a sheet whose result was never sent or has changed."""
+_IS_EXPLAINED = (
+    select_columns(Exchange.id)
+    .where(
+        col(Exchange.sheet_id) == Appraisal.sheet_id,
+        col(Exchange.code) == Appraisal.code,
+        col(Exchange.kind) == ExchangeKind.EXPLANATION,
+    )
+    .exists()
+)
+HAS_UNEXPLAINED_CHANGE = (
+    select_columns(Appraisal.code)
+    .where(col(Appraisal.sheet_id) == Sheet.id, col(Appraisal.reason) != "", ~_IS_EXPLAINED)
+    .exists()
+)
+"""The condition for a sheet with a changed item that its unit has not explained."""
+
+
+def list_unexplained_sheets(session: Session, period_id: int) -> set[int]:
+    """Return the ids of a period's sheets whose units have a changed item left to explain."""
+    query = select_columns(Sheet.id).where(
+        col(Sheet.period_id) == period_id, HAS_UNEXPLAINED_CHANGE
+    )
+    return set(session.scalars(query))
 
 
 def list_unsent_changes(session: Session, sheet_id: int) -> set[str]:

@@ -9,6 +9,7 @@ from sqlmodel import Session
 from models.people.queries.members import list_member_units, map_unit_names
 from models.scoring.queries.period_units import list_period_units
 from models.scoring.queries.progress_board import list_sheets
+from models.scoring.queries.sent_appraisals import list_unexplained_sheets
 from models.scoring.queries.sheet_deadlines import compute_sheet_closing, is_sheet_closed
 from models.scoring.refusals import WrongStage
 from models.scoring.rules.stages import Stage
@@ -52,10 +53,13 @@ def get_chosen_deadline(period: Period, timer: Timer) -> datetime | None:
 
 
 def list_limits(session: Session, period: Period, timer: Timer, now: datetime) -> list[UnitLimit]:
-    """List the units whose time has not run out. Raises WrongStage outside the timer's stages."""
+    """List the units that can still use a timer. Raises WrongStage outside its stages."""
     if period.stage not in STAGES_OF[timer]:
         raise WrongStage(period.stage)
     sheets = {sheet.unit_id: sheet for sheet in list_sheets(session, period)}
+    if timer is Timer.EXPLANATIONS:
+        unexplained = list_unexplained_sheets(session, period.id)
+        sheets = {unit_id: sheet for unit_id, sheet in sheets.items() if sheet.id in unexplained}
     today = get_local_date(now)
     members = [unit.unit_id for unit in list_member_units(session, period.cluster_id, today)]
     units = list(dict.fromkeys([*list_period_units(session, period, today), *members]))

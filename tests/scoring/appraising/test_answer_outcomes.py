@@ -148,6 +148,26 @@ async def test_both_sides_read_what_the_answer_does(stage, typed, read_back, let
     assert f"Điểm hiện nay: {typed}" in answer
 
 
+@pytest.mark.parametrize("codes", [["I.1.1"], ["I.1.1", "I.1.3"]], ids=len)
+async def test_only_a_unit_with_an_item_left_is_asked_to_explain(either_stage, codes):
+    head, unit, way = await told(either_stage)
+    for number, code in enumerate(codes, 1):
+        as_unit(way, explanations.explain_item, way.sheet_of(UNIT), code, WHY)
+        as_head(way, explanations.answer_explanation, number, "", WHY)
+    has_item_left = len(codes) == 1
+    await either_stage.later(minutes=5)
+
+    await unit.send("/start")
+    assert ("Hạn giải trình" in unit.card) is has_item_left
+    await unit.tap_data(f"explaining.show:{way.sheet_of(UNIT)}")
+    assert ("Hạn giải trình" in unit.card) is has_item_left
+    await head.send("/start")
+    await head.seeks("Mở bảng điểm")
+    assert ("Còn được giải trình" in head.card) is has_item_left
+    assert ("Hải quan" in head.card) is has_item_left
+    assert "Kho bạc" not in head.card
+
+
 async def test_words_of_acceptance_are_no_reason_for_a_refusal(stage):
     head, unit, _ = await told(stage)
     await explains(unit)

@@ -60,7 +60,7 @@ async def test_the_head_gets_from_a_missing_sheet_to_an_agreed_table_in_one_day(
     assert stage.rows(Audit, verb="set-timer")[0].new["units"] == [read_sheet(way).unit_id]
     assert not list_duties(way, "sheet:")
 
-    way.appraise_all()
+    way.appraise_all({1: {"I.1.1": ("90", WHY)}})
     await stage.settle()
     await from_board(head, "Bảng tổng hợp điểm", "Mở bảng điểm")
     assert "Còn được giải trình" in head.card
