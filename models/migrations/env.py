@@ -72,9 +72,11 @@ def main() -> None:
         event.listen(
             engine, "begin", lambda connection: connection.exec_driver_sql("BEGIN IMMEDIATE")
         )
-    with engine.connect() as connection:
-        _run_migrations(connection)
-    engine.dispose()
+    try:
+        with engine.connect() as connection:
+            _run_migrations(connection)
+    finally:
+        engine.dispose()
 
 
 main()
