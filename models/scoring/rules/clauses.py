@@ -40,10 +40,18 @@ from models.scoring.rules.item_references import (
 )
 from models.shared.leftovers import FIGURE, NAME, TIME, list_ignored
 from models.shared.text import WORDS_AT_MOST, allow_bare_letters, fold_text
-from models.shared.vocabulary import ENDING
+from models.shared.vocabulary import ENDING, strip_courtesies
 
 _AFTER_FIGURE = re.compile(r"[0-9](?:%| ?[đd](?:i[ểe]m)?)? (?=[^\W\d]+ (?:được |duoc )?[0-9])")
 _ENDS_IN_FIGURE = re.compile(r"[0-9]%?(?: ?[^\W\d]+)?\s+$")
+_LEADS_TO_NAME = re.compile(
+    allow_bare_letters(
+        r"(?P<figure>[0-9]%?(?: ?(?:điểm|đ|points?|marks?))?)"
+        r"(?: (?:for|on|in|under|cho|về|ở))?(?: (?:the|our|phần|nội dung))?(?<![0-9%]) $"
+    ),
+    re.IGNORECASE,
+)
+"""Between a figure and the name after it: “48 for the …”, “25 điểm ở phần …”."""
 _LIKEWISE = re.compile(r"^(?:[đd][ềe]u|c[ũu]ng|m[ỗo]i m[ụu]c)\b(?: v[ậa]y| th[ếe])?\s*")
 _REJECTION = re.compile(
     r"(?:(?:[àaơ]|[ấa]y),? )?(?:(?:kh[ôo]ng|ko)(?: ph[ảa]i| [đd][úu]ng)?|ch[ưu]a [đd][úu]ng|sai"
@@ -195,7 +203,7 @@ def _cut_clause(text: str, mention: _Mention, stop: int) -> Clause:
     start, end, items, _ = mention.name
     lead = JOINT.sub(" ", text[mention.cut : start]).lstrip()
     typed = (lead + text[start:stop]).strip(_EDGE)
-    lead = ITEM_LABEL.sub("", lead).strip()
+    lead = _LEADS_TO_NAME.sub(r"\g<figure>", ITEM_LABEL.sub(" ", lead).rstrip() + " ").strip()
     words = _LIKEWISE.sub("", text[end:stop].strip(_EDGE))
     # “sửa giúp tôi” says nothing of the value, unlike “trừ”, “không có” or “có 2”.
     is_full = lead.lower().endswith(("full marks", "full points"))
@@ -351,7 +359,7 @@ def _is_topic(text: str, cut: int, name: ItemName, shown: Item | None) -> bool:
     Elsewhere it is likelier a part of a remark: “95% theo phòng tài chính”.
     """
     lead = JOINT.sub(" ", text[cut : name.start])
-    if ITEM_LABEL.search(lead):
+    if ITEM_LABEL.search(lead) or _follows_own_figure(lead, text[name.stop :]):
         return True
     words = fold_text(lead).split()
     named = fold_text(text[name.start : name.stop]).split()
@@ -374,6 +382,16 @@ def _is_topic(text: str, cut: int, name: ItemName, shown: Item | None) -> bool:
         return name.is_clear and len(words) <= _LEAD_WORDS
     # Words that any answer may have are a weak name: “thu phí vượt kế hoạch”.
     return len({*words} - USUAL_WORDS) <= (1 if is_usual else _LEAD_WORDS)
+
+
+def _follows_own_figure(lead: str, rest: str) -> bool:
+    """Say whether a name ends a clause that gives it a figure: “we got 48 for the plan”.
+
+    After a deduction it is likelier the reason: “trừ 2 điểm về báo cáo”.
+    """
+    is_last = not strip_courtesies(GROUNDS.split(JOINT.split(rest)[0])[0]).strip(_EDGE)
+    is_reason = BECAUSE.search(lead) or split_off_difference(lead)[0]
+    return is_last and not is_reason and bool(_LEADS_TO_NAME.search(lead))
 
 
 def drop_agreement_with_rest(text: str) -> str:

@@ -162,3 +162,29 @@ def test_a_list_that_begins_with_no_row_on_screen_names_no_rows(table):
     text = "4 chưa nộp, 2 chậm 1"
 
     assert read(text, table, nearby={"II.1", "II.2", "II.3"}) == [("", text, "")]
+
+
+@pytest.mark.parametrize("seed", range(2))
+def test_a_figure_may_stand_before_its_items_name(table, seed):
+    pick = random.Random(seed)  # noqa: S311
+    names = {"I.1": "giải ngân", "I.2": "tiêm chủng", "I.3": "bệnh án điện tử", "II.2": "CCHC"}
+    links = ("cho", "về", "ở phần", "cho nội dung", "ở mục", "for the", "in", "on our")
+    for _ in range(40):
+        spell = pick.choice((str, fold_text))
+        meant = [
+            (code, spell(pick.choice(("5", "7,5", "4 điểm", "9 points"))), "")
+            for code in pick.sample(sorted(names), pick.randint(2, 4))
+        ]
+        text = pick.choice((", ", "; ", "\n", " và ")).join(
+            spell(f"{value} {pick.choice(links)} {names[code]}") for code, value, _ in meant
+        )
+
+        assert read(text, table) == meant, text
+        assert read(text, table, shown=table.items["I.4"]) == meant, text
+
+
+@pytest.mark.parametrize("text", ["trừ 2 điểm về tiêm chủng", "8 điểm vì 2 ở phần tiêm chủng"])
+def test_a_name_that_explains_points_leaves_them_with_the_shown_item(table, text):
+    clauses = read_clauses(text, table, shown=table.items["I.1"])
+
+    assert [clause.item.code for clause in clauses] == ["I.1"]
