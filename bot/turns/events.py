@@ -89,7 +89,7 @@ class Event:
     sent_at: int = 0
     """When a message was written, in milliseconds of its channel's clock."""
     withheld: bool = False
-    """Its content was discarded before the inbox: it may have been a secret choice."""
+    """All but a command's name was discarded before the inbox: it may have been a secret choice."""
     is_queued: bool = False
     """The page held this tap back, so it was made before the present screen was drawn."""
     from_group: bool = False

@@ -1,5 +1,6 @@
 """Working in Zalo, through both platforms' webhooks. `-s -k receipt` prints the transcripts."""
 
+import json
 import re
 
 import httpx
@@ -549,3 +550,23 @@ async def test_inside_zalo_the_entry_page_says_first_how_to_get_in_from_there(st
 
     assert inside.index("<b>đăng nhập</b>") < inside.index("<form")
     assert "<b>đăng nhập</b>" not in outside, "no Zalo is connected here"
+
+
+async def test_a_command_below_a_secret_ballot_is_served_without_its_further_words(stage):
+    _, voter = await open_vote(stage, "kín")
+    assert "không tính là phiếu" in await voter.send("/BỉmSơn")
+
+    reply = await voter.send("/help")
+    assert "/tucham" in reply
+    assert "không tính là phiếu" not in reply
+
+    assert "Phiếu kín chỉ bỏ trên trang" in await voter.send("/bieuquyet")
+    await stage.app.lanes.stop()  # so that the inbox can be looked at before its turn
+    await voter.platform.post(voter.write("/help tôi chọn Bỉm Sơn"))
+    [body] = [row.body for row in stage.rows(Inbox) if row.body]
+    assert json.loads(body)["message"]["text"] == "/help"
+
+    await voter.zalo.restart()
+
+    assert "/tucham" in voter.last
+    assert "không tính là phiếu" in voter.last

@@ -124,7 +124,7 @@ def _decline_message(turn: Turn, event: Event, card: Card) -> Screen | None:
 
     A message must not be read if it may be somebody's choice in a secret ballot.
     """
-    if event.withheld:
+    if event.withheld and event.kind != "command":
         if allowed_routes.invites_secret_choice(turn.session, card.route):
             return allowed_routes.refer_to_secret_ballot(turn, card.route)
         return render_card_route(turn, card)
