@@ -4,7 +4,8 @@ The classifier sees only the words. What waits for the writer, an open vote and 
 of two neighbouring things she means.
 """
 
-from handlers.intents.commands.free_text import EVERYBODY, find_meeting_kind
+from handlers.intents.answering.small_talk import Remark
+from handlers.intents.commands.free_text import EVERYBODY, find_meeting_kind, find_review_name
 from handlers.intents.commands.vote_question import VOTE_VERB, cut_off_order
 from handlers.intents.definitions import load_intents
 from handlers.intents.facts import Facts
@@ -86,11 +87,18 @@ def choose_neighbour(facts: Facts, sentence: Sentence, intent: str) -> str:
         return "reminder_plan"
     if intent == "announce" and _names_only_results(sentence):
         intent = "next_stage" if facts.look_up("run") else "ranking"
+    if intent == Remark.CHAT and _dates_review(facts, sentence):
+        intent = "change_meeting"
     intent = _choose_by_subject(facts, sentence, intent)
     choose = (
         _choose_among_questions if sentence_types.is_question(sentence) else _choose_among_orders
     )
     return _choose_by_state(facts, sentence, choose(facts, sentence, intent))
+
+
+def _dates_review(facts: Facts, sentence: Sentence) -> bool:
+    """Say whether the head names a review's meeting and a day."""
+    return bool(sentence.find(DAY) and facts.look_up("run") and find_review_name(sentence))
 
 
 def _choose_by_subject(facts: Facts, sentence: Sentence, intent: str) -> str:

@@ -2,12 +2,13 @@
 
 import pytest
 
-from models.meetings.tables import Meeting
+from handlers.intents.commands.command import Command
+from models.meetings.tables import Meeting, MeetingKind
 from models.shared.dates import convert_to_local
 from models.shared.messaging_tables import Card
 from models.year.queries.named_reviews import load_review_date
 from models.year.rules.steps import YearStep
-from tests.intents.commands_helpers import route_of, running
+from tests.intents.commands_helpers import read_draft, route_of, running
 
 MID_YEAR = "mời họp sơ kết 8h ngày 20/11 tại hội trường A"
 YEAR_END = "mời họp tổng kết 14h ngày 18/12 tại hội trường A"
@@ -146,3 +147,35 @@ async def test_the_words_that_name_a_conference_are_not_its_subject(stage):
 
     assert "Hội nghị sơ kết" in head.card
     assert "Nội dung" not in head.card
+
+
+@pytest.mark.parametrize(
+    ("text", "kind", "subject"),
+    [
+        ("the mid-year meeting is on June 25 at 9am", "mid_year", ""),
+        ("the half-year meeting is on June 25 at 9am", "mid_year", ""),
+        ("the end of year meeting is on December 25 at 9am", "year_end", ""),
+        ("the review meeting is on December 25 at 9am", "year_end", ""),
+        ("họp giữa năm ngày 25/6 lúc 9h", "mid_year", ""),
+        ("họp 6 tháng đầu năm vào 25/6 lúc 9h", "mid_year", ""),
+        ("họp cuối năm vào 25/12 lúc 9h", "year_end", ""),
+        ("họp bình xét thi đua ngày 25/12 lúc 9h", "year_end", "Bình xét thi đua"),
+        ("mời họp ngày 25/12 lúc 9h để tổng kết năm", "year_end", ""),
+        ("mời họp 9h ngày 25/12 về việc chuẩn bị tổng kết", "thematic", "Chuẩn bị tổng kết"),
+    ],
+)
+async def test_a_meeting_is_a_reviews_by_its_name_and_not_by_its_subject(
+    stage, text, kind, subject
+):
+    head = await stage.head()
+    await head.send(text)
+    draft = Command.from_stored(read_draft(stage, head))
+
+    assert (draft.title, draft.text) == (MeetingKind[kind.upper()], subject)
+
+
+async def test_a_reviews_day_is_no_small_talk(stage):
+    head = await stage.head()
+    await head.send("our midyear review will be on June 25")
+
+    assert head.data("Đổi ngày hội nghị").startswith(("schedule.", "calendar."))

@@ -1,7 +1,7 @@
 """Tell the words that give a command from those that it passes on: a reason, a message, a name."""
 
 from dataclasses import dataclass, replace
-from typing import Self
+from typing import NamedTuple, Self
 
 from handlers.intents.classifier.models import FreeTextKind, find_parts
 from handlers.intents.follow_ups import FILLERS
@@ -64,6 +64,27 @@ _KINDS = {
     MeetingKind.YEAR_END: "tổng kết|year end(?= meeting| conference| review)",
     MeetingKind.SIGNING: "ký(?: kết)? giao ước",
 }
+_MEETING = "họp|hội nghị|meet(?:ing)?|conference|review"
+_OF_REVIEW = {
+    MeetingKind.MID_YEAR: (
+        "sơ kết|giữa năm|(?:6|sáu) tháng(?: đầu năm)?(?! cuối)|mid ?(?:year|term)|half year(?:ly)?"
+    ),
+    MeetingKind.YEAR_END: (
+        "tổng kết(?: năm)?|cuối năm|year end|end of(?: the)? year|annual(?= review)"
+    ),
+}
+_BEFORE_REVIEW = (
+    "(?:họp|hội nghị)(?: (?:hội nghị|cụm|khối|thi đua|bình xét|đánh giá))*"
+    r"|họp(?: \S+){0,8} để(?= \S+ kết(?: năm| thi đua| 6 tháng| [,;]|$))"
+    "|(?:meet(?:ing)?|conference) for(?: the| our)?"
+)
+
+
+class ReviewName(NamedTuple):
+    """A review's kind of meeting, and the characters of a text that name it."""
+
+    kind: MeetingKind
+    span: range
 
 
 @dataclass(frozen=True, slots=True)
@@ -139,7 +160,31 @@ class Wording:
 def find_meeting_kind(sentence: Sentence) -> str:
     """Return the kind of meeting that a sentence names; a thematic one if it names none."""
     kinds = (kind for kind, words in _KINDS.items() if sentence.find(words))
-    return next(kinds, MeetingKind.THEMATIC).value
+    if kind := next(kinds, None):
+        return kind.value
+    review = find_review_name(sentence)
+    return (review.kind if review else MeetingKind.THEMATIC).value
+
+
+def find_review_name(sentence: Sentence) -> ReviewName | None:
+    """Find the words that call a sentence's first meeting a review: “họp giữa năm”.
+
+    A later meeting is only its subject: “họp chuẩn bị hội nghị tổng kết”.
+    """
+    if not sentence.tokens:
+        return None
+
+    # A slot for a period or a time may stand in the place of these words.
+    span = range(sentence.tokens[0].start, sentence.tokens[-1].end)
+    unmarked = Sentence.read(sentence.text)
+    words = replace(unmarked, tokens=tuple(x for x in unmarked.tokens if x.start in span))
+    first = words.find(_MEETING)
+    for kind, name in _OF_REVIEW.items():
+        match = words.find(f"(?:{_BEFORE_REVIEW}) (?:{name})|(?:{name})(?: (?:{_MEETING}))+")
+        if first and match and match.start() <= first.start():
+            tokens = words.extract(match).tokens
+            return ReviewName(kind, range(tokens[0].start, tokens[-1].end))
+    return None
 
 
 def find_meeting_name(sentence: Sentence) -> str:

@@ -43,16 +43,19 @@ from handlers.toolkit.grammar.sentence import Sentence
 from handlers.year.typed_dates import names_only_deadline
 from models.meetings.queries.meeting import load_meeting
 from models.meetings.rules import choose_start
+from models.meetings.tables import MeetingKind
 from models.shared.dates import convert_to_local, get_local_date
 from models.shared.leftovers import arrange_leftovers, find_leftovers, list_second_thoughts
 from models.shared.refusals import Refusal
 from models.shared.text import fold_text
 from models.shared.time_parsing import Hour
+from models.year.queries.conferences import CONFERENCE_OF
 from models.year.queries.named_reviews import (
     find_dated_conference,
     find_meeting_step,
     find_review_to_move,
 )
+from models.year.queries.open_conferences import list_open_conferences
 from models.year.rules.steps import USUAL_HOUR
 
 _FROM_NOW = f"in {MINUTES}(?: {MINUTES})?|(?:đến|là|sang|thành) {MINUTES}(?: {MINUTES})? nữa"
@@ -89,6 +92,9 @@ _SALUTATION = (
     r"|(?:regards|thanks|thank you|sincerely) [,;](?: [a-z]+){1,3}(?: ;)?$"
 )
 """A name in these words is the reader's or the writer's, and no part of the order."""
+_UNNAMED_REVIEW = (
+    "(?:the|our|next) review (?:meeting|conference)|(?:họp|hội nghị) (?:bình )?xét thi đua"
+)
 _NOON = 12
 _DAY_MINUTES = 24 * 60
 _ABOUT_CALLED_MEETING = (
@@ -444,11 +450,20 @@ def _takes_order_for_text(wording: Wording) -> bool:
     return named != free_text.find_meeting_kind(wording.frame)
 
 
+def _drop_name_from_text(wording: Wording) -> Wording:
+    """Keep the words that name a meeting from also being what it is about."""
+    runs = wording.parts.get(FreeTextKind.TEXT, [])
+    if review := free_text.find_review_name(wording.sentence):
+        tokens = wording.sentence.tokens
+        runs = [run for run in runs if tokens[run.stop - 1].start not in review.span]
+    elif _takes_order_for_text(wording):
+        runs = []
+    parts = {**wording.parts, FreeTextKind.TEXT: runs}
+    return replace(wording, parts={kind: found for kind, found in parts.items() if found})
+
+
 def _read_meeting(facts: Facts, wording: Wording, last: LastQuestion, verb: Verb) -> Command | None:
-    if _takes_order_for_text(wording):
-        parts = dict(wording.parts)
-        parts.pop(FreeTextKind.TEXT, None)
-        wording = replace(wording, parts=parts)
+    wording = _drop_name_from_text(wording)
     frame = wording.frame
     text = wording.quote(FreeTextKind.TEXT)
     if verb is Verb.MOVE_MEETING and frame.find("hủy|không họp|bỏ|cancel|call off"):
@@ -462,6 +477,8 @@ def _read_meeting(facts: Facts, wording: Wording, last: LastQuestion, verb: Verb
     if verb is Verb.CALL_MEETING:
         command = replace(command, name=free_text.find_meeting_name(frame))
     command = fill_time(facts, fill_units(facts, command, frame, last), frame)
+    if verb is Verb.CALL_MEETING and command.title == MeetingKind.THEMATIC:
+        command = _fill_review_kind(facts, command, wording.sentence)
     if command.at and len(hours := frame.list_values(HOUR)) > 1 and verb is Verb.CALL_MEETING:
         start, end = convert_to_local(command.moment), hours[1].convert_to_time()
         minutes = (end.hour - start.hour) * 60 + end.minute - start.minute
@@ -472,6 +489,19 @@ def _read_meeting(facts: Facts, wording: Wording, last: LastQuestion, verb: Verb
     if verb is Verb.MOVE_MEETING and is_only_planned:
         return command  # it has no invitation to open instead
     return None if command.is_blank and not command.remarks else command
+
+
+def _fill_review_kind(facts: Facts, command: Command, sentence: Sentence) -> Command:
+    """Give a review's meeting its kind. “The review meeting” is the one that fits its day."""
+    if review := free_text.find_review_name(sentence):
+        return replace(command, title=review.kind.value)
+    if not sentence.find(_UNNAMED_REVIEW):
+        return command
+
+    day = get_local_date(command.moment) if command.at else facts.turn.today
+    conferences = list_open_conferences(facts.session, facts.cluster, day, facts.turn.now)
+    kinds = (CONFERENCE_OF[conference.step] for conference in conferences if conference.code)
+    return replace(command, title=next(kinds, MeetingKind.THEMATIC).value)
 
 
 def _read_substitute(_facts: Facts, wording: Wording, _last: LastQuestion) -> Command:
