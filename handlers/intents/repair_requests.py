@@ -32,9 +32,18 @@ _WITHOUT_DIACRITICS = (
     rf"|lỡ (?:tay|bấm|(?:{_DEEDS})(?: \S+)* (?:rồi|mất))"
 )
 """Where “nham” is not “nhằm” (in order to), and “lo” is not “lo” (to worry)."""
+_ASKS_FOR_REPAIR = (
+    "mistakes?|mistaken(?:ly)?|errors?|wrong(?:ly)?|oops|whoops|undo|by accident|accidentally"
+    "|hoàn tác|(?:sửa|chữa) lỗi"
+)
+_OWN_INPUT = (
+    "(?:my|our)(?: own)? (?:sheet|self|scores?|points|answers?|submission|vote|ballot|choice)"
+    "|(?:i|we)(?: \\S+)? (?:voted|submitted)"
+)
 _NO_MISTAKE = (
     r"(?:không|chẳng|chưa|đâu)(?: có)?(?: gì| bị)? (?:sai|nhầm)|sai (?:gòn|phạm)|đúng (?:hay )?sai"
     r"|(?:bỏ )?lỡ (?:hạn|hẹn|mất hạn)|bỏ lỡ"
+    r"|(?:no|not|nothing|without|any(?:thing)?|whats?)(?: \S+)? (?:mistakes?|errors?|wrong)"
 )
 _REOPENING = "^(?:\\S+ ){0,3}mở lại (?:hội nghị|cuộc họp|buổi họp)"
 _CALLING_OFF = "hủy|hoãn|không họp|không tổ chức|bỏ|cancel|call off|postpone"
@@ -89,17 +98,17 @@ def _has_just_handed_over(facts: Facts) -> bool:
 
 
 def admits_mistake(sentence: Sentence) -> bool:
-    """Say whether a sentence has “nhầm”, “sai” or “lỡ” in the sense of a mistake."""
+    """Say whether a sentence speaks of a mistake, as “nhầm”, “sai”, “lỡ” or “oops” may."""
     rest = sentence.drop(_NO_MISTAKE)
     is_spelt_out = any(token.word in ("nhầm", "sai", "lỡ") for token in rest.tokens)
-    return is_spelt_out or bool(rest.find(_WITHOUT_DIACRITICS))
+    return is_spelt_out or bool(rest.find(f"{_WITHOUT_DIACRITICS}|{_ASKS_FOR_REPAIR}"))
 
 
 def _corrects_last_words(sentence: Sentence) -> bool:
     """Say whether a sentence only puts a value in place of the last: “à nhầm, 36”."""
     value = rf"[0-9]\S*|{UNIT}|{PERIOD}"
-    rest = sentence.drop(rf"nhầm|{value}|mới đúng|điểm|{FILLERS}")
-    return bool(sentence.find(rf"nhầm (?:rồi )?(?:, )?(?:{value})")) and not rest.tokens
+    rest = sentence.drop(rf"nhầm|oops|{value}|mới đúng|điểm|{FILLERS}")
+    return bool(sentence.find(rf"(?:nhầm|oops) (?:rồi )?(?:, )?(?:{value})")) and not rest.tokens
 
 
 def _has_better_reading(facts: Facts, sentence: Sentence, request: Request) -> bool:
@@ -116,7 +125,7 @@ def _has_better_reading(facts: Facts, sentence: Sentence, request: Request) -> b
     is_known_phrase = request.score == request.certainty == 1
     return bool(
         is_known_phrase
-        or sentence.find(ITEM)
+        or sentence.find(f"{ITEM}|{_OWN_INPUT}")
         or (request.is_answered and sentence_types.is_question(sentence))
         or (request.intents == ("my_name",) and speaks_of_self(sentence))
     )

@@ -56,6 +56,8 @@ def test_a_mistake_is_heard_with_and_without_diacritics(text):
         "không có gì sai",
         "đơn vị có sai phạm",
         "Hải quan lỡ hạn nộp",
+        "there is no mistake",
+        "nothing is wrong",
     ],
 )
 def test_words_that_only_look_alike_are_no_mistake(text):
@@ -271,3 +273,12 @@ async def test_the_name_of_the_list_is_no_reason_for_a_new_election(stage):
         await hall.phone.send(text)
 
         assert read_route(hall.phone).startswith(route)
+
+
+async def test_a_mistake_in_english_leads_to_the_repairs_unless_it_is_in_her_sheet(stage):
+    head = await stage.head()
+    PeriodDriver(stage)
+    texts = ("I need to fix a mistake", "oops, undo that", "I pressed the wrong button", "hoàn tác")
+
+    assert [await say(head, text) for text in texts] == ["repairs.list"] * 4
+    assert await say(head, "I made a mistake in my answers") == "sheet.show"

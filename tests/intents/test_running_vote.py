@@ -36,6 +36,10 @@ ORDERS = {
         "mở nhầm biểu quyết rồi",
         "call off the vote",
         "scrap the vote on the scores",
+        "can I cancel the vote?",
+        "how do I cancel this poll",
+        "undo the vote",
+        "làm sao để hủy biểu quyết",
     ),
     VoteStep.EXTEND: (
         "gia hạn biểu quyết thêm 2 ngày",
@@ -69,6 +73,9 @@ ORDERS = {
         "biên bản kiểm phiếu",
         "khi nào kiểm phiếu",
         "cancel my vote",
+        "how do I cancel my vote?",
+        "who can cancel the vote?",
+        "ai hủy biểu quyết",
         "start a vote on whether to cancel the trip",
     ),
 }
@@ -352,3 +359,43 @@ async def test_announcing_the_results_leads_to_publishing_them(stage, text, is_p
     await head.send(text)
 
     assert head.buttons[0].endswith("Công bố") == is_published, (head.card, head.buttons)
+
+
+async def test_her_question_about_cancelling_is_never_about_her_own_ballot(stage):
+    head = await stage.head()
+    sitting = SessionDriver(stage)
+    sitting.open(sitting.add(form=VotingForm.OPEN, title="Thông qua quy chế"))
+    await stage.settle()
+    texts = (
+        "hủy biểu quyết được không?",
+        "tôi có hủy được cuộc biểu quyết không?",
+        "cancel my poll",
+    )
+    for text in texts:
+        await head.send("/help")
+        await head.send(text)
+
+        assert get_route(stage, head).startswith("voting.voiding:"), text
+
+    await stage.later(hours=2)
+    for text in ("cancel the vote", "I want to cancel the vote", "hủy cuộc biểu quyết vừa rồi"):
+        await head.send("/help")
+        await head.send(text)
+
+        assert get_route(stage, head).startswith("repairs.list:"), text
+        assert head.card.startswith("Hiện không có lượt bỏ phiếu nào đang mở.")
+
+
+@pytest.mark.parametrize(
+    "text", ["I disagree", "I don't agree", "I don’t agree", "we do not agree"]
+)
+async def test_an_english_no_below_the_help_leads_to_the_ballot(stage, text):
+    member = await stage.joins("Kho bạc")
+    sitting = SessionDriver(stage)
+    sitting.open(sitting.add(form=VotingForm.OPEN, title="Thông qua quy chế"))
+    await stage.settle()
+    await member.send("/help")
+    await member.send(text)
+
+    assert get_route(stage, member).startswith("ballot.sure:")
+    assert "☑️ Không đồng ý" in member.buttons

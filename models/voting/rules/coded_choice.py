@@ -25,6 +25,7 @@ from models.shared.vocabulary import (
 from models.voting.rules.motion import ABSTAIN, ANSWERS, NO, YES
 from models.voting.rules.typed_choice import (
     AGREE,
+    DISAGREE,
     drop_words,
     find_named_choice,
     fold_letters,
@@ -78,7 +79,7 @@ _UNSURE_REASON = (
 _ADVERSE_REASON = "loại|trừ|bận|(?:không|ko|k) (?:đi |dự )?được|except|busy|cannot|can.t"
 """These explain a no. Beside any other choice they may be meant to rule it out."""
 _OPINION = re.compile(
-    rf"\b(?:(?P<{NO}>(?:khong|ko|k|chua)(?: the)? (?:{AGREE}|ung ho)|phan doi|disagree)"
+    rf"\b(?:(?P<{NO}>(?:khong|ko|k|chua)(?: the)? (?:{AGREE}|ung ho)|phan doi|{DISAGREE})"
     rf"|(?P<{ABSTAIN}>(?:khong|ko|k)(?: co)? y kien|no opinion)"
     rf"|(?P<{YES}>{AGREE}|ung ho|agree))\b"
 )

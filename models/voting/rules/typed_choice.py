@@ -17,9 +17,10 @@ _CHANGE_OF_MIND = re.compile(
 _CHANGE = re.compile(r"\b(?:nham|doi|sua|change)\b")
 _CONDITION = r"nếu|nhưng|miễn là|với điều kiện|[0-9]\w*(?: \w+)? thì|if|but"
 AGREE = f"(?:{fold_text(AGREEING)})"
+DISAGREE = "disagree|do(?:n.?t| not) agree"
 _OPINIONS = {
     YES: f"{AGREE}|agree",
-    NO: f"(?:khong|ko) {AGREE}|disagree",
+    NO: f"(?:khong|ko) {AGREE}|{DISAGREE}",
     ABSTAIN: "(?:khong|ko)(?: co)? y kien|no opinion",
 }
 _NO_STATEMENT = re.compile(r"[?:=]|\b(?:bao nhieu|don vi nao|the nao|la gi|(?:tai|vi) sao)\b|^ai ")

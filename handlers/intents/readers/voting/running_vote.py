@@ -5,6 +5,7 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
+from handlers.home.recent_decisions import offer_repairs
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.facts import Facts
@@ -19,9 +20,10 @@ from handlers.intents.readers.voting.vote_steps import (
     StepOrder,
     VoteStep,
     list_fitting_votes,
+    orders_cancelling,
     read_step_order,
 )
-from handlers.intents.replies import serve_requests
+from handlers.intents.replies import ScreenOpening, serve_requests
 from handlers.intents.request import LONGEST, extract_meaningful_words
 from handlers.toolkit.deadlines import read_extension
 from handlers.toolkit.grammar.examples import UNIT
@@ -57,6 +59,10 @@ def is_order_for_open_vote(turn: Turn, shown_route: str) -> bool:
 def serve_order_for_open_vote(turn: Turn, place: TypingPlace) -> Reply | None:
     """Lead to the step that the head orders; None for any other text or writer."""
     facts = Facts(turn)
+    if _wants_ended_vote_cancelled(facts, place):
+        repairs = offer_repairs(facts.cluster, turn.t)
+        return ScreenOpening(repairs, turn.t("No vote is open now."))
+
     order = None if place.asks else _read_order(facts, place.route)
     if order is None or (not order.names_vote and _has_own_subject(turn, place)):
         return None
@@ -73,6 +79,17 @@ def serve_order_for_open_vote(turn: Turn, place: TypingPlace) -> Reply | None:
     if order.step is VoteStep.COUNT:
         return _find_count(facts, order, votes, place)
     return _lead_to_step(turn, votes, [_make_route(turn, order, vote) for vote in votes])
+
+
+def _wants_ended_vote_cancelled(facts: Facts, place: TypingPlace) -> bool:
+    """Say whether the head asks to cancel a vote while none is open, or is being prepared."""
+    turn = facts.turn
+    is_preparing = place.route.startswith("decide.") or Conversation.load(turn.kept).command
+    if place.asks or place.holds_input or is_preparing:
+        return False
+    sentence = Sentence.read(turn.text[:LONGEST])
+    is_order = orders_cancelling(sentence) and not sentence.find(":")  # which dictates a text
+    return bool(is_order and facts.look_up("run") and not facts.votes)
 
 
 def _read_order(facts: Facts, shown_route: str) -> StepOrder | None:

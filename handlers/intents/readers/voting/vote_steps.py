@@ -57,7 +57,7 @@ _VERBS = {
     # “hủy giúp tôi” (cancel it for me), “call it off”; not “bỏ phiếu” (cast a vote)
     VoteStep.CANCEL: (
         "hủy(?: bỏ)?|cancel|call(?: \\S+){0,2} off|scrap|abort|annul"
-        f"|(?:bỏ|xóa|gỡ|thu hồi|delete|drop|void|withdraw){_BEFORE_VOTE}"
+        f"|(?:bỏ|xóa|gỡ|thu hồi|delete|drop|void|withdraw|undo|revoke){_BEFORE_VOTE}"
         "|rút(?: lại)?(?= cuộc| lượt)"
     ),
     # “cho thêm 2 ngày” (give 2 more days), “keep it open”; not “thêm đơn vị” (add a unit)
@@ -101,8 +101,17 @@ _OWN_BALLOT = (
 )
 _CODE = "[a-z][0-9]{1,2}"
 _POLITE_QUESTION = r"^(?:please )?(?:can|could) (?:we|you)|được không(?=(?: ạ| em| \?)*$)"
+_CANCELS_VOTE = (
+    f"(?:{_VERBS[VoteStep.CANCEL]})(?: (?:được|luôn|ngay|cái|the|this|that|a|last))* (?:{_VOTE})"
+)
+_ASKS_FOR_WAY = (
+    "^(?:how (?:do|can) (?:i|we)|how to|(?:can|could|may) i)|làm (?:sao|thế nào|cách nào)(?: để)?"
+    r"|^cách|(?:(?:như )?thế nào|kiểu gì|ở đâu)(?= \?|$)|có(?: thể)?(?= hủy)"
+    r"|(?<=hủy )được|(?:được )?không(?= \?|$)"
+)
+"""Whoever asks how a vote is cancelled, or whether she can do so, is best shown that step."""
 _CLAUSE_BREAK = "[,;]|nên|thì|so"
-_REASON = "(?:bởi vì|tại vì|(?<!đơn )vì|do(?! not)|because|since) .*"
+_REASON = "(?:bởi vì|tại vì|(?<!đơn )vì|do(?! not| i | we )|because|since) .*"
 FILLERS = (
     f"{POLITE}|dạ|à|ơ|ôi|ơi|xin|muốn|cần|hãy|nhờ|đề nghị|hộ|giùm|dùm|với|nào|thôi|rồi|mất|này|cái"
     "|nó|ngay|bây giờ|tiến hành|vừa(?: mở)?|đang mở|ok|i|we|want|need|would|like|to|lets|just|now"
@@ -117,7 +126,7 @@ _OF_VOTERS = (
     "|gửi|them|those|units?|rest|others|remaining|missing|who|ha(?:ve|s)(?:nt)?|not|yet|send|up"
 )
 _PLAIN = f"{_OPENED_BY_MISTAKE}|{_ANY_VERB}|{_VOTE}|{_OF_VOTERS}|{_OF_TIME}|{FILLERS}"
-_LINKS = "về|việc|vụ|chuyện|nội dung|và|là|đã|bị|about|of|in|and|is|was|off|whether"
+_LINKS = "về|việc|vụ|chuyện|nội dung|và|là|đã|bị|about|of|in|and|is|was|off|whether|my|last"
 _OF_SCORES = frozenset({"points", "sheet", "table", "rank"})
 _OTHER_MATTERS = _OF_SCORES | {
     *("submit", "self_score", "item", "named_item", "criteria", "evidence", "period", "appraise"),
@@ -130,6 +139,8 @@ _OTHER_MATTERS = _OF_SCORES | {
 def read_step_order(sentence: Sentence, votes: Sequence[VoteProgress]) -> StepOrder | None:
     """Return the step that a sentence with marked slots orders; None if it orders none."""
     sentence = sentence.drop(_REASON)
+    if orders_cancelling(sentence):
+        sentence = sentence.drop(rf"{_ASKS_FOR_WAY}|\?")
     is_question = sentence_types.is_question(sentence) and not sentence.find(_POLITE_QUESTION)
     is_choice_or_dictation = sentence.find(f"{STATES_CHOICE}|{_CODE}|:")
     if is_question or is_choice_or_dictation:
@@ -159,6 +170,15 @@ def read_step_order(sentence: Sentence, votes: Sequence[VoteProgress]) -> StepOr
         step = VoteStep.SHOW
     words = sentence.cut(sentence.tokens.index(order.tokens[0]))
     return StepOrder(step, words, names_vote, is_mistake, _list_subject_words(step, clauses))
+
+
+def orders_cancelling(sentence: Sentence) -> bool:
+    """Say whether a sentence asks to cancel a whole vote, or asks how that is done."""
+    if not sentence.drop(_DENIED).find(_CANCELS_VOTE) or sentence.find(_OWN_BALLOT):
+        return False
+    if sentence.find(_ASKS_FOR_WAY):
+        sentence = sentence.drop(rf"{_ASKS_FOR_WAY}|\?")
+    return not sentence_types.is_question(sentence) or bool(sentence.find(_POLITE_QUESTION))
 
 
 def _list_subject_words(step: VoteStep, clauses: Sequence[Sentence]) -> tuple[str, ...]:
