@@ -13,6 +13,7 @@ from handlers.intents.commands.corrections import (
 )
 from handlers.intents.commands.free_text import ABOUT_DEADLINE, EVERYBODY, MARKS_DEADLINE
 from handlers.intents.commands.slot_filling import read_duration
+from handlers.intents.commands.vote_question import VOTE_VERB
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import Reply, TypingPlace, reply_aside
 from handlers.intents.facts import Facts
@@ -22,13 +23,20 @@ from handlers.intents.interpretation import Request
 from handlers.intents.parsing import sentence_types
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.parsing.splitting import read_message
+from handlers.intents.readers.voting.vote_steps import FILLERS
 from handlers.intents.repair_requests import find_repair
 from handlers.intents.replies import serve_requests
 from handlers.intents.reply_view import render_reply
 from handlers.intents.request import LONGEST, extract_meaningful_words
 from handlers.intents.unsaved_input_view import say_draft_is_dropped
 from handlers.intents.withdrawals import PADDING, is_giving_up
-from handlers.toolkit.grammar.dates_and_times import DEADLINE_HOURS, TIMES, read_moment
+from handlers.toolkit.grammar.dates_and_times import (
+    DEADLINE_HOURS,
+    MINUTES,
+    SPAN,
+    TIMES,
+    read_moment,
+)
 from handlers.toolkit.grammar.examples import UNIT
 from handlers.toolkit.grammar.sentence import Sentence
 from handlers.toolkit.grammar.time_phrases import read_time_alone
@@ -44,6 +52,24 @@ _ADDRESSES_UNITS = "^(?:kính |trân trọng )?(?:đề nghị|yêu cầu)|^(?:k
 _SENDING_VERBS = (Verb.REMIND, Verb.REMIND_VOTERS, Verb.REMIND_INVITED, Verb.ANNOUNCE)
 """Other orders may be what is put to the vote: “Họp lúc 8 giờ”, “Gia hạn cho Kho bạc”."""
 _TIME = "|".join(TIMES)
+_THE_VOTE = (
+    f"(?:(?:cuộc|lượt|việc) )?(?:{VOTE_VERB})|(?:nhận |đủ |(?<=chốt )|(?<=khóa ))phiếu|vote[sd]"
+)
+_ENDING_VERB = (
+    "close[sd]?|ends?|finish(?:es)?|expires?|stops|đóng|chốt|khóa|kết thúc"
+    f"|(?:stop|dừng|ngừng)(?= it | the | (?:{_THE_VOTE}))"
+)
+_BESIDE_END = (
+    f"{_THE_VOTE}|{_ENDING_VERB}|{_TIME}|{EVERYBODY}|{ABOUT_DEADLINE}|{FILLERS}|trả lời|mở|:"
+    "|(?:keep|leave|let|make|set|change|move)(?= it| the)|kết quả|lại|thì|sẽ|khi|open|run|last"
+    "|for|in|after|is|be|should|will|when|once|has|have"
+)
+"""All that a sentence about a vote's end is usually made of."""
+_ENDS_THE_VOTE = (
+    rf"^(?:[^,;:? ]+ ){{0,4}}(?:{_ENDING_VERB})(?: the| this)? (?:{_THE_VOTE}|it(?= .*(?:{_TIME})))"
+    rf"|^(?:the |this )?(?:vote|voting|poll)(?: should| will| must)? (?:{_ENDING_VERB})"
+)
+"""Whatever else it says, such a sentence is no option; “đóng quỹ” (pay into the fund) may be."""
 _LONGEST_NAMED = 300
 """The most characters in a text that names an item, units or a time."""
 _LONGEST_VALUE = 6
@@ -60,13 +86,36 @@ def serve_on_quick_vote(turn: Turn, place: TypingPlace) -> Reply:
     rest = sentence.drop(PADDING)
     if rest.find("^(?:vẫn )?mở$"):  # it is no new wording, even while the preview asks for one
         return place.route
-    usual = f"{_TIME}|{EVERYBODY}|{ABOUT_DEADLINE}|biểu quyết|bỏ phiếu|trả lời|mở|:"
     question = read_draft(turn, place.asks)
-    is_marked = sentence.find(MARKS_DEADLINE)
-    is_time = not rest.drop(usual).tokens or read_time_alone(turn.text)
-    if is_time and rest.find(_TIME) and (question or is_marked):
+    others = sentence.drop(f"{_BESIDE_END}|{PADDING}")
+    if question and _speaks_of_end(sentence, others):
+        return _serve_end(turn, place, sentence, others)
+
+    is_time = not others.tokens or read_time_alone(turn.text)
+    if is_time and rest.find(_TIME) and (question or sentence.find(MARKS_DEADLINE)):
         return _serve_time(turn, place, sentence, question)
     return _serve_new_order(turn, place)
+
+
+def _speaks_of_end(sentence: Sentence, others: Sentence) -> bool:
+    """Say whether a text says when the vote ends. `others` are its words about anything else."""
+    if others.tokens:
+        is_question = sentence_types.is_question(sentence) and not sentence.find(_TIME)
+        is_new_wording = is_question or "\n" in sentence.text
+        return not is_new_wording and bool(sentence.find(_ENDS_THE_VOTE))
+    lasts = f"(?:run|last|open|mở)(?: for)? (?:{SPAN}|{MINUTES})"
+    has_verb = sentence.find(f"{_ENDING_VERB}|{lasts}")
+    return bool(has_verb and sentence.find(f"{_TIME}|{_THE_VOTE}"))
+
+
+def _serve_end(turn: Turn, place: TypingPlace, sentence: Sentence, others: Sentence) -> Reply:
+    """Set the deadline that a sentence names, or ask for it. Raises WordsLeftOver."""
+    if not sentence.find(_TIME):
+        question = turn.t("Nothing has changed. Until when is the vote open? Type a day or a time.")
+        return place.redraw().with_notice(question)
+
+    refuse_leftovers(others.list_runs())
+    return _link_deadline(turn, place, sentence)
 
 
 def _serve_time(turn: Turn, place: TypingPlace, sentence: Sentence, question: str) -> Reply:
@@ -77,6 +126,11 @@ def _serve_time(turn: Turn, place: TypingPlace, sentence: Sentence, question: st
     if not is_deadline and mark_slots(Facts(turn), question).find(_TIME):
         doubt = turn.t("Nothing has changed. Is that the deadline, or a change to the question?")
         return place.redraw().with_notice(doubt)
+    return _link_deadline(turn, place, sentence)
+
+
+def _link_deadline(turn: Turn, place: TypingPlace, sentence: Sentence) -> str:
+    """Return the route of the quick vote's preview with the deadline that a sentence names."""
     minutes = read_duration(sentence)
     until = "" if minutes else read_moment(sentence, turn.written, DEADLINE_HOURS)
     return pack("quick.new", unpack(place.asks)[1][0], minutes, "", until)

@@ -467,3 +467,32 @@ async def test_the_heads_open_vote_fits_six_lines_with_rare_acts_behind_more(sta
 
     assert "không ai xem được lựa chọn" in head.card
     assert {"⏰ Gia hạn", "Hủy biểu quyết"} <= set(head.buttons)
+
+
+async def test_a_sentence_about_the_end_sets_it_and_is_no_option(stage):
+    head = await stage.head()
+    await head.send("/bieuquyet Đi đâu?\nHuế\nVinh")
+    ends = {
+        "close it on friday at noon": "Hạn 12:00 thứ Sáu 13/11",
+        "voting should end tomorrow at 5pm please": "Hạn 17:00 thứ Ba 10/11",
+        "trưa thứ sáu thì khóa lại": "Hạn 12:00 thứ Sáu 13/11",
+        "let it run for 3 days": "Hạn: 3 ngày",
+        "dừng nhận phiếu lúc 17h ngày mai cho kịp họp": "Hạn 17:00 thứ Ba 10/11",
+        "close it when everybody has voted": "Biểu quyết mở đến khi nào?",
+        "khi nào đủ phiếu thì đóng": "Biểu quyết mở đến khi nào?",
+        "close the poll on friday if 3 units agree": "“if 3 units agree”",
+    }
+    for text, shown in ends.items():
+        await head.send(text)
+
+        assert shown in head.card, text
+        assert re.findall(r"^[0-9]\. (.*)", head.card, re.MULTILINE) == ["Huế", "Vinh"], text
+
+
+async def test_an_option_may_close_something_else(stage):
+    head = await stage.head()
+    await head.send("/bieuquyet Làm gì với nhà ăn?\nSửa lại\nCho thuê")
+    for number, option in enumerate(("Close it", "Đóng cửa", "Dừng 2 tuần để sửa"), 3):
+        await head.send(option)
+
+        assert f"{number}. {option}" in head.card
