@@ -7,6 +7,7 @@ from handlers.intents.commands.free_text import find_meeting_kind
 from handlers.intents.facts import Facts
 from handlers.toolkit.grammar.sentence import Sentence
 from handlers.toolkit.screen import Button, button
+from handlers.year.review_dates import find_review_after
 from handlers.year.review_deadlines_view import make_dating_button
 from models.meetings.queries.meeting_year import choose_meeting_year
 from models.meetings.tables import MeetingKind
@@ -35,6 +36,10 @@ def link_conference_day(facts: Facts, command: Command) -> Button | None:
 def _link_planned_deadline(facts: Facts, command: Command) -> Button | None:
     if command.units or not command.at or not facts.look_up("run") or facts.look_up("running"):
         return None
+    review = find_review_after(facts.turn, facts.cluster, command.moment)
+    if facts.latest and review == (facts.latest.year, facts.latest.code):
+        return None  # its sheets are in, so the calendar would refuse the day
+
     label = facts.turn.t("Change the deadline")
     return button(label, "schedule.due", facts.cluster, command.moment)
 

@@ -6,7 +6,11 @@ from typing import NamedTuple
 from markupsafe import Markup
 
 from handlers.intents.answering.small_talk import Remark, reply_to_remark
-from handlers.intents.answering.stage_answers import describe_stage
+from handlers.intents.answering.stage_answers import (
+    describe_stage,
+    describe_way_to_change_points,
+    list_stage_intents,
+)
 from handlers.intents.commands import confirmation as card
 from handlers.intents.commands.command import Command, explain_unknown_name
 from handlers.intents.conversation_keys import Conversation, TypedText
@@ -41,6 +45,12 @@ from models.shared.text import WORDS_AT_MOST
 
 _OF_PERIOD = frozenset({*STAGES, "running", "opened", "fixed", "sheet", "sent", "unsent", "table"})
 """The facts that depend on how far the scoring period has come."""
+_INSTEAD = {
+    **dict.fromkeys(("vote", "vote_to_run"), ("vote_results", "quick_vote")),
+    **dict.fromkeys(("ahead", "meeting", "named_meeting"), ("meetings", "call_meeting")),
+    "period": ("periods", "open_period"),
+}
+"""The intents that are offered where a vote, a meeting or a period is lacking."""
 _BARE_WISH = 8
 """With more words, a text may hold a question, which is kept for the head or for a vote."""
 _OF_REMINDERS = "nhắc|yên lặng|remind(?:ers?|ed|ing)?|quiet"
@@ -195,7 +205,7 @@ def _explain_doubt(turn: Turn, request: Request) -> tuple[Markup, list[Button]]:
     if request.barred:
         target, lack = request.barred
         what = t.pick(target.vi, target.en).replace(" {item}", "")
-        return _explain_lack(turn, what, lack), offers[:2]
+        return _refuse_order(Facts(turn), what, lack, offers[:2])
     if not offers:
         return join_lines(t("I did not understand that."), list_examples(t)), []
     return t("Did you mean one of these?"), offers
@@ -211,7 +221,21 @@ def _offer_command(turn: Turn, request: Request, command: Command) -> tuple[Mark
     if lack == "ahead" and facts.held and facts.closed:
         return _explain_lack(turn, name, lack), [offer_decisions(facts.held, turn.t)]
     instead = facts.find_target(request.intents[0])
-    return _explain_lack(turn, name, lack), [facts.make_button(instead)] if instead else []
+    return _refuse_order(facts, name, lack, [facts.make_button(instead)] if instead else [])
+
+
+def _refuse_order(
+    facts: Facts, what: str, lack: str, offers: list[Button]
+) -> tuple[Markup, list[Button]]:
+    """Say why an order cannot be had. Without `offers` of its own, name what can be done now."""
+    reason = _explain_lack(facts.turn, what, lack)
+    if offers:
+        return reason, offers
+
+    is_of_stage = lack in _OF_PERIOD
+    intents = list_stage_intents(facts) if is_of_stage else _INSTEAD.get(lack, ())
+    links = [facts.make_button(target) for target in map(facts.find_target, intents) if target]
+    return join_lines(reason, is_of_stage and describe_way_to_change_points(facts)), links
 
 
 def _explain_lack(turn: Turn, what: str, lack: str) -> Markup:

@@ -126,12 +126,12 @@ def show_deadline_alone(
         step = REVIEW_OF[review].conference
         year = year or _find_review_year(turn, cluster_id, step, get_local_date(due_at))
     else:
-        year, review = _find_review_after(turn, cluster_id, due_at)
+        year, review = find_review_after(turn, cluster_id, due_at)
     sheets = REVIEW_OF[review].steps[Milestone.SCORING]
     return preview_step_rescheduling(turn, cluster_id, year, sheets, due_at)
 
 
-def _find_review_after(turn: Turn, cluster_id: int, due_at: datetime) -> tuple[int, PeriodCode]:
+def find_review_after(turn: Turn, cluster_id: int, due_at: datetime) -> tuple[int, PeriodCode]:
     """Return the year and code of the review that a deadline is for: the current one if it fits."""
     _, year, code = find_current_review(turn.session, cluster_id, turn.today)
     starts_at = load_year_calendar(turn.session, cluster_id, year, turn.now).find_review_start(

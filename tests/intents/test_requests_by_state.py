@@ -69,3 +69,79 @@ async def test_any_other_meeting_is_called(stage, is_called, text):
     await head.send(text)
 
     assert any("Gửi giấy mời" in label for label in head.buttons), head.card
+
+
+async def open_table(stage):
+    head, member = await stage.head(), await stage.joins("Kho bạc")
+    way = PeriodDriver(stage)
+    way.submit_all()
+    way.close()
+    way.appraise_all()
+    way.open()
+    await stage.settle()
+    return head, member, way
+
+
+@pytest.mark.parametrize("is_locked", [False, True])
+async def test_points_in_the_appraisals_words_change_the_open_table(stage, is_locked):
+    head, _, way = await open_table(stage)
+    if is_locked:
+        await stage.later(days=7)
+        way.agree()
+        await stage.settle()
+    reasons = {
+        "Hải quan item I.1.1 to 90 because of late reports": "late reports",
+        "Hải quan mục I.1.1 thành 90 vì nộp chậm": "nộp chậm",
+    }
+    for text, reason in reasons.items():
+        assert (await open_by_words(stage, head, text)).startswith("agreeing.correcting:"), text
+        assert "→ 90" in head.card
+        assert f"Lý do: {reason}" in head.card
+
+        await head.tap("Giữ nguyên")
+
+
+async def test_an_order_for_another_stage_names_what_works_now(stage):
+    head, member, way = await open_table(stage)
+    for text in ("appraise Hải quan", "trả lại bảng cho Hải quan"):
+        await open_by_words(stage, head, text)
+
+        assert "Muốn sửa điểm, đồng chí mở bảng tổng hợp" in head.card, text
+        assert head.data("Bảng tổng hợp điểm") == f"ranking.show:{way.period_id}:0"
+
+    await open_by_words(stage, member, "withdraw my submission")
+    assert "Nếu chưa nhất trí về điểm" in member.card
+    assert member.data("Nêu ý kiến về điểm").startswith("ranking.unit:")
+
+    await stage.later(days=7)
+    way.agree()
+    await stage.settle()
+    await open_by_words(stage, member, "withdraw my submission")
+    assert "đồng chí liên hệ Cụm trưởng" in member.card
+
+    await open_by_words(stage, head, "extend the deadline to Friday")
+    assert "Bảng điểm đã thống nhất và khóa." in head.card
+
+
+async def test_an_order_that_lacks_its_period_vote_or_meeting_offers_to_begin_one(stage):
+    head = await stage.head()
+    ways = {
+        "thẩm định": "Mở đợt tự chấm",
+        "nhắc các đơn vị bỏ phiếu": "Mở biểu quyết",
+        "điểm danh": "Mời họp",
+    }
+    for text, label in ways.items():
+        await open_by_words(stage, head, text)
+
+        assert label in head.buttons, text
+
+
+async def test_a_sheet_that_cannot_be_withdrawn_says_who_returns_it(stage):
+    member = await stage.joins("Kho bạc")
+    way = PeriodDriver(stage)
+    way.submit_all()
+    way.close()
+    await stage.settle()
+    await open_by_words(stage, member, "withdraw my submission")
+
+    assert member.card.startswith("Bảng đã nộp không rút lại được nữa.")

@@ -31,6 +31,32 @@ def describe_stage(facts: Facts) -> Markup:
     return t("The score table has been agreed.")
 
 
+def describe_way_to_change_points(facts: Facts) -> Markup | None:
+    """Say how this person has points changed in a table that is open; None at other stages."""
+    t = facts.turn.t
+    if not facts.opened:
+        return None
+    if facts.look_up("run"):
+        return t("To change points, open the score table and choose the unit.")
+    if facts.look_up("review"):
+        return t("If you disagree with any points, send an objection.")
+    return t("Only the head of the cluster can have points corrected now.")
+
+
+def list_stage_intents(facts: Facts) -> tuple[str, ...]:
+    """List what this person can ask for at the stage that the latest period is at."""
+    is_head = facts.look_up("run")
+    if facts.latest is None:
+        return ("open_period",)
+    if facts.latest.stage is Stage.SCORING:
+        return ("board", "next_stage") if is_head else ("score",)
+    if facts.latest.stage is Stage.APPRAISAL:
+        return ("appraise", "next_stage") if is_head else ("appraise", "explain")
+    if facts.latest.stage is Stage.REVIEW:
+        return ("ranking", "next_stage") if is_head else ("object", "ranking")
+    return ("ranking", "reopen")
+
+
 def describe_opening(facts: Facts) -> Markup:
     """Say that the period is open and when it is due, or else how far it has come."""
     t = facts.turn.t

@@ -132,7 +132,7 @@ _FILLER = match_any(
 )
 _BECAUSE = (
     "(?<!don )(?<!thay )"
-    + match_any("bởi vì|vì|do|bởi|lý do|because|since")
+    + match_any("bởi vì|vì|do|bởi|lý do|because of|because|since")
     + "(?!(?<=vi) ph[ạa]m)"
     "(?<!muc do)(?<!cap do)(?<!che do)(?<!tien do)"
 )

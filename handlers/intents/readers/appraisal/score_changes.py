@@ -4,6 +4,7 @@ from handlers.intents.current_screen import TypingPlace
 from handlers.intents.facts import Facts
 from handlers.intents.fields.item_answers import is_supposed
 from handlers.intents.parsing import sentence_types
+from handlers.intents.parsing.splitting import read_message
 from handlers.intents.request import LONGEST
 from handlers.intents.score_sentence import ScoreSentence, read_score_sentence
 from handlers.scoring.score_table.correcting import preview_ruling
@@ -24,7 +25,10 @@ from models.voting.queries.due_decisions import Decision
 
 _EDITOR = "agreeing.correcting"
 _SHEET_ROUTES = frozenset({_EDITOR, "ranking.unit", "ranking.item", "decide.unit"})
-_CHANGING = "sửa|chỉnh|trừ|cộng|nâng|hạ|giảm|tăng|bớt|còn|lên|xuống|đề nghị|bỏ điểm"
+_CHANGING = (
+    "sửa|chỉnh|trừ|cộng|nâng|hạ|giảm|tăng|bớt|còn|lên|xuống|đề nghị|bỏ điểm"
+    "|(?<!hoàn )thành(?= [0-9])"
+)
 _OTHER_REQUEST = "nhắc|nhắn|thông báo|gia hạn|hỏi(?! nghị)|biểu quyết|hoãn|dời|sửa tên|xem(?! lại)"
 
 
@@ -47,6 +51,7 @@ def serve_score_change(turn: Turn, place: TypingPlace) -> Screen | None:
     period = shown.period if shown else facts.latest
     if period is None or not period.stage.is_open or period.cluster_id != facts.cluster:
         return None
+    is_explicit = is_explicit or _orders_appraising(turn, period, place)
     for_vote = _is_moving_points(place)
     is_at_scores = shown or for_vote or route == "ranking.show"
     if not (is_explicit or is_at_scores or find_scoring_meeting(turn.session, period, turn.now)):
@@ -62,6 +67,14 @@ def serve_score_change(turn: Turn, place: TypingPlace) -> Screen | None:
     if screen is not None:
         follow_chair(turn, screen)
     return screen
+
+
+def _orders_appraising(turn: Turn, period: Period, place: TypingPlace) -> bool:
+    """Say whether the head gives points as she did in the appraisal: “Customs item 3 to 18”."""
+    if not (any(map(str.isdigit, turn.text)) and leads_period(turn, period)):
+        return False
+    request = read_message(turn, turn.text, place.exchange)[0]
+    return request.intents == ("appraise",)
 
 
 def _is_moving_points(place: TypingPlace) -> bool:

@@ -95,9 +95,15 @@ def submit_sheet(turn: Turn, sheet_id: int, hundredths: int | None = None) -> Sc
 def confirm_withdrawal(turn: Turn, sheet_id: int) -> Screen:
     """Ask before a submitted sheet is withdrawn."""
     sheet = load_sheet(turn, sheet_id)
-    if not sheet.status.withdrawable:
-        return show_sheet(turn, sheet_id)
-    return submission_view.confirm_withdrawal(sheet, turn.t)
+    status = sheet.status
+    if status.withdrawable:
+        return submission_view.confirm_withdrawal(sheet, turn.t)
+
+    screen = show_sheet(turn, sheet_id)
+    if status.state != SheetState.SUBMITTED or status.proxy or not status.period.stage.is_running:
+        return screen
+    notice = turn.t("The sheet can no longer be withdrawn. The head of the cluster can return it.")
+    return screen.with_notice(notice)
 
 
 @on.act("sheet.withdraw", amends=True)
