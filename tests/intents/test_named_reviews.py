@@ -178,4 +178,4 @@ async def test_a_reviews_day_is_no_small_talk(stage):
     head = await stage.head()
     await head.send("our midyear review will be on June 25")
 
-    assert head.data("Đổi ngày hội nghị").startswith(("schedule.", "calendar."))
+    assert head.data("Sửa ngày hội nghị").startswith(("schedule.", "calendar."))

@@ -456,7 +456,7 @@ def _drop_name_from_text(wording: Wording) -> Wording:
     if review := free_text.find_review_name(wording.sentence):
         tokens = wording.sentence.tokens
         runs = [run for run in runs if tokens[run.stop - 1].start not in review.span]
-    elif _takes_order_for_text(wording):
+    if _takes_order_for_text(wording):
         runs = []
     parts = {**wording.parts, FreeTextKind.TEXT: runs}
     return replace(wording, parts={kind: found for kind, found in parts.items() if found})
