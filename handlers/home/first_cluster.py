@@ -6,16 +6,17 @@ from handlers.home.first_cluster_form import (
     FIRST_CLUSTER,
     ClusterDraft,
     describe_new_cluster,
+    find_choice,
+    is_greeting,
     load_draft,
     map_choices,
-    read_choice,
 )
 from handlers.home.home import reload_person, show_home
 from handlers.toolkit import on
 from handlers.toolkit.screen import Screen
 from handlers.toolkit.turn import Turn
 from models.admin.actions.first_cluster import start_first_cluster
-from models.admin.refusals import ClusterExists
+from models.admin.refusals import ClusterExists, NoSuchOption
 from models.people.actions.signing_in import start_codes
 from models.people.actions.signing_in.invitation_codes import extract_invitation_code
 from models.shared.refusals import UnknownButton
@@ -39,9 +40,38 @@ def take_answer(turn: Turn) -> Screen:
     if field is None:
         return show_home(turn).with_notice(turn.t("Nothing has been done yet."))
 
+    if field.name != "person" and is_greeting(turn.text):  # “Anh” and “Dung” are names, too
+        return show_home(turn)
+
     choices = map_choices(field.name, draft, turn.today, turn.t)
-    answer = read_choice(turn.text, choices) if choices else turn.text
+    answer = find_choice(turn.text, choices) if choices else turn.text
+    if answer is None:
+        return _take_more_units(turn, draft, asks_for_unit=field.name in ("head", "deputy"))
     return _save_draft(turn, FIRST_CLUSTER.answered(draft, field.name, answer, turn.now))
+
+
+def _take_more_units(turn: Turn, draft: ClusterDraft, *, asks_for_unit: bool) -> Screen:
+    """Add a further list of units. A single name may be a slip, so adding it is only offered."""
+    names = draft.list_new_units(turn.text)
+    if len(names) > 1:
+        return _add_units(turn, draft, turn.text)
+    if not (names and asks_for_unit):
+        raise NoSuchOption
+    start_codes.save_answers(turn.session, turn.user_id, asdict(replace(draft, unlisted=names[0])))
+    return show_home(turn)
+
+
+@on.act("start.add", light=True)
+def add_unlisted_unit(turn: Turn) -> Screen:
+    """Add the unit whose name was not found in the list."""
+    draft = _require_draft(turn)
+    return _add_units(turn, draft, draft.unlisted) if draft.unlisted else show_home(turn)
+
+
+def _add_units(turn: Turn, draft: ClusterDraft, text: str) -> Screen:
+    longer = draft.add_units(text)
+    notice = turn.t("✓ The list now has %(count)s units.", count=len(longer.list_units()))
+    return _save_draft(turn, longer).with_notice(notice)
 
 
 @on.act("start.choose", light=True)
@@ -85,5 +115,5 @@ def _require_draft(turn: Turn) -> ClusterDraft:
 
 
 def _save_draft(turn: Turn, draft: ClusterDraft) -> Screen:
-    start_codes.save_answers(turn.session, turn.user_id, asdict(draft))
+    start_codes.save_answers(turn.session, turn.user_id, asdict(replace(draft, unlisted="")))
     return show_home(turn)

@@ -1,24 +1,35 @@
 """The questions by which the first cluster is described in a chat."""
 
+from collections.abc import Callable
 from dataclasses import dataclass, replace
 from datetime import date, datetime
+from operator import eq
 
 from sqlmodel import Session
 
 from handlers.people.listed_units import complete_units
 from handlers.toolkit.forms import Field, Form, make_line_reader
+from handlers.toolkit.grammar.examples import load_matcher
+from handlers.toolkit.grammar.normalization import split_words
 from handlers.toolkit.i18n import N_, Translator, choose_translator
 from handlers.toolkit.steering import require_name
 from models.admin.actions.clusters import NewCluster, check_units
-from models.admin.refusals import NoSuchOption
+from models.admin.refusals import SeveralOptionsFit
 from models.admin.rules.unit_list import ListedRow, ListedUnit, read_list, split_pasted
 from models.people.actions.person_names import read_name
 from models.people.actions.signing_in.start_codes import find_answers
 from models.people.rules.beginning import list_beginnings, read_beginning
 from models.people.rules.unit_change import NAME_LIMIT
 from models.shared.text import fold_text, make_spelling_key
+from models.shared.vocabulary import BARE_NO, BARE_OPENINGS, is_acknowledgement, strip_courtesies
 
 NO_DEPUTY = "-"
+_NEXT_MESSAGE = "\f"
+"""Stands between the messages of a list, since each may have a form of its own."""
+_NOBODY = BARE_NO | {"none", "nobody"}
+_BESIDE_NOBODY = frozenset(
+    split_words("có cần ai đơn vị nào cụm khối phó there is we have one deputy head yet")
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,10 +42,26 @@ class ClusterDraft:
     deputy: str = ""
     beginning: str = ""
     person: str = ""
+    unlisted: str = ""
+    """What she has just given as a unit's name, although it is not in the list."""
 
     def read_rows(self) -> list[ListedRow]:
-        """Read the list, as the browser's set-up does."""
-        return read_list(split_pasted(self.units))
+        """Read the list, as the browser's set-up does. A later message may repeat units."""
+        rows: list[ListedRow] = []
+        for message in self.units.split(_NEXT_MESSAGE):
+            known = {make_spelling_key(row.unit.name) for row in rows if row.is_unit}
+            listed = read_list(split_pasted(message))
+            rows += [row for row in listed if make_spelling_key(row.unit.name) not in known]
+        return rows
+
+    def list_new_units(self, text: str) -> list[str]:
+        """List the names of the units that a further message would add."""
+        longer = replace(self, units=self.units + _NEXT_MESSAGE + text)
+        return [unit.name for unit in longer.list_units()[len(self.list_units()) :]]
+
+    def add_units(self, text: str) -> ClusterDraft:
+        """Return the draft with a further message of units. Raises what `check_units` raises."""
+        return replace(self, units=_check_list(self.units + _NEXT_MESSAGE + text))
 
     def list_units(self) -> list[ListedUnit]:
         """List the units with the offices that were chosen, whatever the list says of those."""
@@ -72,20 +99,49 @@ def map_choices(name: str, draft: ClusterDraft, today: date, t: Translator) -> d
     return {}
 
 
-def read_choice(text: str, choices: dict[str, str]) -> str:
-    """Return the offered answer whose name or label was typed. Raises NoSuchOption.
+def find_choice(text: str, choices: dict[str, str]) -> str | None:
+    """Find the offered answer whose name or label was typed, whole or in part: “tư pháp”.
 
-    Without diacritics, the text must fit only one.
+    Raises SeveralOptionsFit.
     """
+    if NO_DEPUTY in choices and _says_nobody(text):
+        return NO_DEPUTY
+
+    typed = strip_courtesies(text).strip(" .!")
+    fitting = _list_fitting(text, choices, eq)
+    if not fitting and any(map(str.isalpha, typed)):  # a bare number may mean a line
+        named = {answer: label for answer, label in choices.items() if answer != NO_DEPUTY}
+        fitting = _list_fitting(typed, named, lambda name, part: f" {part} " in f" {name} ")
+    if len(fitting) > 1:
+        raise SeveralOptionsFit(typed)
+    return fitting[0] if fitting else None
+
+
+def _list_fitting(
+    text: str, choices: dict[str, str], fits: Callable[[str, str], bool]
+) -> list[str]:
+    """List the answers that fit a text with its diacritics, or else without them."""
     for make_key in (make_spelling_key, fold_text):
         fitting = [
             answer
             for answer, label in choices.items()
-            if make_key(text) in (make_key(answer), make_key(label))
+            if any(fits(make_key(name), make_key(text)) for name in (answer, label))
         ]
-        if len(fitting) == 1:
-            return fitting[0]
-    raise NoSuchOption
+        if fitting:
+            return fitting
+    return []
+
+
+def _says_nobody(text: str) -> bool:
+    words = set(split_words(strip_courtesies(text))) - _BESIDE_NOBODY
+    return bool(words) and words <= _NOBODY
+
+
+def is_greeting(text: str) -> bool:
+    """Say whether a text only greets, thanks or asks for the home screen."""
+    matcher = load_matcher()
+    words = tuple(word for word in matcher.split(text) if word not in BARE_OPENINGS)
+    return not words or is_acknowledgement(text) or matcher.find_exact(words) == "home"
 
 
 def describe_new_cluster(draft: ClusterDraft, today: date) -> NewCluster:
@@ -103,7 +159,7 @@ def describe_new_cluster(draft: ClusterDraft, today: date) -> NewCluster:
     )
 
 
-def _read_units(text: str, _draft: ClusterDraft, _now: datetime) -> str:
+def _check_list(text: str) -> str:
     check_units(complete_units(ClusterDraft(units=text).list_units(), choose_translator()))
     return text
 
@@ -117,7 +173,7 @@ FIRST_CLUSTER = Form[ClusterDraft](
     Field(
         "units",
         N_("Please send all its units in one message: one per line, or separated by semicolons."),
-        _read_units,
+        lambda text, _draft, _now: _check_list(text),
         N_("Units"),
         follows=lambda draft, _today: replace(draft, head="", deputy=""),
     ),

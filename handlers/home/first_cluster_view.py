@@ -11,6 +11,7 @@ from handlers.toolkit.forms import Field
 from handlers.toolkit.forms_view import list_change_links
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.layout import Entry, Layout
+from handlers.toolkit.layout_parts import make_rows
 from handlers.toolkit.navigation import make_back_row
 from handlers.toolkit.route import HOME, pack
 from handlers.toolkit.screen import Screen, button, compose, join_lines, join_paragraphs
@@ -46,14 +47,19 @@ def _render_question(
         Entry(label, to=pack("start.choose", field.name, place))
         for place, label in enumerate(labels)
     )
+    doubt = join_lines(
+        field.name == "head" and _doubt_list(draft, t),
+        draft.unlisted and t("⚠️ “%(name)s” is not in the list.", name=draft.unlisted),
+    )
     layout = Layout(
         draft.name,
-        body=join_paragraphs(field.name == "head" and _doubt_list(draft, t), t(field.question)),
+        body=join_paragraphs(doubt, t(field.question)),
         entries=choices,
     )
     names = list(FIRST_CLUSTER.fields)
     back = make_back_row(t, "start.change", names[names.index(field.name) - 1])
-    return compose(layout, (back,), route=HOME, asks="" if choices else "start.answer")
+    add = button(t("Add it to the list"), "start.add") if draft.unlisted else None
+    return compose(layout, make_rows(add, back), route=HOME, asks="" if choices else "start.answer")
 
 
 def _doubt_list(draft: ClusterDraft, t: Translator) -> Markup:

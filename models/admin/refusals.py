@@ -56,6 +56,12 @@ class NoSuchOption(Refusal):
     words = "Please choose one of the options below."
 
 
+@dataclass(eq=False)
+class SeveralOptionsFit(Refusal):
+    text: str
+    words = "“%(text)s” fits several options. Which one do you mean?"
+
+
 class ClusterHasHistory(Refusal):
     words = "This cluster has been used, so it can only be archived, not removed."
 

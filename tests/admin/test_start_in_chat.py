@@ -14,7 +14,10 @@ from sqlalchemy import select, text
 from bot.database import Database
 from bot.files.import_export import import_cluster, make_roster_defaults, read_cluster
 from bot.playground.zalo.bot_platform import BOT_NAME
-from handlers.home.first_cluster_form import ClusterDraft, describe_new_cluster
+from handlers.home.first_cluster_form import (
+    ClusterDraft,
+    describe_new_cluster,
+)
 from handlers.toolkit.i18n import translator
 from models.admin.actions.clusters import create_cluster, remove_cluster
 from models.admin.actions.first_cluster import start_first_cluster
@@ -274,13 +277,31 @@ async def test_a_wrong_answer_is_refused_and_any_can_be_changed(office, people):
     await head.send("Sở Y tế; Sở Y tế")
     assert "“Sở Y tế”" in head.screen
     await act(head, "Cụm gồm 3 đơn vị:\nSở Y tế\nSở Nội vụ", "Sở Xây dựng")
-    assert "chọn một trong các mục" in head.screen
+    assert "“Sở Xây dựng” không có trong danh sách" in head.screen
     assert re.search("⚠️ .*2 đơn vị.*3", head.screen)
 
     await act(head, "sở y tế", "không có", *ANSWERS[4:], "được")
     assert office.stage.rows(Cluster) == []
     await act(head, "[Sửa: Các đơn vị]", ANSWERS[1], "[Sở Nội vụ]", "[Không có]", CREATE)
     assert list_offices(office.stage) == {"Sở Nội vụ": {Office.HEAD}}
+
+
+async def test_she_greets_sends_more_units_and_answers_in_her_own_words(office, people):
+    head, _ = people
+    await act(head, print_code(office.stage), "xin chào")
+    assert FIRST_QUESTION in head.screen
+
+    await act(head, "Cụm 1", "Sở Tài chính; Sở Tư pháp", "1. Sở Tư pháp\n2. Sở Y tế\n3. Sở Nội vụ")
+    assert "Danh sách hiện có 4 đơn vị" in head.screen
+    await act(head, "Sở Tư phpá", "Sở Xây dựng", "[Thêm vào danh sách]", "sở")
+    assert "“sở” khớp với nhiều mục" in head.screen
+    await act(head, "tư pháp", "không", "tháng sau")
+    assert "chọn một trong các mục" in head.screen
+    await act(head, *ANSWERS[4:])
+
+    assert re.findall("• (Sở [^·\n]*[^ ·\n])", head.screen) == [*UNITS, "Sở Xây dựng"]
+    await act(head, CREATE)
+    assert list_offices(office.stage) == {"Sở Tư pháp": {Office.HEAD}}
 
 
 async def test_a_repeated_confirmation_creates_one_cluster(office, people):

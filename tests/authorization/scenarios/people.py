@@ -90,7 +90,9 @@ def play_seats(play):
     play.other_unit.press(*answers[1:], case="heads-code", keep=False)
 
     play.stranger.type("start.answer", "Cụm 2", keep=False)
-    play.stranger.press("start.choose:head:0", "start.change:name", "start.create", keep=False)
+    play.stranger.press(
+        "start.add", "start.choose:head:0", "start.change:name", "start.create", keep=False
+    )
 
     head.press("units.ask:1:end:2")
     head.press("units.change:*", case="joined", keep=False)
