@@ -35,6 +35,7 @@ from models.people.queries.members import MemberUnit, Speaker
 from models.people.rules.invitation_expiry import get_last_valid_day
 from models.people.rules.unit_change import ChangeKind
 from models.people.tables import NAME_AT_MOST, ClusterKind, Office, Role
+from models.shared.text import is_placeholder_name
 
 NAMES_PER_PAGE = 8
 PER_PAGE = 12
@@ -531,9 +532,15 @@ def render_joined_letter(
     """Tell the inviter who has joined; `everybody` has the names and units, if several have."""
     if len(everybody) > 1:
         title = t("%(count)s people have joined with your invitation", count=len(everybody))
-        entries = tuple(Entry(unit, note=person) for person, unit in everybody[:MAX_NAMED])
+        entries = tuple(
+            Entry(unit, note="" if is_placeholder_name(person) else person)
+            for person, unit in everybody[:MAX_NAMED]
+        )
         return _compose_letter(Layout(title, entries=entries), cluster_id, t)
-    title = t("%(who)s (%(place)s) has joined.", who=address_as_comrade(name, t), place=place)
+    if is_placeholder_name(name):
+        title = t("%(unit)s has joined.", unit=place)
+    else:
+        title = t("%(who)s (%(place)s) has joined.", who=address_as_comrade(name, t), place=place)
     return _compose_letter(Layout(title), cluster_id, t)
 
 

@@ -4,6 +4,8 @@ import pytest
 from sqlalchemy import inspect, text
 
 from bot.playground.telegram.user_actions import set_blocked
+from handlers.people.representatives_view import render_joined_letter
+from handlers.toolkit.i18n import translator
 from models.people import access
 from models.people.actions import mandates as act
 from models.people.outbox import enqueue_letters
@@ -131,6 +133,16 @@ async def test_a_new_representative_is_named_and_invited(stage):
 
     assert "đ/c Nguyễn Văn <Tèo> · Người thay thế" in phone.card
     assert any("Đã tham gia: đ/c Nguyễn Văn <Tèo>" in message for message in head.texts)
+
+
+def test_a_unit_whose_representative_has_no_name_is_named_once():
+    t = translator("en")
+    unnamed = ("Representative of City Library", "City Library")
+    one = render_joined_letter(*unnamed, 1, t)
+    two = render_joined_letter(*unnamed, 1, t, [unnamed, ("Chloe Tan", "Water Board")])
+
+    assert one.text.striptags() == "City Library has joined."
+    assert two.text.splitlines()[-2:] == ["City Library", "Water Board · Chloe Tan"]
 
 
 @pytest.mark.parametrize(
