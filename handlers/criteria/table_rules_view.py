@@ -63,7 +63,7 @@ _ORIGINS: Mapping[RuleOrigin, str] = {
     RuleOrigin.FILE: N_("from the file"),
     RuleOrigin.EARLIER: N_("from the earlier table, not from the file"),
     RuleOrigin.HEAD: N_("entered by the head"),
-    RuleOrigin.DEFAULT: N_("the program's default, not from the file"),
+    RuleOrigin.DEFAULT: N_("the program's default"),
     RuleOrigin.UNKNOWN: N_("not read from the cluster's own file"),
 }
 _BASES = {
@@ -98,12 +98,19 @@ def list_rule_entries(table: Editable, t: Translator) -> list[Entry]:
     chosen = [FINAL_SCORE] if find_origin(table.data, FINAL_SCORE) is RuleOrigin.HEAD else []
     listed = (GRADES, HONOURS, BALLOT, *chosen)
     return [
-        *(_make_rule_entry(table, key, t, BRIEF_ROOM) for key in listed),
+        *(_summarize_rule(table, key, t) for key in listed),
         *(Entry(_name_with_origin(table, key, t)) for key in others),
     ]
 
 
-def _make_rule_entry(table: Editable, key: str, t: Translator, room: int = ROOM) -> Entry:
+def _summarize_rule(table: Editable, key: str, t: Translator) -> Entry:
+    if key == BALLOT and find_origin(table.data, key) is RuleOrigin.DEFAULT:
+        return Entry(t(NAMES[key]), note=t("more than half of the units (default)"))
+    return make_rule_entry(table, key, t, BRIEF_ROOM)
+
+
+def make_rule_entry(table: Editable, key: str, t: Translator, room: int = ROOM) -> Entry:
+    """Name a rule with its origin, and state it in at most `room` characters."""
     lines = [line.unescape() for line in _list_entries(table, key, t)]
     if not lines:
         return Entry(t(NAMES[key]), t("none"))
@@ -188,7 +195,7 @@ def render_rules(table: Editable, t: Translator) -> Screen:
         BALLOT,
         *(key for key in (GROUNDS, FINAL_SCORE) if table.data.get(key)),
     ]
-    entries = {key: _make_rule_entry(table, key, t) for key in keys} | {
+    entries = {key: make_rule_entry(table, key, t) for key in keys} | {
         TITLE: Entry(t(NAMES[TITLE]))
     }
     layout = replace(

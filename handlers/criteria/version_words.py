@@ -9,7 +9,7 @@ from handlers.criteria.difference_words import (
     list_setting_differences,
     word_change,
 )
-from handlers.criteria.table_rules_view import NAMES, list_rule_entries
+from handlers.criteria.table_rules_view import BRIEF_ROOM, NAMES, make_rule_entry
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.screen import join_lines, to_plain_text
 from models.criteria.rules.setting_origins import BALLOT, GRADES, HONOURS
@@ -72,11 +72,10 @@ def _list_settings(changes: CriteriaChanges, t: Translator) -> Iterator[Markup]:
     new = changes.new
     old = changes.old
     changed = changes.comparison.settings
-    rules = zip(
-        _WORDED_SETTINGS, list_rule_entries(old, t), list_rule_entries(new, t), strict=False
-    )
     worded = set()
-    for key, before, after in rules:
+    for key in _WORDED_SETTINGS:
+        before = make_rule_entry(old, key, t, BRIEF_ROOM)
+        after = make_rule_entry(new, key, t, BRIEF_ROOM)
         if key in changed and before.note != after.note:
             worded.add(key)
             yield word_change(t(NAMES[key]), before.note, after.note, t)

@@ -207,7 +207,10 @@ async def test_rules_show_their_origin_and_are_corrected_or_removed(stage):
 
     await taps(head, "Khen thưởng", "Bỏ quy định", "Tỷ lệ", "Bỏ, dùng mặc định")
     assert "Khen thưởng: không có" in head.card
-    assert "Tỷ lệ biểu quyết (mặc định của phần mềm" in head.card
+    assert "Tỷ lệ biểu quyết (mặc định của phần mềm)" in head.card
+    await head.tap_data(f"criteria.preview:{newest(stage).id}")
+    assert "Tỷ lệ biểu quyết · quá nửa số đơn vị (mặc định)" in head.card
+    await head.tap("Xếp loại, khen thưởng")
 
     await taps(head, "Tỷ lệ", "≥ 2/3", "có mặt", "Tham gia 3/4")
     table = parse_stored_table(newest(stage).content).table
