@@ -129,7 +129,8 @@ def ask_change(turn: Turn, cluster_id: int, minutes: int, is_wording: bool) -> S
     if question is None:
         return ask_question(turn, cluster_id)
     if is_wording:
-        return view.ask_change(question, minutes, (), turn.t)
+        options = _read_content(turn, question, VotingForm.OPEN).options
+        return view.ask_change(question, minutes, (), turn.t, options=len(options))
     return _ask_deadline(turn, question, minutes)
 
 

@@ -204,12 +204,9 @@ def render_question_preview(
         minutes = max(minutes or (AT_MEETING if meeting else REMOTE)[1], DURATIONS[0])
         deadline = t("Open for %(span)s.", span=describe_voting_duration(minutes, t))
     labels = shorten_names([option.label for option in content.options])
-    quorum = (
-        say_no_quorum_needed(t)
-        if terms.is_poll
-        else t("At least %(share)s of the units must vote", share=format_share(*terms.quorum))
+    rules = join_lines(
+        terms.is_poll and say_no_quorum_needed(t), meeting and name_absent_rule(terms.absent, t)
     )
-    rules = join_lines(quorum, name_absent_rule(terms.absent, t) if meeting else "")
     lacks_options = not labels and asks_which(content.title) and not question.is_proposal
     warnings = (*_warn_of_unmet_wishes(question, content, t), *warnings)
     method = choose_method(content.kind, content.options)
@@ -225,7 +222,7 @@ def render_question_preview(
             is_in_review and t("This vote changes no score, honour or office."),
         ),
         entries=tuple(warnings),
-        details=Details(t("Voting rules"), rules),
+        details=Details(t("Voting rules"), rules) if rules else None,
         section=t("Quick vote"),
         footnote=t("To offer a choice, send the options one by one.") if lacks_options else "",
         placeholder=t("Type another option") if labels else t("To correct it, type it again"),
@@ -329,16 +326,12 @@ def _list_preview_buttons(
         button(t("Change the question"), "quick.edit", cluster_id, minutes, 1),
         button(t("Change the closing time"), "quick.edit", cluster_id, minutes, 0),
     )
-    removal = button(
-        t("Remove the last option"), "quick.options", cluster_id, minutes, len(content.options) - 1
-    )
     if content.terms.is_poll:
         only_one = button(t("Allow only one answer"), "quick.answers", cluster_id, minutes, 0)
         return (
             (replace(by_name, style="primary"),),
             changes,
             (only_one,),
-            *as_links(removal),
             make_home_row(t),
         )
 
@@ -350,14 +343,8 @@ def _list_preview_buttons(
     if content.options:
         rows += ((button(t("Allow several answers"), "quick.answers", cluster_id, minutes, 1),),)
 
-    quorum = t("Quorum: %(share)s", share=format_share(*content.terms.quorum))
-    links = as_links(
-        other,
-        button(quorum, "quick.quorum", cluster_id, minutes),
-        button(t("Majority"), "quick.majority", cluster_id, minutes),
-        *([removal] if content.options else []),
-    )
-    return (*rows, *links, make_home_row(t))
+    rules = button(t("Majority, quorum"), "quick.majority", cluster_id, minutes)
+    return (*rows, *as_links(other, rules), make_home_row(t))
 
 
 def ask_change(
@@ -366,8 +353,13 @@ def ask_change(
     spans: Sequence[int],
     t: Translator,
     moments: Sequence[datetime] = (),
+    *,
+    options: int = 0,
 ) -> Screen:
-    """Ask for the deadline and offer these times; without any, ask for the question again."""
+    """Ask for the deadline and offer these times; without any, ask for the question again.
+
+    The last of the question's `options` can be removed there.
+    """
     cluster_id = question.cluster_id
     prompt = (
         t("When should voting close? Type a time or a duration: 17:00 Friday, 2 days.")
@@ -382,6 +374,9 @@ def ask_change(
         button(f"{t.time(at)} {t.day(at)}", "quick.new", cluster_id, 0, "", at, role="choice")
         for at in moments
     ]
+    if options:
+        label = t("Remove the last option")
+        choices.append(button(label, "quick.options", cluster_id, minutes, options - 1))
     back = back_button(t, "quick.new", cluster_id, minutes)
     args = (cluster_id, minutes, int(not spans))
     return compose(
@@ -419,7 +414,7 @@ def ask_quorum(
 def ask_majority(
     question: QuickQuestion, content: MotionContent, minutes: int, t: Translator
 ) -> Screen:
-    """Offer the usual majorities; each leads back to the question."""
+    """Offer the usual majorities, each of which leads back to the question, and the quorum."""
     args = (question.cluster_id, minutes)
     entries = tuple(
         Entry(
@@ -437,7 +432,8 @@ def ask_majority(
         )
         entries = (most, *entries)
     layout = Layout(t("Majority"), context=content.title, entries=entries, section=t("Quick vote"))
-    back = back_button(t, "quick.new", *args)
+    quorum = t("Quorum: %(share)s", share=format_share(*content.terms.quorum))
+    rows = ((button(quorum, "quick.quorum", *args),), (back_button(t, "quick.new", *args),))
     return compose(
-        layout, ((back,),), route=pack("quick.majority", *args), kept={"quick": list(question)}
+        layout, rows, route=pack("quick.majority", *args), kept={"quick": list(question)}
     )

@@ -194,6 +194,7 @@ async def test_an_option_is_added_and_removed_and_outlives_a_new_wording(stage):
     await head.tap("Thêm vào")
     for option in ("sổ tay", "bút"):
         await head.send(option)
+    await head.tap("Sửa câu hỏi")
     removal = head.data("Bỏ phương án cuối")
     await head.tap_data(removal)
     await head.tap_data(removal)

@@ -167,7 +167,7 @@ async def test_its_quorum_is_chosen_beside_the_question_and_keeps_the_duration(s
     head, room = await stage.head(), Room(stage)
     await head.tap_data(f"quick.new:{room.cluster_id}")
     await head.send("Nghỉ giải lao?")
-    for label in ("Đổi hạn", "5 phút", "Số cần tham gia: 2/3", "1/2", "công khai"):
+    for label in ("Đổi hạn", "5 phút", "Tỷ lệ", "Số cần tham gia: 2/3", "1/2", "công khai"):
         await head.tap(label)
 
     [motion] = stage.rows(Motion)
@@ -227,12 +227,15 @@ async def test_who_asks_for_a_secret_ballot_gets_it_as_the_main_button(stage):
     await head.send("bỏ phiếu kín: Họp ở đâu?\nHuế\nVinh")
 
     assert head.card.startswith("Họp ở đâu?\n\n1. Huế\n2. Vinh")
-    assert head.buttons[:5] == [
+    assert "ít nhất 6/8 đơn vị" in head.card
+    assert "2/3" not in head.card, "the quorum is stated once"
+    assert head.buttons[:-1] == [
         "Mở bỏ phiếu kín",
         "Sửa câu hỏi",
         "Đổi hạn",
         "Cho chọn nhiều",
         "Mở biểu quyết công khai",
+        "Tỷ lệ thông qua, tham gia",
     ]
 
 

@@ -385,6 +385,7 @@ async def test_an_option_stays_one_when_further_lines_follow(stage):
     SessionDriver(stage)
     await head.send("/bieuquyet Chọn gì?\n1. Luân phiên\n2. Bốc thăm\n3. Bỏ phiếu kín")
     await head.send("Chỉ định")
+    await head.tap("Sửa câu hỏi")
     await head.tap("Bỏ phương án cuối")
     await head.send("cần 2/3 đồng ý")
     await head.tap("Là quy định")
