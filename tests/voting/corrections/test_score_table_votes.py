@@ -189,6 +189,11 @@ async def test_a_changed_table_is_called_agreed_only_after_its_new_vote(stage):
     assert "cuối cùng" in await read("home.show")
     assert "chưa được thông qua" not in await ask("/results")
     assert "Đã thống nhất" in await read_paper()
+    assert "Bảng điểm hiện tại" in await ask("/results")
+
+    review.way.publish()
+    await stage.later(minutes=1)
+    assert "Bảng điểm đã công bố" in await ask("/results")
 
 
 async def test_changed_points_go_nowhere_until_they_are_approved(either_stage):
