@@ -8,7 +8,7 @@ from markupsafe import Markup
 from handlers.record.record_view import describe_checkpoint
 from handlers.toolkit import on
 from handlers.toolkit.layout import Layout
-from handlers.toolkit.route import get_route_name
+from handlers.toolkit.route import get_route_name, pack
 from handlers.toolkit.screen import Screen, compose, join_lines
 from handlers.toolkit.turn import Turn
 from handlers.voting.due_decisions.next_step import add_consequences
@@ -20,7 +20,7 @@ from models.people.tables import Cluster
 from models.record.queries import MEETING_CHECKPOINT, read_checkpoint
 from models.shared.messaging_tables import Card
 from models.voting.queries.motion import load_session, may_in_session
-from models.voting.queries.record import find_letter_checkpoint
+from models.voting.queries.record import can_be_receipt, find_letter_checkpoint
 from models.voting.queries.results import (
     ENDED,
     Result,
@@ -56,10 +56,14 @@ def _has_receipt(turn: Turn, params: Params, results: Sequence[Result]) -> bool:
 
     A page keeps no screen once she has left it, so it gets the letter in any case.
     """
-    if turn.by_page or not (params.get("is_own") and "checkpoint" in params):
+    if turn.by_page or not can_be_receipt(params):
         return False
     card = turn.session.get(Card, turn.chat_id)
-    if card is None or params["checkpoint"] not in card.screen.get("text", ""):
+    if card is None:
+        return False
+    if "checkpoint" not in params:
+        return [card.route] == [pack("voting.show", result.motion_id) for result in results]
+    if params["checkpoint"] not in card.screen.get("text", ""):
         return False
     return len(results) == 1 or get_route_name(card.route) == "voting.run"
 

@@ -9,6 +9,7 @@ from handlers.voting.result_screens import results_letters_view
 from models.record.queries import find_chain_head
 from models.shared.refusals import UnknownButton
 from models.voting.queries.results import load_results_of_session
+from models.voting.tables import Motion, needs_checkpoint
 
 
 @on.show("results.share")
@@ -18,7 +19,10 @@ def share_results(turn: Turn, session_id: int) -> Screen:
     t = turn.t
     if not results.ended:
         raise UnknownButton
-    head = find_chain_head(turn.session, results.cluster_id, results.year)
+    ended = (turn.session.get_one(Motion, result.motion_id) for result in results.ended)
+    head = None
+    if any(map(needs_checkpoint, ended)):
+        head = find_chain_head(turn.session, results.cluster_id, results.year)
     message = join_paragraphs(
         results.title,
         results_letters_view.render_results_letter(results, results.ended, t).text,

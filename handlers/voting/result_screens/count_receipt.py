@@ -1,6 +1,8 @@
 """Give whoever has ended a vote all that its result's letter says, so that she needs none."""
 
+from collections.abc import Mapping
 from dataclasses import replace
+from typing import Any
 
 from handlers.record.record_view import describe_checkpoint
 from handlers.toolkit.layout import Layout
@@ -12,16 +14,16 @@ from handlers.voting.wording.motion_words import extend_letter
 from handlers.voting.wording.result_sentence import describe_sequel
 from handlers.voting.wording.results_words import describe_unheard_units
 from models.people.outbox import list_clusters_with_group
-from models.record.queries import ChainHead
-from models.voting.queries.record import find_own_count_checkpoint
+from models.record.queries import read_checkpoint
+from models.voting.queries.record import find_receipt_params
 from models.voting.queries.results import Result, load_results_of_session
 from models.voting.tables import Motion
 
 
 def add_count_receipt(turn: Turn, screen: Screen, result: Result) -> Screen:
     """Complete the screen of an ended vote for the person who has ended it."""
-    checkpoint = _find_checkpoint(turn, result.motion_id)
-    if checkpoint is None:
+    params = _find_params(turn, result.motion_id)
+    if params is None:
         return screen
 
     t = turn.t
@@ -33,7 +35,7 @@ def add_count_receipt(turn: Turn, screen: Screen, result: Result) -> Screen:
     layout = screen.layout or Layout("", body=screen.text)
     layout = replace(layout, body=join_paragraphs(layout.body, particulars))
     rows = (*screen.rows[:-1], *_offer_sharing(turn, result), *screen.rows[-1:])
-    return _add_checkpoint(turn, replace(screen, layout=layout, rows=rows), checkpoint)
+    return _add_checkpoint(turn, replace(screen, layout=layout, rows=rows), params)
 
 
 def _offer_sharing(turn: Turn, result: Result) -> Rows:
@@ -46,15 +48,15 @@ def _offer_sharing(turn: Turn, result: Result) -> Rows:
 
 def add_own_checkpoint(turn: Turn, screen: Screen, motion_id: int) -> Screen:
     """End the results of an opening with their checkpoint, for the person who has ended it."""
-    checkpoint = _find_checkpoint(turn, motion_id)
-    return _add_checkpoint(turn, screen, checkpoint) if checkpoint else screen
+    params = _find_params(turn, motion_id)
+    return _add_checkpoint(turn, screen, params) if params else screen
 
 
-def _find_checkpoint(turn: Turn, motion_id: int) -> ChainHead | None:
+def _find_params(turn: Turn, motion_id: int) -> Mapping[str, Any] | None:
     motion = turn.session.get_one(Motion, motion_id)
-    return find_own_count_checkpoint(turn.session, motion, turn.me.person_id)
+    return find_receipt_params(turn.session, motion, turn.me.person_id)
 
 
-def _add_checkpoint(turn: Turn, screen: Screen, checkpoint: ChainHead) -> Screen:
-    footnote = describe_checkpoint(checkpoint, turn.today, turn.t)
+def _add_checkpoint(turn: Turn, screen: Screen, params: Mapping[str, Any]) -> Screen:
+    footnote = describe_checkpoint(read_checkpoint(params), turn.today, turn.t)
     return replace(extend_letter(screen, footnote=footnote), stays=True)

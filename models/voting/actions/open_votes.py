@@ -264,7 +264,7 @@ def queue_results(
     if alone:
         key = f"{key}:{motion.id}"
         params = {**params, "motion": motion.id}
-    params |= arrange_checkpoint(session, motion, now)
+    params |= arrange_checkpoint(session, motion, now, alone=alone)
     readers = list_result_readers(session, motion, now)
     by_hand = [] if alone else _list_people_counted_by_hand(session, motion, now)
     others = [person for person in readers if person not in (*by_hand, but)]

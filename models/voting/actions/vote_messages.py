@@ -15,7 +15,7 @@ from models.shared.messaging_tables import Letter, LetterState
 from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.motion import list_opened_together
 from models.voting.rules.motion import VotingForm
-from models.voting.tables import Motion, MotionState, ReviewSession
+from models.voting.tables import Motion, MotionState, ReviewSession, needs_checkpoint
 
 _WARNING_EDITS_WITHIN = timedelta(minutes=10)
 """An edit makes no sound, so a later request for a witness comes as a new message."""
@@ -134,12 +134,20 @@ def make_result_params(session: Session, motion: Motion) -> dict[str, Any]:
     return _name_thread(session, motion, edits_within=_RESULT_EDITS_WITHIN, notify_within=delay)
 
 
-def arrange_checkpoint(session: Session, motion: Motion, now: datetime) -> dict[str, Any]:
-    """Return the parameters of a result's checkpoint; none if its meeting's will cover it."""
+def arrange_checkpoint(
+    session: Session, motion: Motion, now: datetime, *, alone: bool
+) -> dict[str, Any]:
+    """Return the parameters of the checkpoint for an opening's results, or this motion's `alone`.
+
+    There is none if they need none, or if their meeting's will cover them.
+    """
     agenda = session.get_one(ReviewSession, motion.session_id)
     meeting = find_running_meeting(session, motion.cluster_id, now)
     is_at_meeting = meeting and (meeting.id, meeting.year) == (agenda.meeting_id, agenda.year)
     if meeting and is_at_meeting and promise_checkpoint(session, meeting, now):
+        return {}
+    ended = [motion] if alone else list_opened_together(session, motion.session_id, motion.opening)
+    if not any(map(needs_checkpoint, ended)):
         return {}
     head = find_chain_head(session, motion.cluster_id, agenda.year)
     return head.make_params() if head else {}

@@ -5,7 +5,9 @@ from datetime import timedelta
 import pytest
 
 from handlers.voting.opening_preview.opening_plan import OpeningPlan
+from models.shared.messaging_tables import Letter
 from models.voting.rules.motion import MotionKind, VotingForm
+from models.voting.tables import Motion
 from tests.stage import MONDAY
 from tests.voting.room import Room
 from tests.voting.sessions import SessionDriver
@@ -78,3 +80,29 @@ async def test_a_quick_votes_result_has_its_checkpoint_too(stage):
 
     assert count_messages(head, RESULT) == 1
     assert count_messages(head, "Mã đối chiếu") == 1
+
+
+@pytest.mark.parametrize("is_poll", [False, True], ids=["cancelled", "poll"])
+async def test_what_decides_nothing_is_said_once_and_without_a_checkpoint(stage, is_poll):
+    head, member = await stage.head(), await stage.joins("Hải quan")
+    sitting = SessionDriver(stage)
+    await head.send("/bieuquyet Họp ở đâu?\nHuế\nVinh")
+    if is_poll:
+        await head.tap("Cho chọn nhiều")
+    await head.tap("Mở biểu quyết công khai")
+    [motion] = stage.rows(Motion)
+    if is_poll:
+        sitting.cast_all(motion.id, *["o1"] * 8)
+        await head.tap_data(f"voting.show:{motion.id}")
+        await head.tap("Kiểm phiếu")
+    else:
+        await head.tap_data(f"voting.voiding:{motion.id}")
+        await head.send("Đổi địa điểm")
+        await head.tap_data(f"voting.void:{motion.id}")
+    await stage.later(seconds=5)
+
+    outcome = "8/8 đơn vị đã trả lời" if is_poll else "Đổi địa điểm"
+    assert [count_messages(phone, outcome) for phone in (head, member)] == [1, 1]
+    await head.tap_data(f"results.share:{motion.session_id}")
+    assert [count_messages(phone, "Mã đối chiếu") for phone in (head, member)] == [0, 0]
+    assert [letter.kind for letter in stage.rows(Letter) if "checkpoint" in letter.params] == []
