@@ -24,14 +24,14 @@ def read_code(phone):
     return next(filter(None, map(extract_invitation_code, reversed(phone.texts))))
 
 
-async def name_successor(phone):
+async def name_successor(phone, name="Lê Thị Lan"):
     await phone.send("tôi chuyển công tác")
     await phone.tap("Tôi chuyển công tác")
-    await phone.send("Lê Thị Lan")
+    await phone.send(name)
 
 
-async def hand_on(phone):
-    await name_successor(phone)
+async def hand_on(phone, name="Lê Thị Lan"):
+    await name_successor(phone, name)
     await phone.tap("Thay người")
     return read_code(phone)
 
@@ -89,7 +89,7 @@ def list_roles(phone):
 
 async def test_a_clerk_who_succeeds_her_leader_has_one_seat_to_hand_on(either_stage):
     people = await gather(either_stage)
-    await use(people.officer, await hand_on(people.leader))
+    await use(people.officer, await hand_on(people.leader, actor(people.officer).name))
 
     assert (list_roles(people.leader), list_roles(people.officer)) == ([], [Role.LEADER])
     assert list_readers(people, "đồng chí thôi đại diện") == ["leader"]
@@ -102,7 +102,7 @@ async def test_a_clerk_who_succeeds_her_leader_has_one_seat_to_hand_on(either_st
 async def test_a_leader_who_takes_over_from_her_clerk_keeps_only_her_own_seat(stage):
     people = await gather(stage)
     held = seat(people.leader)
-    await use(people.leader, await hand_on(people.officer))
+    await use(people.leader, await hand_on(people.officer, actor(people.leader).name))
 
     assert (list(actor(people.leader).everywhere), seat(people.officer)) == ([held], None)
     assert not voter_changes(stage)

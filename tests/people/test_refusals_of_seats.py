@@ -4,6 +4,7 @@ from datetime import timedelta
 from functools import partial
 
 import pytest
+from sqlalchemy import delete
 
 from handlers.people.second_office import give_consent
 from models.admin.actions.invitations import describe_codes, invite_members
@@ -45,6 +46,7 @@ from models.people.tables import (
     Invitation,
     Mandate,
     NotificationAddress,
+    OfficeTerm,
     Person,
     PushSubscription,
     Role,
@@ -114,10 +116,10 @@ class Seats(Units):
 
         return self.stage.do(work)
 
-    def invite_as_administrator(self):
+    def invite_as_administrator(self, *, heads=False):
         def work(session):
             cluster = session.get_one(Cluster, self.cluster_id)
-            return invite_members(session, cluster, str, self.now, self.stage.rng, heads=False)
+            return invite_members(session, cluster, str, self.now, self.stage.rng, heads=heads)
 
         return self.stage.do(work)
 
@@ -330,7 +332,7 @@ def test_only_a_confirmed_zalo_chat_may_act_for_its_person(flat, seats):
     assert [row.person_id for row in flat.rows(Account, channel="zalo")] == [person_id]
 
 
-def test_the_administrator_invites_nobody_to_a_cluster_without_representatives(flat, seats):
+def test_the_administrator_invites_units_without_seats_but_no_head_if_none_is_named(flat, seats):
     people = flat.do(lambda s: list_representatives(s, seats.cluster_id, seats.today))
 
     def end_all_seats(session):
@@ -342,7 +344,11 @@ def test_the_administrator_invites_nobody_to_a_cluster_without_representatives(f
 
     flat.do(end_all_seats)
 
-    seats.refuse(NobodyToInvite, seats.invite_as_administrator)
+    assert [slip.speaker.role for slip in seats.invite_as_administrator()] == [Role.LEADER] * 8
+
+    flat.do(lambda session: session.execute(delete(OfficeTerm)))
+
+    seats.refuse(NobodyToInvite, partial(seats.invite_as_administrator, heads=True))
 
 
 def test_codes_are_described_for_printing_only_while_they_are_good(flat, seats):

@@ -1,14 +1,24 @@
 """Whoever tries a code that is not theirs, and answers truthfully, leaves it to its person."""
 
 from dataclasses import dataclass
-from itertools import count
+from itertools import count, product
 
 import pytest
 
-from models.people import access
+from models.admin.actions.invitations import invite_members
+from models.people import access, tables
 from models.people.actions import mandates, person_moves
 from models.people.actions.signing_in import devices
-from models.people.tables import Account, ConsentRequest, Invitation, Mandate, Person, Role
+from models.people.tables import (
+    Account,
+    ConsentRequest,
+    Invitation,
+    Mandate,
+    Person,
+    Role,
+    Unit,
+    UnitName,
+)
 from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Inbox
 from tests.page.visitor import Visitor, served
@@ -202,6 +212,52 @@ async def test_true_answers_leave_an_invitation_to_its_person(
     newest = stage.rows(Account)[-1]
 
     assert stage.rows(Mandate, id=invitation.mandate_id)[0].person_id == newest.person_id
+
+
+def make_codes_for_outsiders(session, now, rng):
+    """Map an administrator's code, an observer's and an outside body's to whom each asks about."""
+    today = get_local_date(now)
+    body = Unit(code="so-tu-phap-cham-diem")
+    session.add(body)
+    session.flush()
+    session.add(UnitName(unit_id=body.id, from_on=today, name="Sở Ngoài", short_name="Sở Ngoài"))
+    codes = {}
+    for role, unit_id, words in (
+        (Role.OBSERVER, None, "cơ quan thường trực"),
+        (Role.APPRAISER, body.id, "Sở Ngoài"),
+    ):
+        person = Person(name="Đại diện cơ quan")
+        session.add(person)
+        session.flush()
+        seat = Mandate(person_id=person.id, cluster_id=1, unit_id=unit_id, role=role, from_on=today)
+        session.add(seat)
+        session.flush()
+        codes[mandates.create_invitation(session, None, seat.id, now, rng)] = words
+    [head] = invite_members(session, session.get(tables.Cluster, 1), str, now, rng, heads=True)
+    return codes | {head.code: "Cục Thuế"}
+
+
+async def test_true_answers_leave_the_remaining_kinds_of_code_unused(stage, cluster):
+    await stage.head()
+    units = ("Quản lý thị trường", UNIT)
+    logins = [*[await cluster.join(unit) for unit in units], cluster.open_login()]
+    successor = Telegram(stage, "")
+    await successor.open_link(make_successors_code(cluster))
+    await successor.say("đúng")
+    codes = stage.do(lambda s: make_codes_for_outsiders(s, stage.clock(), stage.rng))
+    *for_outsiders, _ = codes
+    head = await cluster.join("Cục Thuế", Role.OFFICER)
+    before = cluster.list_holdings()
+
+    for login, code in [*product(logins, codes), *product([head], for_outsiders)]:
+        await login.open_link(code)
+
+        assert codes[code] in login.read()
+        assert ABOUT_WRITER not in login.read()
+
+        await login.choose("Không")
+
+    assert cluster.list_holdings() == before
 
 
 async def test_true_answers_leave_a_sign_in_code_to_its_maker(stage, cluster):
