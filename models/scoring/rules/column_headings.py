@@ -14,14 +14,20 @@ from models.shared.text import fold_text
 _ADJUSTMENTS = re.compile(
     rf"\btru\b|\b(?<!tong )(diem|muc) (cong|thuong|phat)\b|\bcong diem\b"
     r"|\b(bi|diem) mat\b|\bmat diem\b|\bbi (giam|phat)\b|\blost\b"
+    r"|\bdiem (con |bi )?((chua|khong) (dat|duoc)|thieu|hut|giam)\b|\b(missed|missing) points\b"
     rf"|\b({DEDUCTION.en}|{BONUS.en})\b"
 )
-"""Points that are taken off or added: “điểm trừ”, “điểm thưởng”."""
+"""Points that are taken off, missed or added: “điểm trừ”, “điểm chưa đạt”, “điểm thưởng”."""
+_APPRAISER = r"(cum|khoi|hoi dong|to|doan|cap tren|thuong truc)"
 _APPRAISALS = re.compile(
-    r"tham dinh|cham cheo|phuc tra|thong nhat|\b(cum|khoi|hoi dong|to|doan|cap tren)( \S+)? cham\b"
+    r"tham dinh|cham cheo|phuc tra|thong nhat|\bdiem (td|chinh thuc|(duoc )?(phe )?duyet)\b"
+    rf"|\b{_APPRAISER}( (?!tu )\S+)? (cham|danh gia)\b|\b((?<!co )so|ban (?!tu )\S+) cham\b"
+    rf"|\bdiem (cham |danh gia )?cua {_APPRAISER}\b"
     r"|apprais|assessor|reviewer|verified|agreed"
 )
 """Points that others give: “cụm chấm”, “điểm thẩm định”."""
+_ADDRESS = re.compile(r"\b(gui|nho|xin|de nghi|please)\b")
+"""Words of a message to somebody, which no heading has."""
 _OTHER_FIGURES = re.compile(
     r"diem (chuan|toi da|quy dinh)|(thang|khung) diem|\bmax(imum)?\b|standard points"
     r"|^(chi tieu|ke hoach|trong so|targets?)\b"
@@ -47,6 +53,17 @@ def names_adjustments(headings: str) -> bool:
 def names_appraisals(headings: str) -> bool:
     """Return whether headings name a column of the points that others give."""
     return bool(_APPRAISALS.search(fold_text(headings)))
+
+
+def may_head_appraisal(words: str) -> bool:
+    """Return whether a column that has lost its place below these lines may be an appraisal.
+
+    That holds even if they name self-scores too, unless they only ask for these to be appraised.
+    """
+    lines = [fold_text(line) for line in words.splitlines()]
+    if mentions_self_scores(words):
+        lines = [line for line in lines if _OTHER_FIGURES.search(line) or not _ADDRESS.search(line)]
+    return names_appraisals(" ".join(lines))
 
 
 def names_results(heading: str) -> bool:
@@ -77,7 +94,7 @@ def names_other_points(heading: str, year: int) -> bool:
 def names_other_column(words: str, year: int) -> bool:
     """Return whether the words beside a lone column say that it holds no self-scores."""
     last_line = words.rpartition("\n")[2]
-    if names_other_points(words, year):
+    if names_other_points(words, year) or may_head_appraisal(words):
         return True
     if mentions_self_scores(words):
         return False

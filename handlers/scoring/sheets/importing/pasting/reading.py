@@ -30,6 +30,7 @@ from models.criteria.rules.transcript.structure.tables import FileRow
 from models.scoring.refusals import NoSelfScores
 from models.scoring.rules.column_headings import (
     is_title,
+    may_head_appraisal,
     mentions_self_scores,
     names_adjustments,
     names_appraisals,
@@ -190,7 +191,7 @@ def _list_top_words(parts: Sequence[Sequence[PastedRow]]) -> str:
     """Return the words above each stretch's first criterion, apart from the table's title."""
     tops = (takewhile(lambda row: not row.places, rows) for rows in parts)
     lines = (" ".join(row.cells) for top in tops for row in top)
-    return " ".join(line for line in lines if not is_title(line))
+    return "\n".join(line for line in lines if not is_title(line))
 
 
 def _mend_last_row(
@@ -280,12 +281,11 @@ def _may_be_hers(filled: FilledTable, top_words: str, above: str, table: Criteri
     Without a heading of its own `above` it, it may stand below any of the `top_words`.
     """
     words = above or top_words
-    is_called_hers = mentions_self_scores(words)
-    if names_earlier_year(words, table.year) or (names_appraisals(words) and not is_called_hers):
+    if names_earlier_year(words, table.year) or may_head_appraisal(words):
         return False
     if names_adjustments(top_words):
         return not (names_adjustments(above) or _may_be_deductions(filled, table))
-    return is_called_hers or not _are_low(filled, table)
+    return mentions_self_scores(words) or not _are_low(filled, table)
 
 
 def _spans(headings: PastedRow, width: int, widest: int) -> bool:

@@ -1,0 +1,82 @@
+"""An appraisal, or the points that were missed, are never offered as the unit's own scores."""
+
+import pytest
+
+from handlers.scoring.sheets.importing.pasting.column import read_pasted_column
+from models.criteria.rules.table import read_table
+from models.scoring.refusals import NotOwnColumn
+from tests.criteria.rules.transcript.grid_helpers import Owner
+from tests.scoring.sheets.pasting_helpers import (
+    SEPARATORS,
+    SHORT_CRITERIA,
+    SHORT_POINTS,
+    SHORT_TABLE,
+    list_points,
+    read_pieces,
+    write_text,
+)
+
+pytestmark = pytest.mark.in_ci
+
+TABLE = read_table(Owner(SHORT_CRITERIA).data)
+ROWS = [line.split("\t") for line in SHORT_TABLE.splitlines()[1:]]
+CRITERIA_HEADINGS = ("STT", "Tiêu chí", "Điểm tối đa")
+OWN = "Đơn vị tự chấm"
+APPRAISALS = (
+    *("Điểm thẩm định", "Điểm TĐ", "Cụm chấm", "Điểm của Cụm", "Điểm Hội đồng đánh giá"),
+    *("Ban TĐKT chấm", "Điểm chấm của Khối trưởng", "Thường trực chấm", "Điểm được duyệt"),
+)
+MISSED = ("Điểm chưa đạt", "Số điểm không đạt", "Điểm còn thiếu")
+COLUMN = "36\n27\n10\n8\n9"
+
+
+def paste_two_columns(headings, filled, way):
+    """Paste the table with points in only one of its two last columns."""
+    rows = [(*row[:3], *(row[3] if x == filled else "" for x in headings)) for row in ROWS]
+    return read_pieces([write_text([(*CRITERIA_HEADINGS, *headings), *rows], way)], TABLE)
+
+
+@pytest.mark.parametrize("appraisal", APPRAISALS)
+@pytest.mark.parametrize("way", SEPARATORS)
+def test_an_appraisal_beside_her_empty_column_gives_no_points(appraisal, way):
+    assert paste_two_columns((appraisal, OWN), appraisal, way).filled.answers == {}
+    assert paste_two_columns((OWN, appraisal), appraisal, way).filled.answers == {}
+
+
+@pytest.mark.parametrize(
+    ("way", "points"),
+    [("tabs", SHORT_POINTS), ("pairs", SHORT_POINTS), ("spaces", {}), ("lines", {})],
+)
+def test_her_points_beside_an_empty_appraisal_are_asked_for_if_the_columns_are_lost(way, points):
+    pasted = paste_two_columns(("Điểm thẩm định", OWN), OWN, way)
+
+    assert (list_points(pasted.filled), pasted.is_doubtful) == (points, not points)
+
+
+@pytest.mark.parametrize("own", [OWN, "Cụm tự chấm", "Đoàn tự đánh giá", "Sở tự chấm"])
+@pytest.mark.parametrize("way", ["spaces", "lines"])
+def test_a_request_to_appraise_heads_no_column(own, way):
+    text = write_text([(*CRITERIA_HEADINGS, own), *ROWS], way)
+    pasted = read_pieces([f"Em gửi để cụm thẩm định ạ\n{text}"], TABLE)
+
+    assert list_points(pasted.filled) == SHORT_POINTS
+
+
+@pytest.mark.parametrize("above", [*MISSED, *APPRAISALS, f"Điểm thẩm định\t{OWN}"])
+def test_a_lone_column_of_other_points_is_refused(above):
+    with pytest.raises(NotOwnColumn):
+        read_pasted_column(f"{above}\n4\n3\n0\n2\n1", TABLE)
+
+
+@pytest.mark.parametrize("above", ["Điểm đạt", "Em gửi điểm tự chấm để cụm thẩm định"])
+def test_her_lone_column_is_read(above):
+    assert list_points(read_pasted_column(f"{above}\n{COLUMN}", TABLE)) == SHORT_POINTS
+
+
+@pytest.mark.parametrize("heading", MISSED)
+@pytest.mark.parametrize("way", SEPARATORS)
+def test_a_table_of_missed_points_gives_none(heading, way):
+    rows = [(*row[:3], str(int(row[2]) - int(row[3]))) for row in ROWS]
+    pasted = read_pieces([write_text([(*CRITERIA_HEADINGS, heading), *rows], way)], TABLE)
+
+    assert pasted.filled.answers == {}
