@@ -69,6 +69,8 @@ class _InputGuard:
         if find_kept(self._inputs, card.route) is None:
             self._remember(card.route, card.kept, card.asks)
             store_waiting(card, self._inputs)
+        shown = find_kept(self._inputs, card.route)
+        self._showed_table = shown is not None and bool(shown.source)
 
     def ask_before_act(self, route: str) -> Screen:
         """Return the input that an act would have passed over; else say that it is lost."""
@@ -145,8 +147,10 @@ class _InputGuard:
     def _drop_outdated(self, inputs: list[WaitingInput], reply: Screen) -> None:
         """End the inputs that cannot be saved any more, or whose items were answered anew.
 
-        If only some of its items were, an input keeps the others.
+        If only some of its items were, an input keeps the others, unless a whole table has just
+        been saved in its place.
         """
+        has_saved_table = self._showed_table and reply.notice_tone.confirms
         for waiting in inputs:
             unsaved = describe_input(self._turn, waiting.route, waiting.kept)
             if unsaved is None:
@@ -160,6 +164,8 @@ class _InputGuard:
                 self._inputs[self._inputs.index(waiting)] = rest
                 if rest.holds_files and rest is not waiting:  # a file waits without its points
                     self._lost.append(waiting)
+                elif has_saved_table and not rest.holds_files:
+                    self._lose(rest)
 
     def _ends_order(self, reply: Screen, *, has_new_input: bool) -> bool:
         """Say whether she has completed, replaced or withdrawn the order that was on screen."""

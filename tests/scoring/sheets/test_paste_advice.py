@@ -5,6 +5,8 @@ from decimal import Decimal
 import pytest
 from sqlalchemy import update
 
+from handlers.scoring.sheets.importing.pasting.coded_rows import split_coded_rows
+from models.criteria.rules.table import read_table
 from models.people.tables import Person
 from models.scoring.tables import ProxySheet
 from tests.criteria.rules.transcript.grid_helpers import Owner
@@ -258,3 +260,32 @@ async def test_the_english_preview_names_the_total_in_english(stage):
     await unit.send(SHORT_TABLE.replace("\t90", "\t91"))
 
     assert "Total: 91 is written" in unit.card
+
+
+@pytest.mark.by_page_too
+async def test_a_saved_table_leaves_nothing_of_an_earlier_pasted_list(stage):
+    unit = await open_sheet(stage, f"{SHORT_CRITERIA}\n{BONUS}")
+    await unit.send("Mục\tTự chấm\nI.1\t30\nI.2\t20\nIII.1\t2")
+    await unit.send(SHORT_TABLE)
+    await unit.tap("Lưu")
+
+    assert load_points(stage) == SHORT_POINTS
+    assert "Bot không lưu câu trả lời cho mục III.1" in unit.card
+    assert "Chưa lưu" not in unit.card
+
+
+PADDED = "TT | Nội dung | Điểm\n05 | Thu thuế | 50\n06 | Quyết toán | 30\n07 | Báo cáo | 20"
+
+
+@pytest.mark.parametrize("text", ["6=28", "06=28"])
+async def test_an_item_that_is_printed_with_a_zero_has_its_plain_number(stage, text):
+    unit = await open_sheet(stage, PADDED)
+    await unit.send(text)
+
+    assert load_points(stage) == {"I.06": 28}
+
+
+def test_pasted_numbers_need_no_leading_zeros():
+    rows = split_coded_rows("5\t45\n6\t28\n07\t20", read_table(Owner(PADDED).data))
+
+    assert rows.values == {"I.05": "45", "I.06": "28", "I.07": "20"}

@@ -22,6 +22,7 @@ from models.scoring.rules.criterion_names import CriterionNames
 from models.shared.refusals import Refusal
 
 _WORDS = re.compile(r"[^\W\d]{2}")
+_LEADING_ZEROS = re.compile(r"(?<![0-9])0+(?=[0-9])")
 
 
 class CodedRows(NamedTuple):
@@ -81,7 +82,7 @@ def split_coded_rows(text: str, table: CriteriaTable) -> CodedRows | None:
 
 
 def _fold_code(cell: str) -> str:
-    return convert_to_code(cell).casefold()
+    return _LEADING_ZEROS.sub("", convert_to_code(cell).casefold())
 
 
 def _index_codes(table: CriteriaTable) -> dict[str, str]:
