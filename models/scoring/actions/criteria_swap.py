@@ -6,12 +6,12 @@ from typing import Any
 
 from sqlmodel import Session, col, select
 
-from models.criteria.queries import load_targets
 from models.criteria.rules.answers import deserialize_answer, serialize_answer
 from models.criteria.tables import SetState
 from models.people.access import Actor, Right, require_right
 from models.people.outbox import enqueue_letters
 from models.scoring import access
+from models.scoring.actions.moved_assignments import move_assignments
 from models.scoring.actions.period import get_late_terms
 from models.scoring.actions.period_helpers import (
     list_recipients,
@@ -23,7 +23,7 @@ from models.scoring.actions.sheets.evidence import include_late_evidence
 from models.scoring.actions.sheets.proxy import discard_entry
 from models.scoring.actions.sheets.submission import compute_leaders
 from models.scoring.actions.sheets.superseding import drop_outdated_appraisals
-from models.scoring.queries.criteria_swap import Swap, plan_swap
+from models.scoring.queries.criteria_swap import Swap, SwapPlan, plan_swap
 from models.scoring.queries.progress_board import Targets, load_period_sheets
 from models.scoring.queries.sheet_deadlines import get_sheet_deadline
 from models.scoring.refusals import SwapChanged
@@ -57,10 +57,11 @@ def swap_table(
     """Score a period by the table in force, keeping what units entered for matching items.
 
     Who: the cluster's head. When: before cross-scoring and before the score table is open; the
-    `fingerprint` is that of the plan she saw. Does: moves answers, notes, evidence and appraisals
-    to the new codes; the rest stays in the audit log. A handed-in sheet that would differ from its
-    receipt is returned with `why`, until `due_at` at least. Each unit is told. Repeating it changes
-    nothing. Refuses: NotForYou, NotYourCluster, SwapChanged, DateInPast, what `plan_swap` refuses.
+    `fingerprint` is that of the plan she saw. Does: moves answers, notes, evidence, appraisals,
+    targets and outside bodies to the new codes; the rest stays in the audit log. A handed-in sheet
+    that would differ from its receipt is returned with `why`, until `due_at` at least. Each unit is
+    told. Repeating it changes nothing. Refuses: NotForYou, NotYourCluster, SwapChanged, DateInPast,
+    what `plan_swap` refuses.
 
     `same` is as in `plan_swap`.
     """
@@ -93,9 +94,11 @@ def swap_table(
         )
         del entries[sheet_id]
     period.criteria_set_id = plan.criteria.id
+    period.targets = None
+    move_assignments(session, me, plan.criteria, plan.assignments, now)
     period.late_per_day, period.late_cap = get_late_terms(session, period.cluster_id, period.year)
     for sheet in sheets:
-        _move_sheet(session, me, period, sheet, plan.swap, entries.get(sheet.id), now)
+        _move_sheet(session, me, period, sheet, plan, entries.get(sheet.id), now)
         outcome = plan.sheets.get(sheet.id)
         if outcome is None:  # excused: there is nobody to tell
             continue
@@ -130,13 +133,15 @@ def _move_sheet(
     me: Actor,
     period: Period,
     sheet: Sheet,
-    swap: Swap,
+    plan: SwapPlan,
     entry: ProxyEntry | None,
     now: datetime,
 ) -> None:
     """Give every row that names an item of this sheet the item's new code, or retire it."""
     drop_outdated_appraisals(session, sheet, {})  # the log of its edits has the old codes
-    targets = load_targets(session, period.cluster_id, period.year, sheet.unit_id)
+    swap = plan.swap
+    old_targets = plan.old_targets.get(sheet.unit_id, {})
+    targets = plan.assignments.get_targets(sheet.unit_id)
     lost = _move_entries(session, sheet, swap, targets)
     sheet.extras_declared = False  # the new table may have other bonuses and penalties
     matches = swap.matches
@@ -149,7 +154,7 @@ def _move_sheet(
     standing = {
         old: new
         for old, new in swap.matches.items()
-        if old not in lost and swap.keeps_points(old, targets)
+        if old not in lost and swap.keeps_points(old, old_targets, targets)
     }
     appraisals = session.exec(select(Appraisal).where(Appraisal.sheet_id == sheet.id)).all()
     kept = [

@@ -3,7 +3,6 @@
 from collections import defaultdict
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, replace
-from decimal import Decimal
 from hashlib import sha256
 
 from sqlalchemy import ColumnElement
@@ -17,9 +16,11 @@ from models.criteria.queries import (
 )
 from models.criteria.rules.answers import Answer
 from models.criteria.tables import CriteriaSet, SetState
+from models.scoring.queries.moved_assignments import MovedAssignments, plan_assignments
 from models.scoring.queries.period import is_of_periods, is_self_scored
 from models.scoring.queries.progress_board import (
     PeriodSheets,
+    Targets,
     list_cluster_periods,
     load_period_sheets,
 )
@@ -48,10 +49,8 @@ class Swap:
     new: LoadedCriteria
     matches: Mapping[str, str]
 
-    def carry(
-        self, code: str, answer: Answer, targets: Mapping[str, Decimal | None]
-    ) -> Answer | None:
-        """Convert an answer from the old table to the new; return None if it cannot be kept."""
+    def carry(self, code: str, answer: Answer, targets: Targets) -> Answer | None:
+        """Convert an answer to the new table and its `targets`; None if it cannot be kept."""
         match = self.matches.get(code)
         if match is None:
             return None
@@ -70,12 +69,12 @@ class Swap:
         }
         return Swap(old, new, reworded | match_items(old.table, new.table))
 
-    def keeps_points(self, code: str, targets: Mapping[str, Decimal | None]) -> bool:
+    def keeps_points(self, code: str, old_targets: Targets, new_targets: Targets) -> bool:
         """Return whether an old item's points, and so its appraisal, hold in the new table."""
         match = self.matches.get(code)
         return (
             match is not None
-            and targets.get(code) == targets.get(match)
+            and old_targets.get(code) == new_targets.get(match)
             and scores_alike(self.old.items[code], self.new.items[match])
         )
 
@@ -102,8 +101,9 @@ class SwapPlan:
     swap: Swap
     sheets: Mapping[int, SheetOutcome]
     lost_appraisals: int
-    moved_targets: tuple[str, ...]
-    """Codes that have assigned targets and no longer name the same item."""
+    old_targets: Mapping[int, Targets]
+    """The targets by which the period has been scored, by unit id."""
+    assignments: MovedAssignments
     rewordings: tuple[tuple[str, str], ...]
     """(Old code, new code) of items that may be the same criterion in other words."""
 
@@ -114,9 +114,8 @@ class SwapPlan:
             (key, sheet.lost, sheet.goes_back, sheet.drops_entry)
             for key, sheet in self.sheets.items()
         ]
-        return sha256(repr((self.criteria.id, costs, self.lost_appraisals)).encode()).hexdigest()[
-            :8
-        ]
+        shown = (self.criteria.id, costs, self.lost_appraisals, self.assignments.lost_codes)
+        return sha256(repr(shown).encode()).hexdigest()[:8]
 
 
 def is_outdated(session: Session, period: Period) -> bool:
@@ -179,6 +178,8 @@ def plan_swap(
     )
     matches |= dict(pair for position, pair in enumerate(rewordings) if position in same)
     swap = Swap(all_sheets.loaded, new, matches)
+    assignments = plan_assignments(session, period, criteria, matches)
+    targets = {sheet.id: assignments.get_targets(sheet.unit_id) for sheet in all_sheets.sheets}
     noted = _list_codes(session, period, Entry, col(Entry.note) != "")
     proven = _list_codes(session, period, Evidence, col(Evidence.removed_at).is_(None))
     appraised = _list_codes(session, period, Appraisal)
@@ -186,45 +187,47 @@ def plan_swap(
     swaps = {key: swap.adapt(all_sheets.entries.get(key)) for key in sheets}
     own = replace(all_sheets, entries={})
     outcomes = {
-        key: _plan_sheet(own, swap, sheet, noted[key] | proven[key])
+        key: _plan_sheet(own, swap, sheet, noted[key] | proven[key], targets[key])
         for key, sheet in sheets.items()
     }
     for key in all_sheets.entries:
-        entered = _plan_sheet(all_sheets, swaps[key], sheets[key], set())
+        entered = _plan_sheet(all_sheets, swaps[key], sheets[key], set(), targets[key])
         lost = tuple(sorted({*entered.lost, *outcomes[key].lost}))
         outcomes[key] = replace(entered, lost=lost, goes_back=False, drops_entry=entered.goes_back)
     lost_appraisals = sum(
         outcomes[key].drops_entry
         or code in outcomes[key].lost
-        or not swaps[key].keeps_points(code, all_sheets.get_targets(sheet))
+        or not swaps[key].keeps_points(code, all_sheets.get_targets(sheet), targets[key])
         for key, sheet in sheets.items()
         for code in appraised[key]
     )
-    assigned = {code for targets in all_sheets.targets.values() for code in targets}
-    moved = [code for code in swap.old.items if code in assigned and swap.matches.get(code) != code]
     return SwapPlan(
         criteria=criteria,
         swap=swap,
         sheets=outcomes,
         lost_appraisals=lost_appraisals,
-        moved_targets=tuple(moved),
+        old_targets=all_sheets.targets,
+        assignments=assignments,
         rewordings=rewordings,
     )
 
 
 def _plan_sheet(
-    sheets: PeriodSheets, swap: Swap, sheet: Sheet, annotated: set[str]
+    sheets: PeriodSheets, swap: Swap, sheet: Sheet, annotated: set[str], targets: Targets
 ) -> SheetOutcome:
     answers = sheets.get_answers(sheet)
-    targets = sheets.get_targets(sheet)
     carried = {code: swap.carry(code, answer, targets) for code, answer in answers.items()}
     kept = {swap.matches[code]: answer for code, answer in carried.items() if answer is not None}
     lost = {code for code, answer in carried.items() if answer is None}
     lost |= annotated - swap.matches.keys()
     proven = {swap.matches.get(code) for code in sheets.proven.get(sheet.id, ())}
-    terms = (targets, sheet.late_days, sheets.period)
-    before = add_up_answers(swap.old, answers, *terms, unproven=sheets.get_unproven(sheet))
-    after = add_up_answers(swap.new, kept, *terms, unproven=swap.new.evidence_required - proven)
+    terms = (sheet.late_days, sheets.period)
+    before = add_up_answers(
+        swap.old, answers, sheets.get_targets(sheet), *terms, unproven=sheets.get_unproven(sheet)
+    )
+    after = add_up_answers(
+        swap.new, kept, targets, *terms, unproven=swap.new.evidence_required - proven
+    )
     new_gaps = set(after.missing) - {swap.matches.get(code) for code in before.missing}
     differs = bool(lost or new_gaps) or before.final != after.final
     goes_back = differs and sheet.state == SheetState.SUBMITTED

@@ -6,7 +6,7 @@ enough: "cấp tỉnh" and "cấp xã" differ by one. In doubt nothing matches, 
 
 import re
 from collections import Counter
-from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from decimal import Decimal
 
@@ -14,7 +14,7 @@ from models.criteria.rules.answers import Answer
 from models.criteria.rules.items import check_answer
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.kinds.measured import Measured
-from models.criteria.rules.table import CriteriaTable, Group, Item
+from models.criteria.rules.table import CriteriaTable, Group, Item, walk_tree
 from models.shared.refusals import Refusal
 from models.shared.text import fold_text
 
@@ -85,6 +85,30 @@ def find_rewordings(
         if old_code not in pairs and new_code not in pairs.values():
             pairs[old_code] = new_code
     return [(leaf.code, pairs[leaf.code]) for leaf in before if leaf.code in pairs]
+
+
+def move_codes(
+    codes: Collection[str], old: CriteriaTable, new: CriteriaTable, matches: Mapping[str, str]
+) -> list[str]:
+    """Return the new table's codes for some parts, groups and items of the old one.
+
+    A group stays whole, with any new items, if a group of its name has the same old items.
+    """
+    taken = set(matches.values())
+    groups = _index_unique(
+        [
+            ((_split_name(node.name_vi), frozenset(taken.intersection(node.codes))), node.code)
+            for node in walk_tree(new.parts)
+            if isinstance(node, Group)
+        ]
+    )
+    nodes = {node.code: node for node in walk_tree(old.parts)}
+    moved = []
+    for node in (nodes[code] for code in codes if code in nodes):
+        items = [matches[x.code] for x in walk_tree([node]) if x.code in matches]
+        key = _split_name(node.name_vi), frozenset(items)
+        moved += [groups[key]] if isinstance(node, Group) and key in groups else items
+    return moved
 
 
 def _compare_names(first: Words, second: Words) -> float:

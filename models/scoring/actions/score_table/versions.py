@@ -7,6 +7,7 @@ from sqlmodel import Session, select
 from models.people.outbox import enqueue_letters
 from models.people.queries.members import list_review_people
 from models.people.tables import Target
+from models.scoring.queries.moved_assignments import find_moved_table
 from models.scoring.tables import Period
 from models.shared.dates import get_local_date
 
@@ -26,8 +27,11 @@ def begin_version(session: Session, period: Period, now: datetime) -> None:
 def freeze_targets(session: Session, period: Period) -> None:
     """Copy the year's targets into the period, so that a later roster changes none of its points.
 
-    Called when the table is opened or put to the vote. Replaces an earlier copy.
+    Called when the table is opened or put to the vote. Replaces an earlier copy, unless the year's
+    targets have since moved to another criteria table.
     """
+    if period.targets is not None and find_moved_table(session, period):
+        return
     targets: dict[str, dict[str, str | None]] = {}
     query = select(Target).filter_by(cluster_id=period.cluster_id, year=period.year)
     for row in session.exec(query):
