@@ -1,7 +1,5 @@
 """Answer a question about the rules by quoting the cluster's table, regulation or agreement."""
 
-from decimal import Decimal
-
 from markupsafe import Markup
 
 from handlers.criteria.scoring_words import explain_scoring
@@ -15,6 +13,7 @@ from handlers.scoring.appraising import appraisal_view
 from handlers.scoring.appraising.explanations_view import format_exchange
 from handlers.scoring.score_table.ranking import read_table
 from handlers.scoring.score_table.ranking_view import join_reasons
+from handlers.scoring.wording.item_points import format_item_points
 from handlers.scoring.wording.item_view import format_answer, format_calculation
 from handlers.toolkit import on
 from handlers.toolkit.formatting import bold, name_with_number, period_name, period_of, quote, small
@@ -283,11 +282,12 @@ def _explain_changes(facts: Facts, item: Item | None) -> Answer:
         return _list_lost_points(facts, facts.sheet), link
     if table is None or row is None:
         return t("No points of the unit have been appraised yet."), _link_table(facts)
+    criteria = table.get_table(row)
     lines = [
         Markup("<b>{}</b>: {} → {}. {}").format(
             code,
-            _format_points(facts, scored.layers.get(Layer.SELF)),
-            _format_points(facts, scored.final),
+            format_item_points(criteria.get_item(code), scored.layers.get(Layer.SELF), t),
+            format_item_points(criteria.get_item(code), scored.final, t),
             to_plain_text(join_reasons(scored, t), 2 * NAME_LIMIT),
         )
         for code, scored in row.items.items()
@@ -317,7 +317,7 @@ def _list_lost_points(facts: Facts, sheet_id: int) -> Markup:
             to_plain_text(
                 name_with_number(state.item, t.pick(state.item.name_vi, state.item.name_en))
             ),
-            t.points(state.points),
+            format_item_points(state.item, state.points, t),
         )
         for code, state in sheet.items.items()
         if state.points is not None and not (bonus and state.item in bonus.items)
@@ -354,10 +354,6 @@ def _list_cuts(facts: Facts, appraisal: AppraisalDetails, item: Item | None) -> 
         lines += [format_exchange(x, t, 2 * NAME_LIMIT, appraised) for x in explained]
     more = len(lines) - LINES_AT_MOST
     return [*lines[:LINES_AT_MOST], t("… and %(more)s more", more=more)] if more > 0 else lines
-
-
-def _format_points(facts: Facts, points: Decimal | None) -> str:
-    return "–" if points is None else facts.turn.t.points(points)
 
 
 def _explain_voting(facts: Facts, topic: RuleTopic) -> Answer:

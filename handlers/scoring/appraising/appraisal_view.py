@@ -11,6 +11,7 @@ from handlers.scoring.buttons import make_sheet_part_button, set_button_role
 from handlers.scoring.layouts import join_with_dots, name_item, name_row
 from handlers.scoring.rulings.typed_points_view import explain_quick_entry, write_fewer_points
 from handlers.scoring.sheets.submitting.submission_view import describe_lateness, make_total_figure
+from handlers.scoring.wording.item_points import format_item_points, format_maximum, format_out_of
 from handlers.scoring.wording.item_view import (
     format_answer,
     format_stated_answer,
@@ -21,7 +22,6 @@ from handlers.scoring.wording.item_view import (
 from handlers.scoring.wording.proxy_words import describe_entry_on_behalf, offer_files
 from handlers.toolkit.formatting import (
     PART_SHOWN,
-    format_standard_points,
     format_with_code,
     period_of,
 )
@@ -171,12 +171,11 @@ def _is_doubtful(item: AppraisedItem) -> bool:
 def _list_declared_item(item: AppraisedItem, t: Translator) -> Entry:
     state = item.state
     pieces = item.state.proof.pieces
-    points = "–" if item.declared is None else t.points(item.declared)
     is_said = state.answer and is_in_points(state.item, state.answer)
     answer = "" if is_said else to_plain_text(format_stated_answer(state, t))
     return Entry(
         name_item(state.item, t, SAID),
-        f"{points}/{format_standard_points(state.item, t)}",
+        format_out_of(state.item, item.declared, t),
         note=join_with_dots(answer, pieces and t("Evidence: %(count)s", count=pieces)),
         short=item.label,
     )
@@ -295,7 +294,7 @@ def format_recognised_points(item: AppraisedItem, t: Translator) -> Markup:
     """Format the points that count at present, or the result if they are computed."""
     judgement = item.judgement
     if judgement and judgement.points is not None:
-        return Markup("{}").format(t.points(judgement.points))
+        return Markup("{}").format(format_item_points(item.state.item, judgement.points, t))
     if judgement and judgement.answer is not None:
         return format_answer(item.state.item, judgement.answer, t)
     return format_declared_points(item, t)
@@ -308,7 +307,7 @@ def format_declared_points(item: AppraisedItem, t: Translator) -> Markup:
     if item.computed:
         answer = item.state.answer
         return format_answer(item.state.item, answer, t) if answer else t("no answer")
-    return Markup("{}").format(t.points(item.declared or ZERO))
+    return Markup("{}").format(format_item_points(item.state.item, item.declared or ZERO, t))
 
 
 def _offer_next_step(
@@ -423,7 +422,7 @@ def _list_item(view: AppraisalDetails, item: AppraisedItem, t: Translator) -> En
 def describe_item(name: str, item: AppraisedItem, t: Translator) -> Entry:
     """Return an item's points, state, evidence and any open question, under this name."""
     left_out = item.computed or item.working.not_assigned
-    highest = "" if left_out else f"/{format_standard_points(item.state.item, t)}"
+    highest = "" if left_out else format_maximum(item.state.item, t)
     pieces = item.state.proof.pieces
     return Entry(
         name,

@@ -37,6 +37,7 @@ from handlers.scoring.rulings.typed_points_view import (
     write_fewer_points,
 )
 from handlers.scoring.sheets.attachments.evidence_words import list_reuse_warnings
+from handlers.scoring.wording.item_points import format_item_points
 from handlers.scoring.wording.item_view import (
     describe_declaration,
     format_answer,
@@ -312,7 +313,7 @@ SAID_IN_HISTORY = 150
 def _format_value(item: AppraisedItem, answer: Answer | None, points: str, t: Translator) -> str:
     if answer is not None:
         return to_plain_text(format_answer(item.state.item, answer, t))
-    return t.points(Decimal(points)) if points else "–"
+    return format_item_points(item.state.item, Decimal(points), t) if points else "–"
 
 
 # -- questions and explanations -------------------------------------------------------------------

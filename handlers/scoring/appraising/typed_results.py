@@ -1,5 +1,6 @@
 """Read back a typed result of an item whose points come from comparing all units."""
 
+from handlers.scoring.wording.item_points import sign_figure
 from handlers.scoring.wording.item_view import format_answer
 from handlers.toolkit.screen import to_plain_text
 from handlers.toolkit.turn import Turn
@@ -14,9 +15,9 @@ _RESULT_LENGTH = 120
 def read_back_value(
     turn: Turn, appraisal: AppraisalDetails, item: AppraisedItem, typed: str
 ) -> str:
-    """Return typed points as they are, and a typed result with its unit and its points."""
+    """Return typed points with their sign, and a typed result with its unit and its points."""
     if not (typed and item.computed):
-        return typed
+        return sign_figure(item.state.item, typed)
 
     given = parse_recognition(item, typed).answer
     result = item.state.answer if given is None else deserialize_answer(given)

@@ -6,6 +6,7 @@ from markupsafe import Markup
 
 from handlers.scoring.buttons import make_secondary_button, set_button_role
 from handlers.scoring.layouts import join_with_dots, name_item
+from handlers.scoring.wording.item_points import format_item_points
 from handlers.toolkit.formatting import (
     format_standard_points,
     format_with_code,
@@ -98,7 +99,7 @@ def _offer_other_parts(
 
 def summarize_scores(item: ItemResult, t: Translator) -> Markup:
     """Format an item's declared points, its combined cross-scores and their disagreement."""
-    declared = t.points(item.declared)
+    declared = format_item_points(item.item, item.declared, t)
     highest = format_standard_points(item.item, t)
     received = f"{len(item.scores)}/{item.expected}"
     if item.aggregate is None:
@@ -113,7 +114,7 @@ def summarize_scores(item: ItemResult, t: Translator) -> Markup:
         "%(spread)s",
         declared=declared,
         max=highest,
-        points=t.points(item.aggregate.points),
+        points=format_item_points(item.item, item.aggregate.points, t),
         received=received,
         spread=t.points(item.disagreement) if item.disagreement is not None else "–",
     )
@@ -156,7 +157,7 @@ def _list_score(score: PeerScore, result: ItemResult, t: Translator) -> Entry:
     limit = max(SAID, 2500 // max(len(result.scores), 1))
     return Entry(
         score.rater,
-        t.points(score.points),
+        format_item_points(result.item, score.points, t),
         status=Status(t("far from the others"), "bad") if score.outlying else None,
         note=join_lines(
             score.trimmed and t("(left out as an extreme)"), to_plain_text(score.comment, limit)

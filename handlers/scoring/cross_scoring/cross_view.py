@@ -13,6 +13,7 @@ from handlers.scoring.rulings.typed_points_view import (
     lay_out_proposal,
     store_ruling,
 )
+from handlers.scoring.wording.item_points import format_item_points, format_maximum, sign_figure
 from handlers.scoring.wording.item_view import (
     describe_declaration,
 )
@@ -22,7 +23,6 @@ from handlers.toolkit.formatting import (
     cite_item,
     format_deadline,
     format_highest_points,
-    format_standard_points,
     format_with_code,
     part_name,
     period_of,
@@ -212,7 +212,7 @@ def _list_item(task: TaskDetails, item: CrossItem, t: Translator) -> Entry:
     pieces = item.state.proof.pieces
     return Entry(
         name_row(task.loaded, state.item, t),
-        f"{format_points(item, t).striptags()}/{format_standard_points(state.item, t)}",
+        format_points(item, t).striptags() + format_maximum(state.item, t),
         status=Status(t("cross-scored already"), "good") if item.done else None,
         note=t("Evidence: %(count)s", count=pieces) if pieces else "",
         to=pack("cross.item", task.task_id, state.number),
@@ -222,10 +222,10 @@ def _list_item(task: TaskDetails, item: CrossItem, t: Translator) -> Entry:
 
 def format_points(item: CrossItem, t: Translator) -> Markup:
     """Format the declared points and, once they are given, the rater's."""
-    declared = t.points(item.declared)
+    declared = format_item_points(item.state.item, item.declared, t)
     if item.given is None:
         return Markup("{}").format(declared)
-    given = t.points(item.given.points)
+    given = format_item_points(item.state.item, item.given.points, t)
     return t("%(declared)s → <b>%(recognised)s</b>", declared=declared, recognised=given)
 
 
@@ -323,7 +323,7 @@ def _list_score(item: CrossItem, t: Translator) -> tuple[Entry, ...]:
         name_author(given.by, given.at, t),
     )
     stale = item.stale and t("The unit has changed its answer since; please score it again.")
-    points = t("%(points)s points", points=t.points(given.points))
+    points = t("%(points)s points", points=format_item_points(item.state.item, given.points, t))
     return (Entry(t("Cross-score"), points, note=note), *list_warnings(stale))
 
 
@@ -331,7 +331,8 @@ def _list_item_buttons(task: TaskDetails, item: CrossItem, t: Translator) -> Row
     rows: list[tuple[Button, ...]] = []
     is_as_declared = item.done and item.given is not None and item.given.points == item.declared
     if task.editable and not is_as_declared:
-        label = t("✅ As the unit declared: %(points)s", points=t.points(item.declared))
+        declared = format_item_points(item.state.item, item.declared, t)
+        label = t("✅ As the unit declared: %(points)s", points=declared)
         style = "" if item.done else "primary"
         rows.append(
             (
@@ -375,11 +376,12 @@ def propose_points(
     question = "" if is_complete else t("Please type a comment: why do the points differ?")
     if ruling.lacks_points:
         question = ask_for_points(item.state.item, t)
+    value = sign_figure(item.state.item, ruling.value)
     entries = (
-        Entry(t("Scored by the unit"), t.points(item.declared)),
-        Entry(t("Cross-score"), ruling.value or "?", note=ruling.reason),
+        Entry(t("Scored by the unit"), format_item_points(item.state.item, item.declared, t)),
+        Entry(t("Cross-score"), value or "?", note=ruling.reason),
     )
-    label = t("✅ Save %(code)s: %(value)s", code=item.label, value=ruling.value)
+    label = t("✅ Save %(code)s: %(value)s", code=item.label, value=value)
     save = button(label, "cross.save", *args, ruling.stamp, style="primary")
     back = make_back_row(t, "cross.item", *args[:2])
     screen = compose(

@@ -25,6 +25,7 @@ from handlers.scoring.sheets.item_hints_view import (
 from handlers.scoring.sheets.part_view import name_confirmation
 from handlers.scoring.sheets.submitting.submission_view import describe_approval, describe_lateness
 from handlers.scoring.sheets.typed_lines_view import describe_reading
+from handlers.scoring.wording.item_points import format_item_points
 from handlers.scoring.wording.item_view import (
     explain_stating_points,
     format_answer,
@@ -184,7 +185,7 @@ class OwnGrid(SheetGrid):
         takes_files = self.view.takes_evidence(item.code)
         is_editable = self.view.status.editable
         columns = self.describe(item)
-        columns["points"] = "–" if state.points is None else t.points(state.points)
+        columns["points"] = format_item_points(item, state.points, t)
         columns["evidence"] = self.count_evidence(state) or (t("+ Add") if takes_files else "")
         columns["note"] = Cell("note", state.note) if is_editable else state.note
         below: tuple[tuple[str, Cell | str], ...] = ()

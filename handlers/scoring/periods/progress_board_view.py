@@ -14,9 +14,10 @@ from handlers.scoring.sheets.submitting.submission_view import (
     make_total_figure,
 )
 from handlers.scoring.wording.approval_words import make_stage_status
+from handlers.scoring.wording.item_points import format_out_of
 from handlers.scoring.wording.item_view import format_answer, format_stated_answer
 from handlers.scoring.wording.proxy_words import format_who_entered_sheet, offer_files
-from handlers.toolkit.formatting import format_deadline, format_standard_points, period_of, quote
+from handlers.toolkit.formatting import format_deadline, period_of, quote
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.layout import Entry, Figure, Layout, ProgressBar, Status, Tone
 from handlers.toolkit.navigation import make_back_row, make_home_row
@@ -353,8 +354,7 @@ def _list_item(view: SheetDetails, state: ItemState, t: Translator, *, proven: b
         return replace(entry, note=note, status=Status(t("no evidence, 0 points"), "bad"))
     if item.code in view.totals.pending or state.points is None:
         return replace(entry, note=note, status=Status(t("calculated later"), "waiting"))
-    points = f"{t.points(state.points)}/{format_standard_points(item, t)}"
-    return replace(entry, note=note, value=points)
+    return replace(entry, note=note, value=format_out_of(item, state.points, t))
 
 
 def render_reminder(status: SheetStatus, key: str, now: datetime, t: Translator) -> Screen:

@@ -12,6 +12,7 @@ from handlers.scoring.layouts import list_warnings, name_item
 from handlers.scoring.rulings.offered_points import list_choice_buttons, offer_points
 from handlers.scoring.rulings.typed_points import Subject, check_reason, load_ruling, restore_ruling
 from handlers.scoring.rulings.typed_points_view import lay_out_proposal, store_ruling
+from handlers.scoring.wording.item_points import format_item_points, sign_figure
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.layout import Entry, Layout
 from handlers.toolkit.navigation import make_back_row
@@ -159,8 +160,8 @@ def propose_rulings(sheet: ScoredSheet, rulings: RulingList, t: Translator) -> S
         item = judged.item
         before = None if judged.is_computed else judged.points
         name = name_item(item, t, min(_NAME_LENGTH, _NAMES_LENGTH // len(rows)))
-        value = "?" if ruling.choices else sheet.read_back(number, ruling.value)
-        change = value if before is None else f"{t.points(before)} → {value}"
+        value = "?" if ruling.choices else sign_figure(item, sheet.read_back(number, ruling.value))
+        change = value if before is None else f"{format_item_points(item, before, t)} → {value}"
         reason = to_plain_text(ruling.reason, _REASONS_LENGTH // len(rows))
         entries.append(Entry(name, change, note=reason))
         if ruling.choices or (sheet.needs_reason(number, ruling.value) and not ruling.reason):

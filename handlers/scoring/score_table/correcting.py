@@ -19,6 +19,7 @@ from handlers.scoring.rulings.typed_points_view import say_unchanged
 from handlers.scoring.score_table import correcting_view as view
 from handlers.scoring.score_table.ranking import get_numbered_item, leads_period, show_table
 from handlers.scoring.score_table.stage_changes import load_period_state, load_unit_scores
+from handlers.scoring.wording.item_points import format_item_points
 from handlers.scoring.wording.item_view import format_answer
 from handlers.toolkit import on
 from handlers.toolkit.screen import Screen, to_plain_text
@@ -36,7 +37,7 @@ from models.scoring.access import OpenSheet
 from models.scoring.actions.score_table import review
 from models.scoring.actions.score_table.correcting import ask_correction
 from models.scoring.queries.earlier_points import list_earlier_points
-from models.scoring.queries.progress_board import find_item_label
+from models.scoring.queries.progress_board import find_item_label, find_period_item
 from models.scoring.queries.score_table.changes import list_favoured_units
 from models.scoring.queries.score_table.ranking import Objection, find_objection
 from models.scoring.queries.score_table.reopening import (
@@ -288,7 +289,8 @@ def record_change(
         review.record_agreed_points(
             session, turn.me, sheet_id, code, ruling.value, ruling.reason, turn.now
         )
-    points = view.format_points(load_unit_scores(turn, opened)[1].items[code].final, t)
+    state, row = load_unit_scores(turn, opened)
+    points = format_item_points(state.get_table(row).get_item(code), row.items[code].final, t)
     notice = t("✅ Recorded: %(points)s points.", points=points)
     return show_table(turn, opened.period.id).with_notice(notice)
 
@@ -379,6 +381,7 @@ def write_correction_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | N
         opened.unit_name,
         request,
         find_item_label(turn.session, request.period_id, request.code),
+        find_period_item(turn.session, request.period_id, request.code),
         name_actor(name_person(turn.session, request.confirmed_by), turn.t) if is_confirmed else "",
         turn.t,
         is_own=access.is_own_sheet(turn.me, opened),

@@ -18,8 +18,9 @@ from handlers.scoring.rulings.typed_points_view import (
 from handlers.scoring.score_table.ranking_view import name_honour_in_sentence
 from handlers.scoring.score_table.stage_changes_view import render_letter_with_table_link
 from handlers.scoring.score_table.unit_result_view import list_layers
+from handlers.scoring.wording.item_points import format_caption, format_item_points
 from handlers.toolkit.correction_preview import Correction, preview_correction
-from handlers.toolkit.formatting import cite_item, format_highest_points, format_standard_points
+from handlers.toolkit.formatting import cite_item, format_highest_points
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.layout import Entry, Figure, Layout, Status
 from handlers.toolkit.navigation import make_back_row
@@ -98,7 +99,9 @@ def format_points(points: Decimal | None, t: Translator) -> str:
     return "–" if points is None else t.points(points)
 
 
-def name_change(label: str, old: Decimal | None, new: Decimal | None, t: Translator) -> Markup:
+def name_change(
+    label: str, item: Item | None, old: Decimal | None, new: Decimal | None, t: Translator
+) -> Markup:
     """Say in one line how an item's points change."""
     code = cite_item(label, t)
     if old == new:
@@ -106,8 +109,8 @@ def name_change(label: str, old: Decimal | None, new: Decimal | None, t: Transla
     return t(
         "%(code)s: %(old)s → %(new)s points",
         code=code,
-        old=format_points(old, t),
-        new=format_points(new, t),
+        old=format_item_points(item, old, t),
+        new=format_item_points(item, new, t),
     )
 
 
@@ -139,11 +142,11 @@ def ask_right_points(
             "What are the correct points (0 to %(max)s), and why?",
             max=format_highest_points(item, t),
         )
-    caption = t("/%(max)s points", max=format_standard_points(item, t))
+    final = format_item_points(item, row.items[item.code].final, t)
     layout = Layout(
         name_item(item, t, 200),
         context=row.name,
-        figure=Figure(format_points(row.items[item.code].final, t), caption),
+        figure=Figure(final, format_caption(item, t)),
         entries=(*list_layers(row, item, t), *list_waiting_reason(ruling, t)),
         question=question,
         section=t("Correct the points of %(unit)s", unit=row.short_name),
@@ -171,7 +174,7 @@ def _describe(change: ChangeEffect, t: Translator, confirming: Entry | None = No
     )
     return Correction(
         section=t("Correct the points of %(unit)s", unit=old.short_name),
-        change=name_change(change.item.label, *change.points, t),
+        change=name_change(change.item.label, change.item, *change.points, t),
         reason=change.reason,
         consequences=[
             *list_moves(change, t),
@@ -409,6 +412,7 @@ def render_corrected_letter(
     unit: str,
     request: Reopening,
     label: str,
+    item: Item | None,
     by: str,
     t: Translator,
     *,
@@ -426,7 +430,7 @@ def render_corrected_letter(
         else t("The units have voted for this change.")
     )
     body = join_lines(
-        name_change(label, request.old_points, request.new_points, t),
+        name_change(label, item, request.old_points, request.new_points, t),
         t("Reason: %(reason)s", reason=request.why),
         confirmation,
     )

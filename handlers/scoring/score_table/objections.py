@@ -19,6 +19,7 @@ from handlers.scoring.score_table.correcting import (
 from handlers.scoring.score_table.correcting_view import describe_new_result
 from handlers.scoring.score_table.ranking import get_numbered_item, leads_period, show_table
 from handlers.scoring.score_table.stage_changes import load_unit_scores
+from handlers.scoring.wording.item_points import format_item_points
 from handlers.toolkit import on
 from handlers.toolkit.arguments import PageNumber
 from handlers.toolkit.field_kinds import OwnDraft
@@ -164,7 +165,7 @@ def show_objection(turn: Turn, exchange_id: int) -> Screen:
             t(
                 "%(layer)s: %(points)s",
                 layer=label_score_layer(layer, t, of_periods=row.of_periods),
-                points=t.points(value),
+                points=format_item_points(item, value, t),
             )
             for layer, value in row.items[objection.code].layers.items()
         )

@@ -20,13 +20,13 @@ from handlers.scoring.rulings.typed_points_view import (
 )
 from handlers.scoring.score_table.correcting_view import (
     ChangeEffect,
-    format_points,
     list_change_buttons,
     list_moves,
     name_approval,
     name_change,
 )
 from handlers.scoring.score_table.unit_result_view import list_layers
+from handlers.scoring.wording.item_points import format_item_points, sign_figure
 from handlers.toolkit.formatting import cite_item, format_with_code, quote
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.layout import Entry, Figure, Layout, Status
@@ -108,7 +108,8 @@ def confirm_objection(
 
     `read_back` stands for the typed value, if that is a result.
     """
-    change = read_back or f"{format_points(row.items[item.code].final, t)} → {typed}"
+    final = format_item_points(item, row.items[item.code].final, t)
+    change = read_back or f"{final} → {sign_figure(item, typed)}"
     proposal = (Entry(t("Proposed change"), change),) if typed else ()
     args = (row.sheet_id, number)
     send = button(t("📨 Send the objection"), "objections.objected", *args, style="primary")
@@ -197,10 +198,11 @@ def _state_new_points(objection: Objection, t: Translator) -> Markup:
     if objection.new_points is None:
         return NO_WORDS
     if objection.voted_points is None:
-        return t("This item was given %(points)s points.", points=t.points(objection.new_points))
+        points = format_item_points(objection.item, objection.new_points, t)
+        return t("This item was given %(points)s points.", points=points)
     return t(
         "By the units' vote, this item has %(points)s points.",
-        points=t.points(objection.voted_points),
+        points=format_item_points(objection.item, objection.voted_points, t),
     )
 
 
@@ -223,7 +225,7 @@ def render_objection(
     entries = [Entry(t("Points"), note=points)]
     decisions: tuple[Button, ...] = ()
     if change:
-        proposal = name_change(item.label, *change.points, t)
+        proposal = name_change(item.label, item, *change.points, t)
         entries += [Entry(t("Proposed change"), proposal), *list_moves(change, t)]
     if change and (answers or runs):
         entries += filter(None, [name_approval(change, t)])
@@ -396,7 +398,7 @@ def render_points_letter(
     t: Translator,
 ) -> Screen:
     """Tell a unit how the review has changed its points for an item, and why."""
-    before, after = (format_points(value, t) for value in points)
+    before, after = (format_item_points(item, value, t) for value in points)
     earlier = points[0] is not None and t("before: %(points)s", points=before)
     layout = Layout(
         t("Your unit's points were changed in the review"),

@@ -22,6 +22,7 @@ from handlers.scoring.score_table.unit_result_view import (
     format_difference,
     make_total_figure,
 )
+from handlers.scoring.wording.item_points import format_item_points, sign_figure
 from handlers.scoring.wording.proxy_words import describe_proxy
 from handlers.toolkit.formatting import (
     PART_SHOWN,
@@ -157,7 +158,7 @@ def tabulate_items(table: ScoreTable, row: TableRow, t: Translator) -> WideTable
     rows = []
     for item in table.get_table(row).items:
         scores = row.items[item.code]
-        points = (_format_cell(scores.layers.get(layer), t) for layer in _LAYERS)
+        points = (sign_figure(item, _format_cell(scores.layers.get(x), t)) for x in _LAYERS)
         counted = to_plain_text(format_counted(row, item, t))
         reason = to_plain_text(join_reasons(scores, t), _REASON_SHOWN)
         rows.append(WideRow((name_item(item, t), *points, counted, reason)))
@@ -167,7 +168,8 @@ def tabulate_items(table: ScoreTable, row: TableRow, t: Translator) -> WideTable
 def _describe_item(row: TableRow, item: Item, pieces: int, t: Translator) -> Markup:
     scores = row.items[item.code]
     layers = (
-        f"{label_score_layer(layer, t, of_periods=row.of_periods)} {t.points(scores.layers[layer])}"
+        f"{label_score_layer(layer, t, of_periods=row.of_periods)} "
+        + format_item_points(item, scores.layers[layer], t)
         for layer in _LAYERS
         if scores.differs and layer in scores.layers
     )
@@ -256,7 +258,7 @@ def list_change_lines(changes: Sequence[ListedChange], t: Translator) -> Markup:
     lines = (
         join_with_dots(
             change.short_name,
-            name_change(change.label, change.old_points, change.new_points, t),
+            name_change(change.label, change.item, change.old_points, change.new_points, t),
             not is_long and to_plain_text(get_change_reason(change, t), _REASON_SHOWN),
         )
         for change in shown

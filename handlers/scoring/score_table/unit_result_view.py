@@ -18,11 +18,11 @@ from handlers.scoring.score_table.ranking_view import (
     make_rank_status,
     name_honour,
 )
+from handlers.scoring.wording.item_points import format_caption, format_item_points, format_out_of
 from handlers.scoring.wording.method_words import note_missing_scores
 from handlers.scoring.wording.proxy_words import describe_proxy, format_who_entered_sheet
 from handlers.toolkit.formatting import (
     format_highest_points,
-    format_standard_points,
     format_with_code,
     period_of,
 )
@@ -166,7 +166,10 @@ def _list_change(
     gain = change.counted - change.declared
     code = change.item.code
     is_deduction = table.deductions is not None and code in table.deductions.codes
-    figures = {"declared": t.points(change.declared), "counted": t.points(change.counted)}
+    figures = {
+        "declared": format_item_points(change.item, change.declared, t),
+        "counted": format_item_points(change.item, change.counted, t),
+    }
     points = (
         t("In its own table %(declared)s, awarded %(counted)s.", **figures)
         if row.of_periods
@@ -270,14 +273,17 @@ def format_counted(row: TableRow, item: Item, t: Translator) -> str:
     if scores.not_assigned:
         return t("not assigned")
     points = next(iter(scores.layers.values()), None) if scores.final is None else scores.final
-    return "–" if points is None else f"{t.points(points)}/{format_standard_points(item, t)}"
+    return "–" if points is None else format_out_of(item, points, t)
 
 
 def list_layers(row: TableRow, item: Item, t: Translator) -> tuple[Entry, ...]:
     """Return a row for each layer that has points for the item, and the reason of a change."""
     scores = row.items[item.code]
     entries = [
-        Entry(label_score_layer(layer, t, of_periods=row.of_periods).capitalize(), t.points(points))
+        Entry(
+            label_score_layer(layer, t, of_periods=row.of_periods).capitalize(),
+            format_item_points(item, points, t),
+        )
         for layer, points in scores.layers.items()
     ]
     if scores.why:
@@ -301,12 +307,12 @@ def render_item(
     """
     final = row.items[item.code].final
     waiting = t.n("%(count)s objection waiting", "%(count)s objections waiting", objections)
-    caption = t("/%(max)s points", max=format_standard_points(item, t))
+    caption = format_caption(item, t)
     layout = Layout(
         format_with_code(item, t),
         context=join_with_dots(row.name, format_who_entered_sheet(row.proxy, t)),
         status=Status(waiting, "waiting") if objections else None,
-        figure=None if final is None else Figure(t.points(final), caption),
+        figure=None if final is None else Figure(format_item_points(item, final, t), caption),
         body=declared and t("Unit's answer: %(answer)s", answer=declared),
         entries=list_layers(row, item, t),
         section=t("Scoring results"),

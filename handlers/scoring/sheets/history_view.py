@@ -4,7 +4,8 @@ from decimal import Decimal
 
 from markupsafe import Markup
 
-from handlers.scoring.wording.item_view import format_answer
+from handlers.scoring.wording.item_points import format_item_points
+from handlers.scoring.wording.item_view import format_signed_answer
 from handlers.toolkit.formatting import address_as_comrade, format_with_code
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.layout import Entry, Layout
@@ -93,7 +94,7 @@ def render_points_history(
     )
 
 
-def _describe_points_change(change: ItemChange, t: Translator) -> Markup:
+def _describe_points_change(item: Item, change: ItemChange, t: Translator) -> Markup:
     text = {
         audit_verbs.OBJECTED: t("objected"),
         audit_verbs.OBJECTION_DECLINED: t("did not accept the objection"),
@@ -108,7 +109,9 @@ def _describe_points_change(change: ItemChange, t: Translator) -> Markup:
             Layer.AGREED: t("agreed"),
         }[change.layer]
         stated = (change.old_points, change.new_points)
-        points = " → ".join(t.points(Decimal(value)) for value in stated if value)
+        points = " → ".join(
+            format_item_points(item, Decimal(value), t) for value in stated if value
+        )
         text = layer + " " + (points if change.new_points else t("withdrawn again"))
     reason = to_plain_text(change.why, MAX_TEXT_LENGTH)
     return Markup("{}. {}").format(text.capitalize(), reason) if reason else text.capitalize()
@@ -116,13 +119,15 @@ def _describe_points_change(change: ItemChange, t: Translator) -> Markup:
 
 def _describe_change(item: Item, change: ItemChange, t: Translator) -> Markup:
     if change.verb == audit_verbs.COMPUTED or change.layer is not Layer.SELF:
-        return _describe_points_change(change, t)
+        return _describe_points_change(item, change, t)
     if change.verb in EVIDENCE_VERBS:
         return _describe_evidence_change(change, t)
     if change.verb == audit_verbs.ANNOTATED:
         return t("Note: %(note)s", note=change.new_note[:MAX_TEXT_LENGTH] or t("(removed)"))
     old, new = (
-        to_plain_text(format_answer(item, answer, t), MAX_TEXT_LENGTH) if answer else t("no answer")
+        to_plain_text(format_signed_answer(item, answer, t), MAX_TEXT_LENGTH)
+        if answer
+        else t("no answer")
         for answer in (change.old, change.new)
     )
     text = Markup("{} → {}").format(old, new)

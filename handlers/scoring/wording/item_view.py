@@ -8,6 +8,7 @@ from markupsafe import Markup
 from handlers.criteria.kinds import get_kind_view
 from handlers.criteria.kinds.view import format_count, format_unit_suffix
 from handlers.criteria.scoring_words import describe_violation
+from handlers.scoring.wording.item_points import format_item_points
 from handlers.scoring.wording.proxy_words import format_who_entered_sheet
 from handlers.toolkit.formatting import cite_item, describe_highest_points, format_with_code
 from handlers.toolkit.i18n import Translator
@@ -67,9 +68,14 @@ def format_scored_answer(
     item: Item, answer: Answer, target: Decimal | None, t: Translator, late_days: int = 0
 ) -> Markup:
     """Format an unsaved answer with the points that it gives: “6 sáng kiến → 10 điểm”."""
-    text = format_answer(item, answer, t)
     if points := format_resulting_points(item, answer, target, t, late_days):
-        return text + " → " + points
+        return format_answer(item, answer, t) + " → " + points
+    return format_signed_answer(item, answer, t)
+
+
+def format_signed_answer(item: Item, answer: Answer, t: Translator) -> Markup:
+    """Format an answer; one that states a deduction's points says that they are taken off."""
+    text = format_answer(item, answer, t)
     return _sign_points(item, text, t) if is_in_points(item, answer) else text
 
 
@@ -80,7 +86,7 @@ def _sign_points(item: Item, points: Markup, t: Translator) -> Markup:
 def format_stated_answer(state: ItemState, t: Translator) -> Markup:
     """Format what the unit has said about an item: its answer, "none", or nothing yet."""
     if state.answer:
-        return format_answer(state.item, state.answer, t)
+        return format_signed_answer(state.item, state.answer, t)
     return t("none") if state.declared_none else t("no answer")
 
 
@@ -138,7 +144,7 @@ def format_calculation(
         return t("→ left out of the total")
     if working.pending or working.points is None:
         return t("→ calculated across the cluster after the deadline")
-    points = t("→ <b>%(points)s points</b>", points=t.points(working.points))
+    points = t("→ <b>%(points)s points</b>", points=format_item_points(item, working.points, t))
     return points + explain_points(item, working, t)
 
 

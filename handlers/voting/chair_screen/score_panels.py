@@ -177,7 +177,9 @@ def _render_objections(
     title = join_with_dots(
         t("Objection from %(unit)s", unit=first.by_unit),
         not first.is_about_own_points and t("About the points of %(unit)s", unit=first.unit),
-        name_change(first.label, *change.points, t) if change else cite_item(first.label, t),
+        name_change(first.label, change.item, *change.points, t)
+        if change
+        else cite_item(first.label, t),
     )
     effects = [*list_moves(change, t, others=1), name_approval(change, t)] if change else []
     note = join_lines(

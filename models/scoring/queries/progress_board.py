@@ -14,6 +14,7 @@ from models.criteria.queries import LoadedCriteria, get_cached_table
 from models.criteria.rules.answers import Answer, parse_stored_answer
 from models.criteria.rules.points import Totals, compute_late_points
 from models.criteria.rules.settings import Layer
+from models.criteria.rules.table import Item
 from models.criteria.tables import CriteriaSet
 from models.people.access import Actor, Right, Seat, has_right
 from models.people.queries.logins import list_unrepresented_units
@@ -445,6 +446,11 @@ def load_period_criteria(session: Session, period: Period) -> LoadedCriteria:
 def find_item_label(session: Session, period_id: int, code: str) -> str:
     """Return what people read for an item's code that is stored with a period."""
     return load_period_criteria(session, session.get_one(Period, period_id)).table.get_label(code)
+
+
+def find_period_item(session: Session, period_id: int, code: str) -> Item | None:
+    """Return the item whose code is stored with a period; None for the code of a total."""
+    return load_period_criteria(session, session.get_one(Period, period_id)).items.get(code)
 
 
 _ANSWERS = (

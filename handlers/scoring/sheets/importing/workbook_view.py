@@ -21,11 +21,12 @@ from handlers.scoring.sheets.importing.pasting.paste_view import (
     name_staying_answers,
 )
 from handlers.scoring.sheets.submitting.submission_view import name_sheet
+from handlers.scoring.wording.item_points import format_item_points, format_out_of
 from handlers.scoring.wording.item_view import (
-    format_answer,
     format_resulting_points,
+    format_signed_answer,
 )
-from handlers.toolkit.formatting import cite_item, format_standard_points
+from handlers.toolkit.formatting import cite_item
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.layout import Entry, Figure, Layout, Status
 from handlers.toolkit.navigation import make_back_row
@@ -263,7 +264,7 @@ def _list_points(view: SheetDetails, changes: Sequence[WorkbookChange], t: Trans
         if points is None or (change.new and change.new.not_assigned):
             texts.append(f"{item.label} ({_shorten_answer(item, change.new, t)})")
         else:
-            texts.append(f"{item.label} ({t.points(points)}/{format_standard_points(item, t)})")
+            texts.append(f"{item.label} ({format_out_of(item, points, t)})")
     return ", ".join(texts)
 
 
@@ -308,7 +309,7 @@ def _list_unchanged(view: SheetDetails, preview: Preview, t: Translator) -> list
             t(
                 "%(code)s keeps its %(points)s points.",
                 code=cite_item(state.item.label, t),
-                points=t.points(state.points),
+                points=format_item_points(state.item, state.points, t),
             )
         )
         for code, state in view.items.items()
@@ -350,7 +351,7 @@ def _list_notes(
 
 
 def _shorten_answer(item: Item, answer: Answer | None, t: Translator) -> str:
-    text = t("no answer") if answer is None else format_answer(item, answer, t)
+    text = t("no answer") if answer is None else format_signed_answer(item, answer, t)
     return to_plain_text(text, MAX_TEXT_LENGTH)
 
 

@@ -8,6 +8,7 @@ from decimal import Decimal
 from sqlmodel import Session, col, select
 
 from models.criteria.rules.kinds.rule import Compared
+from models.criteria.rules.table import Item
 from models.people.queries.members import map_unit_names
 from models.people.tables import Person
 from models.scoring.queries.progress_board import load_period_criteria
@@ -24,6 +25,7 @@ class ListedChange:
     sheet_id: int
     code: str
     label: str
+    item: Item | None
     old_points: Decimal | None
     new_points: Decimal | None
     why: str
@@ -86,6 +88,7 @@ def list_changes(session: Session, period_id: int, today: date) -> tuple[ListedC
         ListedChange(
             **copy_fields(ListedChange, change),
             label=table.get_label(change.code),
+            item=items.get(change.code),
             version=change.version,
             unit_name=names[unit_id][0],
             short_name=names[unit_id][1],

@@ -11,11 +11,11 @@ from sqlalchemy import ColumnElement
 from sqlmodel import Session, col
 
 from models.criteria.rules.settings import Layer
-from models.criteria.rules.table import CriteriaTable
+from models.criteria.rules.table import CriteriaTable, Item
 from models.people.queries.members import map_unit_names
 from models.people.tables import Cluster, Person
 from models.scoring.queries.period import build_period_state, is_of_periods, parse_agreed_table
-from models.scoring.queries.progress_board import find_item_label
+from models.scoring.queries.progress_board import find_item_label, find_period_item
 from models.scoring.queries.score_table.departures import map_departures
 from models.scoring.queries.score_table.scores import (
     PeriodGap,
@@ -521,6 +521,7 @@ class Objection:
     sheet_id: int
     code: str
     label: str
+    item: Item | None
     unit: str
     """The name of the unit whose points are in question."""
     by_unit: str
@@ -585,6 +586,7 @@ def _load_objections(session: Session, which: ColumnElement[bool], today: date) 
             **copy_fields(Objection, row),
             exchange_id=row.id,
             label=find_item_label(session, row.period_id, row.code),
+            item=find_period_item(session, row.period_id, row.code),
             by_unit_id=row.unit_id,
             unit=names[owner_id][0],
             by_unit=names[row.unit_id][1],

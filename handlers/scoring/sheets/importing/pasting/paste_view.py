@@ -6,6 +6,7 @@ from itertools import groupby
 from markupsafe import Markup
 
 from handlers.scoring.sheets.importing.pasting.kept_paste import KeptPaste
+from handlers.scoring.wording.item_points import format_item_points
 from handlers.toolkit.formatting import cite_item
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.screen import to_plain_text
@@ -70,8 +71,8 @@ def name_staying_answers(view: SheetDetails, unread: Collection[str], t: Transla
     named = _name_items(view, staying, t)
     if len(staying) <= _ANSWERS_SHOWN:
         named = ", ".join(
-            view.items[code].item.label + ("" if points is None else f" ({t.points(points)})")
-            for code, points in staying.items()
+            item.label + ("" if points is None else f" ({format_item_points(item, points, t)})")
+            for item, points in ((view.items[code].item, x) for code, x in staying.items())
         )
     return t("Not in the paste, so the saved points stay: %(items)s.", items=named)
 

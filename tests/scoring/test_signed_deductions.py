@@ -1,0 +1,57 @@
+"""Screens show a deduction with its minus; input cells keep the plain figure."""
+
+from decimal import Decimal
+
+import pytest
+
+from handlers.scoring.wording.item_points import format_out_of, sign_figure
+from handlers.toolkit.i18n import translator
+from models.criteria.rules.answers import Answer
+from models.criteria.rules.table import read_table
+from tests.criteria.rules.criteria_tables import document_of
+from tests.scoring.sheets.filled_tables import open_own_table
+
+UNIT = "Kho bạc"
+DEDUCTION = {"code": "T.1", "name_vi": "Vắng họp", "kind": "deduction", "max": 5}
+DOCUMENT = document_of(("I.1", "points", 60, {}), ("I.2", "points", 40, {})) | {
+    "deductions": {"code": "T", "name_vi": "Điểm trừ", "items": [DEDUCTION]}
+}
+
+
+@pytest.mark.parametrize(
+    ("code", "points", "shown"),
+    [("T.1", "2", "−2"), ("T.1", "0.5", "−0,5"), ("T.1", "0", "0"), ("I.1", "2", "2/60")],
+)
+def test_only_a_deduction_that_takes_points_has_a_minus(code, points, shown):
+    item = read_table(DOCUMENT).get_item(code)
+
+    assert format_out_of(item, Decimal(points), translator("vi")) == shown
+
+
+@pytest.mark.parametrize("text", ["", "0,0", "2 lần", "−2"])
+def test_what_is_no_plain_amount_gets_no_sign(text):
+    assert sign_figure(read_table(DOCUMENT).get_item("T.1"), text) == text
+
+
+async def test_a_pasted_column_shows_what_is_taken_off(stage):
+    period = open_own_table(stage, DOCUMENT)
+    unit = await stage.joins(UNIT)
+    await unit.tap_data(f"sheet.show:{period.sheet_of(UNIT)}")
+    await unit.send("Tự chấm\n55\n38\n2")
+
+    assert "T.1: chưa chấm → trừ 2 điểm" in unit.card
+
+
+async def test_the_appraiser_sees_what_is_taken_off(stage):
+    period = open_own_table(stage, DOCUMENT)
+    head = await stage.head()
+    period.submit_all({at: {"T.1": Answer(Decimal(2))} for at in range(8)})
+    period.close()
+    await head.tap_data(f"appraisal.item:{period.sheet_of(UNIT)}:3")
+
+    assert "trừ 2 điểm" in head.card
+
+    await head.send("3 vì vắng thêm một buổi")
+
+    assert "−2" in head.card
+    assert "−3" in head.card
