@@ -162,6 +162,7 @@ async def test_a_leaver_submits_sees_its_result_and_objects_but_does_not_vote(ei
 
     await head.tap_data(f"objections.objection:{objection.id}")
     await head.send("Minh chứng chưa đủ")
+    await head.tap("Giữ nguyên điểm")
     await head.tap("Gửi")
     await stage.later(minutes=1)
     assert "Minh chứng chưa đủ" in leaver.texts[-1]

@@ -266,6 +266,7 @@ async def test_an_objection_may_be_answered_by_keeping_the_points(stage):
     await objects(member, way)
     await head.tap("💬 Trả lời")
     await head.send("Số liệu đã đối chiếu với báo cáo của ngành")
+    await head.tap("Giữ nguyên điểm")
     await head.tap("📨")
     await stage.later(seconds=5)
 
