@@ -21,6 +21,7 @@ from models.scoring.queries.sheets.sheet import load_sheet_table
 from models.scoring.rules.clauses import Clause
 from models.scoring.rules.typed_points import JudgedItem, Ruling
 from models.shared.leftovers import refuse_leftovers
+from models.voting.refusals import FinalPointsNeeded
 
 
 class ItemChange(NamedTuple):
@@ -43,6 +44,16 @@ class ScoreSentence:
     further_clauses: Sequence[Clause]
 
     def read_change(self) -> ItemChange | None:
+        """Read the first item's change for a caller that cannot offer several results.
+
+        Raises FinalPointsNeeded if its difference could count from several figures.
+        """
+        change = self.read_possible_change()
+        if change and change.ruling.choices:
+            raise FinalPointsNeeded
+        return change
+
+    def read_possible_change(self) -> ItemChange | None:
         """Read the first item's change; None if the unit has no such item. Raises WordsLeftOver."""
         item = self.clause.item
         state, row = load_unit_scores(self.facts.turn, self.opened)

@@ -65,7 +65,7 @@ def _read_change(facts: Facts) -> OrderedChange | None:
         if sentence is None:
             return None
         sentence.refuse_further_changes()
-        change = sentence.read_change()
+        change = sentence.read_possible_change()
     except Refusal:
         return None
 

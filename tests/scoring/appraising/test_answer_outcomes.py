@@ -14,7 +14,14 @@ from tests.page.scoring.worksheet import Worksheet
 from tests.page.visitor import Visitor, served
 from tests.scoring.appraising.appraisal_helpers import DECLARED, PLACE, UNIT, rows, to_item
 from tests.scoring.appraising.explaining_helpers import CHANGES, explains, told
-from tests.scoring.period_changes.steps import WHY, as_deputy, as_head, as_unit, was_told
+from tests.scoring.period_changes.steps import (
+    WHY,
+    as_deputy,
+    as_head,
+    as_unit,
+    from_board,
+    was_told,
+)
 from tests.scoring.score_table.agreeing_helpers import under_review
 from tests.scoring.sheets.submission_helpers import presses
 from tests.scoring.short_table_helpers import COMPUTED, PLAIN, start_appraisal, start_review
@@ -161,8 +168,7 @@ async def test_only_a_unit_with_an_item_left_is_asked_to_explain(either_stage, c
     assert ("Hạn giải trình" in unit.card) is has_item_left
     await unit.tap_data(f"explaining.show:{way.sheet_of(UNIT)}")
     assert ("Hạn giải trình" in unit.card) is has_item_left
-    await head.send("/start")
-    await head.seeks("Mở bảng điểm")
+    await from_board(head, "Bảng tổng hợp điểm", "Mở bảng điểm")
     assert ("Còn được giải trình" in head.card) is has_item_left
     assert ("Hải quan" in head.card) is has_item_left
     assert "Kho bạc" not in head.card

@@ -147,7 +147,7 @@ def _preview(
 
     With `may_ask`, the head is asked for the points if the sentence names none.
     """
-    change = sentence.read_change()
+    change = sentence.read_possible_change()
     if change is None:
         return None
 
