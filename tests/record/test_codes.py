@@ -122,18 +122,14 @@ async def test_a_table_that_is_agreed_anew_is_published_with_a_new_code(stage):
     assert list_codes(table.group_reads.texts) == [first, table.read_code("table-published")]
 
 
-async def test_a_ranking_after_a_write_up_is_covered_by_its_code(stage):
+async def test_a_ranking_that_a_write_up_publishes_comes_with_its_one_code(stage):
     past = await ZaloConference.prepare(stage)
     _, member, _, group = past.chats
     past.record(past.draft(Way.AGREED))
     await past.wait()
-    assert past.row.closed_at == stage.rows(RecordEntry, kind="written-up")[0].at
-    assert stage.rows(RecordEntry, kind="table-published") == []
 
-    past.by(publish_table, past.way.period_id)
-    await past.wait()
-
-    assert len(stage.rows(Letter, kind="ranking")) == 1
+    assert past.row.closed_at == stage.rows(RecordEntry, kind="table-published")[0].at
+    assert "🏆" in group.posts[-1]
     assert [len(list_codes(texts)) for texts in (member.received, group.posts)] == [1, 1]
 
 
