@@ -11,6 +11,7 @@ from handlers.documents.readers.rows import read_rows
 from handlers.toolkit.i18n import translator
 from models.criteria.rules.table import read_table
 from models.criteria.rules.transcript.review import review_file
+from models.scoring.rules.filled_table import read_self_scores
 from tests.criteria.rules.own_rows import HEADINGS, TOTAL, make_rows
 
 POINTS_COLUMN = 2
@@ -83,3 +84,15 @@ def test_the_owner_can_part_the_rows(corrections, items):
     reviewed = review(write_workbook, "2 | Chi bộ | 30\n3 | Công đoàn |", *corrections)
 
     assert list_items(reviewed)[1:-1] == items
+
+
+def test_a_filled_copy_gives_the_joined_item_its_points():
+    reviewed = review(write_workbook, "2 | Sinh hoạt chi bộ | 30\n3 | Hoạt động công đoàn |")
+    copy = make_rows(
+        f"{HEADINGS} | Tự chấm\n1 | Thu thuế | 50 | 45",
+        "2 | Sinh hoạt chi bộ | 30 | 27\n3 | Hoạt động công đoàn | |\n9 | Quyết toán | 20 | 18",
+    )
+
+    filled = read_self_scores(copy, read_table(reviewed.written.data))
+
+    assert [answer.actual for answer in filled.answers.values()] == [45, 27, 18]

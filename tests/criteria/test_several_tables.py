@@ -152,7 +152,7 @@ async def test_an_earlier_versions_import_keeps_its_table_and_corrections(
 
     stage.do(store_as_before)
     command.downgrade(alembic_config(stage.database.url), "0107")
-    stage.database.upgrade()
+    command.upgrade(alembic_config(stage.database.url), "head")
     await head.tap_data("transcript.show:1")
     await head.tap(CONFIRM)
 

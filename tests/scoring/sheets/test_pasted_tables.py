@@ -55,6 +55,9 @@ def test_any_copy_with_names_and_scores_is_read(way, first_row, columns):
 def test_a_table_with_levels_and_merged_headings_reads_as_its_file(way):
     table = read_table(own_document())
     rows = [*HEADINGS, *((*row, "") for row in fill())]
+    if way in ("spaces", "lines"):  # without columns, her points could be the appraisal's
+        assert read_pieces([write_text(rows, way)], table).is_doubtful
+        rows = [row[:-1] for row in rows]
     file = read_self_scores([FileRow(row) for row in rows], table)
 
     assert read_pieces([write_text(rows, way)], table).filled.answers == file.answers

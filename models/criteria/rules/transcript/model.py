@@ -130,7 +130,7 @@ class Line:
     row: int = -1
     cell: int = -1
     """The row and the column of the file in which its name stands."""
-    joined_rows: Sequence[int] = ()
+    joined_rows: tuple[int, ...] = ()
     """The further rows beside its merged cell of points, whose names are part of its own."""
     marked: str = ""
     """The `RowKind` that the file's owner has given it."""
@@ -233,6 +233,7 @@ def _restore_line(data: Mapping[str, Any]) -> Line:
     values = dict(data)
     values |= {key: _restore_number(data.get(key)) for key in ("points", "plus", "minus")}
     values["unused"] = tuple(map(_restore_unused, data.get("unused", ())))
+    values["joined_rows"] = tuple(data.get("joined_rows", ()))
     return Line(**values)
 
 
