@@ -80,6 +80,8 @@ def test_targets_as_they_are_typed_on_a_phone():
         "GIAO ƯỚC THI ĐUA\nĐoàn kết\nTiết kiệm",
         "Giao ước năm 2027\nSTT\tNội dung\n1\tĐoàn kết\n2\tTiết kiệm",
         "Đoàn kết\n2. Tiết kiệm",
+        "Giao ước thi đua năm 2027\nCác đơn vị thống nhất:\nĐoàn kết\nTiết kiệm",
+        "Các đơn vị cam kết:\n- Đoàn kết\n- Tiết kiệm",
     ],
 )
 def test_the_title_and_the_lead_in_are_no_points(typed):
@@ -93,6 +95,12 @@ def test_the_title_and_the_lead_in_are_no_points(typed):
         "Tiết kiệm:\n- điện\nĐoàn kết",
         "Điều 1. Tiết kiệm\n1. Điện\n2. Nước",
         "- ĐOÀN KẾT\nTiết kiệm\nKỷ cương",
+        "Đoàn kết\nTiết kiệm:\n- điện",
+        "Thực hành tiết kiệm, gồm:\n- điện\n- nước",
+        "ATGT: 100%\nĐoàn kết\nKỷ cương",
+        "GIAO ƯỚC\nTiết kiệm:\n- điện\nĐoàn kết",
+        "GIAO ƯỚC\nI. Đoàn kết\nII. Tiết kiệm\n1. Điện",
+        "Giao ước năm 2027\na) Đoàn kết\nb) Tiết kiệm:\n- điện",
     ],
 )
 def test_a_first_point_is_not_taken_for_a_title(typed):

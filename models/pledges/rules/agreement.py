@@ -17,9 +17,11 @@ CONTENT_AT_MOST = 500
 TARGET_AT_MOST = 120
 _NUMBER = re.compile(r"^\s*(?:\d{1,3}\s*[.)/]|[-•*+–])\s*(?=\D)")
 _LISTED = re.compile(
-    r"\s*(?:(?:điều\s+)?(?P<number>\d{1,3})\s*[.)/:|\t]|[-•*+–])(?!\d)", re.IGNORECASE
+    r"\s*(?:(?:điều\s+)?(?P<number>\d{1,3}|[ia](?=[.)]))\s*[.)/:|\t]|[-•*+–])(?!\d)", re.IGNORECASE
 )
 """Matches the number or dash with which a line of a list, or a row of a table, begins."""
+_FIRST_NUMBERS = ("1", "01", "i", "a")
+_AGREEMENT = re.compile(r"\b(?:giao uoc|cam ket|agreement|pledge)\b")
 _CELLS = re.compile(r"\s*[|\t]\s*")
 _PLAN = (
     r"(?:(?:[≥≤<>]=?|ít nhất|tối thiểu|tối đa|không quá|trên|dưới|đạt)\s*)?[0-9]+(?:[.,][0-9]+)*"
@@ -60,18 +62,36 @@ def read_contents(typed: str) -> tuple[AgreementItem, ...]:
 
 
 def _find_first_point(lines: Sequence[str]) -> int:
-    """Return the index of the first line after the title and the lead-in."""
+    """Return the index of the first line after the title and the lead-in.
+
+    A point may have dashes below it, or be in capitals. So unless a numbered list follows, lines
+    are left out only if they speak of the agreement itself.
+    """
     marks = [_LISTED.match(line) for line in lines]
     start = next((index for index, mark in enumerate(marks) if mark), 0)
     if marks and (mark := marks[start]):
         # Before a later number, or dashes among plain lines, a point may have lost its mark.
-        begins_list = int(mark["number"]) == 1 if mark["number"] else all(marks[start:])
+        if mark["number"]:
+            begins_list = mark["number"].lower() in _FIRST_NUMBERS
+        else:
+            begins_list = all(marks[start:]) and _speak_of_agreement(lines[:start])
         if begins_list:
             return start
 
-    after_title = next((i for i, line in enumerate(lines) if marks[i] or not line.isupper()), 0)
-    has_lead_in = 0 < after_title < len(lines) - 1 and lines[after_title].rstrip().endswith(":")
+    after_title = next((i for i, line in enumerate(lines) if marks[i] or not _is_title(line)), 0)
+    if not _speak_of_agreement(lines[:after_title]):
+        return 0
+    line, *rest = lines[after_title:]
+    has_lead_in = rest and line.rstrip().endswith(":") and not any(marks[: after_title + 2])
     return after_title + 1 if has_lead_in else after_title
+
+
+def _is_title(line: str) -> bool:
+    return line.isupper() or fold_text(line).startswith("giao uoc")
+
+
+def _speak_of_agreement(lines: Sequence[str]) -> bool:
+    return any(_AGREEMENT.search(fold_text(line)) for line in lines)
 
 
 def read_points(typed: str) -> tuple[AgreementItem, ...]:
