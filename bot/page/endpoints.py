@@ -71,11 +71,15 @@ class Talk:
         route = request.path_params.get("route", "")
         is_bare = "route" not in request.path_params
         work = Screens.open_start if is_bare else partial(Screens.open, route=route)
-        await self._database.run(partial(self._visits.replace_inherited_token, request=request))
-        shown = await self._read(request, work)
-        if asked := await self._door.asks_pin(request, {"to": route}):
-            return asked
-        response = await self._respond(request, shown)
+
+        def open_screen(session: Session) -> TabDelivery:
+            self._visits.replace_inherited_token(session, request)
+            turn = self._reader.make_turn(session, request)
+            return work(self._make_screens(turn, BrowserKey(self._visits.token(request))))
+
+        shown = await self._database.run(open_screen)
+        asked = await self._door.asks_pin(request, {"to": route})
+        response = asked or await self._respond(request, shown)
         self._visits.renew(request, response)
         return response
 

@@ -2,17 +2,22 @@
 
 import pytest
 
+from handlers.toolkit.route import pack, url_of
 from models.people.actions.channels import notification_addresses
 from models.people.actions.signing_in import devices
 from models.people.queries.logins import SHOWN
 from models.people.tables import AddressKind, Device
+from models.voting.rules.motion import VotingForm
 from tests.page.signing_in.way_in_helpers import another
 from tests.page.visitor import Visitor, served
 from tests.people.consents import actor, confirm_latest
 from tests.people.shared_login_helpers import HIM, UNIT, find_seat, hand_on
 from tests.people.ways_helpers import code_of
+from tests.voting.sessions import SessionDriver
 
 pytestmark = pytest.mark.telegram  # each test chooses its own channels
+
+PIN = "395712"
 
 
 def read_token(visitor):
@@ -86,6 +91,36 @@ async def test_a_lost_answer_does_not_lock_the_successor_out(either_stage):
         await pc.look("/")
 
     assert HIM in pc.card
+
+
+async def test_a_successor_stays_signed_in_if_his_first_address_is_refused(stage):
+    async with served(stage) as url:
+        pc = await Visitor(stage, url).joins(UNIT)
+        await hand_over_by_consent(stage, pc)
+
+        assert (await pc.look(url_of("people.person:999999"))).is_client_error
+
+        await pc.look("/may")
+
+    assert "Mở trên thiết bị khác" in pc.words
+
+
+async def test_the_new_token_also_comes_with_a_request_for_the_pin(stage):
+    sitting = SessionDriver(stage)
+    async with served(stage) as url:
+        pc = await Visitor(stage, url).joins(UNIT)
+        phone = await Visitor(stage, url).joins("Hải quan")
+        await pc.enter(await make_code(phone))
+        unanswered = copy_browser(pc)
+        await pc.tap("Đúng, là tôi")
+        await phone.look("/pin")
+        await phone.press("Lưu mã PIN", pin=PIN)
+        motion = sitting.add(form=VotingForm.SECRET)
+        sitting.open()
+        await unanswered.look(url_of(pack("ballot.show", motion, sitting.unit("Hải quan"))))
+
+    assert "PIN" in unanswered.words
+    assert read_token(unanswered) == read_token(pc)
 
 
 async def sign_out_itself(pc, _phone):
