@@ -103,6 +103,16 @@ async def test_a_cluster_whose_head_has_no_seat_gets_one_by_consent(either_admin
     assert Office.HEAD in seat(claimant).offices
 
 
+async def test_a_head_gets_back_although_an_officer_who_never_joined_has_a_seat(admin):
+    head = await admin.stage.head()
+    await end_heads_seat(head)
+    for_leader, _for_officer = await admin.invite(CLUSTER, AGAIN)
+    await use(head, for_leader)
+    await confirm_latest(admin.stage)
+
+    assert (seat(head).role, Office.HEAD in seat(head).offices) == (Role.LEADER, True)
+
+
 async def test_only_the_heads_last_seat_is_said_to_leave_the_cluster_without_one(stage):
     head, member = await stage.head(), await stage.joins("Kho bạc")
     mine, other = seat(head).mandate_id, seat(member)
