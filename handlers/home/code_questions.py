@@ -73,7 +73,9 @@ def _keep_off_home(turn: Turn, question: Screen) -> Screen:
 
     Zalo shows nothing but home to somebody without a seat.
     """
-    return question if turn.by_zalo else replace(question, route="join.again")
+    if turn.by_zalo and not turn.is_seated:
+        return question
+    return replace(question, route="join.again")
 
 
 def _warn_of_lockout(turn: Turn, owner: Actor, ending: Collection[int | None] = ()) -> Markup:

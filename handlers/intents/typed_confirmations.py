@@ -20,6 +20,7 @@ from handlers.intents.fields.unconfirmed_text_view import APPEND, CONFIRM
 from handlers.intents.parsing.sentence_types import (
     LONGEST_ANSWER,
     ControlWord,
+    grade_reply,
     match_control_phrase,
 )
 from handlers.intents.request import extract_meaningful_words
@@ -105,7 +106,7 @@ def _confirms(sentence: Sentence, own_words: str) -> bool:
 
 
 def confirm_joining(turn: Turn, buttons: Sequence[Button]) -> TypedPress | None:
-    """Press the button that confirms a code, if the text is a yes. Zalo asks for its own words.
+    """Press the button that a yes or no about a code means. For a yes, Zalo has its own words.
 
     A yes does not say who is joining, so that question is put again.
     """
@@ -113,6 +114,8 @@ def confirm_joining(turn: Turn, buttons: Sequence[Button]) -> TypedPress | None:
     if not answers or len(turn.text) > LONGEST_ANSWER or "?" in turn.text:
         return None
 
+    if grade_reply(turn.text) is Grade.NO:
+        return TypedPress("join.decline")
     if not _confirms(Sentence.read(turn.text).drop("là"), _THAT_IS_ME):
         return None
     if len(answers) > 1:

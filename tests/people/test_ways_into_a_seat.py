@@ -301,6 +301,41 @@ async def test_the_head_is_told_to_forward_a_first_invitation(stage, cluster):
     assert stage.rows(Invitation)[-1].used_at is None
 
 
+async def test_a_typed_no_declines_each_question_about_a_code(stage, cluster):
+    head, stranger = await cluster.join("Cục Thuế"), cluster.open_login()
+    code = cluster.invite(find_seat(stage).id)
+    before = cluster.list_holdings()
+
+    for login, answers in (
+        (stranger, ["không"]),
+        (stranger, ["Dạ không phải ạ"]),
+        (head, ["không"]),
+        (head, ["đúng", "ko"]),
+    ):
+        await login.open_link(code)
+        for answer in answers:
+            await login.say(answer)
+
+        assert UNUSED in login.read()
+
+    assert cluster.list_holdings() == before
+
+
+async def test_a_mistyped_letter_in_zalo_does_not_cost_a_member_the_question(stage, url):
+    cluster = Cluster(stage, url, Zalo)
+    head = await cluster.join("Cục Thuế")
+    await head.open_link(cluster.invite(find_seat(stage).id))
+
+    for question, answer in ((ABOUT_UNIT, "Đúng"), (ABOUT_WRITER, "Không")):
+        await head.say("Z")
+
+        assert question in head.read()
+
+        await head.choose(answer)
+
+    assert UNUSED in head.read()
+
+
 @pytest.mark.in_ci
 async def test_a_predecessor_whose_seat_has_ended_does_not_get_it_back(stage, cluster):
     await cluster.join("Cục Thuế")
