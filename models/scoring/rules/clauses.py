@@ -46,7 +46,7 @@ _AFTER_FIGURE = re.compile(r"[0-9](?:%| ?[đd](?:i[ểe]m)?)? (?=[^\W\d]+ (?:đ�
 _ENDS_IN_FIGURE = re.compile(r"[0-9]%?(?: ?[^\W\d]+)?\s+$")
 _LEADS_TO_NAME = re.compile(
     allow_bare_letters(
-        r"(?P<figure>[0-9]%?(?: ?(?:điểm|đ|points?|marks?))?)"
+        r"(?P<figure>[0-9]%?(?: ?(?:điểm|đ|points?|marks?))?|full (?:marks|points))"
         r"(?: (?:for|on|in|under|cho|về|ở))?(?: (?:the|our|phần|nội dung))?(?<![0-9%]) $"
     ),
     re.IGNORECASE,

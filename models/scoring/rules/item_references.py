@@ -19,7 +19,7 @@ from models.shared.text import WORDS_AT_MOST, fold_text
 JOINT = re.compile(
     r"(?<![0-9]),|,(?![0-9])|[;\n]|[.!](?=\s)"
     r"|(?<!\S)(?:v[àa]|v[ớo]i|c[òo]n(?! [0-9])|nh[ưu]ng|ri[êe]ng)(?=\s)"
-    r"|(?:(?<=[0-9] )|(?<=points ))and\b|\band(?= [0-9])",
+    r"|(?:(?<=[0-9] )|(?<=points ))and\b|\band(?= [0-9]| full (?:marks|points))",
     re.IGNORECASE,
 )
 """What joins two clauses: a comma, “và”, “còn”."""

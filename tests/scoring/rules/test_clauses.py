@@ -188,3 +188,9 @@ def test_a_name_that_explains_points_leaves_them_with_the_shown_item(table, text
     clauses = read_clauses(text, table, shown=table.items["I.1"])
 
     assert [clause.item.code for clause in clauses] == ["I.1"]
+
+
+def test_full_marks_before_a_name_keep_another_items_figure_from_it(table):
+    text = "we scored 28 on the second and full marks on tiêm chủng"
+
+    assert read(text, table) == [("", "we scored 28 on the second", ""), ("I.2", "full marks", "")]
