@@ -31,6 +31,7 @@ class Board {
     this.nobody.append(el("p", {}, t("Chọn người ở nút «Người tham gia» phía trên.")));
     this.place.append(this.nobody);
     this.place.addEventListener("scroll", () => this.#markTab(), { passive: true });
+    window.addEventListener("resize", () => this.#markTab());
     window.addEventListener("hashchange", () => this.#follow(fromHash() ?? this.open));
   }
 
