@@ -104,7 +104,7 @@ def _describe_joining(
     joined = [speaker.joined for speaker in people if speaker.unit_id == unit.unit_id]
     if any(joined):
         return Status(t("%(joined)s/%(all)s people", joined=sum(joined), all=len(joined)), "good")
-    return Status(t("Has a code"), "waiting") if has_code else Status(t("Not invited"))
+    return Status(t("Has a code"), "waiting") if has_code else Status(t("Has no code"))
 
 
 def make_units_table(

@@ -30,7 +30,7 @@ async def test_the_list_says_how_many_of_each_unit_have_joined(stage):
     await head.seeks("Đơn vị, đại diện")
 
     assert "Cục Thuế · ✅ 1/2 người" in head.buttons
-    assert "Cục Hải quan · Chưa mời" in head.buttons
+    assert "Cục Hải quan · Chưa có mã" in head.buttons
 
     await stage.joins("Cục Hải quan")
 

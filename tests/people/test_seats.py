@@ -273,13 +273,31 @@ async def test_a_unit_that_the_head_adds_gets_its_voter_from_a_second_office(sta
     await people.head.send("Lê Thị Lan")
     second = await use(stage.stranger(), invite(people.head, stage.rows(Mandate)[-1].id))
 
+    await second.send("tôi vào được chưa?")
+
     assert seat(second) is None
+    assert "⚠️" not in second.text
 
     await people.deputy.tap("Tôi xác nhận")
 
     assert seat(second).unit_id == change.unit_id
     with pytest.raises(ChangeBuiltOn):
         stage.do(lambda s: undo_change(s, me, change.id, now))
+
+
+async def test_a_unit_that_she_adds_while_she_is_alone_joins_like_the_others(stage):
+    head = await stage.head()
+    me, now = actor(head), stage.clock()
+    request = UnitRequest(ChangeKind.ADD, now.date(), name="Sở Mới", short_name="Sở Mới")
+    change = stage.do(lambda s: change_units(s, me, me.seat.cluster_id, request, now))
+    await stage.later(minutes=5)
+    await stage.joins("Hải quan")
+    await press(head, f"people.add:{me.seat.cluster_id}:{change.unit_id}:leader")
+    await head.send("Lê Thị Lan")
+
+    newcomer = await use(stage.stranger(), invite(head, stage.rows(Mandate)[-1].id))
+
+    assert seat(newcomer).unit_id == change.unit_id
 
 
 async def test_the_head_changes_her_own_unit_without_asking(stage):

@@ -58,12 +58,25 @@ def list_guarded_units(session: Session, change: SeatChange, today: date) -> lis
         guarded |= {unit_id for unit_id, _, _ in holders} - heads - askers
     if guarded and change.kind in (ConsentKind.TAKE, ConsentKind.MOVE):
         # Otherwise the head could found units in the chat and cast their votes.
-        guarded |= {
-            unit_change.unit_id
-            for unit_change in list_changes(session, change.cluster_id)
-            if UnitRequest.deserialize(unit_change.request).founds_unit
-        } - own
+        guarded |= _list_added_units(session, change.cluster_id, heads) - own
     return [unit_id for unit_id in change.units if unit_id in guarded]
+
+
+def _list_added_units(session: Session, cluster_id: int, heads: set[int]) -> set[int]:
+    """List the units that were founded in the chat, except while the head's unit was alone.
+
+    Until another unit joins, she is still completing the list that it will find.
+    """
+    foundings = [
+        unit_change
+        for unit_change in list_changes(session, cluster_id)
+        if UnitRequest.deserialize(unit_change.request).founds_unit
+    ]
+    if not foundings:
+        return set()
+    joinings = _list_joinings(session, cluster_id)
+    alone_until = next((x.at for x in joinings if x.unit_id not in heads), None)
+    return {x.unit_id for x in foundings if alone_until is None or x.at >= alone_until}
 
 
 def _is_units_own_change(session: Session, change: SeatChange, today: date) -> bool:
