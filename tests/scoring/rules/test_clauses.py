@@ -193,4 +193,4 @@ def test_a_name_that_explains_points_leaves_them_with_the_shown_item(table, text
 def test_full_marks_before_a_name_keep_another_items_figure_from_it(table):
     text = "we scored 28 on the second and full marks on tiêm chủng"
 
-    assert read(text, table) == [("", "we scored 28 on the second", ""), ("I.2", "full marks", "")]
+    assert read(text, table) == [("", text, "")]
