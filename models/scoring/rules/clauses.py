@@ -52,6 +52,12 @@ _LEADS_TO_NAME = re.compile(
     re.IGNORECASE,
 )
 """Between a figure and the name after it: “48 for the …”, “25 điểm ở phần …”."""
+_GETTING = "got|get|scored?|ourselves|put|is|được|đạt|chấm|ghi|cho|là|thành"
+_OWN_FIGURE = re.compile(
+    rf"(?:\D*\b(?:{allow_bare_letters(_GETTING)}) )?(?:{FIGURE}|full (?:marks|points))\D*",
+    re.IGNORECASE,
+)
+"""One figure, which begins its clause or is said to be got."""
 _LIKEWISE = re.compile(r"^(?:[đd][ềe]u|c[ũu]ng|m[ỗo]i m[ụu]c)\b(?: v[ậa]y| th[ếe])?\s*")
 _REJECTION = re.compile(
     r"(?:(?:[àaơ]|[ấa]y),? )?(?:(?:kh[ôo]ng|ko)(?: ph[ảa]i| [đd][úu]ng)?|ch[ưu]a [đd][úu]ng|sai"
@@ -387,11 +393,11 @@ def _is_topic(text: str, cut: int, name: ItemName, shown: Item | None) -> bool:
 def _follows_own_figure(lead: str, rest: str) -> bool:
     """Say whether a name ends a clause that gives it a figure: “we got 48 for the plan”.
 
-    After a deduction it is likelier the reason: “trừ 2 điểm về báo cáo”.
+    After any other figure it is likelier a reason: “trừ 2 điểm về …”, “Chỉ thị 05 về …”.
     """
     is_last = not strip_courtesies(GROUNDS.split(JOINT.split(rest)[0])[0]).strip(_EDGE)
-    is_reason = BECAUSE.search(lead) or split_off_difference(lead)[0]
-    return is_last and not is_reason and bool(_LEADS_TO_NAME.search(lead))
+    is_own = _OWN_FIGURE.fullmatch(strip_courtesies(lead.strip())) and not GROUNDS.search(lead)
+    return bool(is_last and is_own and _LEADS_TO_NAME.search(lead))
 
 
 def drop_agreement_with_rest(text: str) -> str:

@@ -183,7 +183,18 @@ def test_a_figure_may_stand_before_its_items_name(table, seed):
         assert read(text, table, shown=table.items["I.4"]) == meant, text
 
 
-@pytest.mark.parametrize("text", ["trừ 2 điểm về tiêm chủng", "8 điểm vì 2 ở phần tiêm chủng"])
+@pytest.mark.parametrize(
+    "text",
+    [
+        "trừ 2 điểm về tiêm chủng",
+        "bị trừ 2 điểm ở tiêm chủng",
+        "8 điểm vì 2 ở phần tiêm chủng",
+        "9 điểm theo Kế hoạch 05 về cải cách hành chính",
+        "đã ban hành Chỉ thị 5 về cải cách hành chính",
+        "xếp thứ 2 về cải cách hành chính",
+        "8 cho giải ngân 9 cho tiêm chủng",
+    ],
+)
 def test_a_name_that_explains_points_leaves_them_with_the_shown_item(table, text):
     clauses = read_clauses(text, table, shown=table.items["I.1"])
 
@@ -194,3 +205,11 @@ def test_full_marks_before_a_name_keep_another_items_figure_from_it(table):
     text = "we scored 28 on the second and full marks on tiêm chủng"
 
     assert read(text, table) == [("", text, "")]
+
+
+@pytest.mark.parametrize("lead", ["We got", "we gave ourselves", "dạ", "bên em tự chấm", "duoc"])
+@pytest.mark.parametrize("figure", ["9", "full marks"])
+def test_a_figure_that_is_got_goes_to_the_item_after_it(table, lead, figure):
+    clauses = read_clauses(f"{lead} {figure} ở phần tiêm chủng", table, shown=table.items["I.1"])
+
+    assert [clause.item.code for clause in clauses] == ["I.2"]
