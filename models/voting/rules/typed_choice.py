@@ -17,14 +17,15 @@ _CHANGE_OF_MIND = re.compile(
 _CHANGE = re.compile(r"\b(?:nham|doi|sua|change)\b")
 _CONDITION = r"nếu|nhưng|miễn là|với điều kiện|[0-9]\w*(?: \w+)? thì|if|but"
 AGREE = f"(?:{fold_text(AGREEING)})"
-DISAGREE = "disagree|do(?:n.?t| not) agree"
+_NOT = "(?:do|does|did|ca|could|wo|would)n.?t|cannot"
+DISAGREE = "disagree|(?:(?:do|does)(?:n.?t| not)|can(?:['’]?t| ?not)) agree"
 _OPINIONS = {
     YES: f"{AGREE}|agree",
     NO: f"(?:khong|ko) {AGREE}|{DISAGREE}",
     ABSTAIN: "(?:khong|ko)(?: co)? y kien|no opinion",
 }
 _NO_STATEMENT = re.compile(r"[?:=]|\b(?:bao nhieu|don vi nao|the nao|la gi|(?:tai|vi) sao)\b|^ai ")
-_DOUBT = re.compile(r"\b(?:khong|ko|k|hong|chua|chang|cha|neu|huy|rut|not|don.t|if)\b")
+_DOUBT = re.compile(rf"\b(?:khong|ko|k|hong|chua|chang|cha|neu|huy|rut|not|never|{_NOT}|if)\b")
 _FAVOUR = (
     f"{AGREEING}|chọn|bầu|bỏ phiếu|ủng hộ|đề nghị|thích|nên|theo|được"
     "|hợp lý|phù hợp|tốt|hơn|sang|thành|cơ|mới đúng|choose|prefer|vote for"

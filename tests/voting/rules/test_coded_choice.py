@@ -147,6 +147,15 @@ def test_the_word_for_yes_is_kept_apart_from_a_commune_of_that_name():
     assert find_mentioned_opinion("nhắc xã Thống Nhất") is None
 
 
+def test_no_english_denial_is_taken_for_agreement():
+    noes = ["I can't agree", "we cannot agree", "our unit doesn’t agree", "it does not agree"]
+    doubts = ["I didn't agree", "I won't agree", "I never agree", "we couldnt agree"]
+
+    assert [find_mentioned_opinion(text) for text in noes] == ["no"] * 4
+    assert [find_mentioned_opinion(text) for text in doubts] == [None] * 4
+    assert find_mentioned_opinion("we can agree") == "yes"
+
+
 def test_a_question_is_named_only_by_words_that_no_other_has():
     titles = ["Có đồng ý tổ chức tham quan?", "Tổ chức hội thao?"]
 
