@@ -56,15 +56,16 @@ _THE_VOTE = (
     f"(?:(?:cuộc|lượt|việc) )?(?:{VOTE_VERB})|(?:nhận |đủ |(?<=chốt )|(?<=khóa ))phiếu|vote[sd]"
 )
 _ENDING_VERB = (
-    "close[sd]?|ends?|finish(?:es)?|expires?|stops|đóng|chốt|khóa|kết thúc"
+    "close[sd]?|shuts?|ends?|finish(?:es)?|expires?|stops|đóng|chốt|khóa|kết thúc"
     f"|(?:stop|dừng|ngừng)(?= it | the | (?:{_THE_VOTE}))"
 )
 _BESIDE_END = (
     f"{_THE_VOTE}|{_ENDING_VERB}|{_TIME}|{EVERYBODY}|{ABOUT_DEADLINE}|{FILLERS}|trả lời|mở|:"
     "|(?:keep|leave|let|make|set|change|move)(?= it| the)|kết quả|lại|thì|sẽ|khi|open|run|last"
-    "|for|in|after|is|be|should|will|when|once|has|have"
+    "|for|in|after|is|be|should|will|when|once|has|have|people|them|they|can|give|answers?|results?"
 )
 """All that a sentence about a vote's end is usually made of."""
+_DENIAL = "(?:đừng|không)(?= phải| đóng| chốt| khóa| kết thúc)|(?:do )?not|dont"
 _ENDS_THE_VOTE = (
     rf"^(?:[^,;:? ]+ ){{0,4}}(?:{_ENDING_VERB})(?: the| this)? (?:{_THE_VOTE}|it(?= .*(?:{_TIME})))"
     rf"|^(?:the |this )?(?:vote|voting|poll)(?: should| will| must)? (?:{_ENDING_VERB})"
@@ -83,18 +84,34 @@ def serve_on_quick_vote(turn: Turn, place: TypingPlace) -> Reply:
     if is_giving_up(turn.text):
         return _render_dropped(turn)
     sentence = mark_slots(Facts(turn), turn.text)
-    rest = sentence.drop(PADDING)
-    if rest.find("^(?:vẫn )?mở$"):  # it is no new wording, even while the preview asks for one
+    # It is no new wording, even while the preview asks for one.
+    if sentence.drop(PADDING).find("^(?:vẫn )?mở$"):
         return place.route
+    return _serve_beside_question(turn, place, sentence)
+
+
+def _serve_beside_question(turn: Turn, place: TypingPlace, sentence: Sentence) -> Reply:
+    """Serve a deadline or another order; return "" for a text that belongs to the question."""
     question = read_draft(turn, place.asks)
-    others = sentence.drop(f"{_BESIDE_END}|{PADDING}")
+    if place.route.startswith("quick.new") and _offers_ending_time(turn, sentence, question):
+        return ""
+
+    others = sentence.drop(f"{_DENIAL}|{_BESIDE_END}|{PADDING}")
     if question and _speaks_of_end(sentence, others):
         return _serve_end(turn, place, sentence, others)
 
-    is_time = not others.tokens or read_time_alone(turn.text)
-    if is_time and rest.find(_TIME) and (question or sentence.find(MARKS_DEADLINE)):
+    is_time = not (others.tokens or sentence.find(_DENIAL)) or read_time_alone(turn.text)
+    if is_time and sentence.find(_TIME) and (question or sentence.find(MARKS_DEADLINE)):
         return _serve_time(turn, place, sentence, question)
     return _serve_new_order(turn, place)
+
+
+def _offers_ending_time(turn: Turn, sentence: Sentence, question: str) -> bool:
+    """Say whether a text offers one more time to a question such as “When should the fair end?”."""
+    verb = sentence.find(_ENDING_VERB)
+    if not verb or sentence.find(f"{_THE_VOTE}|it|hạn|deadline"):
+        return False
+    return bool(Sentence.read(question).find(verb[0])) and _takes_time_as_option(turn, question)
 
 
 def _speaks_of_end(sentence: Sentence, others: Sentence) -> bool:
@@ -110,7 +127,7 @@ def _speaks_of_end(sentence: Sentence, others: Sentence) -> bool:
 
 def _serve_end(turn: Turn, place: TypingPlace, sentence: Sentence, others: Sentence) -> Reply:
     """Set the deadline that a sentence names, or ask for it. Raises WordsLeftOver."""
-    if not sentence.find(_TIME):
+    if not sentence.find(_TIME) or sentence.find(_DENIAL):
         question = turn.t("Nothing has changed. Until when is the vote open? Type a day or a time.")
         return place.redraw().with_notice(question)
 

@@ -481,6 +481,13 @@ async def test_a_sentence_about_the_end_sets_it_and_is_no_option(stage):
         "trưa thứ sáu thì khóa lại": "Hạn 12:00 thứ Sáu 13/11",
         "let it run for 3 days": "Hạn: 3 ngày",
         "dừng nhận phiếu lúc 17h ngày mai cho kịp họp": "Hạn 17:00 thứ Ba 10/11",
+        "people can vote until thursday": "Hạn 23:59 thứ Năm 12/11",
+        "give them until friday": "Hạn 23:59 thứ Sáu 13/11",
+        "everyone has 2 days to answer": "Hạn: 2 ngày",
+        "we need the result by wednesday": "Hạn 23:59 thứ Tư 11/11",
+        "close it friday not thursday": "Biểu quyết mở đến khi nào?",
+        "don't close it on friday": "Biểu quyết mở đến khi nào?",
+        "đừng đóng trước thứ sáu": "Biểu quyết mở đến khi nào?",
         "close it when everybody has voted": "Biểu quyết mở đến khi nào?",
         "khi nào đủ phiếu thì đóng": "Biểu quyết mở đến khi nào?",
         "close the poll on friday if 3 units agree": "“if 3 units agree”",
@@ -499,3 +506,19 @@ async def test_an_option_may_close_something_else(stage):
         await head.send(option)
 
         assert f"{number}. {option}" in head.card
+
+
+@pytest.mark.parametrize(
+    ("question", "option"),
+    [
+        ("When should the fair end?\nEnd at 4pm\nEnd at 5pm", "End at 6pm"),
+        ("Hội thao kết thúc lúc nào?\n16h\n17h", "Kết thúc lúc 18h"),
+    ],
+)
+async def test_a_question_about_an_end_takes_further_times_as_options(stage, question, option):
+    head = await stage.head()
+    await head.send(f"/bieuquyet {question}")
+    await head.send(option)
+    await head.send("end the vote on friday at noon")
+
+    assert f"3. {option}\nHạn 12:00 thứ Sáu 13/11" in head.card
