@@ -156,6 +156,18 @@ async def test_the_words_that_name_a_conference_are_not_its_subject(stage):
         ("the half-year meeting is on June 25 at 9am", "mid_year", ""),
         ("the end of year meeting is on December 25 at 9am", "year_end", ""),
         ("the review meeting is on December 25 at 9am", "year_end", ""),
+        ("the six-month review meeting is on June 25 at 9am", "mid_year", ""),
+        ("the meeting for the first half of the year is on June 25 at 9am", "mid_year", ""),
+        (
+            "call a meeting on Nov 25 at 9am to prepare the review meeting",
+            "thematic",
+            "Prepare the review meeting",
+        ),
+        (
+            "mời họp 9h ngày 25/11 chuẩn bị hội nghị xét thi đua",
+            "thematic",
+            "Chuẩn bị hội nghị xét thi đua",
+        ),
         ("họp giữa năm ngày 25/6 lúc 9h", "mid_year", ""),
         ("họp 6 tháng đầu năm vào 25/6 lúc 9h", "mid_year", ""),
         ("họp cuối năm vào 25/12 lúc 9h", "year_end", ""),

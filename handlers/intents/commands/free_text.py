@@ -68,6 +68,7 @@ _MEETING = "họp|hội nghị|meet(?:ing)?|conference|review"
 _OF_REVIEW = {
     MeetingKind.MID_YEAR: (
         "sơ kết|giữa năm|(?:6|sáu) tháng(?: đầu năm)?(?! cuối)|mid ?(?:year|term)|half year(?:ly)?"
+        "|(?:6|six) months?(?= review)|first half of the year"
     ),
     MeetingKind.YEAR_END: (
         "tổng kết(?: năm)?|cuối năm|year end|end of(?: the)? year|annual(?= review)"
@@ -77,6 +78,9 @@ _BEFORE_REVIEW = (
     "(?:họp|hội nghị)(?: (?:hội nghị|cụm|khối|thi đua|bình xét|đánh giá))*"
     r"|họp(?: \S+){0,8} để(?= \S+ kết(?: năm| thi đua| 6 tháng| [,;]|$))"
     "|(?:meet(?:ing)?|conference) for(?: the| our)?"
+)
+_UNNAMED_REVIEW = (
+    "(?:the|our|next) review (?:meeting|conference)|(?:họp|hội nghị) (?:bình )?xét thi đua"
 )
 
 
@@ -185,6 +189,13 @@ def find_review_name(sentence: Sentence) -> ReviewName | None:
             tokens = words.extract(match).tokens
             return ReviewName(kind, range(tokens[0].start, tokens[-1].end))
     return None
+
+
+def is_called_review(sentence: Sentence) -> bool:
+    """Say whether a sentence's first meeting is “the review meeting”, without saying which."""
+    first = sentence.find(_MEETING)
+    review = sentence.find(_UNNAMED_REVIEW)
+    return bool(first and review and review.start() <= first.start())
 
 
 def find_meeting_name(sentence: Sentence) -> str:

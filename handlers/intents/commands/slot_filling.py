@@ -92,9 +92,6 @@ _SALUTATION = (
     r"|(?:regards|thanks|thank you|sincerely) [,;](?: [a-z]+){1,3}(?: ;)?$"
 )
 """A name in these words is the reader's or the writer's, and no part of the order."""
-_UNNAMED_REVIEW = (
-    "(?:the|our|next) review (?:meeting|conference)|(?:họp|hội nghị) (?:bình )?xét thi đua"
-)
 _NOON = 12
 _DAY_MINUTES = 24 * 60
 _ABOUT_CALLED_MEETING = (
@@ -495,7 +492,7 @@ def _fill_review_kind(facts: Facts, command: Command, sentence: Sentence) -> Com
     """Give a review's meeting its kind. “The review meeting” is the one that fits its day."""
     if review := free_text.find_review_name(sentence):
         return replace(command, title=review.kind.value)
-    if not sentence.find(_UNNAMED_REVIEW):
+    if not free_text.is_called_review(sentence):
         return command
 
     day = get_local_date(command.moment) if command.at else facts.turn.today
