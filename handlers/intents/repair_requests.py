@@ -33,17 +33,17 @@ _WITHOUT_DIACRITICS = (
 )
 """Where “nham” is not “nhằm” (in order to), and “lo” is not “lo” (to worry)."""
 _ASKS_FOR_REPAIR = (
-    "mistakes?|mistaken(?:ly)?|errors?|wrong(?:ly)?|oops|whoops|undo|by accident|accidentally"
-    "|hoàn tác|(?:sửa|chữa) lỗi"
+    "mistakes?|mistaken(?:ly)?|errors?|typos?|wrong(?:ly)?|oops|whoops|undo|by accident"
+    "|accidentally|hoàn tác|(?:sửa|chữa) lỗi"
 )
 _OWN_INPUT = (
-    "(?:my|our)(?: own)? (?:sheet|self|scores?|points|answers?|submission|vote|ballot|choice)"
+    "(?:my|our)(?: own| last)? (?:sheet|self|scores?|points|answers?|submission|vote|ballot|choice)"
     "|(?:i|we)(?: \\S+)? (?:voted|submitted)"
 )
 _NO_MISTAKE = (
     r"(?:không|chẳng|chưa|đâu)(?: có)?(?: gì| bị)? (?:sai|nhầm)|sai (?:gòn|phạm)|đúng (?:hay )?sai"
     r"|(?:bỏ )?lỡ (?:hạn|hẹn|mất hạn)|bỏ lỡ"
-    r"|(?:no|not|nothing|without|any(?:thing)?|whats?)(?: \S+)? (?:mistakes?|errors?|wrong)"
+    r"|(?:no|not|nothing|without|any(?:thing)?|whats?)(?: \S+)? (?:mistakes?|errors?|typos?|wrong)"
 )
 _REOPENING = "^(?:\\S+ ){0,3}mở lại (?:hội nghị|cuộc họp|buổi họp)"
 _CALLING_OFF = "hủy|hoãn|không họp|không tổ chức|bỏ|cancel|call off|postpone"

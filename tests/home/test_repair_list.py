@@ -278,7 +278,8 @@ async def test_the_name_of_the_list_is_no_reason_for_a_new_election(stage):
 async def test_a_mistake_in_english_leads_to_the_repairs_unless_it_is_in_her_sheet(stage):
     head = await stage.head()
     PeriodDriver(stage)
-    texts = ("I need to fix a mistake", "oops, undo that", "I pressed the wrong button", "hoàn tác")
+    texts = ("I need to fix a mistake", "oops, undo that", "I made a typo", "hoàn tác")
 
     assert [await say(head, text) for text in texts] == ["repairs.list"] * 4
+    assert await say(head, "I pressed the wrong button") == "repairs.list"
     assert await say(head, "I made a mistake in my answers") == "sheet.show"

@@ -73,6 +73,8 @@ ORDERS = {
         "biên bản kiểm phiếu",
         "khi nào kiểm phiếu",
         "cancel my vote",
+        "cancel my last vote",
+        "I don't want to cancel the vote",
         "how do I cancel my vote?",
         "who can cancel the vote?",
         "ai hủy biểu quyết",
@@ -368,6 +370,7 @@ async def test_her_question_about_cancelling_is_never_about_her_own_ballot(stage
     await stage.settle()
     texts = (
         "hủy biểu quyết được không?",
+        "hủy biểu quyết hay không?",
         "tôi có hủy được cuộc biểu quyết không?",
         "cancel my poll",
     )
@@ -378,7 +381,7 @@ async def test_her_question_about_cancelling_is_never_about_her_own_ballot(stage
         assert get_route(stage, head).startswith("voting.voiding:"), text
 
     await stage.later(hours=2)
-    for text in ("cancel the vote", "I want to cancel the vote", "hủy cuộc biểu quyết vừa rồi"):
+    for text in (*texts[:3], "I want to cancel the vote", "how do I cancel the vote?"):
         await head.send("/help")
         await head.send(text)
 
@@ -399,3 +402,18 @@ async def test_an_english_no_below_the_help_leads_to_the_ballot(stage, text):
 
     assert get_route(stage, member).startswith("ballot.sure:")
     assert "☑️ Không đồng ý" in member.buttons
+
+
+async def test_a_message_about_a_cancelled_vote_is_no_order_to_cancel_one(stage):
+    head = await stage.head()
+    routes = {
+        "thông báo các đơn vị là cuộc họp ngày mai hủy biểu quyết": "ask.command:announce",
+        "start a vote on whether to cancel the vote on the trip": "quick.new:",
+        "cancel the vote": "repairs.list:",
+        "hủy cuộc biểu quyết vừa rồi": "repairs.list:",
+    }
+    for text, route in routes.items():
+        await head.send("/start")
+        await head.send(text)
+
+        assert get_route(stage, head).startswith(route), text

@@ -87,8 +87,7 @@ def _wants_ended_vote_cancelled(facts: Facts, place: TypingPlace) -> bool:
     is_preparing = place.route.startswith("decide.") or Conversation.load(turn.kept).command
     if place.asks or place.holds_input or is_preparing:
         return False
-    sentence = Sentence.read(turn.text[:LONGEST])
-    is_order = orders_cancelling(sentence) and not sentence.find(":")  # which dictates a text
+    is_order = orders_cancelling(Sentence.read(turn.text[:LONGEST]))
     return bool(is_order and facts.look_up("run") and not facts.votes)
 
 

@@ -90,14 +90,14 @@ MAY_ORDER = (
 )
 """A text without any of these words orders no step, and needs no further reading."""
 _DENIED = (
-    "(?:đừng|không|chưa|khỏi|khoan|dont|not|never)(?: (?:cần|nên|được|vội|muốn|phải|thể|to))?"
-    f" (?:{_ANY_VERB})"
+    "(?:đừng|không|chưa|khỏi|khoan|dont|not|never)"
+    f"(?: (?:cần|nên|được|vội|muốn|phải|thể|(?:want |need )?to))? (?:{_ANY_VERB})"
 )
 # “cancel my vote”, “bỏ phiếu nhầm” (voted wrongly); not “mở biểu quyết nhầm” (opened it wrongly)
 _OWN_BALLOT = (
     "(?:hủy(?: bỏ)?|rút(?: lại)?) (?:lá )?phiếu|(?:phiếu|biểu quyết) của"
     "|(?<!mở )(?<!cuộc )(?<!lượt )(?:bỏ phiếu|biểu quyết|bầu|bấm|chọn|nhắn) (?:nhầm|sai|lộn)"
-    "|(?:my|our)(?: own| units?)? (?:vote|ballot|choice)|(?:i|we) (?:voted|pressed|tapped)"
+    "|(?:my|our)(?: own| last| units?)? (?:vote|ballot|choice)|(?:i|we) (?:voted|pressed|tapped)"
 )
 _CODE = "[a-z][0-9]{1,2}"
 _POLITE_QUESTION = r"^(?:please )?(?:can|could) (?:we|you)|được không(?=(?: ạ| em| \?)*$)"
@@ -107,7 +107,7 @@ _CANCELS_VOTE = (
 _ASKS_FOR_WAY = (
     "^(?:how (?:do|can) (?:i|we)|how to|(?:can|could|may) i)|làm (?:sao|thế nào|cách nào)(?: để)?"
     r"|^cách|(?:(?:như )?thế nào|kiểu gì|ở đâu)(?= \?|$)|có(?: thể)?(?= hủy)"
-    r"|(?<=hủy )được|(?:được )?không(?= \?|$)"
+    r"|(?<=hủy )được|(?:được |hay )?không(?= \?|$)"
 )
 """Whoever asks how a vote is cancelled, or whether she can do so, is best shown that step."""
 _CLAUSE_BREAK = "[,;]|nên|thì|so"
@@ -139,7 +139,7 @@ _OTHER_MATTERS = _OF_SCORES | {
 def read_step_order(sentence: Sentence, votes: Sequence[VoteProgress]) -> StepOrder | None:
     """Return the step that a sentence with marked slots orders; None if it orders none."""
     sentence = sentence.drop(_REASON)
-    if orders_cancelling(sentence):
+    if _asks_for_cancelling(sentence):
         sentence = sentence.drop(rf"{_ASKS_FOR_WAY}|\?")
     is_question = sentence_types.is_question(sentence) and not sentence.find(_POLITE_QUESTION)
     is_choice_or_dictation = sentence.find(f"{STATES_CHOICE}|{_CODE}|:")
@@ -173,6 +173,17 @@ def read_step_order(sentence: Sentence, votes: Sequence[VoteProgress]) -> StepOr
 
 
 def orders_cancelling(sentence: Sentence) -> bool:
+    """Say whether a sentence begins by asking to cancel a vote, and so is no other order's text."""
+    sentence = sentence.drop(_REASON)
+    clause = next((x for x in sentence.split(_CLAUSE_BREAK) if x.find(_CANCELS_VOTE)), None)
+    order = clause and clause.find(_CANCELS_VOTE)
+    if not (clause and order and _asks_for_cancelling(sentence)) or sentence.find(":"):
+        return False
+    lead_in = clause.cut(0, clause.locate(order)[0])
+    return _is_plain(lead_in.drop(f"{_ASKS_FOR_WAY}|{_POLITE_QUESTION}|có(?: thể)?"))
+
+
+def _asks_for_cancelling(sentence: Sentence) -> bool:
     """Say whether a sentence asks to cancel a whole vote, or asks how that is done."""
     if not sentence.drop(_DENIED).find(_CANCELS_VOTE) or sentence.find(_OWN_BALLOT):
         return False
