@@ -10,6 +10,7 @@ from handlers.home.first_cluster_form import (
     is_greeting,
     load_draft,
     map_choices,
+    opens_with_greeting,
 )
 from handlers.home.home import reload_person, show_home
 from handlers.toolkit import on
@@ -17,6 +18,7 @@ from handlers.toolkit.screen import Screen
 from handlers.toolkit.turn import Turn
 from models.admin.actions.first_cluster import start_first_cluster
 from models.admin.refusals import ClusterExists, NoSuchOption
+from models.admin.rules.unit_list import sounds_like_unit
 from models.people.actions.signing_in import start_codes
 from models.people.actions.signing_in.invitation_codes import extract_invitation_code
 from models.shared.refusals import UnknownButton
@@ -42,6 +44,8 @@ def take_answer(turn: Turn) -> Screen:
 
     if field.name != "person" and is_greeting(turn.text):  # “Anh” and “Dung” are names, too
         return show_home(turn)
+    if field.name == "name" and opens_with_greeting(turn.text):
+        return show_home(turn)
 
     choices = map_choices(field.name, draft, turn.today, turn.t)
     answer = find_choice(turn.text, choices) if choices else turn.text
@@ -51,19 +55,21 @@ def take_answer(turn: Turn) -> Screen:
 
 
 def _take_more_units(turn: Turn, draft: ClusterDraft, *, asks_for_unit: bool) -> Screen:
-    """Add a further list of units. A single name may be a slip, so adding it is only offered."""
+    """Add a further list of units. Any other text may be a slip or a remark, so it is offered."""
     names = draft.list_new_units(turn.text)
-    if len(names) > 1:
+    if len(names) > 1 and all(map(sounds_like_unit, names)):
         return _add_units(turn, draft, turn.text)
     if not (names and asks_for_unit):
         raise NoSuchOption
-    start_codes.save_answers(turn.session, turn.user_id, asdict(replace(draft, unlisted=names[0])))
+
+    draft.add_units(turn.text)  # what would be refused is not offered
+    start_codes.save_answers(turn.session, turn.user_id, asdict(replace(draft, unlisted=turn.text)))
     return show_home(turn)
 
 
 @on.act("start.add", light=True)
 def add_unlisted_unit(turn: Turn) -> Screen:
-    """Add the unit whose name was not found in the list."""
+    """Add the units whose names were not found in the list."""
     draft = _require_draft(turn)
     return _add_units(turn, draft, draft.unlisted) if draft.unlisted else show_home(turn)
 

@@ -1,5 +1,6 @@
 """The questions by which the first cluster is described in a chat."""
 
+import re
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from datetime import date, datetime
@@ -26,6 +27,10 @@ from models.shared.vocabulary import BARE_NO, BARE_OPENINGS, is_acknowledgement,
 NO_DEPUTY = "-"
 _NEXT_MESSAGE = "\f"
 """Stands between the messages of a list, since each may have a form of its own."""
+_SALUTATION = re.compile(
+    r"(?:(?:xin|kinh) chao|hello|good (?:morning|afternoon|evening)|(?:hi|hey) there)\b"
+    r"|(?:hi|hey|alo|chao(?: \w+)?)[,!]"
+)
 _NOBODY = BARE_NO | {"none", "nobody"}
 _BESIDE_NOBODY = frozenset(
     split_words("có cần ai đơn vị nào cụm khối phó there is we have one deputy head yet")
@@ -43,7 +48,7 @@ class ClusterDraft:
     beginning: str = ""
     person: str = ""
     unlisted: str = ""
-    """What she has just given as a unit's name, although it is not in the list."""
+    """Her last message, if it may name units that are not in the list."""
 
     def read_rows(self) -> list[ListedRow]:
         """Read the list, as the browser's set-up does. A later message may repeat units."""
@@ -142,6 +147,11 @@ def is_greeting(text: str) -> bool:
     matcher = load_matcher()
     words = tuple(word for word in matcher.split(text) if word not in BARE_OPENINGS)
     return not words or is_acknowledgement(text) or matcher.find_exact(words) == "home"
+
+
+def opens_with_greeting(text: str) -> bool:
+    """Say whether a text begins as no name does: “Xin chào các đồng chí”, “Hi, I'm Chloe”."""
+    return bool(_SALUTATION.match(fold_text(text)))
 
 
 def describe_new_cluster(draft: ClusterDraft, today: date) -> NewCluster:

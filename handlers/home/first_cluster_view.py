@@ -47,9 +47,10 @@ def _render_question(
         Entry(label, to=pack("start.choose", field.name, place))
         for place, label in enumerate(labels)
     )
+    unlisted = draft.list_new_units(draft.unlisted) if draft.unlisted else []
     doubt = join_lines(
         field.name == "head" and _doubt_list(draft, t),
-        draft.unlisted and t("⚠️ “%(name)s” is not in the list.", name=draft.unlisted),
+        bool(unlisted) and t("⚠️ “%(name)s” is not in the list.", name="”, “".join(unlisted)),
     )
     layout = Layout(
         draft.name,

@@ -22,7 +22,15 @@ class NoClusterChosen(Refusal):
 
 
 @dataclass(eq=False)
-class UnitCountWrong(Refusal):
+class TooManyUnits(Refusal):
+    """It states no count, because a chat may have cut or divided a long list."""
+
+    most: int
+    words = "A cluster has at most %(most)s units, and this list has more."
+
+
+@dataclass(eq=False)
+class TooFewUnits(Refusal):
     count: int
     fewest: int
     most: int

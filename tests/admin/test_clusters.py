@@ -175,7 +175,7 @@ async def test_a_list_is_put_right_on_its_grid(admin):
     ("name", "units", "said"),
     [
         (NAME, "Sở Nội vụ", "Đọc được 1 đơn vị"),
-        (NAME, "\n".join(f"Xã số {n}" for n in range(61)), "Đọc được 61 đơn vị"),
+        (NAME, "\n".join(f"Xã số {n}" for n in range(61)), "tối đa 60 đơn vị"),
         (NAME, f"{UNITS}\n4. SỞ NỘI VỤ", "hai đơn vị cùng tên"),
         ("cụm thi đua SỐ 10", UNITS, "Đã có cụm tên"),
         ("x" * 201, UNITS, "200"),

@@ -304,6 +304,24 @@ async def test_she_greets_sends_more_units_and_answers_in_her_own_words(office, 
     assert list_offices(office.stage) == {"Sở Tư pháp": {Office.HEAD}}
 
 
+async def test_neither_a_greeting_nor_a_remark_is_stored_unasked(office, people):
+    head, _ = people
+    await act(head, print_code(office.stage), "Xin chào các đồng chí", "Hi, I'm Chloe")
+    assert FIRST_QUESTION in head.screen
+
+    await act(head, "Cụm 1", "\n".join(f"Xã số {number}" for number in range(300)))
+    assert "tối đa 60 đơn vị" in head.screen
+    assert "Đọc được" not in head.screen
+
+    await act(head, ANSWERS[1], "xin lỗi, tôi gõ nhầm, cho sửa lại", "Water Board\nCity Library")
+    assert "“Water Board”, “City Library” không có trong danh sách" in head.screen
+    await act(head, "[Thêm vào danh sách]")
+    assert "Danh sách hiện có 6 đơn vị" in head.screen
+
+    await act(head, "tư pháp", "không", "chưa biết, để hỏi lại, mai báo")
+    assert "chọn một trong các mục" in head.screen
+
+
 async def test_a_repeated_confirmation_creates_one_cluster(office, people):
     head, _ = people
     await act(head, print_code(office.stage), *ANSWERS)

@@ -88,7 +88,7 @@ def split_pasted(text: str) -> list[Cells]:
     for line in lines:
         cells = re.split(r"[\t|;]", line)
         names = (cell.rpartition(":")[2] for cell in cells)
-        is_list = "\t" not in line and sum(map(_sounds_like_unit, names)) > 1
+        is_list = "\t" not in line and sum(map(sounds_like_unit, names)) > 1
         if "\t" not in line and _split_counted(_clean_cell(line)):
             cells = [line]
         rows += [[cell] for cell in cells] if is_list else [cells]
@@ -175,7 +175,7 @@ def read_list(rows: Sequence[Cells], roles: Mapping[int, str] | None = None) -> 
             unit,
             at in members,
             any(
-                _sounds_like_unit(name) and make_spelling_key(name.strip(" .")) not in known
+                sounds_like_unit(name) and make_spelling_key(name.strip(" .")) not in known
                 for name in (unit.name, " ".join(row).rpartition(": ")[2])
             )
             and not unit.office,
@@ -184,7 +184,8 @@ def read_list(rows: Sequence[Cells], roles: Mapping[int, str] | None = None) -> 
     ]
 
 
-def _sounds_like_unit(text: str) -> bool:
+def sounds_like_unit(text: str) -> bool:
+    """Say whether a text begins with a kind of public body, such as “Sở” or “Xã”."""
     return re.match(PUBLIC_BODY, _drop_numbering(text.strip())) is not None
 
 
@@ -270,7 +271,7 @@ def list_divisions(name: str, *, is_short: bool = False) -> list[tuple[str, str]
     for divider in _DIVIDER.finditer(name):
         halves = [name[: divider.start()], name[divider.end() :]]
         if all(map(_has_letters, halves)) and (is_short or "," in divider[0]):
-            first, second = halves if _sounds_like_unit(halves[1]) else _spread_kind(halves)
+            first, second = halves if sounds_like_unit(halves[1]) else _spread_kind(halves)
             if (plural := _PLURAL.match(name)) and _DIVIDER.search(second):
                 second = plural[0] + halves[1]
             divisions.append((first, second))
@@ -282,7 +283,7 @@ def _find_headings(rows: Sequence[Cells]) -> tuple[int, dict[int, str]]:
     for at, row in enumerate(rows):
         headings = [fold_text(cell) for cell in row]
         names = [n for n, cell in enumerate(headings) if _UNIT_HEADING.fullmatch(cell)]
-        has_unit = any(map(_sounds_like_unit, row))
+        has_unit = any(map(sounds_like_unit, row))
         if names and not has_unit and not _lists_member(headings):
             people = [n for n, cell in enumerate(headings) if _PERSON_HEADING.search(cell)]
             others = dict.fromkeys(range(max(map(len, rows))), OFFICE)
@@ -306,7 +307,7 @@ def _list_members(rows: Sequence[Cells], units: Sequence[ListedUnit], first: int
             return True  # a further table or page repeats the headings
         text = next(filter(_has_letters, rows[at]))
         introduces = text.endswith(":") or _NO_UNIT.match(fold_text(_drop_numbering(text)))
-        return bool(introduces) and not _sounds_like_unit(units[at].name)
+        return bool(introduces) and not sounds_like_unit(units[at].name)
 
     ends = (at for at, row in enumerate(rows) if fold_text(" ".join(row)).startswith("noi nhan"))
     places = [at for at in range(first, next(ends, len(rows))) if not is_title(at)]
@@ -318,7 +319,7 @@ def _list_members(rows: Sequence[Cells], units: Sequence[ListedUnit], first: int
 
     def belongs(at: int) -> bool:
         is_next = at == numbered[-1] + 1 or (first and at == numbered[0] - 1)
-        is_near = is_next and _sounds_like_unit(units[at].name)
+        is_near = is_next and sounds_like_unit(units[at].name)
         return numbered[0] <= at <= numbered[-1] or bool(units[at].office or is_near)
 
     return list(filter(belongs, places))
@@ -374,9 +375,9 @@ def _is_appointment(row: Cells, unit: ListedUnit, listed: Sequence[ListedUnit]) 
     # A unit may be called after another, or have it as its address: “Công an xã An Lạc”.
     if find_office(unit.name):
         begins_with_other = any(unit.name.casefold().startswith(name.casefold()) for name in named)
-        return begins_with_other or not _sounds_like_unit(unit.name)
+        return begins_with_other or not sounds_like_unit(unit.name)
     is_called_after = any(_find_name(name, unit.name) for name in named)
-    return not (is_called_after or _sounds_like_unit(unit.name) or _LABEL.match(text))
+    return not (is_called_after or sounds_like_unit(unit.name) or _LABEL.match(text))
 
 
 def _split_appointments(text: str, names: Sequence[str]) -> list[str]:
