@@ -211,7 +211,7 @@ def _split_sentences(rows: Sequence[Cells]) -> list[Cells]:
             split += [[f"- {name}"] for name in _divide_fully([listed], at_last_and=True)]
         else:
             split.append(row)
-    return split
+    return [row for row in split if any(map(_has_letters, row))]
 
 
 def _divide_fully(parts: Sequence[str], *, at_last_and: bool) -> list[str]:

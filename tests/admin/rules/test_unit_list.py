@@ -203,6 +203,12 @@ def test_a_name_gives_code_kind_and_number():
     assert describe_cluster("Khối Nội chính 2026")["short_name"] == "KTĐ"
 
 
+def test_a_part_of_a_sentence_without_letters_is_no_unit():
+    units = read_units(split_pasted("Water Board, 2, City Library,, 3"))
+
+    assert [unit.name for unit in units] == ["Water Board", "City Library"]
+
+
 @settings(derandomize=True, max_examples=2 * settings.default.max_examples)
 @given(st.text(st.sampled_from("\n\t|;.-( 1aĐố\0\u200b") | st.characters(), max_size=200))
 def test_any_text_gives_clean_names(text):
