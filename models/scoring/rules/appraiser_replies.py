@@ -205,8 +205,10 @@ _SHORT = 5
 """So few words around a figure are no reason."""
 _AS_DECLARED = _compile_pattern(rf"{match_any('như')}(?: \w+){{1,2}} {match_any('tự chấm')}")
 _GIVING_BACK = _compile_pattern(
-    rf"{match_any('trả lại|cho lại|cộng lại|cho đủ|nâng lên|tăng lên')}\s+{_AMOUNT.pattern}"
+    rf"{match_any('trả lại|cho lại|cộng lại|cho đủ|nâng lên|tăng lên|cộng lên')}"
+    rf"\s+{_AMOUNT.pattern}"
 )
+_LOWERING = _compile_pattern(rf"{match_any('giảm|hạ|bớt')} {match_any('xuống')} {_AMOUNT.pattern}")
 _RETURNING = _compile_pattern(
     rf"(?<!bị )(?<!bi ){match_any('trả lại')}(?: {match_any('cho họ|cho đơn vị')})? "
     rf"{_AMOUNT.pattern}{_CLAUSE_END.pattern}"
@@ -509,11 +511,20 @@ def _is_ordered(reply: str, difference: re.Match[str]) -> bool:
 
 def parse_points_or_difference(text: str) -> TypedReply | None:
     """Read the points of “trả lại 12 điểm”, which may be the new ones or a difference."""
+    return _read_ordered_amount(_GIVING_BACK, text, Stance.ACCEPTS)
+
+
+def parse_lowering(text: str) -> TypedReply | None:
+    """Read the points of “giảm xuống 2 điểm”, which may be the new ones or a cut."""
+    return _read_ordered_amount(_LOWERING, text, Stance.NONE)
+
+
+def _read_ordered_amount(order: re.Pattern[str], text: str, stance: Stance) -> TypedReply | None:
     reply = normalize("NFC", text).strip()[:WORDS_AT_MOST]
-    ordered = [match for match in _GIVING_BACK.finditer(reply) if _is_ordered(reply, match)]
+    ordered = [match for match in order.finditer(reply) if _is_ordered(reply, match)]
     if len(ordered) != 1:
         return None
-    return TypedReply(_format_amount(ordered[0]), _cut_points(reply, ordered[0]), Stance.ACCEPTS)
+    return TypedReply(_format_amount(ordered[0]), _cut_points(reply, ordered[0]), stance)
 
 
 def names_points(text: str) -> bool:

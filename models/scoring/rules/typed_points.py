@@ -31,6 +31,7 @@ from models.scoring.rules.appraiser_replies import (
     is_only_keeping,
     may_give_points,
     names_points,
+    parse_lowering,
     parse_points_and_reason,
     parse_points_or_difference,
     read_spoken_verdict,
@@ -305,8 +306,10 @@ def _read_statement(ruling: Ruling, text: str, judged: JudgedItem) -> TypedReply
     reply = parse_points_and_reason(rest, computed=judged.is_computed)
     if ruling.value and "/" in reply.value and not judged.is_computed:
         return TypedReply("", text)  # a reason that begins with a date
-    if difference is None and (rise := _read_rise(ruling, text, judged)):
-        return rise
+    if difference is None and (
+        question := _read_rise(ruling, text, judged) or _read_fall(ruling, text, judged)
+    ):
+        return question
     if difference is None and not reply.value and (total := _read_total(text, judged)):
         return total
     is_unread = difference is None and not reply.value and reply.stance is Stance.NONE
@@ -365,8 +368,8 @@ def _make_choice(base: Decimal, difference: Decimal) -> Choice:
 
 
 def _read_rise(ruling: Ruling, text: str, judged: JudgedItem) -> TypedReply | None:
-    """Offer “cho lại 2 điểm” as a rise too, if as the total it would lower a changed item."""
-    reply = parse_points_or_difference(text) if judged.former and judged.takes_difference else None
+    """Offer “cho lại 2 điểm” as a rise too, if as the total it would lower the item."""
+    reply = parse_points_or_difference(text) if judged.takes_difference else None
     points = _parse_or_none(reply.value) if reply else None
     present = ruling.points if ruling.value else judged.points
     if reply is None or not points or present is None or points == judged.declared:
@@ -374,6 +377,17 @@ def _read_rise(ruling: Ruling, text: str, judged: JudgedItem) -> TypedReply | No
     if points >= present or present + points > judged.item.highest:
         return None
     return replace(reply, value="", choices=(_make_choice(present, points), Choice(reply.value)))
+
+
+def _read_fall(ruling: Ruling, text: str, judged: JudgedItem) -> TypedReply | None:
+    """Offer “giảm xuống 2 điểm” as a cut too, if as the total it would take most of the points."""
+    reply = parse_lowering(text) if judged.takes_difference else None
+    points = _parse_or_none(reply.value) if reply else None
+    if reply is None or not points or judged.points is None or 2 * points >= judged.points:
+        return None
+    cut = PointsDelta(-points, is_further=False, is_restated=False)
+    cuts = [_make_choice(base, cut.points) for base in _list_bases(ruling, cut, judged)]
+    return replace(reply, value="", choices=(*cuts, Choice(reply.value)))
 
 
 def _read_total(text: str, judged: JudgedItem) -> TypedReply | None:

@@ -118,6 +118,10 @@ def test_any_wording_after_any_changes_gives_the_meant_points_or_offers_them(loa
         ((30, 26), "", "bỏ trừ 2 điểm", ["28", "24"]),
         ((30, 26), "", "cho lại 2 điểm", ["28", "2"]),
         ((30, 26), "", "nâng lên 2 điểm", ["28", "2"]),
+        ((30,), "", "tăng lên 2 điểm", ["32", "2"]),
+        ((30, 26), "", "cộng lên 2 điểm", ["28", "2"]),
+        ((30,), "", "giảm xuống 2 điểm", ["28", "2"]),
+        ((30, 26), "", "ha xuong 2 diem", ["28", "24", "2"]),
         ((30, 2), "", "trừ 4 điểm", ["26"]),
         ((30, 26, 24), "", "chỉ trừ thêm 1", ["25", "23"]),
         ((30, 26), "24", "trừ thêm 1 thôi", ["25", "23"]),
@@ -136,6 +140,9 @@ def test_only_possible_results_are_offered(loaded, history, proposed, text, offe
         ((30, 26), "nâng lên 28 điểm", "28"),
         ((30, 26), "chỉ trừ 2 điểm, còn 28", "28"),
         ((30, 26, 30), "trừ 2 điểm", "28"),
+        ((30, 26), "giảm xuống 24 điểm", "24"),
+        ((30, 26), "giảm xuống còn 2 điểm", "2"),
+        ((30, 26), "hạ xuống 0 điểm", "0"),
     ],
 )
 def test_an_amount_with_one_reading_is_calculated(loaded, history, text, value):
@@ -156,6 +163,14 @@ def test_an_amount_takes_the_place_of_a_retracted_change(loaded, history, text, 
     ruling = amend_points(Ruling(), text, judge(loaded, *history).retract_last_change())
 
     assert (ruling.value, [choice.value for choice in ruling.choices]) == (value, offered)
+
+
+@pytest.mark.parametrize("read", [read_as_change, read_as_answer, read_as_objection, read_as_order])
+def test_points_that_may_be_the_total_or_the_cut_are_asked_for(loaded, read):
+    ruling = read("giảm xuống 2 điểm vì thiếu sổ", judge(loaded, 30), loaded)
+
+    choices = (Choice("28", "30 − 2"), Choice("2"))
+    assert ruling == Ruling("", "thiếu sổ", lacks_points=True, choices=choices)
 
 
 def test_the_question_stays_open_while_a_reason_is_added(loaded):
