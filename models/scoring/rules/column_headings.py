@@ -18,10 +18,10 @@ _ADJUSTMENTS = re.compile(
     rf"|\b({DEDUCTION.en}|{BONUS.en})\b"
 )
 """Points that are taken off, missed or added: “điểm trừ”, “điểm chưa đạt”, “điểm thưởng”."""
-_APPRAISER = r"(cum|khoi|hoi dong|to|doan|cap tren|thuong truc)"
+_APPRAISER = r"(cum|khoi|hoi dong|to|doan|cap tren|thuong truc|ban tdkt|^so(?= cham))"
 _APPRAISALS = re.compile(
     r"tham dinh|cham cheo|phuc tra|thong nhat|\bdiem (td|chinh thuc|(duoc )?(phe )?duyet)\b"
-    rf"|\b{_APPRAISER}( (?!tu )\S+)? (cham|danh gia)\b|\b((?<!co )so|ban (?!tu )\S+) cham\b"
+    rf"|\b{_APPRAISER}( (?!tu )\S+)? cham\b|\b{_APPRAISER}( truong| tdkt)? danh gia\b"
     rf"|\bdiem (cham |danh gia )?cua {_APPRAISER}\b"
     r"|apprais|assessor|reviewer|verified|agreed"
 )
@@ -33,6 +33,19 @@ _OTHER_FIGURES = re.compile(
     r"|^(chi tieu|ke hoach|trong so|targets?)\b"
 )
 """What the criteria state: “điểm chuẩn”, “chỉ tiêu”."""
+_OWN_HEADING = re.compile(
+    r"(diem (do |cua )?(don vi |co quan |co so |dia phuong |(?!cum |khoi )\S+ )?)?"
+    r"\btu (cham|danh gia|cho|nhan)\b( diem(?=$| (ghi chu|ly do|giai trinh|minh chung|tai lieu)))?",
+    re.MULTILINE,
+)
+"""The whole heading of her column: “điểm do xã tự chấm”."""
+_ABOUT_SCORING = re.compile(
+    r"\b(cach( thuc)?|phuong phap|huong dan|quy dinh|can cu|ho so|tai lieu) (cham|tinh|cho)"
+    r"( diem)?\b|\bdiem (bi )?(tru|cong(?! nhan)|thuong(?! truc)|phat)\b"
+    r"|\b(tru|cong|mat|thoi) diem\b|\(diem\)"
+)
+"""Headings that speak of points, above a column without whole scores: “cách chấm điểm”."""
+_POINTS = re.compile(r"\b(diem|cham)\b")
 _RESULTS = re.compile(r"^(ket qua|thuc hien|t[yi] le|so luong|results?)\b")
 _LAST_YEAR = re.compile(r"\b(nam|ky) (truoc|ngoai)\b|\b(last|previous) (year|period)\b")
 _YEAR = re.compile(r"(?:^|(?<!cham )\bdiem )(?:nam )?(20[0-9]{2})\b(?! ?[-–/] ?[0-9])")
@@ -61,9 +74,22 @@ def may_head_appraisal(words: str) -> bool:
     That holds even if they name self-scores too, unless they only ask for these to be appraised.
     """
     lines = [fold_text(line) for line in words.splitlines()]
-    if mentions_self_scores(words):
-        lines = [line for line in lines if _OTHER_FIGURES.search(line) or not _ADDRESS.search(line)]
-    return names_appraisals(" ".join(lines))
+    if not mentions_self_scores(words):
+        return names_appraisals(" ".join(lines))
+    headings = "\n".join(filter(_may_be_heading, lines))
+    return names_appraisals(headings) or _names_second_score_column(headings)
+
+
+def _may_be_heading(line: str) -> bool:
+    return bool(_OTHER_FIGURES.search(line)) or not (_ADDRESS.search(line) or is_title(line))
+
+
+def _names_second_score_column(headings: str) -> bool:
+    """Return whether the headings after the maxima name her points and others, by any name."""
+    start = max((match.end() for match in _OTHER_FIGURES.finditer(headings)), default=len(headings))
+    others, own_count = _OWN_HEADING.subn("|", headings[start:])
+    others = _ABOUT_SCORING.sub("|", others)
+    return own_count > 0 and bool(_POINTS.search(others))
 
 
 def names_results(heading: str) -> bool:

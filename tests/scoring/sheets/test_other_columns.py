@@ -26,6 +26,7 @@ APPRAISALS = (
     *("Điểm thẩm định", "Điểm TĐ", "Cụm chấm", "Điểm của Cụm", "Điểm Hội đồng đánh giá"),
     *("Ban TĐKT chấm", "Điểm chấm của Khối trưởng", "Thường trực chấm", "Điểm được duyệt"),
 )
+OTHERS_POINTS = ("Điểm cụm", "Điểm bình xét", "Phòng Nội vụ chấm", "Huyện chấm", "Điểm công nhận")
 MISSED = ("Điểm chưa đạt", "Số điểm không đạt", "Điểm còn thiếu")
 COLUMN = "36\n27\n10\n8\n9"
 
@@ -36,7 +37,7 @@ def paste_two_columns(headings, filled, way):
     return read_pieces([write_text([(*CRITERIA_HEADINGS, *headings), *rows], way)], TABLE)
 
 
-@pytest.mark.parametrize("appraisal", APPRAISALS)
+@pytest.mark.parametrize("appraisal", [*APPRAISALS, *OTHERS_POINTS])
 @pytest.mark.parametrize("way", SEPARATORS)
 def test_an_appraisal_beside_her_empty_column_gives_no_points(appraisal, way):
     assert paste_two_columns((appraisal, OWN), appraisal, way).filled.answers == {}
@@ -51,6 +52,13 @@ def test_her_points_beside_an_empty_appraisal_are_asked_for_if_the_columns_are_l
     pasted = paste_two_columns(("Điểm thẩm định", OWN), OWN, way)
 
     assert (list_points(pasted.filled), pasted.is_doubtful) == (points, not points)
+
+
+@pytest.mark.parametrize("own", [OWN, "Điểm do xã tự chấm", "Tự chấm điểm"])
+@pytest.mark.parametrize("other", ["Ghi chú", "Cách chấm điểm", "Hồ sơ chấm điểm", "Điểm trừ"])
+@pytest.mark.parametrize("way", ["spaces", "lines"])
+def test_her_points_are_read_beside_a_column_without_scores(own, other, way):
+    assert list_points(paste_two_columns((other, own), own, way).filled) == SHORT_POINTS
 
 
 @pytest.mark.parametrize("own", [OWN, "Cụm tự chấm", "Đoàn tự đánh giá", "Sở tự chấm"])
@@ -68,7 +76,13 @@ def test_a_lone_column_of_other_points_is_refused(above):
         read_pasted_column(f"{above}\n4\n3\n0\n2\n1", TABLE)
 
 
-@pytest.mark.parametrize("above", ["Điểm đạt", "Em gửi điểm tự chấm để cụm thẩm định"])
+@pytest.mark.parametrize(
+    "above",
+    [
+        *("Điểm đạt", "Em gửi điểm tự chấm để cụm thẩm định", "Bảng tự chấm điểm (để thẩm định)"),
+        *("Em gửi bản đã chấm", "Xin lỗi em gửi hồ sơ chậm", "Trường Đoàn Kết đánh giá thi đua"),
+    ],
+)
 def test_her_lone_column_is_read(above):
     assert list_points(read_pasted_column(f"{above}\n{COLUMN}", TABLE)) == SHORT_POINTS
 
