@@ -13,11 +13,12 @@ from bot.files.criteria_conversion import convert_own_table
 from bot.system.refusals import UnsettledError
 from handlers.toolkit.i18n import translator
 from models.criteria.queries import read_table_document
+from models.criteria.rules.table import read_table
 from models.criteria.rules.transcript.structure.tables import find_criteria_tables
 from models.criteria.tables import CriteriaSet, Transcription
 from tests.admin.clerk import Clerk, served
 from tests.criteria.criteria_talk_helpers import sends
-from tests.criteria.rules.own_rows import HEADINGS, PARTS, SHAPE, make_rows, shape
+from tests.criteria.rules.own_rows import HEADINGS, PARTS, SHAPE, TOTAL, make_rows, shape
 from tests.databases import CLUSTER
 
 QUESTION = "Tệp có nhiều bảng. Lấy bảng nào?"
@@ -108,6 +109,33 @@ def test_a_terminal_chooses_a_table(write, answer, expected):
         return next(at for at, label in enumerate(answers) if label.startswith(answer))
 
     assert shape(convert(write(), ask)) == expected
+
+
+def convert_all(tabs):
+    return read_table(convert(write_workbook(tabs), lambda _, answers: answers.index(ALL)))
+
+
+@pytest.mark.parametrize("main", [PARTS, f"\n{SHORT}"], ids=["parts", "flat"])
+@pytest.mark.parametrize(("tab", "title"), [("Điểm thưởng", ""), ("Sheet2", "ĐIỂM THƯỞNG")])
+def test_a_tab_of_bonuses_joins_as_bonuses(main, tab, title):
+    bonuses = f"{title}\n{HEADINGS}\n1 | Có sáng kiến | 3\n2 | Có mô hình mới | 2"
+    table = convert_all({"Tiêu chí": f"{HEADINGS}{main}\n{TOTAL}", tab: bonuses})
+
+    assert [(item.name_vi, item.max) for item in table.bonus.items] == [
+        ("Có sáng kiến", 3),
+        ("Có mô hình mới", 2),
+    ]
+
+
+def test_a_joined_part_is_named_by_its_title_or_else_by_its_tab():
+    first = f"CÔNG TÁC NGHIỆP VỤ\n{HEADINGS}\n1 | Thu thuế | 40\n2 | Quyết toán | 20\n| Tổng | 60"
+    second = f"{HEADINGS}\n1 | Chi bộ | 25\n2 | Chi đoàn | 15\n| Tổng | 40"
+    table = convert_all({"Sheet1": first, "Đoàn thể": second})
+
+    assert [(part.name_vi, part.max) for part in table.parts] == [
+        ("CÔNG TÁC NGHIỆP VỤ", 60),
+        ("Đoàn thể", 40),
+    ]
 
 
 def test_without_a_terminal_the_tables_are_named():

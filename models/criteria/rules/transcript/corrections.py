@@ -58,6 +58,7 @@ from models.criteria.rules.transcript.structure.tables import (
     choose_columns,
     clean_rows,
     find_tables,
+    name_part,
     name_table,
     transcribe_table,
 )
@@ -204,7 +205,7 @@ def read_corrected(file: Sequence[FileRow], corrections: Corrections = ()) -> Fi
     names = [name_table(found, blocks, rows) for found in blocks]
     named = marks.get("table", "0")
     named = named if named == ALL_TABLES else str(min(int(named), len(tables) - 1))
-    block, body = _join_all(blocks, names, rows) if named == ALL_TABLES else tables[int(named)]
+    block, body = _join_all(blocks, rows) if named == ALL_TABLES else tables[int(named)]
     others = [other for other in blocks if other is not block]
     known = {grid.end: grid for other in blocks for grid in other.grids}
     grids = [known.get(grid.end, grid) for grid in list_grids(rows)]
@@ -261,9 +262,8 @@ def read_corrected(file: Sequence[FileRow], corrections: Corrections = ()) -> Fi
     )
 
 
-def _join_all(
-    blocks: Sequence[Block], names: Sequence[str], rows: Sequence[FileRow]
-) -> tuple[Block, TableBody]:
+def _join_all(blocks: Sequence[Block], rows: Sequence[FileRow]) -> tuple[Block, TableBody]:
+    names = [name_part(block, blocks, rows) for block in blocks]
     block = join_tables(blocks, names, rows)
     return block, _read_marked(block, rows, ())
 

@@ -22,6 +22,7 @@ from models.criteria.rules.transcript.structure.columns import (
     read_headings,
 )
 from models.criteria.rules.transcript.structure.row_numbers import (
+    HEADING,
     RowNumber,
     are_linked,
     parse_row_number,
@@ -84,11 +85,19 @@ def find_blocks(rows: Sequence[FileRow]) -> list[Block]:
 
 
 def join_tables(blocks: Sequence[Block], names: Sequence[str], rows: Sequence[FileRow]) -> Block:
-    """Make one table of several. If each counts its rows from 1, each becomes a part."""
+    """Make one table of several. If each counts its rows from 1, each becomes a part.
+
+    A table whose name speaks of bonuses or deductions stands below that name in any case.
+    """
     are_parts = all(entry.line.number in ("", "1") for x in blocks for entry in x.entries[:1])
     joined = Block(blocks[0].start, blocks[-1].end, [], headed=blocks[0].headed)
     for block, name in zip(blocks, names, strict=True):
-        if are_parts:
+        # A heading such as “Điểm thưởng” has been read as the end of the table before it.
+        is_headed = any(
+            entry.column < 0 and is_bonus_or_deduction(entry.line.name)
+            for entry in joined.entries[-1:]
+        )
+        if (are_parts or is_bonus_or_deduction(name)) and not is_headed:
             heading = _make_part_heading(block, name, rows)
             joined.entries.append(heading)
             joined.start = min(joined.start, heading.row.at)
@@ -104,7 +113,7 @@ def _make_part_heading(block: Block, name: str, rows: Sequence[FileRow]) -> Unpl
     entry = _read_paragraph(above) if above and above.sheet == rows[block.start].sheet else None
     if entry and entry.line.number.isupper():
         return replace(entry, column=-1)
-    return UnplacedLine(Line(0, "", name), RowNumber(), FileRow((), at=block.start), -1)
+    return UnplacedLine(Line(0, "", name), RowNumber("", HEADING), FileRow((), at=block.start), -1)
 
 
 def read_prose(rows: Sequence[FileRow]) -> Block:

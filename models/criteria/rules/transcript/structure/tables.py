@@ -332,6 +332,12 @@ def name_table(block: Block, blocks: Sequence[Block], rows: Sequence[FileRow]) -
     return f"{name} · {year}" if year and str(year) not in name else name
 
 
+def name_part(block: Block, blocks: Sequence[Block], rows: Sequence[FileRow]) -> str:
+    """Name a table that becomes a part: by its own title, or else by its tab or its first line."""
+    title, _ = _find_title(rows, block.start, _find_previous_end(block, blocks))
+    return title or rows[block.start].sheet or name_table(block, blocks, rows)
+
+
 def _find_previous_end(block: Block, blocks: Sequence[Block]) -> int:
     return max((other.end for other in blocks if other.end <= block.start), default=0)
 
