@@ -8,7 +8,10 @@ from handlers.scoring.wording.item_points import format_out_of, sign_figure
 from handlers.toolkit.i18n import translator
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.table import read_table
+from models.scoring.actions.explanations import explain_item
+from models.scoring.tables import Appraisal
 from tests.criteria.rules.criteria_tables import document_of
+from tests.scoring.period_changes.steps import WHY, as_unit, find_place, read_sheet
 from tests.scoring.sheets.filled_tables import open_own_table
 
 UNIT = "Kho bạc"
@@ -55,3 +58,20 @@ async def test_the_appraiser_sees_what_is_taken_off(stage):
 
     assert "−2" in head.card
     assert "−3" in head.card
+    assert head.buttons[0] == "✅ Lưu mục T.1: −3"
+
+
+async def test_an_answer_offers_the_units_own_deduction_with_its_minus(stage):
+    period = open_own_table(stage, DOCUMENT)
+    head = await stage.head()
+    period.submit_all({at: {"T.1": Answer(Decimal(2))} for at in range(8)})
+    period.close()
+    period.appraise_all({find_place(period): {"T.1": ("3", WHY)}})
+    sheet_id = read_sheet(period).id
+    as_unit(period, explain_item, sheet_id, "T.1", WHY)
+    await head.tap_data("appraisal.exchange:1")
+    await head.send("Giải trình hợp lý")
+    await head.tap("−2 điểm")
+    await head.tap("Gửi trả lời")
+
+    assert stage.rows(Appraisal, sheet_id=sheet_id, code="T.1")[0].points == 2

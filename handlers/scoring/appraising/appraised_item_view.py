@@ -37,7 +37,7 @@ from handlers.scoring.rulings.typed_points_view import (
     write_fewer_points,
 )
 from handlers.scoring.sheets.attachments.evidence_words import list_reuse_warnings
-from handlers.scoring.wording.item_points import format_item_points
+from handlers.scoring.wording.item_points import format_item_points, sign_figure
 from handlers.scoring.wording.item_view import (
     describe_declaration,
     format_answer,
@@ -241,7 +241,8 @@ def propose_points(
         Entry(t("New appraisal"), read_back or ruling.value or "?", note=ruling.reason),
         *list_warnings(warn_of_uncounted(view, [item], t)),
     )
-    label = t("✅ Save %(code)s: %(value)s", code=item.label, value=ruling.value)
+    signed = sign_figure(item.state.item, ruling.value)
+    label = t("✅ Save %(code)s: %(value)s", code=item.label, value=signed)
     save = button(label, "appraisal.save", *args, ruling.stamp, style="primary")
     back = make_back_row(t, "appraisal.item", *args[:2])
     screen = compose(
@@ -426,7 +427,7 @@ def ask_answered_points(
     question = ask_for_points(item.state.item, t)
     screen = _compose_answer(view, item, explanation, ruling, entries, question, t)
     requested = "" if item.computed or item.declared is None else write_figure(item.declared)
-    return offer_points(screen, list_answer_buttons(ruling.choices, requested, t))
+    return offer_points(screen, list_answer_buttons(item.state.item, ruling.choices, requested, t))
 
 
 def confirm_answer(

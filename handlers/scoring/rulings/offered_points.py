@@ -8,11 +8,13 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
+from handlers.scoring.wording.item_points import sign_figure
 from handlers.toolkit import on
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.route import unpack
 from handlers.toolkit.screen import Button, Screen, button
 from handlers.toolkit.turn import Turn
+from models.criteria.rules.table import Item
 from models.scoring.rules.appraiser_replies import Choice
 from models.shared.refusals import StaleCard
 
@@ -33,11 +35,15 @@ def _name_choice(choice: Choice, t: Translator) -> Markup:
     return points + f" ({choice.working})" if choice.working else points
 
 
-def list_answer_buttons(choices: Sequence[Choice], requested: str, t: Translator) -> list[Button]:
+def list_answer_buttons(
+    item: Item, choices: Sequence[Choice], requested: str, t: Translator
+) -> list[Button]:
     """Return the buttons that decide a request: the choices or the `requested` points, and no."""
-    if requested and not choices:
-        choices = [Choice(requested)]
-    return [*list_choice_buttons(choices, t), button(t("Keep the points"), _CHOOSE, _KEEP)]
+    offers = list_choice_buttons(choices, t)
+    if requested and not offers:
+        label = t("%(points)s points", points=sign_figure(item, requested))
+        offers = [button(label, _CHOOSE, requested)]
+    return [*offers, button(t("Keep the points"), _CHOOSE, _KEEP)]
 
 
 def offer_points(screen: Screen, buttons: Sequence[Button]) -> Screen:

@@ -352,7 +352,7 @@ def ask_answered_points(objection: Objection, item: Item, ruling: Ruling, t: Tra
     # A result is free text, which no button can carry.
     proposed = Ruling(objection.typed).points if not isinstance(item.rule, Compared) else None
     requested = "" if proposed is None else write_figure(proposed)
-    return offer_points(screen, list_answer_buttons(ruling.choices, requested, t))
+    return offer_points(screen, list_answer_buttons(item, ruling.choices, requested, t))
 
 
 def render_objection_letter(objection: Objection, t: Translator) -> Screen:
