@@ -20,7 +20,7 @@ from handlers.intents.fields.unconfirmed_text_view import APPEND, CONFIRM
 from handlers.intents.parsing.sentence_types import (
     LONGEST_ANSWER,
     ControlWord,
-    grade_reply,
+    begins_with_no,
     match_control_phrase,
 )
 from handlers.intents.request import extract_meaningful_words
@@ -111,11 +111,13 @@ def confirm_joining(turn: Turn, buttons: Sequence[Button]) -> TypedPress | None:
     A yes does not say who is joining, so that question is put again.
     """
     answers = [x for x in buttons if on.get_traits(x.to).joins]
-    if not answers or len(turn.text) > LONGEST_ANSWER or "?" in turn.text:
+    if not answers or "?" in turn.text:
         return None
 
-    if grade_reply(turn.text) is Grade.NO:
+    if begins_with_no(turn.text):  # the code stays valid, so declining loses nothing
         return TypedPress("join.decline")
+    if len(turn.text) > LONGEST_ANSWER:
+        return None
     if not _confirms(Sentence.read(turn.text).drop("là"), _THAT_IS_ME):
         return None
     if len(answers) > 1:

@@ -5,6 +5,7 @@ from itertools import count, product
 
 import pytest
 
+from handlers.intents.parsing.sentence_types import begins_with_no
 from models.admin.actions.invitations import invite_members
 from models.people import access, tables
 from models.people.actions import mandates, person_moves
@@ -309,7 +310,13 @@ async def test_a_typed_no_declines_each_question_about_a_code(stage, cluster):
     for login, answers in (
         (stranger, ["không"]),
         (stranger, ["Dạ không phải ạ"]),
+        (stranger, ["không phải, tôi ở phòng Văn hóa"]),
+        (
+            stranger,
+            ["Dạ, không phải tôi đâu. Tôi ở phòng Văn hóa, có người gửi nhầm mã này"],
+        ),
         (head, ["không"]),
+        (head, ["không, tôi chỉ thử thôi"]),
         (head, ["đúng", "ko"]),
     ):
         await login.open_link(code)
@@ -319,6 +326,11 @@ async def test_a_typed_no_declines_each_question_about_a_code(stage, cluster):
         assert UNUSED in login.read()
 
     assert cluster.list_holdings() == before
+
+
+@pytest.mark.parametrize("text", ["không biết", "không sai, tôi đây", "đúng, không phải ai khác"])
+def test_a_negation_that_is_no_answer_declines_nothing(text):
+    assert not begins_with_no(text)
 
 
 async def test_a_mistyped_letter_in_zalo_does_not_cost_a_member_the_question(stage, url):

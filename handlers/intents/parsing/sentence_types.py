@@ -11,6 +11,7 @@ from models.shared.vocabulary import (
     MILD,
     ONLY_THANKS,
     OPENING,
+    PERSON,
     PLAIN_NO,
     PLAIN_YES,
     POLITE,
@@ -84,6 +85,15 @@ def match_control_phrase(words: Words) -> ControlWord | None:
 def grade_reply(text: str) -> Grade:
     """Return the grades of a message that is only a yes or no, however it is spelt."""
     return grade_answer(Sentence.read(text).line) if len(text) <= LONGEST_ANSWER else Grade(0)
+
+
+def begins_with_no(text: str) -> bool:
+    """Say whether a text's first clause is a plain no: “không phải, tôi ở phòng khác”."""
+    if grade_reply(text) is Grade.NO:
+        return True
+    clauses = Sentence.read(text[:LONGEST_ANSWER]).drop(OPENING).split(f"[,;:]|{PERSON}")
+    first = next(clauses, None)
+    return first is not None and grade_answer(first.line) is Grade.NO
 
 
 def is_plain_yes(text: str) -> bool:
