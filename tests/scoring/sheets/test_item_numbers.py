@@ -85,6 +85,18 @@ def test_a_key_is_read_within_the_part_in_view(table, in_view, key, meant):
     assert " ".join(item.code for item in items) == meant
 
 
+@pytest.mark.parametrize("beside", [0, 1])
+@pytest.mark.parametrize(("key", "meant"), [("6", ["T.6"]), ("1", ["I.1"]), ("7", [])])
+def test_a_number_that_only_a_deduction_has_means_that_deduction(beside, key, meant):
+    rows = [make_row(number) | {"kind": "deduction"} for number in "126"]
+    sections = [make_row("I", "1", make_row("2", "1", "2"))]
+    document = make_criteria(sections=sections, deductions=make_row("T") | {"items": rows})
+    table = parse_stored_table(json.dumps(assign_unique_codes(document), default=str))
+
+    assert [item.code for item in table.list_meant(key, beside)] == meant
+    assert "T.2" not in [item.code for item in table.list_meant("2", beside)]
+
+
 @pytest.mark.parametrize("text", ["mục 4 được 3, mục 2 được 7", "4 được 3, 2 được 7"])
 def test_a_sentence_has_the_numbers_of_the_part_in_view(table, text):
     clauses = read_clauses(text, table, beside=table.number_of["II.1"])
