@@ -753,3 +753,12 @@ class PointsNeeded(Refusal):
     words = (
         "Nothing has been saved yet. Please type the item's new points (or result) and the reason."
     )
+
+
+@dataclass(eq=False)
+class DeductionNeeded(Refusal):
+    code: str
+    words = (
+        "Nothing has been saved yet. Please type how many points this item takes off in all, "
+        "for example “%(code)s 2 because …”."
+    )

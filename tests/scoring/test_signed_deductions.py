@@ -45,6 +45,26 @@ async def test_a_pasted_column_shows_what_is_taken_off(stage):
     assert "T.1: chưa chấm → trừ 2 điểm" in unit.card
 
 
+async def test_the_appraiser_names_a_deduction_by_its_printed_number(stage):
+    deductions = DOCUMENT["deductions"] | {"items": [DEDUCTION | {"code": "T.3"}]}
+    period = open_own_table(stage, DOCUMENT | {"deductions": deductions})
+    head = await stage.head()
+    period.submit_all({})
+    period.close()
+    await head.tap_data(f"appraisal.sheet:{period.sheet_of(UNIT)}")
+    await head.send("mục 3 trừ 2 vì vắng một buổi")
+
+    assert "−2 · vắng một buổi" in head.card
+
+    await head.send("trừ 1 điểm")
+
+    assert "“T.3 2 vì …”" in head.card
+
+    await head.send("T.3 3 vì vắng hai buổi")
+
+    assert "−3 · vắng hai buổi" in head.card
+
+
 async def test_the_appraiser_sees_what_is_taken_off(stage):
     period = open_own_table(stage, DOCUMENT)
     head = await stage.head()

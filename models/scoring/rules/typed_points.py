@@ -17,7 +17,7 @@ from models.criteria.rules.readings import compute_reading
 from models.criteria.rules.sentence_answers.answers import list_choices, read_worded_answer
 from models.criteria.rules.sentence_answers.sentences import write_figure
 from models.criteria.rules.table import CriteriaTable, Item
-from models.scoring.refusals import PointsNeeded
+from models.scoring.refusals import DeductionNeeded, PointsNeeded
 from models.scoring.rules.appraiser_replies import (
     BECAUSE,
     Choice,
@@ -122,17 +122,22 @@ class JudgedItem:
         return self.declared is not None and self.points == self.declared
 
     @property
+    def is_deduction(self) -> bool:
+        """Whether the figure that is typed for it is taken off the total."""
+        deductions = self.table.deductions.items if self.table.deductions else ()
+        return self.item in deductions and not self.is_computed
+
+    @property
     def takes_difference(self) -> bool:
         """Whether “trừ 2 điểm” has one meaning: of a deduction it might be more or less."""
-        deductions = self.table.deductions.items if self.table.deductions else ()
-        return not self.is_computed and self.item not in deductions
+        return not (self.is_computed or self.is_deduction)
 
 
 def amend_points(ruling: Ruling, text: str, judged: JudgedItem) -> Ruling | None:
     """Return the ruling with the points or the reason of a text; None if the text withdraws it.
 
     A first text without points becomes the value, so that the parser of points quotes it. Raises
-    PointsNeeded for a text that speaks of other points without naming them.
+    PointsNeeded or DeductionNeeded for a text that speaks of other points without naming them.
     """
     typed = text
     text = drop_same_reason(text) if ruling.reason else text
@@ -151,7 +156,7 @@ def amend_points(ruling: Ruling, text: str, judged: JudgedItem) -> Ruling | None
         reason = reply.reason if is_reason else earlier
         return Ruling(reply.value, reason, lacks_points=not reply.value, choices=reply.choices)
     if reply.stance is Stance.UNCLEAR:
-        raise PointsNeeded
+        raise DeductionNeeded(judged.item.label) if judged.is_deduction else PointsNeeded
     if ruling.may_change:
         return replace(ruling, reason=_choose_reason(ruling, reply))
     verdict = read_spoken_verdict(text, computed=judged.is_computed)
@@ -328,6 +333,10 @@ def _apply_difference(
     ruling: Ruling, difference: PointsDelta, judged: JudgedItem, reply: TypedReply
 ) -> TypedReply:
     """Give a reply the points that a difference leaves, or the choices if it has several bases."""
+    is_first = judged.points == 0 and not (judged.former or ruling.value)
+    if judged.is_deduction and is_first and difference.points < 0:
+        return replace(reply, value=write_figure(-difference.points))
+
     bases = _list_bases(ruling, difference, judged)
     if not bases or not judged.takes_difference:
         return TypedReply("", "", Stance.UNCLEAR)

@@ -9,7 +9,7 @@ import pytest
 from bot.files.import_export import SAMPLES, read_criteria
 from handlers.toolkit.i18n import translator
 from models.criteria.rules.table import read_table
-from models.scoring.refusals import PointsNeeded
+from models.scoring.refusals import DeductionNeeded
 from models.scoring.rules.appraiser_replies import Order, parse_appraisal_command, split_off_address
 from models.scoring.rules.typed_points import (
     JudgedItem,
@@ -124,10 +124,25 @@ def test_only_points_or_a_clear_no_decide_a_request(judged, before, text, expect
     assert amend_answer(before, text, judged, USUAL) == expected
 
 
+def test_a_first_cut_is_all_that_a_deduction_takes_off(judged):
+    item = judged.table.deductions.items[0]
+    unused = JudgedItem(judged.table, item, Decimal(0), Decimal(0))
+    lifted = JudgedItem(judged.table, item, Decimal(0), Decimal(3))
+
+    assert amend_points(Ruling(), "trừ 2 vì nộp chậm", unused) == Ruling("2", "nộp chậm")
+    for before, text, deduction in (
+        (Ruling(), "cộng 2 điểm", unused),
+        (Ruling("1"), "trừ 2 điểm", unused),
+        (Ruling(), "trừ 2 điểm", lifted),
+    ):
+        with pytest.raises(DeductionNeeded):
+            amend_points(before, text, deduction)
+
+
 def test_a_difference_is_not_guessed_for_a_deduction(judged):
     deduction = JudgedItem(judged.table, judged.table.deductions.items[0], Decimal(5))
 
-    with pytest.raises(PointsNeeded):
+    with pytest.raises(DeductionNeeded):
         amend_points(Ruling(), "trừ 2 điểm vì nộp chậm", deduction)
     assert amend_points(Ruling(), "2 vì nộp chậm", deduction) == Ruling("2", "nộp chậm")
 
