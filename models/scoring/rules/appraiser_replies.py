@@ -201,6 +201,10 @@ _DIFFERENCE = _compile_pattern(
 _RESTATING = _compile_pattern(match_any("vẫn|chỉ|giữ|thôi|thay vì|như cũ|still|only|just"))
 _GIVES = _compile_pattern(rf"{match_any('cho họ|cho|chấm|để|chốt|xuống')}\s+$")
 _GIVES_TO = _compile_pattern(rf"{match_any('cho')}(?:\s+[^\W\d]+){{1,3}}\s+$")
+_RECIPIENT = _compile_pattern(
+    rf"^ {match_any('cho')} (?:{match_any('đơn vị|cơ quan')}|[^\W\d]+)(?={_CLAUSE_END.pattern})"
+)
+"""Who gets the points that stand before it: “1 điểm cho phòng vì …”."""
 _SHORT = 5
 """So few words around a figure are no reason."""
 _AS_DECLARED = _compile_pattern(rf"{match_any('như')}(?: \w+){{1,2}} {match_any('tự chấm')}")
@@ -653,7 +657,8 @@ def _cut_points(reply: str, match: re.Match[str]) -> str:
     restating = match_any("giữ nguyên mức|giữ mức|still|just")
     cues = rf"{match_any('từ|from')} [0-9][0-9.,]*|{restating}|{_CHANGE}|{_CUE}|{_FILLER}"
     before = _compile_pattern(rf"(?:(?:{cues})\s*)+$").sub("", reply[: match.start()])
-    after = _compile_pattern(f"^{_TAIL}").sub("", reply[match.end() :]).strip(_EDGE)
+    after = _RECIPIENT.sub("", reply[match.end() :])
+    after = _compile_pattern(f"^{_TAIL}").sub("", after).strip(_EDGE)
     # What is left of the points' own clause, such as “vậy” or “cho họ”, is no part of the reason.
     head, comma, lead = before.rpartition(", ")
     before = head if comma and not _has_substance(lead) else before

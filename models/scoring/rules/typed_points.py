@@ -385,7 +385,9 @@ def _read_rise(ruling: Ruling, text: str, judged: JudgedItem) -> TypedReply | No
         return None
     if points >= present or present + points > judged.item.highest:
         return None
-    return replace(reply, value="", choices=(_make_choice(present, points), Choice(reply.value)))
+    rise = _make_choice(present, points)
+    accepts = parse_points_and_reason(text).stance is Stance.ACCEPTS  # and so means no further cut
+    return replace(reply, value="", choices=(rise,) if accepts else (rise, Choice(reply.value)))
 
 
 def _read_fall(ruling: Ruling, text: str, judged: JudgedItem) -> TypedReply | None:

@@ -122,6 +122,7 @@ def test_any_wording_after_any_changes_gives_the_meant_points_or_offers_them(loa
         ((30, 26), "", "cộng lên 2 điểm", ["28", "2"]),
         ((30,), "", "giảm xuống 2 điểm", ["28", "2"]),
         ((30, 26), "", "ha xuong 2 diem", ["28", "24", "2"]),
+        ((30, 26), "", "Đồng ý, trả lại 1 điểm cho phòng vì đã có quyết định", ["27"]),
         ((30, 2), "", "trừ 4 điểm", ["26"]),
         ((30, 26, 24), "", "chỉ trừ thêm 1", ["25", "23"]),
         ((30, 26), "24", "trừ thêm 1 thôi", ["25", "23"]),
@@ -181,3 +182,16 @@ def test_the_question_stays_open_while_a_reason_is_added(loaded):
 
     assert amend_points(asked, "thiếu biên bản", judged) == expected
     assert amend_answer(asked, "thiếu biên bản", judged, "") == expected
+
+
+@pytest.mark.parametrize(
+    ("text", "reason"),
+    [
+        ("Đồng ý, trả lại 1 điểm cho phòng vì đã có quyết định", "đã có quyết định"),
+        ("cộng 1 điểm cho đơn vị nhé, đã có quyết định", "đã có quyết định"),
+        ("cong 1 diem cho xa do da co quyet dinh", "da co quyet dinh"),
+        ("cộng 1 điểm cho sáng kiến mới", "cho sáng kiến mới"),
+    ],
+)
+def test_who_gets_the_points_is_no_part_of_the_reason(loaded, text, reason):
+    assert amend_answer(Ruling(), text, judge(loaded, 30, 26), "").reason == reason
