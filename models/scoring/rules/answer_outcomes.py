@@ -40,7 +40,7 @@ def add_answer(reason: str, answer: str) -> str:
     What does not fit is cut off, since the dispute keeps its whole answer.
     """
     earlier = reason.rstrip(". ")
-    joined = answer if earlier in answer else f"{earlier}; {answer}"
+    joined = answer if earlier in answer else f"{earlier} → {answer}"
     return joined if len(joined) <= WORDS_AT_MOST else joined[: WORDS_AT_MOST - 1] + "…"
 
 

@@ -65,14 +65,14 @@ def test_an_explanation_is_accepted_only_if_the_points_rise(
 @pytest.mark.parametrize(
     ("code", "appraised", "typed", "answer", "reason"),
     [
-        (PLAIN, "20", "25", "đã có sổ", f"{WHY}; đã có sổ"),
-        (PLAIN, "20", "12", "sổ ghi sai", f"{WHY}; sổ ghi sai"),
+        (PLAIN, "20", "25", "đã có sổ", f"{WHY} → đã có sổ"),
+        (PLAIN, "20", "12", "sổ ghi sai", f"{WHY} → sổ ghi sai"),
         (PLAIN, "20", "25", f"{WHY}, nay đã có sổ", f"{WHY}, nay đã có sổ"),
-        (PLAIN, "20", "25", "a" * 1000, f"{WHY}; {'a' * 1000}"[:999] + "…"),
+        (PLAIN, "20", "25", "a" * 1000, f"{WHY} → {'a' * 1000}"[:999] + "…"),
         (PLAIN, "20", "20", "đã xem sổ", WHY),
         (PLAIN, "20", "30", "đã có sổ", ""),
         (PLAIN, "20", "35", "đã có sổ", "đã có sổ"),
-        (COMPUTED, "50", "55", "đã có sổ", f"{WHY}; đã có sổ"),
+        (COMPUTED, "50", "55", "đã có sổ", f"{WHY} → đã có sổ"),
     ],
     ids=range(8),
 )
@@ -89,15 +89,15 @@ def test_a_change_that_answers_the_explanation_keeps_the_reason_too(flat):
     way.do(way.head, appraisal.change_item, PLAIN, "25", "đã có sổ", None)
 
     [row] = flat.rows(Appraisal, sheet_id=way.sheet_id, code=PLAIN)
-    assert (row.reason, flat.rows(Exchange)[0].answer) == (f"{WHY}; đã có sổ", "đã có sổ")
+    assert (row.reason, flat.rows(Exchange)[0].answer) == (f"{WHY} → đã có sổ", "đã có sổ")
 
 
 @pytest.mark.parametrize(
     ("code", "table", "cut", "typed", "reason"),
     [
-        (PLAIN, Agreed, "20", "25", f"{WHY}; đã có sổ"),
+        (PLAIN, Agreed, "20", "25", f"{WHY} → đã có sổ"),
         (PLAIN, Agreed, "20", "30", "đã có sổ"),
-        (COMPUTED, Appraisal, "50", "55", f"{WHY}; đã có sổ"),
+        (COMPUTED, Appraisal, "50", "55", f"{WHY} → đã có sổ"),
         (COMPUTED, Appraisal, "50", "60", "đã có sổ"),
     ],
 )
