@@ -422,6 +422,8 @@ class _Builder:
 
     def _describe_rules(self, row: RowReview) -> Iterator[str]:
         """Yield the examples of a row's rules; those of an item's bonus are named as such."""
+        if row.kind is RowKind.JOINED:  # the folded grid hides the rows' types
+            yield str(self.kinds[row.kind])
         for rule in row.rules:
             examples = summarize_rule(rule, self.t)
             if row.kind in STANDARD and rule.item.kind is RuleKind.BONUS:

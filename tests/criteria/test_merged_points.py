@@ -70,6 +70,7 @@ def test_the_grid_says_that_a_row_shares_its_points():
     grid = build_grid(review(write_workbook, "2 | Chi bộ | 30\n3 | Công đoàn |"), translator("vi"))
 
     assert grid.sections[0].rows[2].kind.present == "Chung điểm với dòng trên"
+    assert grid.sections[0].rows[2].cells[-1].text == "Chung điểm với dòng trên"
 
 
 @pytest.mark.parametrize(
