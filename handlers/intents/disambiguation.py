@@ -19,6 +19,7 @@ from handlers.toolkit.grammar.examples import ITEM, UNIT, load_matcher
 from handlers.toolkit.grammar.sentence import Sentence
 from handlers.voting.due_decisions.next_step import has_own_decisions
 from models.meetings.tables import MeetingKind
+from models.people.queries.logins import list_unrepresented_units
 from models.people.queries.questions_to_head import list_inquiries
 from models.scoring.rules.appraiser_replies import BECAUSE, restores_points, returns_points
 from models.shared.vocabulary import APPROVING, POLITE
@@ -46,6 +47,7 @@ _CHANGES_SCHEDULE = (
 )
 """The classifier takes these for quiet hours, a meeting's time or an order to remind now."""
 _OWN_BALLOT = f"(?:cho (?:tôi|mình)|let me) (?:bầu|{VOTE_VERB})"
+_INVITE = "mời|invite"
 _SHORTEST_MATTER = 4
 _TAKING_BACK = frozenset({"undo", "remove"})
 _OF_ENTRY = r"sao .+ (?:được|có|ra|còn) [0-9]\S*|(?:ghi|lưu)(?: lại| vào)? chưa"
@@ -167,6 +169,17 @@ def _moves_called_meeting(facts: Facts, sentence: Sentence) -> bool:
     if kind == MeetingKind.THEMATIC and not sentence.find(_MOVES_TO):
         return False
     return facts.find_coming(kind) is not None
+
+
+def may_invite_to_join(facts: Facts, sentence: Sentence) -> bool:
+    """Say whether “mời các đơn vị” names no occasion, while some unit has yet to join."""
+    if not sentence.find(_INVITE) or sentence.drop(f"{_INVITE}|{EVERYBODY}|{POLITE}|muốn").tokens:
+        return False
+    turn = facts.turn
+    return bool(
+        facts.look_up("invite")
+        and list_unrepresented_units(turn.session, facts.cluster, turn.now, turn.today)
+    )
 
 
 def speaks_of_voting(sentence: Sentence) -> bool:

@@ -8,7 +8,7 @@ from handlers.intents.classifier.features import FIELDS
 from handlers.intents.classifier.models import ANSWER, SURE, classify
 from handlers.intents.classifier.network import Guess
 from handlers.intents.commands.free_text import EVERYBODY
-from handlers.intents.disambiguation import STATES_CHOICE, choose_neighbour
+from handlers.intents.disambiguation import STATES_CHOICE, choose_neighbour, may_invite_to_join
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import LastQuestion, continues_last, find_follow_up
 from handlers.intents.interpretation import Request, read_as_intent
@@ -97,6 +97,9 @@ def _guess_intents(facts: Facts, sentence: Sentence, last: LastQuestion) -> list
             return [Guess("vote", 1.0), Guess(ANSWER, 0.0)]
         factors["vote"] = DECISIVE_WEIGHT
     odds = {label: x * factors.get(label, 1) for label, x in guesses}
+    if "call_meeting" in odds and may_invite_to_join(facts, sentence):
+        # Equal odds make the bot ask which invitation is meant.
+        odds["people"] = odds["call_meeting"] = (odds["people"] + odds["call_meeting"]) / 2
     total = sum(odds.values())
     return sorted(
         (Guess(label, x / total) for label, x in odds.items()), key=lambda x: -x.probability

@@ -3,6 +3,8 @@
 import pytest
 
 from models.meetings.tables import Meeting
+from models.people.queries.members import list_member_units
+from models.people.tables import Office
 from models.scoring.tables import PeriodCode
 from models.shared.dates import convert_to_local
 from models.shared.messaging_tables import Card
@@ -145,3 +147,23 @@ async def test_a_sheet_that_cannot_be_withdrawn_says_who_returns_it(stage):
     await open_by_words(stage, member, "withdraw my submission")
 
     assert member.card.startswith("Bảng đã nộp không rút lại được nữa.")
+
+
+@pytest.mark.parametrize(
+    "text", ["mời các đơn vị", "em mời các đơn vị giúp chị", "invite all units"]
+)
+async def test_an_invitation_may_be_to_join_while_units_are_missing(stage, text):
+    head = await stage.head()
+    await head.send(text)
+
+    assert {"Đơn vị, đại diện, mã mời", "Mời họp"} <= {*head.buttons}
+
+
+async def test_an_invitation_is_to_a_meeting_once_every_unit_has_joined(stage):
+    head = await stage.head()
+    for unit in stage.do(lambda session: list_member_units(session, 1, stage.clock().date())):
+        if Office.HEAD not in unit.offices:
+            await stage.joins(unit.name)
+    await head.send("mời các đơn vị")
+
+    assert "cuộc họp nào" in head.card
