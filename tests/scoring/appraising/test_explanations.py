@@ -75,7 +75,7 @@ async def test_a_unit_sees_what_differs_explains_with_a_file_and_is_answered(eit
     row = rows(either_stage, way)["I.1.1"]
     assert (row.points, row.reason, row.version) == (
         Decimal("93.50"),
-        "chưa đủ minh chứng; đã bổ sung quyết định",
+        "chưa đủ minh chứng → đã bổ sung quyết định",
         2,
     )
     letter = next(text for text in unit.texts if "Chấp nhận một phần giải trình" in text)
