@@ -1,14 +1,16 @@
 """A write-up: what the head says afterwards of a meeting that was held without the bot.
 
-It is only a draft. Recording it runs the actions of a live meeting, which do all the deciding.
+It decides nothing by itself. Once it is confirmed, the actions of a live meeting apply it.
 """
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
+from hashlib import sha256
 from typing import NamedTuple
 
+from models.shared.text import fold_text
 from models.voting.rules.motion import MotionKind
 
 
@@ -37,6 +39,39 @@ class Way(StrEnum):
     """It was not decided, and stays due."""
 
 
+class Sequel(StrEnum):
+    """What the hall made of a vote that missed its majority."""
+
+    DECLARED = "declared"
+    """It was declared won, by more than half of those present."""
+    SECOND_ROUND = "round"
+    NOBODY = "nobody"
+    """Nobody was elected, or nothing passed."""
+
+
+class StatedHonour(NamedTuple):
+    """An honour that was put to the hall for a unit."""
+
+    unit_id: int
+    name: str
+
+
+class HallVote(NamedTuple):
+    """One vote of a meeting. Each honour of each unit has its own."""
+
+    matter: HallMatter
+    honour: StatedHonour | None = None
+    round: int = 1
+
+    @property
+    def key(self) -> str:
+        """The name under which a write-up keeps its figures."""
+        if self.honour:
+            digest = sha256(fold_text(self.honour.name).encode()).hexdigest()
+            return f"{self.honour.unit_id}-{digest[:6]}"
+        return self.matter.value if self.round == 1 else f"{self.matter}{self.round}"
+
+
 class PointChange(NamedTuple):
     """An item's points as the hall changed them."""
 
@@ -55,7 +90,7 @@ class SignedPage(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class WriteUp:
-    """The head's answers so far. Units are given by their ids, and votes by `name_vote`."""
+    """The head's account of a meeting. Units are given by their ids, and votes by their keys."""
 
     draft_id: str
     held_at: datetime | None = None
@@ -66,8 +101,8 @@ class WriteUp:
     level: str = ""
     """The authority whose honours are proposed, if the cluster had not chosen one."""
     changes: tuple[PointChange, ...] = ()
-    honours: Mapping[int, str] = field(default_factory=dict)
-    """The honour codes that differ from the ranking's suggestion; empty for none."""
+    honours: tuple[StatedHonour, ...] | None = None
+    """All that were put to the hall; None until she has said."""
     is_ranking_checked: bool = False
     nominees: Mapping[HallMatter, tuple[int, ...]] = field(default_factory=dict)
     ways: Mapping[HallMatter, Way] = field(default_factory=dict)
@@ -75,6 +110,8 @@ class WriteUp:
     """Each vote's marks by unit. The others agreed, or chose none of several candidates."""
     slips: Mapping[str, Mapping[str, int]] = field(default_factory=dict)
     """Each vote's number of slips by mark, and those that were invalid or blank."""
+    sequels: Mapping[str, Sequel] = field(default_factory=dict)
+    """By the key of the first round."""
     contents: str = ""
     """The agreement's text as typed, if the bot has none."""
     unsigned: tuple[int, ...] = ()
@@ -82,20 +119,32 @@ class WriteUp:
     page: SignedPage | None = None
     is_signing_left: bool = False
     """Nobody signed at the meeting, or the photo is sent later."""
-    is_form_filled: bool = False
-    """The web app has had its form, and asks anything further one question at a time."""
-
-    @property
-    def needs_figures(self) -> bool:
-        """Whether some vote was not unanimous, so that its hands or slips must be given."""
-        has_choice = any(len(unit_ids) > 1 for unit_ids in self.nominees.values())
-        return has_choice or not {Way.HANDS, Way.SLIPS}.isdisjoint(self.ways.values())
 
     def get_way(self, matter: HallMatter) -> Way:
         """Return how a matter was decided; one of which nothing is said stays due."""
         return self.ways.get(matter, Way.LATER)
 
+    def list_votes(self) -> list[HallVote]:
+        """List the votes that were held, in their order."""
+        votes = []
+        for matter in HallMatter:
+            if self.get_way(matter) in (Way.AGREED, Way.LATER):
+                continue
+            if matter is HallMatter.HONOURS:
+                votes += [HallVote(matter, honour) for honour in self.honours or ()]
+            else:
+                votes.append(HallVote(matter))
+            if matter in ELECTIONS and self.sequels.get(matter) is Sequel.SECOND_ROUND:
+                votes.append(HallVote(matter, round=2))
+        return votes
 
-def name_vote(matter: HallMatter, unit_id: int) -> str:
-    """Return the key of a matter's vote; each unit's honour has its own."""
-    return str(unit_id) if matter is HallMatter.HONOURS else matter.value
+    def lacks_figures(self, vote: HallVote) -> bool:
+        """Say whether the hands or slips of a vote have yet to be given."""
+        way = self.get_way(vote.matter)
+        if way is Way.SLIPS:
+            return vote.key not in self.slips
+        return not self.is_unanimous(vote.matter) and vote.key not in self.hands
+
+    def is_unanimous(self, matter: HallMatter) -> bool:
+        """Say whether all hands were in favour. A choice among candidates always has figures."""
+        return self.get_way(matter) is Way.UNANIMOUS and len(self.nominees.get(matter, ())) <= 1
