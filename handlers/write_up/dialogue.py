@@ -1,44 +1,35 @@
-"""The routes of a write-up: ask what is not known, read everything back, and record it."""
+"""The routes of a write-up: ask what is not known, read everything back, and send it."""
 
 from dataclasses import replace
 
 from markupsafe import Markup
+from models.voting.actions.write_up.sending import send_write_up
+from models.voting.queries.write_up_plans import DECISIONS
 
 from handlers.meetings.venues import resembles_venue
-from handlers.pledges.agreement_files import store_signed_agreement_edition
 from handlers.toolkit import on
 from handlers.toolkit.field_kinds import OwnDraft, is_name
-from handlers.toolkit.forms_view import add_form_faults
 from handlers.toolkit.reply_words import Word
 from handlers.toolkit.screen import NO_WORDS, Screen
 from handlers.toolkit.turn import Turn
 from handlers.voting.due_decisions.words import explain_waiting, say_changed_meanwhile
 from handlers.voting.result_screens.write_up_news import show_write_up
-from handlers.write_up import answers, form, readers
-from handlers.write_up.answers import Question, Topic
-from handlers.write_up.draft import KEY, PastMeeting, load_past_meeting
+from handlers.write_up import answers, readers
+from handlers.write_up.draft import KEY, PastMeeting
+from handlers.write_up.loading import load_past_meeting
+from handlers.write_up.questions import Question, Topic, find_next_question, list_lines
 from handlers.write_up.questions_view import ask_question, introduce, render_obstacle
-from handlers.write_up.read_back import (
-    describe_recording,
-    hash_lines,
-    render_read_back,
-    render_refused,
-)
+from handlers.write_up.read_back import render_read_back
+from handlers.write_up.vote_answers import reopen_matter
 from models.meetings.queries.past_meeting import Occasion
-from models.meetings.tables import MeetingKind, is_written_up
-from models.pledges.queries.agreement import find_current_agreement_id
-from models.scoring.access import forget_sheets
+from models.meetings.tables import MeetingKind
 from models.shared.name_parsing import has_title_in_name
-from models.shared.refusals import Refusal
-from models.shared.savepoint import open_savepoint
-from models.voting.actions.write_up.closing import awaits_entry
-from models.voting.actions.write_up.recorder import rehearse_changes
-from models.voting.actions.write_up.recording import record_write_up
+from models.shared.refusals import Refusal, UnknownButton
 from models.voting.queries.decision_obstacles import Obstacle, find_obstacle
 from models.voting.queries.due_decisions import ReviewState
-from models.voting.queries.write_up import DECISIONS
-from models.voting.refusals import FiguresNeeded
-from models.voting.rules.write_up import HallMatter, SignedPage, name_vote
+from models.voting.queries.write_up import is_correctable
+from models.voting.refusals import LineNotRead, OutcomeChanged
+from models.voting.rules.write_up import ELECTIONS, HallMatter, SignedPage
 
 _SETTLED_BY_WRITE_UP = (None, Obstacle.LOCK, Obstacle.TABLE)
 
@@ -46,13 +37,13 @@ _SETTLED_BY_WRITE_UP = (None, Obstacle.LOCK, Obstacle.TABLE)
 def _show_other_screen(past: PastMeeting) -> Screen | None:
     """Show a meeting that takes no entry now, or what has to be settled before one."""
     turn = past.turn
-    meeting = past.stored
-    if meeting and meeting.closed_at:
-        return show_write_up(turn, meeting.id)
-    begun = past.begun
-    if begun and is_written_up(begun.meeting) and not awaits_entry(turn.session, begun):
-        return show_write_up(turn, begun.meeting_id)
-    return _show_obstacle(past, past.review) if past.review else None
+    sent = past.sent
+    is_closed = past.stored is not None and past.stored.closed_at is not None
+    if not is_correctable(turn.session, sent) if sent else is_closed:
+        return show_write_up(turn, *past.occasion)
+    if past.review is None or (sent and sent.applied):
+        return None
+    return _show_obstacle(past, past.review)
 
 
 def _show_obstacle(past: PastMeeting, review: ReviewState) -> Screen | None:
@@ -70,35 +61,34 @@ def _go_on(past: PastMeeting) -> Screen:
     """Ask the next question; when none is left, read the write-up back."""
     if screen := _show_other_screen(past):
         return screen
-    if question := answers.find_next_question(past):
-        is_new = past.turn.by_page and not past.draft.is_form_filled
-        return form.render_form(past, {}) if is_new else ask_question(past, question)
+    question = find_next_question(past)
+    return ask_question(past, question) if question else render_read_back(past)
 
-    # The page takes the photo at the read-back. A rehearsal finds the votes that lack figures.
-    signing = None if past.turn.by_page else answers.find_signing_question(past)
-    if signing and not past.final_draft.needs_figures:
-        return ask_question(past, signing)
-    try:
-        with rehearse_changes(past.turn.session):
-            meeting = record_write_up(past.recorder, past.occasion, past.final_draft)
-            lines = describe_recording(past, meeting)
-    except FiguresNeeded as needed:
-        vote = name_vote(HallMatter(needed.matter), needed.unit_id)
-        return ask_question(past, Question(Topic.COUNT, vote))
-    except Refusal as refusal:
-        return render_refused(past, refusal)
-    return ask_question(past, signing) if signing else render_read_back(past, lines)
+
+def _ask(past: PastMeeting, question: Question) -> Screen:
+    """Ask this question if the draft has its subject, and otherwise the next one."""
+    if _show_other_screen(past) or not answers.is_applicable(past, question):
+        return _go_on(past)
+    return ask_question(past, question, is_answered=find_next_question(past) is None)
+
+
+def _take_answer(past: PastMeeting, question: Question, text: str) -> Screen:
+    answered = answers.apply_text(past, question, text)
+    # The agreement may go on in the next message, which only that question takes.
+    if answered.draft.contents and answered.draft.contents != past.draft.contents:
+        return ask_question(answered, Question(Topic.SIGNING))
+    return _go_on(answered)
 
 
 @on.show("writeup.show", has_papers=True)
 def open_write_up(
     turn: Turn, cluster_id: int, kind: MeetingKind, year: int, meeting_id: int
 ) -> Screen:
-    """Begin a write-up, or go on with the unsent one."""
+    """Begin a write-up, go on with the unsent one, or read the sent one back to correct it."""
     past = load_past_meeting(turn, Occasion(cluster_id, kind, year, meeting_id))
     screen = _go_on(past)
-    is_first = KEY in screen.kept and screen.kept[KEY] != turn.kept.get(KEY)
-    return introduce(past, screen) if is_first else screen
+    is_first = KEY in screen.kept and turn.kept.get("occasion") != screen.kept["occasion"]
+    return introduce(past, screen) if is_first and past.sent is None else screen
 
 
 @on.show("writeup.ask")
@@ -113,24 +103,7 @@ def show_question(
 ) -> Screen:
     """Show one question."""
     past = load_past_meeting(turn, Occasion(cluster_id, kind, year, meeting_id))
-    return _show_other_screen(past) or ask_question(past, Question(topic, subject))
-
-
-@on.act("writeup.again", light=True)
-def ask_line_again(
-    turn: Turn,
-    cluster_id: int,
-    kind: MeetingKind,
-    year: int,
-    meeting_id: int,
-    topic: Topic,
-    subject: str,
-) -> Screen:
-    """Ask a line of the read-back again; a matter, with the way in which it was decided."""
-    past = load_past_meeting(turn, Occasion(cluster_id, kind, year, meeting_id))
-    if topic is not Topic.WAY:
-        return ask_question(past, Question(topic, subject))
-    return _go_on(answers.ask_again(past, answers.get_matter(subject)))
+    return _ask(past, Question(topic, subject))
 
 
 @on.act("writeup.pick", light=True, typable=True)
@@ -149,6 +122,9 @@ def take_choice(
     return _go_on(answers.apply_choice(past, Question(topic, subject), choice))
 
 
+# -- typed answers --------------------------------------------------------------------------------
+
+
 def _doubt_answer(
     turn: Turn, _cluster_id: int, _kind: MeetingKind, _year: int, _meeting_id: int, topic: Topic
 ) -> Markup:
@@ -163,7 +139,7 @@ def _doubt_answer(
 
 
 def _is_answer_on_chair(turn: Turn) -> bool:
-    name = turn.text.partition(",")[0]
+    name = readers.separate_title(turn.text).partition(",")[0]
     return is_name(replace(turn, text=name)) or has_title_in_name(name)
 
 
@@ -188,12 +164,16 @@ def _is_answer(
     try:
         past = load_past_meeting(turn, Occasion(cluster_id, kind, year, meeting_id))
         answers.apply_text(past, Question(topic, subject), turn.text)
-    except Refusal:
-        return False
+    except Refusal as refusal:
+        return isinstance(refusal, answers.REFUSED_ANSWERS)
     return True
 
 
-@on.text("writeup.answer", kind=OwnDraft(is_stored=True, doubt=_doubt_answer, claims=_is_answer))
+_ANSWER = OwnDraft(is_stored=True, doubt=_doubt_answer, claims=_is_answer)
+
+
+@on.text("writeup.answer", kind=_ANSWER)
+@on.text("writeup.contents", kind=replace(_ANSWER, is_content=True))
 def take_text(
     turn: Turn,
     cluster_id: int,
@@ -205,7 +185,7 @@ def take_text(
 ) -> Screen:
     """Put a typed answer into the draft."""
     past = load_past_meeting(turn, Occasion(cluster_id, kind, year, meeting_id))
-    return _go_on(answers.apply_text(past, Question(topic, subject), turn.text))
+    return _take_answer(past, Question(topic, subject), turn.text)
 
 
 @on.file("writeup.page")
@@ -215,41 +195,69 @@ def take_signed_page(
     """Put the photo of the signed agreement into the draft."""
     past = load_past_meeting(turn, Occasion(cluster_id, kind, year, meeting_id))
     upload = turn.require_upload()
-    return _go_on(past.amend(page=SignedPage(upload.sha256, upload.name), is_signing_left=False))
+    past = past.amend(page=SignedPage(upload.sha256, upload.name))
+    return _go_on(past.note(is_signing_left=False))
 
 
-@on.form("writeup.filled")
-def take_form(turn: Turn, cluster_id: int, kind: MeetingKind, year: int, meeting_id: int) -> Screen:
-    """Put the web app's form into the draft, or show it again with what is wrong."""
+# -- the read-back --------------------------------------------------------------------------------
+
+
+def _open_line(past: PastMeeting, line: Question) -> tuple[PastMeeting, Question]:
+    """Return the question that corrects a line, and the draft in which it can be asked."""
+    if line not in list_lines(past).values():
+        raise UnknownButton
+    if line.topic is not Topic.WAY:
+        return past, line
+    matter = HallMatter(line.subject)
+    topic = Topic.OFFICES if matter in ELECTIONS else Topic.RANKING
+    return reopen_matter(past, matter), Question(topic, matter)
+
+
+@on.act("writeup.again", light=True)
+def ask_line_again(
+    turn: Turn,
+    cluster_id: int,
+    kind: MeetingKind,
+    year: int,
+    meeting_id: int,
+    topic: Topic,
+    subject: str,
+) -> Screen:
+    """Ask a line of the read-back again. Its answer stays until she gives another."""
     past = load_past_meeting(turn, Occasion(cluster_id, kind, year, meeting_id))
-    if screen := _show_other_screen(past):
-        return screen
-    filled, refusals = form.fill_form(past, turn.filled)
-    if refusals:
-        texts = {key: turn.filled.get(key, "") for key in (*turn.filled, *refusals)}
-        return add_form_faults(form.render_form(past, texts), texts, refusals, turn.t)
-    return _go_on(filled.amend(is_form_filled=True))
+    return _ask(*_open_line(past, Question(topic, subject)))
+
+
+def _names_line(turn: Turn) -> bool:
+    """Claim a text that begins with a line's number: “1 8h ngày 7/1” is no invitation."""
+    return readers.split_off_line_number(turn.text) is not None
+
+
+@on.text("writeup.line", kind=OwnDraft(is_stored=True, claims=_names_line))
+def correct_line(
+    turn: Turn, cluster_id: int, kind: MeetingKind, year: int, meeting_id: int
+) -> Screen:
+    """Take “8 Thanh tra” as the answer to a line of the read-back; ask it for a number alone."""
+    past = load_past_meeting(turn, Occasion(cluster_id, kind, year, meeting_id))
+    number, text = readers.split_off_line_number(turn.text) or (0, "")
+    line = list_lines(past).get(number)
+    if line is None:
+        raise LineNotRead
+    past, question = _open_line(past, line)
+    return _take_answer(past, question, text) if text else _ask(past, question)
 
 
 @on.act("writeup.record", word=Word.RECORD)
-def record_meeting(
+def send_draft(
     turn: Turn, cluster_id: int, kind: MeetingKind, year: int, meeting_id: int, stamp: str
 ) -> Screen:
-    """Record the write-up, if it comes out as it was read back. A second press shows it."""
+    """Send the write-up to the units, if it comes out as it was read back."""
     past = load_past_meeting(turn, Occasion(cluster_id, kind, year, meeting_id))
-    if _show_other_screen(past) or answers.find_next_question(past):
+    if _show_other_screen(past) or find_next_question(past):
         return _go_on(past)
-
-    with open_savepoint(turn.session) as savepoint:
-        meeting = record_write_up(past.recorder, past.occasion, past.final_draft)
-        is_as_read = hash_lines(describe_recording(past, meeting)) == stamp
-        if not is_as_read:
-            savepoint.undo()
-    if not is_as_read:
-        forget_sheets(turn.session)
+    try:
+        sent = send_write_up(past.recorder, past.occasion, past.final_draft, stamp)
+    except OutcomeChanged:
         return _go_on(past).with_notice(say_changed_meanwhile(turn.t))
-
-    agreement_id = find_current_agreement_id(turn.session, cluster_id, past.agreement_year)
-    if agreement_id and past.draft.page:
-        store_signed_agreement_edition(turn, agreement_id)
-    return show_write_up(turn, meeting.id).with_notice(turn.t("✅ The meeting has been recorded."))
+    receipt = turn.t("✅ The meeting has been recorded.")
+    return show_write_up(turn, *sent.occasion).with_notice(receipt)

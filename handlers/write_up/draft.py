@@ -1,64 +1,55 @@
 """A write-up's draft on the head's card, with what is known of its meeting and what is due."""
 
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
 from functools import cached_property
-from typing import Any, NamedTuple
+from typing import Any
 
 from pydantic import TypeAdapter
 
-from handlers.meetings.meeting_letters_view import propose_title
-from handlers.pledges.agreement import suggest_deadline
-from handlers.scoring.score_table.stage_changes import load_scores
-from handlers.toolkit.i18n import load_cluster_translator
 from handlers.toolkit.turn import Turn
-from handlers.voting.wording.motion_words import make_cluster_wording
-from models.honours.queries.honour_plan import HonourPlan
+from handlers.voting.wording.write_up_recorder import make_recorder
 from models.meetings.queries.meeting import list_invited_ids
-from models.meetings.queries.past_meeting import (
-    Occasion,
-    find_meeting_to_write_up,
-    find_planned_start,
-)
-from models.meetings.tables import REVIEWED, Meeting, MeetingKind, has_current_roll, is_written_up
-from models.people.access import Right, holds_right
+from models.meetings.queries.past_meeting import Occasion
+from models.meetings.tables import Meeting, MeetingKind
 from models.people.queries.members import MemberUnit, list_member_units
 from models.people.tables import Cluster
-from models.pledges.queries.agreement import (
-    AgreementState,
-    find_current_agreement_id,
-    load_agreement,
-    may_lead_signing,
-)
-from models.scoring.queries.period import find_period
-from models.scoring.queries.score_table.scores import ScoreTable
+from models.pledges.queries.agreement import may_lead_signing
 from models.shared.dates import get_local_date
-from models.voting.actions.score_table_votes import lock_table
-from models.voting.actions.write_up.recorder import Recorder, rehearse_changes
-from models.voting.actions.write_up.recording import plan_honours, present_table
-from models.voting.queries.conferences.conference import Conference, load_conference
-from models.voting.queries.due_decisions import (
-    Decision,
-    ReviewState,
-    is_decision_due,
-    list_vacant_offices,
-)
+from models.voting.actions.write_up.recorder import Recorder
+from models.voting.queries import write_up_plans as plans
+from models.voting.queries.conferences.conference import load_conference
+from models.voting.queries.due_decisions import ReviewState
+from models.voting.queries.opening import load_voting_rules
 from models.voting.queries.signers import find_signer
-from models.voting.queries.write_up import DECISIONS
-from models.voting.rules.write_up import ELECTIONS, HallMatter, PointChange, Way, WriteUp
+from models.voting.queries.write_up import SentWriteUp
+from models.voting.rules.motion import OwnUnitRule
+from models.voting.rules.write_up import HallMatter, HallVote, Way, WriteUp
 
 KEY = "write_up"
-_JSON = TypeAdapter(WriteUp)
+PROGRESS_KEY = "progress"
 
 
-class Ranking(NamedTuple):
-    """The scores and the honours as a draft would leave them."""
+@dataclass(frozen=True, slots=True)
+class Progress:
+    """The head's answers that are not yet part of the write-up, or only steer its questions."""
 
-    table: ScoreTable
-    plan: HonourPlan | None
-    """None unless the meeting decides honours."""
-    unapproved: Sequence[PointChange]
-    """The changes that a second office has to confirm."""
+    honour_names: tuple[str, ...] = ()
+    """Those of an authority that the bot does not know."""
+    honours: Mapping[int, tuple[str, ...]] = field(default_factory=dict)
+    """What she has typed for some units, until she has confirmed the whole list."""
+    asked_apart: tuple[HallMatter, ...] = ()
+    """The matters that do not share a question on their manner."""
+    figures: Mapping[str, Mapping[str, int]] = field(default_factory=dict)
+    """Each vote's numbers by mark, while its manner, its names or some slips are unknown."""
+    supporters: Mapping[str, Mapping[int, str]] = field(default_factory=dict)
+    """Each choice's marks by unit, until they agree with its figures."""
+    is_signing_left: bool = False
+    """Nobody signed at the meeting, or the photo is sent later."""
+
+
+DRAFT_JSON = TypeAdapter(WriteUp)
+PROGRESS_JSON = TypeAdapter(Progress)
 
 
 @dataclass(frozen=True)
@@ -69,46 +60,51 @@ class PastMeeting:
     occasion: Occasion
     stored: Meeting | None
     """None if the meeting was never prepared."""
+    sent: SentWriteUp | None
+    """The version that she has sent last, which the draft corrects."""
+    due: tuple[HallMatter, ...]
+    """The matters that nothing but a write-up of this meeting has decided."""
     draft: WriteUp
+    progress: Progress
 
     @property
     def kept(self) -> dict[str, Any]:
         """The draft as the card stores it."""
-        return {KEY: _JSON.dump_python(self.draft, mode="json"), "occasion": list(self.occasion)}
+        return {
+            KEY: DRAFT_JSON.dump_python(self.draft, mode="json"),
+            PROGRESS_KEY: PROGRESS_JSON.dump_python(self.progress, mode="json"),
+            "occasion": list(self.occasion),
+        }
 
     def amend(self, **answers: Any) -> PastMeeting:
         """Return the write-up with some of its answers changed."""
         return replace(self, draft=replace(self.draft, **answers))
 
-    def set_way(self, matters: Sequence[HallMatter], way: Way) -> PastMeeting:
-        """Return the write-up in which these matters were decided in this way."""
-        return self.amend(ways={**self.draft.ways, **dict.fromkeys(matters, way)})
+    def note(self, **answers: Any) -> PastMeeting:
+        """Return the write-up with some fields of its progress changed."""
+        return replace(self, progress=replace(self.progress, **answers))
+
+    # -- the meeting and its units ----------------------------------------------------------------
 
     @cached_property
     def cluster(self) -> Cluster:
         """The meeting's cluster."""
         return self.turn.session.get_one(Cluster, self.occasion.cluster_id)
 
-    @property
-    def title(self) -> str:
-        """The meeting's title; the usual one if it was never prepared."""
-        if self.stored:
-            return self.stored.title
-        t = load_cluster_translator(self.cluster)
-        return propose_title(self.occasion.kind, self.occasion.year, t)
+    @cached_property
+    def recorder(self) -> Recorder:
+        """The context in which the draft is rehearsed and sent."""
+        return make_recorder(self.turn, self.occasion)
 
     @cached_property
-    def begun(self) -> Conference | None:
-        """The meeting as the bot has it, if its roll was called in the hall or written up."""
-        if self.stored is None or not has_current_roll(self.stored):
-            return None
-        return load_conference(self.turn.session, self.stored, self.turn.now)
+    def is_day_settled(self) -> bool:
+        """Whether the meeting was begun with the bot, so that its day is not hers to say."""
+        return plans.has_settled_day(self.turn.session, self.occasion)
 
-    @property
+    @cached_property
     def is_roll_settled(self) -> bool:
-        """Whether the bot knows who attended. A roll without a quorum was broken off."""
-        begun = self.begun
-        return begun is not None and (begun.quorum.met or is_written_up(begun.meeting))
+        """Whether the roll was called with the bot, so that the attendance is not hers to say."""
+        return plans.has_settled_roll(self.turn.session, self.occasion, self.turn.now)
 
     @cached_property
     def members(self) -> tuple[MemberUnit, ...]:
@@ -117,25 +113,27 @@ class PastMeeting:
         return list_member_units(self.turn.session, self.cluster.id, day)
 
     @cached_property
-    def numbered(self) -> Mapping[int, MemberUnit]:
-        """The cluster's units under the numbers that they have at a roll call."""
-        return dict(enumerate(sorted(self.members, key=lambda unit: unit.unit_id), 1))
+    def invited(self) -> Mapping[int, MemberUnit]:
+        """The invited units, under the numbers that they have at a roll call."""
+        numbered = dict(enumerate(sorted(self.members, key=lambda unit: unit.unit_id), 1))
+        if self.stored is None:
+            return numbered
+        unit_ids = list_invited_ids(self.turn.session, self.stored)
+        return {number: unit for number, unit in numbered.items() if unit.unit_id in unit_ids}
 
     @cached_property
-    def invited(self) -> Mapping[int, MemberUnit]:
-        """The invited units, by their numbers."""
-        if self.stored is None:
-            return self.numbered
-        unit_ids = list_invited_ids(self.turn.session, self.stored)
-        return {number: unit for number, unit in self.numbered.items() if unit.unit_id in unit_ids}
-
-    @property
     def present(self) -> Mapping[int, MemberUnit]:
         """The units that attended, by their numbers."""
         absent = {*(self.draft.absent or ())}
-        if self.begun and self.is_roll_settled:
-            absent = {unit.unit_id for unit in self.begun.units if not unit.stays}
+        if self.stored and self.is_roll_settled:
+            conference = load_conference(self.turn.session, self.stored, self.turn.now)
+            absent = {unit.unit_id for unit in conference.units if not unit.stays}
         return {number: unit for number, unit in self.invited.items() if unit.unit_id not in absent}
+
+    @property
+    def present_ids(self) -> set[int]:
+        """The ids of the units that attended."""
+        return {unit.unit_id for unit in self.present.values()}
 
     def name_unit(self, unit_id: int) -> str:
         """Return a member's short name."""
@@ -153,141 +151,101 @@ class PastMeeting:
         signer = find_signer(self.turn.session, self.cluster.id, self.occasion.year, day)
         return signer.name if signer else ""
 
+    # -- its decisions ----------------------------------------------------------------------------
+
     @cached_property
     def review(self) -> ReviewState | None:
         """The review that the meeting decides, if it is of such a kind."""
-        cluster_id, kind, year, _ = self.occasion
-        if kind not in REVIEWED:
-            return None
-        period = find_period(self.turn.session, cluster_id, year, REVIEWED[kind])
-        # What is due depends on there being a meeting, even one that is not stored yet.
-        now = self.turn.now
-        meeting = self.stored or Meeting(
-            cluster_id=cluster_id,
-            kind=kind,
-            year=year,
-            title=self.title,
-            starts_at=now,
-            answer_by=now,
-            made_by=self.turn.me.person_id,
-            made_at=now,
-        )
-        return ReviewState(self.cluster, year, REVIEWED[kind], period, meeting)
-
-    @cached_property
-    def due(self) -> tuple[HallMatter, ...]:
-        """The matters that nothing has decided yet. Elections are not an outgoing head's."""
-        session = self.turn.session
-        review = self.review
-        if review is None:
-            return ()
-        scored = (HallMatter.TABLE, HallMatter.HONOURS)
-        due = [matter for matter in scored if is_decision_due(session, review, DECISIONS[matter])]
-        is_in_office = holds_right(self.turn.me, self.cluster.id, Right.RUN)
-        if is_in_office and is_decision_due(session, review, Decision.ELECTION):
-            vacant = list_vacant_offices(session, review)
-            due += [matter for matter, kind in ELECTIONS.items() if kind in vacant]
-        return tuple(due)
+        turn = self.turn
+        return plans.load_occasion_review(turn.session, turn.me, self.occasion, turn.now)
 
     @property
     def decided(self) -> list[HallMatter]:
         """The due matters that she has not left for later. Honours need a table."""
         left = {matter for matter in self.due if self.draft.ways.get(matter) is Way.LATER}
-        period = self.review.period if self.review else None
-        if period and not period.stage.is_fixed and HallMatter.TABLE in left:
+        if HallMatter.TABLE in left and not self._has_fixed_table():
             left.add(HallMatter.HONOURS)
         return [matter for matter in self.due if matter not in left]
 
-    @property
-    def agreement_year(self) -> int:
-        """The year of the agreement that such a meeting signs."""
-        return self.occasion.year + (self.occasion.kind is MeetingKind.YEAR_END)
+    def _has_fixed_table(self) -> bool:
+        """Say whether the table is locked, and not merely by the write-up that she corrects."""
+        applied = self.sent.applied if self.sent else None
+        if applied and applied.get_way(HallMatter.TABLE) is not Way.LATER:
+            return False
+        period = self.review.period if self.review else None
+        return period is not None and period.stage.is_fixed
+
+    def list_votes(self, matter: HallMatter) -> list[HallVote]:
+        """List the votes that she has stated on a matter."""
+        return [vote for vote in self.draft.list_votes() if vote.matter is matter]
+
+    def foresee(self, vote: HallVote) -> plans.Forecast:
+        """Count a vote whose figures are in the draft."""
+        return plans.foresee_vote(self.turn.session, self.occasion, self.final_draft, vote)
+
+    def count_voters(self, vote: HallVote) -> int:
+        """Count the units that could vote. The criteria may bar a unit from its own honour."""
+        if vote.honour is None or vote.honour.unit_id not in self.present_ids:
+            return len(self.present)
+        ballot = load_voting_rules(self.turn.session, self.cluster.id, self.occasion.year)
+        is_barred = plans.build_hall_terms(vote.matter, ballot).own_unit is OwnUnitRule.EXCLUDED
+        return len(self.present) - is_barred
+
+    def list_candidates(self, vote: HallVote) -> tuple[int, ...]:
+        """Return the ids of the units that stood in a vote; none unless it is an election."""
+        if vote.round > 1:
+            return self.foresee(HallVote(vote.matter)).candidates
+        return self.draft.nominees.get(vote.matter, ())
+
+    # -- its agreement ----------------------------------------------------------------------------
 
     @cached_property
-    def agreement(self) -> AgreementState | None:
-        """That year's agreement, if the bot has its text."""
-        turn = self.turn
-        agreement_id = find_current_agreement_id(turn.session, self.cluster.id, self.agreement_year)
-        return (
-            load_agreement(turn.session, turn.me, agreement_id, turn.today)
-            if agreement_id
-            else None
-        )
-
-    @property
     def signers(self) -> Mapping[int, MemberUnit]:
         """The attending units whose signatures the head could enter, by their numbers."""
-        is_signing = self.occasion.kind in (MeetingKind.SIGNING, MeetingKind.YEAR_END)
-        if not (
-            is_signing and may_lead_signing(self.turn.me, self.cluster.id, self.agreement_year)
-        ):
+        if self.occasion.kind not in (MeetingKind.SIGNING, MeetingKind.YEAR_END):
             return {}
-        units = self.agreement.units if self.agreement else ()
-        answered = {unit.unit_id for unit in units if unit.signed is not None}
-        return {key: unit for key, unit in self.present.items() if unit.unit_id not in answered}
+        if not may_lead_signing(self.recorder.me, self.cluster.id, self.occasion.agreement_year):
+            return {}
+        settled = plans.list_settled_signers(self.turn.session, self.occasion)
+        return {key: unit for key, unit in self.present.items() if unit.unit_id not in settled}
 
     @cached_property
-    def recorder(self) -> Recorder:
-        """The context in which the draft is recorded or rehearsed."""
-        turn = self.turn
-        words, source = make_cluster_wording(self.cluster, self.occasion.year)
-        return Recorder(
-            session=turn.session,
-            keys=turn.keys,
-            me=turn.me,
-            now=turn.now,
-            rng=turn.rng,
-            title=self.title,
-            words=words,
-            source=source,
-            sign_by=suggest_deadline(turn, self.cluster.id, self.agreement_year),
+    def takes_contents(self) -> bool:
+        """Whether the head gives the agreement's text, since the bot has no other."""
+        return bool(self.signers) and plans.takes_contents(self.turn.session, self.occasion)
+
+    @property
+    def takes_page(self) -> bool:
+        """Whether there is an agreement under which the head could enter signatures."""
+        return bool(self.signers) and bool(self.draft.contents or not self.takes_contents)
+
+    # -- what is sent -----------------------------------------------------------------------------
+
+    @cached_property
+    def final_draft(self) -> WriteUp:
+        """The draft without its answers on whatever has been settled since, or left for later."""
+        draft = self.draft
+        decided = self.decided
+        draft = replace(
+            draft,
+            absent=None if self.is_roll_settled else draft.absent,
+            changes=draft.changes if HallMatter.TABLE in decided else (),
+            level=draft.level if HallMatter.HONOURS in decided else "",
+            honours=draft.honours if HallMatter.HONOURS in decided else None,
+            nominees={matter: ids for matter, ids in draft.nominees.items() if matter in decided},
+            ways={matter: way for matter, way in draft.ways.items() if matter in decided},
+        )
+        keys = {vote.key for vote in draft.list_votes()}
+        return replace(
+            draft,
+            hands={key: marks for key, marks in draft.hands.items() if key in keys},
+            slips={key: slips for key, slips in draft.slips.items() if key in keys},
+            sequels={key: sequel for key, sequel in draft.sequels.items() if key in keys},
         )
 
     @property
-    def final_draft(self) -> WriteUp:
-        """The draft without its answers on whatever has been settled since, or left for later."""
-        ways = {matter: way for matter, way in self.draft.ways.items() if matter in self.decided}
-        return replace(
-            self.draft, ways=ways, absent=None if self.is_roll_settled else self.draft.absent
-        )
-
-    @cached_property
-    def ranking(self) -> Ranking | None:
-        """The scores and honours, if the meeting decides either, as a locked table gives them."""
-        turn = self.turn
-        review = self.review
-        has_honours = HallMatter.HONOURS in self.decided
-        if review is None or review.period is None:
-            return None
-        if not (has_honours or HallMatter.TABLE in self.decided):
-            return None
-
-        period = review.period
-        with rehearse_changes(turn.session):
-            unapproved = present_table(self.recorder, period, self.draft)
-            if not period.stage.is_fixed:
-                lock_table(turn.session, turn.me, period.id, turn.now)
-            plan = plan_honours(self.recorder, review, self.draft) if has_honours else None
-            return Ranking(load_scores(turn, period), plan, unapproved)
-
-
-def load_past_meeting(turn: Turn, occasion: Occasion) -> PastMeeting:
-    """Load the head's draft from her card, or begin one. Raises as `find_meeting_to_write_up`."""
-    stored = find_meeting_to_write_up(turn.session, turn.me, occasion)
-    if KEY in turn.kept and turn.kept.get("occasion") == list(occasion):
-        return PastMeeting(turn, occasion, stored, _JSON.validate_python(turn.kept[KEY]))
-
-    held_at = stored.starts_at if stored else find_planned_start(turn.session, occasion, turn.now)
-    has_begun = stored is not None and has_current_roll(stored)
-    draft = WriteUp(
-        draft_id=turn.draft_id,
-        held_at=held_at if held_at and (has_begun or held_at <= turn.now) else None,
-        place=stored.place if stored else "",
-    )
-    meeting = PastMeeting(turn, occasion, stored, draft)
-    if stored is None or not is_written_up(stored):
-        return meeting
-
-    # She is not asked again about what an earlier entry has left for later.
-    left = [matter for matter in meeting.due if DECISIONS[matter] in stored.skipped_steps]
-    return meeting.set_way(left, Way.LATER).amend(is_signing_left=True)
+    def is_unchanged(self) -> bool:
+        """Whether the draft says what the version that she has sent says."""
+        if self.sent is None:
+            return False
+        return self.final_draft == replace(self.sent.draft, draft_id=self.draft.draft_id)

@@ -6,37 +6,81 @@ from dataclasses import replace
 from markupsafe import Markup
 
 from handlers.honours.honour_words import format_honour_name
-from handlers.toolkit.i18n import Translator
 from handlers.toolkit.layout import Layout
 from handlers.toolkit.layout_parts import make_rows
 from handlers.toolkit.navigation import make_home_row
 from handlers.toolkit.route import pack
-from handlers.toolkit.screen import Button, Screen, button, compose, join_lines, shorten_names
+from handlers.toolkit.screen import (
+    Button,
+    Screen,
+    button,
+    compose,
+    join_lines,
+    join_paragraphs,
+    shorten_names,
+    to_plain_text,
+)
 from handlers.voting.due_decisions.words import Waiting
 from handlers.voting.wording.unit_numbers import ask_for_exceptions
 from handlers.voting.wording.write_up_words import name_matter
-from handlers.write_up import answers
-from handlers.write_up.answers import DETAILS, Question, Topic
-from handlers.write_up.draft import PastMeeting, Ranking
-from models.honours.queries.honour_plan import PlanRow, Stand
+from handlers.write_up import answers, vote_answers
+from handlers.write_up.draft import PastMeeting
+from handlers.write_up.questions import (
+    Question,
+    Topic,
+    find_missed_quorum,
+    find_vote,
+    list_matters,
+    list_open_offices,
+)
+from handlers.write_up.ranking import Ranking, load_ranking
 from models.honours.rules.honour_plan import LEVELS
 from models.people.queries.members import MemberUnit
+from models.pledges.rules.agreement import read_contents
 from models.shared.points import ZERO
-from models.voting.rules.write_up import ELECTIONS, HallMatter, Way
+from models.voting.rules.motion import ABSTAIN, NO
+from models.voting.rules.paper_count_and_lots import BLANK, INVALID
+from models.voting.rules.write_up import ELECTIONS, HallMatter, HallVote, Sequel, Way
 from models.year.queries.review_deadlines import REVIEW_OF
 
-_PLANNED = (Stand.PLANNED, Stand.TIED, Stand.PROPOSED)
+_CONTENT_SHOWN = 60
+Wording = tuple[Layout, Sequence[Button | None]]
 
 
-def ask_question(meeting: PastMeeting, question: Question) -> Screen:
-    """Draw a question, with the buttons that answer it."""
-    layout, choices = _WRITERS[question.topic](meeting, question)
+def ask_question(meeting: PastMeeting, question: Question, *, is_answered: bool = False) -> Screen:
+    """Draw a question with its buttons. One that `is_answered` also offers to keep its answer."""
+    question, (layout, choices) = _word_question(meeting, question)
     args = (*meeting.occasion, *question)
+    keep = button(meeting.turn.t("Leave it as it is"), "writeup.show", *meeting.occasion)
+    if is_answered:
+        choices = [*choices, replace(keep, role="back")]
     screen = compose_step(meeting, layout, choices, pack("writeup.ask", *args))
-    screen = replace(screen, asks=pack("writeup.answer", *args))
+
+    if question.topic is Topic.CONTENTS:
+        return replace(screen, asks=pack("writeup.contents", *args), expects="text")
     if question.topic is Topic.SIGNING:
-        return replace(screen, takes=pack("writeup.page", *meeting.occasion))
-    return replace(screen, expects="text") if question.topic is Topic.CONTENTS else screen
+        takes = pack("writeup.page", *meeting.occasion)
+        return replace(screen, asks=pack("writeup.contents", *args), takes=takes)
+    # Votes that follow each other often have the same figures.
+    is_count = question.topic is Topic.COUNT
+    return replace(screen, asks=pack("writeup.answer", *args), follows_answer=is_count)
+
+
+def _word_question(meeting: PastMeeting, question: Question) -> tuple[Question, Wording]:
+    """Word a question, or for the ranking the one on the honours' authority that precedes it."""
+    if vote := question.topic in _VOTE_WRITERS and find_vote(meeting, question.subject):
+        return question, _VOTE_WRITERS[question.topic](meeting, question, vote)
+    if question.topic not in (Topic.LEVEL, Topic.RANKING):
+        return question, _WRITERS[question.topic](meeting, question)
+
+    ranking = load_ranking(meeting)
+    if ranking is None:
+        return question, _ask_way(meeting, question)
+    is_named = meeting.progress.honour_names or ranking.honours
+    if ranking.plan and ranking.plan.lacks_level and not is_named:
+        return Question(Topic.LEVEL), _ask_level(meeting, Question(Topic.LEVEL))
+    question = question._replace(topic=Topic.RANKING)
+    return question, _ask_ranking(meeting, question, ranking)
 
 
 def compose_step(
@@ -45,7 +89,9 @@ def compose_step(
     """Return a screen of a write-up, which keeps its draft. Only the page draws it again."""
     t = meeting.turn.t
     layout = replace(layout, section=t("Write up the meeting"))
-    rows = (*make_rows(*buttons), make_home_row(t))
+    rows = make_rows(*buttons)
+    if not any(choice and choice.role == "back" for choice in buttons):
+        rows = (*rows, make_home_row(t))
     return compose(layout, rows, route=route, kept=meeting.kept, is_dialog=True)
 
 
@@ -53,12 +99,13 @@ def introduce(meeting: PastMeeting, screen: Screen) -> Screen:
     """Name the meeting above a write-up's first screen, and offer to do without one."""
     t = meeting.turn.t
     held_at = meeting.draft.held_at
-    name = ", ".join(filter(None, (meeting.title, t.moment(held_at) if held_at else "")))
+    name = ", ".join(filter(None, (meeting.recorder.title, t.moment(held_at) if held_at else "")))
     screen = screen.with_notice(t("Writing up: %(meeting)s.", meeting=name))
 
     cluster_id, kind, year, _ = meeting.occasion
     code = next((code for code, review in REVIEW_OF.items() if review.kind is kind), None)
-    if code is None or meeting.begun or (meeting.stored and meeting.stored.is_held_on_paper):
+    is_held = meeting.is_day_settled or (meeting.stored and meeting.stored.is_held_on_paper)
+    if code is None or is_held:
         return screen
     label = t("Only note it as held; I have my own minutes")
     note = button(label, "autopilot.held", cluster_id, year, code.value, 1, role="link")
@@ -70,28 +117,17 @@ def render_obstacle(meeting: PastMeeting, matter: HallMatter, waiting: Waiting) 
     t = meeting.turn.t
     reason = t("This cannot be entered yet: %(reason)s.", reason=waiting.reason)
     layout = Layout(_name_matters(meeting, [matter]), body=join_lines(reason, waiting.advice))
-    leave = _offer(meeting, Question(Topic.WAY, matter), t("Not decided yet"), Way.LATER)
+    leave = _offer_later(meeting, Question(Topic.WAY, matter))
     buttons = (replace(waiting.remedy, style="primary"), *waiting.alternatives, leave)
     return compose_step(meeting, layout, buttons, pack("writeup.show", *meeting.occasion))
-
-
-def list_ways(t: Translator) -> dict[Way, Markup]:
-    """Name the ways in which a hall decides."""
-    return {
-        Way.UNANIMOUS: t("By hands, all in favour"),
-        Way.HANDS: t("By hands, not all in favour"),
-        Way.SLIPS: t("By paper slips"),
-        Way.AGREED: t("Agreed without a vote"),
-    }
 
 
 def _offer(meeting: PastMeeting, question: Question, label: str, choice: str) -> Button:
     return button(label, "writeup.pick", *meeting.occasion, *question, choice)
 
 
-def _offer_ways(meeting: PastMeeting, question: Question) -> list[Button]:
-    ways = list_ways(meeting.turn.t)
-    return [_offer(meeting, question, label, way) for way, label in ways.items()]
+def _offer_later(meeting: PastMeeting, question: Question) -> Button:
+    return _offer(meeting, question, meeting.turn.t("Not decided yet"), Way.LATER)
 
 
 def _name_matters(meeting: PastMeeting, matters: Sequence[HallMatter]) -> str:
@@ -100,29 +136,50 @@ def _name_matters(meeting: PastMeeting, matters: Sequence[HallMatter]) -> str:
     return ", ".join(name_matter(matter, meeting.cluster, year, t) for matter in matters)
 
 
+def _name_units(meeting: PastMeeting, unit_ids: Sequence[int]) -> str:
+    return ", ".join(shorten_names([meeting.name_unit(unit_id) for unit_id in unit_ids]))
+
+
 def _map_names(units: Mapping[int, MemberUnit]) -> dict[int, str]:
     return {number: unit.short_name for number, unit in units.items()}
 
 
-Wording = tuple[Layout, Sequence[Button | None]]
+# -- the meeting ----------------------------------------------------------------------------------
 
 
-def _ask_detail(meeting: PastMeeting, question: Question) -> Wording:
-    return Layout(meeting.turn.t(DETAILS.field(question.topic).question)), ()
+def _ask_day(meeting: PastMeeting, _question: Question) -> Wording:
+    t = meeting.turn.t
+    held_at = meeting.draft.held_at
+    title = t("When was it held? For example: 8:00 15/12")
+    return Layout(title, context=t.moment(held_at) if held_at else ""), ()
+
+
+def _ask_place(meeting: PastMeeting, _question: Question) -> Wording:
+    return Layout(meeting.turn.t("Where was it held?"), context=meeting.draft.place), ()
 
 
 def _ask_chair(meeting: PastMeeting, question: Question) -> Wording:
-    layout, _ = _ask_detail(meeting, question)
+    title = meeting.turn.t("Who chaired, and signs the papers? For example: An Nguyen, Director")
     leader = answers.find_leader(meeting)
-    return layout, [_offer(meeting, question, leader, answers.SUGGESTED)] if leader else []
+    suggested = _offer(meeting, question, leader, answers.SUGGESTED) if leader else None
+    return Layout(title, context=meeting.draft.chair), [suggested]
 
 
 def _ask_absent(meeting: PastMeeting, question: Question) -> Wording:
     t = meeting.turn.t
-    listed = ask_for_exceptions(Markup(), _map_names(meeting.invited), t)
+    missed = find_missed_quorum(meeting)
+    warning = Markup("⚠️ ") + missed.describe(t) if missed else Markup()
+    layout = Layout(
+        t("Which units were absent?"),
+        context=_name_units(meeting, meeting.draft.absent or ()),
+        body=ask_for_exceptions(warning, _map_names(meeting.invited), t),
+    )
     label = t("All %(count)s units attended", count=len(meeting.invited))
-    layout = Layout(t("Which units were absent?"), body=listed)
-    return layout, [_offer(meeting, question, label, answers.NOBODY)]
+    unvoted = _offer(meeting, question, t("The list is right; nothing was voted on"), Way.LATER)
+    return layout, [_offer(meeting, question, label, answers.NOBODY), unvoted if missed else None]
+
+
+# -- scores and honours ---------------------------------------------------------------------------
 
 
 def _ask_level(meeting: PastMeeting, question: Question) -> Wording:
@@ -131,139 +188,240 @@ def _ask_level(meeting: PastMeeting, question: Question) -> Wording:
         _offer(meeting, question, format_honour_name(flag, t), level)
         for level, (flag, _) in LEVELS.items()
     ]
-    later = _offer(meeting, question, t("Honours were not decided"), Way.LATER)
-    return Layout(t("Which authority's honours are proposed?")), [*levels, later]
+    layout = Layout(
+        t("Which authority's honours are proposed?"),
+        body=t("For another authority, send the honour's name."),
+    )
+    return layout, [*levels, _offer(meeting, question, t("Honours were not decided"), Way.LATER)]
 
 
-def _ask_ranking(meeting: PastMeeting, question: Question) -> Wording:
+def _ask_ranking(meeting: PastMeeting, question: Question, ranking: Ranking) -> Wording:
     t = meeting.turn.t
-    ranking = meeting.ranking
-    if ranking is None:
-        return _ask_way(meeting, question)
-
+    matters = list_matters(meeting, question)
     example = next((row.short_name for row in reversed(ranking.table.rows)), "")
+    honour = next(iter(meeting.progress.honour_names), None) or t("certificate")
     hints = join_lines(
-        ranking.plan
-        and t("To change an honour, send: %(unit)s certificate, or %(unit)s none.", unit=example),
-        HallMatter.TABLE in meeting.decided
+        HallMatter.HONOURS in matters
+        and t(
+            "To change an honour, send: %(unit)s %(honour)s, or %(unit)s none.",
+            unit=example,
+            honour=honour,
+        ),
+        HallMatter.TABLE in matters
         and t("To change points, send: %(unit)s item 3 to 9 because …", unit=example),
     )
-    body = join_lines(*_list_ranking(ranking, t), *list_changes(meeting))
-    layout = Layout(t("Did the meeting approve this?"), body=body, footnote=hints)
-    if answers.list_matters(meeting, answers.ALL) == [HallMatter.TABLE] == meeting.decided:
-        layout = replace(layout, title=t("How did the meeting approve these scores?"))
-        choices = _offer_ways(meeting, question)
-    elif answers.has_tie(meeting):
-        layout = replace(
-            layout, title=t("Some units are tied. Which of them did the meeting choose?")
-        )
-        choices = []
-    else:
-        checked = _offer(meeting, question, t("That is right"), answers.CHECKED)
-        choices = [replace(checked, style="primary")]
-    return layout, [*choices, _offer(meeting, question, t("Not decided yet"), Way.LATER)]
+    lines = join_lines(*_list_ranking(meeting, ranking), *_list_changes(meeting, ranking))
+    layout = Layout(_name_matters(meeting, matters), body=join_paragraphs(lines, hints))
+    if HallMatter.HONOURS in matters and (ranking.tied or not ranking.honours):
+        request = t("Which units were proposed, and for which honour?")
+        if ranking.tied:
+            request = t("Some units are tied. Which of them did the meeting choose?")
+        later = _offer(meeting, Question(Topic.LEVEL), t("Honours were not decided"), Way.LATER)
+        return replace(layout, question=request), [later]
+
+    layout = replace(layout, question=t("If this is right, how did the meeting approve it?"))
+    return layout, _offer_ways(meeting, question)
 
 
-def _list_ranking(ranking: Ranking, t: Translator) -> list[str]:
+def _list_ranking(meeting: PastMeeting, ranking: Ranking) -> list[str]:
+    t = meeting.turn.t
     rows = [row for row in ranking.table.rows if row.final is not None]
     lines = []
     for row, name in zip(rows, shorten_names([row.short_name for row in rows]), strict=True):
-        planned = ranking.plan.find_row(row.unit_id) if ranking.plan else None
-        parts = (f"{name} {t.points(row.final or ZERO)}", *_name_honours(planned, t))
-        lines.append(" · ".join(parts))
+        honours = _name_honours(meeting, ranking, row.unit_id)
+        lines.append(" · ".join((f"{name} {t.points(row.final or ZERO)}", *honours)))
     if unscored := [row.short_name for row in ranking.table.rows if row.final is None]:
         lines.append(t("No scores, so no rank: %(units)s", units=t.joined(unscored)))
     return lines
 
 
-def _name_honours(row: PlanRow | None, t: Translator) -> list[str]:
-    names = []
-    for planned in (x for x in row.honours if x.stand in _PLANNED) if row else ():
-        name = format_honour_name(planned.honour, t)
-        is_tied = planned.stand is Stand.TIED
-        names.append(t("%(honour)s (tied)", honour=name).unescape() if is_tied else name)
-    return names
-
-
-def list_changes(meeting: PastMeeting) -> list[Markup]:
-    """Word each change of points that the draft holds."""
+def _name_honours(meeting: PastMeeting, ranking: Ranking, unit_id: int) -> list[str]:
+    """Name a unit's honours. Beside those that she has typed, a suggestion is marked as one."""
     t = meeting.turn.t
-    ranking = meeting.ranking if meeting.draft.changes else None
-    if ranking is None:
-        return []
+    known = ranking.plan.ground.table.honours if ranking.plan else ()
+    shown = {ranking.names_by_code[honour.code]: format_honour_name(honour, t) for honour in known}
+    names = [shown.get(name, name) for owner, name in ranking.honours if owner == unit_id]
+    typed = meeting.progress.honours
+    if typed and unit_id not in typed:
+        names = [t("%(honour)s (suggested)", honour=name).unescape() for name in names]
+    tied = (shown[name] for owner, name in ranking.tied if owner == unit_id)
+    return [*names, *(t("%(honour)s (tied)", honour=name).unescape() for name in tied)]
+
+
+def _list_changes(meeting: PastMeeting, ranking: Ranking) -> list[Markup]:
     rows = {row.sheet_id: row for row in ranking.table.rows}
-    lines = []
-    for change in meeting.draft.changes:
-        row = rows[change.sheet_id]
-        line = t(
+    return [
+        meeting.turn.t(
             "Changed: %(unit)s, item %(item)s, to %(points)s (%(why)s).",
-            unit=row.short_name,
-            item=ranking.table.get_table(row).get_label(change.code),
+            unit=rows[change.sheet_id].short_name,
+            item=ranking.table.get_table(rows[change.sheet_id]).get_label(change.code),
             points=change.typed,
             why=change.why,
         )
-        waits = change in ranking.unapproved and t("A second office has to confirm this first.")
-        lines.append(join_lines(line, waits))
-    return lines
+        for change in meeting.final_draft.changes
+    ]
+
+
+# -- offices and manners --------------------------------------------------------------------------
 
 
 def _ask_offices(meeting: PastMeeting, question: Question) -> Wording:
     t = meeting.turn.t
-    offices = answers.list_open_offices(meeting, question.subject)
-    hint = t("Send the unit. If several stood, send all of them.")
+    offices = list_open_offices(meeting, question.subject)
+    hint = t("Send the unit. If several stood, send each with its votes: A 4, B 3.")
     if len(offices) > 1:
-        hint = t("Send the two units in this order. If several stood: head A, B; deputy C.")
+        hint = t("Send the two units in this order. If several stood: head A 4, B 3; deputy C.")
+    nominees = meeting.draft.nominees.get(offices[0], ())
     layout = Layout(
-        t("Who was chosen: %(offices)s?", offices=_name_matters(meeting, offices)), body=hint
+        t("Who was chosen: %(offices)s?", offices=_name_matters(meeting, offices)),
+        context=_name_units(meeting, nominees),
+        body=hint,
     )
-    return layout, [_offer(meeting, question, t("Not decided yet"), Way.LATER)]
+    label = t("Correct how it was voted on")
+    manner = button(label, "writeup.ask", *meeting.occasion, Topic.WAY, offices[0])
+    return layout, [manner if nominees else None, _offer_later(meeting, question)]
 
 
 def _ask_way(meeting: PastMeeting, question: Question) -> Wording:
     t = meeting.turn.t
-    matters = _name_matters(meeting, answers.list_matters(meeting, question.subject))
-    return Layout(t("How was it decided?"), context=matters), _offer_ways(meeting, question)
+    matters = list_matters(meeting, question)
+    names = [_name_vote(meeting, HallVote(matter)) for matter in matters]
+    title = t("How was it decided?")
+    if {*matters} <= ELECTIONS.keys():
+        title = t("How was it elected?")
+    return Layout(title, body=join_lines(*names)), _offer_ways(meeting, question)
 
 
-def _ask_count(meeting: PastMeeting, question: Question) -> Wording:
+def _offer_ways(meeting: PastMeeting, question: Question) -> list[Button]:
+    """Offer the manners that fit a question's matters, and what she has said of their votes."""
     t = meeting.turn.t
-    matter = answers.get_matter(question.subject)
-    unit_ids = meeting.draft.nominees.get(matter, ())
-    if question.subject.isdecimal():
-        unit_ids = (int(question.subject),)
-    names = [meeting.name_unit(unit_id) for unit_id in unit_ids]
-    title = ": ".join(filter(None, (_name_matters(meeting, [matter]), ", ".join(names))))
-    is_choice = matter in ELECTIONS and len(names) > 1
-    if meeting.draft.get_way(matter) is Way.SLIPS:
+    matters = list_matters(meeting, question)
+    labels: dict[str, Markup] = {
+        Way.UNANIMOUS: t("By hands, all in favour"),
+        Way.HANDS: t("By hands, not all in favour"),
+    }
+    if len(matters) > 1:
+        labels[answers.APART] = t("By paper slips, or each in its own way")
+    else:
+        labels[Way.SLIPS] = t("By paper slips")
+
+    if any(x in meeting.progress.figures or vote_answers.has_rivals(meeting, x) for x in matters):
+        del labels[Way.UNANIMOUS]
+        labels[Way.HANDS] = t("By hands")
+    elif vote_answers.may_be_agreed(meeting, matters):
+        labels[Way.AGREED] = t("Agreed without a vote")
+    choices = [_offer(meeting, question, label, choice) for choice, label in labels.items()]
+    return [*choices, _offer_later(meeting, question)]
+
+
+# -- votes ----------------------------------------------------------------------------------------
+
+
+def _name_vote(meeting: PastMeeting, vote: HallVote) -> str:
+    if vote.honour:
+        return f"{meeting.name_unit(vote.honour.unit_id)}: {vote.honour.name}"
+    name = _name_matters(meeting, [vote.matter])
+    if vote.round > 1:
+        name = meeting.turn.t("%(matter)s, second round", matter=name).unescape()
+    return ": ".join(filter(None, (name, _name_units(meeting, meeting.list_candidates(vote)))))
+
+
+def _ask_count(meeting: PastMeeting, question: Question, vote: HallVote) -> Wording:
+    t = meeting.turn.t
+    title = _name_vote(meeting, vote)
+    candidates = meeting.list_candidates(vote)
+    if len(candidates) > 1:
+        example = ", ".join(f"{meeting.name_unit(unit_id)} …" for unit_id in candidates)
+        body = t("How many votes did each have? Send: %(example)s", example=example)
+        return Layout(title, body=body), ()
+
+    body = ask_for_exceptions(t("Which units did not agree?"), _map_names(meeting.present), t)
+    if meeting.draft.get_way(vote.matter) is Way.SLIPS:
         example = t("6 agree, 1 disagree, 1 invalid")
-        if is_choice:
-            example = Markup("{} 5, {} 2").format(*names[:2])
-        return Layout(
-            title, body=t("How many slips? For example: %(example)s", example=example)
-        ), ()
-
-    present = _map_names(meeting.present)
-    if is_choice:
-        lines = [f"{number}. {name}" for number, name in present.items()]
-        request = t(
-            "Who raised a hand for whom? Send a line for each:\n"
-            "%(first)s: 1 2 3\n%(last)s: the rest",
-            first=names[0],
-            last=names[-1],
-        )
-        return Layout(title, body=join_lines(*lines), question=request), ()
-
-    choices = [
-        _offer(meeting, question, t("All agreed to this"), answers.NOBODY),
-        _offer(meeting, question, t("All agreed to this and the rest"), answers.REST),
-    ]
-    body = ask_for_exceptions(t("Which units did not agree?"), present, t)
+        body = t("How many slips? For example: %(example)s", example=example)
+    choices = [_offer(meeting, question, t("All agreed to this"), answers.NOBODY)]
+    if answers.list_further_approvals(meeting, vote):
+        label = t("All agreed to this and the other honours")
+        if vote.matter in ELECTIONS:
+            label = t("All agreed to both offices")
+        choices.append(_offer(meeting, question, label, answers.REST))
     return Layout(title, body=body), choices
+
+
+def _ask_missing_slips(meeting: PastMeeting, question: Question, vote: HallVote) -> Wording:
+    t = meeting.turn.t
+    labels = {
+        NO: t("Against"),
+        ABSTAIN: t("Blank slips"),
+        BLANK: t("Blank slips"),
+        INVALID: t("Invalid slips"),
+        vote_answers.NOT_CAST: t("Not handed in"),
+    }
+    body = t(
+        "%(present)s units attended, so %(count)s more slips are possible. What were they? If "
+        "they differ, send all figures again.",
+        present=len(meeting.present),
+        count=vote_answers.count_missing_slips(meeting, vote),
+    )
+    marks = answers.list_slip_marks(meeting, vote)
+    choices = [_offer(meeting, question, labels[mark], mark) for mark in marks]
+    return Layout(_name_vote(meeting, vote), body=body), choices
+
+
+def _ask_supporters(meeting: PastMeeting, _question: Question, vote: HallVote) -> Wording:
+    t = meeting.turn.t
+    candidate, votes = vote_answers.list_unnamed_votes(meeting, vote)[0]
+    request = t(
+        "Which units raised a hand for %(unit)s (%(count)s)?",
+        unit=meeting.name_unit(candidate),
+        count=votes,
+    )
+    body = ask_for_exceptions(request, _map_names(meeting.present), t)
+    return Layout(_name_vote(meeting, vote), body=body), ()
+
+
+def _ask_sequel(meeting: PastMeeting, question: Question, vote: HallVote) -> Wording:
+    t = meeting.turn.t
+    forecast = meeting.foresee(vote)
+    is_election = vote.matter in ELECTIONS
+    figures = {
+        "votes": forecast.votes,
+        "present": forecast.present,
+        "needed": forecast.needed,
+        "all": forecast.entitled,
+    }
+    body = t(
+        "%(votes)s of the %(present)s units that attended were in favour, but it takes %(needed)s "
+        "of all %(all)s.",
+        **figures,
+    )
+    if forecast.leader_id:
+        body = t(
+            "%(unit)s has %(votes)s votes of the %(present)s units that attended, but it takes "
+            "%(needed)s of all %(all)s.",
+            unit=meeting.name_unit(forecast.leader_id),
+            **figures,
+        )
+    elif is_election:
+        body = t("The leading candidates are tied, with %(votes)s votes each.", **figures)
+
+    labels = {
+        Sequel.DECLARED: t("It was declared elected")
+        if is_election
+        else t("It was declared passed"),
+        Sequel.SECOND_ROUND: t("A second round was held"),
+        Sequel.NOBODY: t("Nobody was elected") if is_election else t("It did not pass"),
+    }
+    layout = Layout(_name_vote(meeting, vote), body=body, question=t("What did the meeting do?"))
+    return layout, [_offer(meeting, question, labels[x], x) for x in forecast.sequels]
+
+
+# -- the agreement --------------------------------------------------------------------------------
 
 
 def _ask_contents(meeting: PastMeeting, question: Question) -> Wording:
     t = meeting.turn.t
-    layout, _ = _ask_detail(meeting, question)
+    layout = Layout(t("Was the agreement signed? Paste its contents, a line for each."))
     suggested = None
     if answers.suggest_contents(meeting):
         suggested = _offer(meeting, question, t("Use the last text"), answers.SUGGESTED)
@@ -272,29 +430,46 @@ def _ask_contents(meeting: PastMeeting, question: Question) -> Wording:
 
 def _ask_signing(meeting: PastMeeting, question: Question) -> Wording:
     t = meeting.turn.t
-    unsigned = [meeting.name_unit(unit_id) for unit_id in meeting.draft.unsigned]
-    count = len(meeting.signers) - len(unsigned)
-    body = t("If a unit did not sign, first send its name.")
-    if unsigned:
-        body = t("Did not sign: %(units)s.", units=t.joined(unsigned))
+    draft = meeting.draft
+    count = len(meeting.signers) - len(draft.unsigned)
+    exceptions = t("If a unit did not sign, first send its name.")
+    if draft.unsigned:
+        exceptions = t("Did not sign: %(units)s.", units=_name_units(meeting, draft.unsigned))
     layout = Layout(
         t("Have %(count)s units signed the agreement? Send a photo of the page.", count=count),
-        body=body,
+        body=join_lines(_describe_contents(meeting), exceptions),
         file_buttons="photo",
     )
-    return layout, [_offer(meeting, question, t("Photo later, or not signed yet"), Way.LATER)]
+    keep = button(t("Keep the photo that I sent"), "writeup.show", *meeting.occasion)
+    later = _offer(meeting, question, t("Photo later, or not signed yet"), Way.LATER)
+    return layout, [keep if draft.page else None, later]
+
+
+def _describe_contents(meeting: PastMeeting) -> Markup:
+    """Count the agreement's contents, and quote the last, so that a cut paste is noticed."""
+    if not (meeting.takes_contents and meeting.draft.contents):
+        return Markup()
+    contents = read_contents(meeting.draft.contents)
+    return meeting.turn.t(
+        "I have %(count)s contents, the last being “%(last)s”. If there are more, send them first.",
+        count=len(contents),
+        last=to_plain_text(contents[-1].text, _CONTENT_SHOWN),
+    )
 
 
 _WRITERS = {
-    Topic.DAY: _ask_detail,
-    Topic.PLACE: _ask_detail,
+    Topic.DAY: _ask_day,
+    Topic.PLACE: _ask_place,
     Topic.CHAIR: _ask_chair,
     Topic.ABSENT: _ask_absent,
-    Topic.LEVEL: _ask_level,
-    Topic.RANKING: _ask_ranking,
     Topic.OFFICES: _ask_offices,
     Topic.WAY: _ask_way,
-    Topic.COUNT: _ask_count,
     Topic.CONTENTS: _ask_contents,
     Topic.SIGNING: _ask_signing,
+}
+_VOTE_WRITERS = {
+    Topic.COUNT: _ask_count,
+    Topic.SLIPS: _ask_missing_slips,
+    Topic.SUPPORTERS: _ask_supporters,
+    Topic.SEQUEL: _ask_sequel,
 }

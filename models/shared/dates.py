@@ -156,6 +156,11 @@ def read_hour(text: str) -> Hour | None:
     return hour if hour and hour.convert_to_time() else None
 
 
+def names_day(text: str) -> bool:
+    """Say whether a typed moment is more than a time of day. Raises NotADate."""
+    return bool(_split_moment(text)[1])
+
+
 def _resolve_moment(
     day: date, hour: time | None, now: datetime, end_of_day_default: bool
 ) -> datetime:

@@ -765,10 +765,6 @@ class DeputyAgreedAlone(Refusal):
     )
 
 
-class FiguresWithoutVote(Refusal):
-    words = "Dissent or figures fit only hands that were not all in favour, or slips."
-
-
 class ChoiceNotRead(Refusal):
     words = "That was not noted. Please choose one of the answers."
 
@@ -805,12 +801,43 @@ class PointsNotRead(Refusal):
     )
 
 
-class HandsNotRead(Refusal):
+class DayNeeded(Refusal):
+    words = "That was not noted. Please send the day too, for example: 8:00 15/12"
+
+
+class LineNotRead(Refusal):
+    words = "Nothing was changed. To correct a line, please begin with its number."
+
+
+class NomineesNotRead(Refusal):
     words = (
-        "That was not noted. Please send a line for each candidate: its name, a colon, and the "
-        "units that chose it."
+        "That was not noted. Please send the units by name. If several stood, say for which "
+        "office, and with how many votes: head A 4, B 3"
+    )
+
+
+@dataclass(eq=False)
+class HonourNameNeeded(Refusal):
+    typed: str
+    words = "That was not noted, as “%(typed)s” fits several honours. Please send its full name."
+
+
+@dataclass(eq=False)
+class TooManyVotes(Refusal):
+    votes: int
+    present: int
+    words = "That was not noted: these are %(votes)s votes, but only %(present)s units attended."
+
+
+@dataclass(eq=False)
+class SupportersMiscounted(Refusal):
+    named: int
+    votes: int
+    words = (
+        "That was not noted: you have named %(named)s, but it had %(votes)s votes. Please send all "
+        "of these units, or else each candidate with its right votes."
     )
 
 
 class SlipsNotRead(Refusal):
-    words = "That was not noted. Please send each number of slips together with what they were for."
+    words = "That was not noted. Please send each number together with what or whom it was for."

@@ -147,7 +147,7 @@ class PlayedYear:
         absentee, *nominees = (f"Xã {self.places[place]}" for place in (-1, 1, 2))
         await self.wait(3)
         await self.act("write-up", self.head, "menu", "[Đã họp rồi]", "Nguyễn An, Chủ tịch")
-        await self.act("write-up", self.head, absentee, "[UBND tỉnh]", "[Đúng]")
+        await self.act("write-up", self.head, absentee, "[UBND tỉnh]", "[Giơ tay, đồng ý hết]")
         await self.act("write-up", self.head, ", ".join(nominees), "[Giơ tay, đồng ý hết]")
         await self.act("write-up", self.head, "1. Hoàn thành nhiệm vụ\n2. Giữ gìn đoàn kết")
         await self.head.send_photo()

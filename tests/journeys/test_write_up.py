@@ -27,7 +27,7 @@ async def test_a_conference_takes_twelve_messages_and_reads_as_approved(stage, m
     await head.send("Bảo hiểm xã hội")
     await head.choose("UBND tỉnh")
     await head.send("Hải quan bằng khen")
-    await head.send("B")  # “Đúng” keeps the letter that it had before the correction
+    await head.send("B")  # the manners keep the letters that they had before the correction
     await head.send("Kho bạc, Ngân hàng Nhà nước")
     await head.choose("Giơ tay, đồng ý hết")
     await head.send(CONTENTS)

@@ -1,93 +1,203 @@
 """What the head types about a past meeting is read whole, or refused."""
 
 from contextlib import suppress
+from datetime import datetime
 from random import Random
+from types import SimpleNamespace
 
 import pytest
 
-from handlers.write_up import readers
-from models.honours.rules.honour_plan import LEVELS
-from models.people.queries.members import list_member_units
-from models.shared.dates import get_local_date
+from handlers.write_up import honour_readers, readers, vote_readers
+from handlers.write_up.honour_readers import REST, KnownHonour
+from models.shared.dates import ZONE
 from models.shared.refusals import Refusal
-from models.voting.refusals import HandsNotRead, HonoursNotRead, SlipsNotRead, UnitsNotRead
-from models.voting.rules.write_up import HallMatter
-from tests.voting.write_up.write_up_helpers import CERTIFICATE, FLAG
+from models.voting import refusals
+from models.voting.rules.write_up import HallMatter, Way
 
 HEAD, DEPUTY = HallMatter.HEAD, HallMatter.DEPUTY
+NAMES = (
+    "Sở Tài chính",
+    "Sở Tư pháp",
+    "Sở Nội vụ",
+    "Thanh tra tỉnh",
+    "Sở Y tế",
+    "Sở Lao động - Thương binh và Xã hội",
+    "Sở Văn hóa, Thể thao và Du lịch",
+)
+MEMBERS = [SimpleNamespace(unit_id=n, name=x, short_name=x) for n, x in enumerate(NAMES, 1)]
+LISTED = {unit.unit_id: unit for unit in MEMBERS}
+FLAG, CERTIFICATE = "Cờ thi đua của UBND tỉnh", "Bằng khen của Chủ tịch UBND tỉnh"
+STATE_FLAG = "Cờ thi đua của Chính phủ"
+KNOWN = [
+    KnownHonour(FLAG, "the provincial Emulation Flag", is_usual=True),
+    KnownHonour(CERTIFICATE, "the Chairman's Certificate", is_usual=True),
+    KnownHonour(STATE_FLAG, "the Government's Emulation Flag", is_usual=False),
+]
+HELD = datetime(2026, 12, 24, 14, tzinfo=ZONE)
+NOW = datetime(2026, 12, 28, 10, tzinfo=ZONE)
 
 
-class Reader:
-    """The readers, for the eight units of the sample cluster."""
-
-    def __init__(self, stage):
-        self.members = stage.do(
-            lambda session: list_member_units(session, 1, get_local_date(stage.clock()))
-        )
-        self.listed = {unit.unit_id: unit for unit in self.members}
-
-    def absent(self, text):
-        return readers.read_absent_units(text, self.members, self.listed)
-
-    def nominees(self, text):
-        return readers.read_nominees(text, [HEAD, DEPUTY], self.members, self.listed)
-
-    def honours(self, text):
-        return readers.read_honours(text, self.members, LEVELS["province"])
-
-    def hands(self, text):
-        return readers.read_hands(text, (3, 5), self.members, self.listed)
-
-    def slips(self, text):
-        return readers.read_slips(text, (), self.members, 7)
+def read_start(text, earlier=HELD):
+    return f"{readers.read_start(text, earlier, NOW).astimezone(ZONE):%H:%M %d/%m}"
 
 
-def test_answers_are_read(flat):
-    read = Reader(flat)
+def read_absent(text):
+    return readers.read_absent_units(text, (5,), MEMBERS, LISTED)
 
-    assert read.absent("vắng Kho bạc và Hải quan") == (3, 5)
-    assert read.absent("không ai") == ()
-    assert read.nominees("Kho bạc, Hải quan") == {HEAD: (3,), DEPUTY: (5,)}
-    assert read.nominees("phó Kho bạc; trưởng Hải quan") == {HEAD: (5,), DEPUTY: (3,)}
-    assert read.nominees("Kho bạc trưởng, Hải quan phó") == {HEAD: (3,), DEPUTY: (5,)}
-    assert read.nominees("Cụm phó Kho bạc, cụm trưởng Hải quan") == {HEAD: (5,), DEPUTY: (3,)}
-    assert read.honours("Kho bạc cờ, Hải quan BK; Dự trữ không") == {3: FLAG, 5: CERTIFICATE, 7: ""}
-    assert read.slips("đồng ý 5, không đồng ý 2") == {"yes": 5, "no": 2}
-    assert read.slips("6 đồng ý, 1 không hợp lệ") == {"yes": 6, "invalid": 1}
-    assert read.slips("7/7") == {"yes": 7}
+
+def read_nominees(text, offices=(HEAD, DEPUTY)):
+    return vote_readers.read_nominees(text, offices, MEMBERS).candidates
+
+
+def read_honours(text):
+    return honour_readers.read_honours(text, MEMBERS, KNOWN).by_unit
+
+
+def read_dissent(text):
+    return vote_readers.read_dissent(text, {5: "no"}, MEMBERS, LISTED)
+
+
+def read_slips(text):
+    return vote_readers.read_figures(text, (), MEMBERS, 7)
+
+
+def read_choice(text):
+    return vote_readers.read_figures(text, (2, 3), MEMBERS, 7)
 
 
 @pytest.mark.parametrize(
-    ("question", "text", "refusal"),
+    ("read", "text", "meaning"),
     [
-        ("absent", "Kho bạc có mặt", UnitsNotRead),
-        ("nominees", "Kho bạc, Hải quan, Dự trữ", UnitsNotRead),
-        ("honours", "Kho bạc", HonoursNotRead),
-        ("honours", "Kho bạc có", HonoursNotRead),
-        ("hands", "Kho bạc: 1 2\nHải quan: 2 3", HandsNotRead),
-        ("hands", "Dự trữ: 1 2", HandsNotRead),
-        ("slips", "6", SlipsNotRead),
-        ("slips", "5 đồng ý, 2 đồng ý", SlipsNotRead),
+        (read_start, "8h30", "08:30 24/12"),
+        (read_start, "15h", "15:00 24/12"),
+        (read_start, "23/12", "14:00 23/12"),
+        (read_start, "chiều 23/12", "14:00 23/12"),
+        (read_start, "sáng 23/12", "08:00 23/12"),
+        (read_start, "buổi sáng", "08:00 24/12"),
+        (read_start, "3h chiều ngày 23/12", "15:00 23/12"),
+        (read_start, "8h hôm nay", "08:00 28/12"),
+        (read_start, "2026-12-23T09:15", "09:15 23/12"),
+        (readers.read_chair, "đ/c Lê Minh - Giám đốc Sở Y tế", "Lê Minh, Giám đốc Sở Y tế"),
+        (read_absent, "vắng Tư pháp và Nội vụ", (2, 3)),
+        (read_absent, "không", ()),
+        (read_absent, "không ai", ()),
+        (read_absent, "Tư pháp vắng có lý do", (2,)),
+        (read_absent, "Tư pháp nữa", (2, 5)),
+        (read_absent, "Y tế có mặt", ()),
+        (read_nominees, "Tư pháp, Y tế", {HEAD: {2: None}, DEPUTY: {5: None}}),
+        (read_nominees, "phó Tư pháp; trưởng Y tế", {HEAD: {5: None}, DEPUTY: {2: None}}),
+        (read_nominees, "Tư pháp trưởng, Y tế phó", {HEAD: {2: None}, DEPUTY: {5: None}}),
+        (read_nominees, "Cụm phó là Tư pháp", {DEPUTY: {2: None}}),
+        (read_nominees, "luân phiên: Tư pháp", {HEAD: {2: None}}),
+        (read_nominees, "Tư pháp 4, Nội vụ 3; Y tế 7", {HEAD: {2: 4, 3: 3}, DEPUTY: {5: 7}}),
+        (
+            read_nominees,
+            "trưởng Sở Tư pháp: 4 phiếu, Sở Nội vụ: 3/7\nphó Thanh tra",
+            {HEAD: {2: 4, 3: 3}, DEPUTY: {4: None}},
+        ),
+        (read_honours, "Y tế cờ, Nội vụ BK; Tư pháp không", {5: (FLAG,), 3: (CERTIFICATE,), 2: ()}),
+        (
+            read_honours,
+            "Cờ thi đua: Y tế, Nội vụ\nBằng khen: Tư pháp",
+            {5: (FLAG,), 3: (FLAG,), 2: (CERTIFICATE,)},
+        ),
+        (read_honours, "tặng bằng khen cho Y tế, Nội vụ", {5: (CERTIFICATE,), 3: (CERTIFICATE,)}),
+        (read_honours, "Y tế cờ; còn lại bằng khen", {5: (FLAG,), REST: (CERTIFICATE,)}),
+        (read_honours, "Y tế cờ Chính phủ\nY tế cờ UBND tỉnh", {5: (STATE_FLAG, FLAG)}),
+        (read_honours, "Y tế: cờ và giấy khen", {5: (FLAG, "Giấy khen")}),
+        (read_honours, "Y tế cờ của Ủy ban MTTQ tỉnh", {5: ("Cờ của Ủy ban MTTQ tỉnh",)}),
+        (read_honours, "Y tế tập thể lao động xuất sắc", {5: ("Tập thể lao động xuất sắc",)}),
+        (read_honours, "Y tế: Đơn vị quyết thắng", {5: ("Đơn vị quyết thắng",)}),
+        (read_honours, "Y tế bằng khen của Bộ Tài chính", {5: ("Bằng khen của Bộ Tài chính",)}),
+        (read_honours, f"1. {NAMES[5]} cờ\n2. {NAMES[6]} bk", {6: (FLAG,), 7: (CERTIFICATE,)}),
+        (read_dissent, "Tư pháp", {2: "no"}),
+        (read_dissent, "Tư pháp không ý kiến nữa", {2: "abstain", 5: "no"}),
+        (read_dissent, "Y tế đồng ý", {}),
+        (read_slips, "đồng ý 5, không đồng ý 2", {"yes": 5, "no": 2}),
+        (read_slips, "6 đồng ý, 1 không hợp lệ", {"yes": 6, "invalid": 1}),
+        (read_slips, "7/7 phiếu", {"yes": 7}),
+        (read_slips, "6/7 phiếu đồng ý", {"yes": 6}),
+        (read_choice, "Sở Tư pháp: 4\nSở Nội vụ: 3", {"u2": 4, "u3": 3}),
+        (read_choice, "4 Tư pháp, 2 Nội vụ, 1 phiếu trắng", {"u2": 4, "u3": 2, "blank": 1}),
+        (vote_readers.read_way, "bầu bằng phiếu kín", Way.SLIPS),
+        (vote_readers.read_way, "giơ tay, đồng ý hết", Way.UNANIMOUS),
+        (vote_readers.read_way, "thống nhất, không biểu quyết", Way.AGREED),
+        (vote_readers.read_way, "Tư pháp giơ tay", None),
+        (readers.split_off_line_number, "1 8h ngày 7/1", (1, "8h ngày 7/1")),
+        (readers.split_off_line_number, "dòng 8: Thanh tra", (8, "Thanh tra")),
+        (readers.split_off_line_number, "8", (8, "")),
+        (readers.split_off_line_number, "8h30", None),
+        (readers.split_off_line_number, "7/1", None),
     ],
 )
-def test_a_doubtful_answer_is_refused(flat, question, text, refusal):
+def test_an_answer_is_read(read, text, meaning):
+    assert read(text) == meaning
+
+
+@pytest.mark.parametrize(
+    ("read", "text", "refusal"),
+    [
+        (lambda text: read_start(text, None), "8h30", refusals.DayNeeded),
+        (read_absent, "Tư pháp có mặt", refusals.UnitsNotRead),
+        (read_nominees, "Tư pháp, Nội vụ, Y tế", refusals.NomineesNotRead),
+        (read_nominees, "Tư pháp 4, Nội vụ 3", refusals.NomineesNotRead),
+        (read_nominees, "trưởng Tư pháp 4, Nội vụ", refusals.NomineesNotRead),
+        (read_nominees, "trưởng Tư pháp, Công an tỉnh", refusals.NomineesNotRead),
+        (read_nominees, "trưởng Tư pháp, phó", refusals.NomineesNotRead),
+        (lambda text: read_nominees(text, [DEPUTY]), "trưởng Y tế", refusals.NomineesNotRead),
+        (read_honours, "Tư pháp", refusals.HonoursNotRead),
+        (read_honours, "Tư pháp có", refusals.HonoursNotRead),
+        (read_honours, "Cờ: Tư pháp, Sở Xây dựng", refusals.HonoursNotRead),
+        (read_honours, "Tư pháp\nY tế bằng khen", refusals.HonoursNotRead),
+        (read_honours, "Tư pháp: mục 3 còn 9 vì nộp chậm", refusals.HonoursNotRead),
+        (read_honours, ";", refusals.HonoursNotRead),
+        (read_honours, "Tư pháp cờ Chính phủ; Y tế cờ", refusals.HonourNameNeeded),
+        (read_dissent, "Tư pháp, Nội vụ đồng ý", refusals.UnitsNotRead),
+        (read_slips, "5 đồng ý, 2 đồng ý", refusals.SlipsNotRead),
+        (read_slips, "5 2 đồng ý", refusals.SlipsNotRead),
+        (read_slips, "7 đồng ý, 1 không", refusals.TooManyVotes),
+        (read_choice, "Tư pháp 4", refusals.SlipsNotRead),
+        (read_choice, "Tư pháp 4, Y tế 3", refusals.SlipsNotRead),
+    ],
+)
+def test_a_doubtful_answer_is_refused(read, text, refusal):
     with pytest.raises(refusal):
-        getattr(Reader(flat), question)(text)
+        read(text)
 
 
-def test_shuffled_slips_keep_their_figures_and_noise_crashes_no_reader(flat):
-    read = Reader(flat)
+def test_shuffled_lists_of_honours_give_each_unit_its_own():
+    rng = Random(1)  # noqa: S311 - the same texts each time
+    forms = ("{name}: {units}", "{units} {name}", "tặng {name} cho {units}", "{units}: {name}")
+
+    for _ in range(50):
+        names = rng.sample([FLAG, CERTIFICATE, STATE_FLAG, "Giấy khen"], rng.randint(1, 3))
+        lists = {name: rng.sample(MEMBERS, rng.randint(1, 3)) for name in names}
+        lines = [
+            rng.choice(forms).format(name=name, units=", ".join(unit.name for unit in units))
+            for name, units in lists.items()
+        ]
+
+        read = read_honours("\n".join(lines))
+
+        assert {(unit_id, name) for unit_id in read for name in read[unit_id]} == {
+            (unit.unit_id, name) for name, units in lists.items() for unit in units
+        }
+
+
+def test_shuffled_slips_keep_their_figures_and_noise_crashes_no_reader():
     rng = Random(1)  # noqa: S311 - the same texts each time
     words = {"yes": "đồng ý", "no": "không đồng ý", "invalid": "không hợp lệ", "abstain": "trắng"}
-    noise = [*words.values(), "Kho bạc", "Hải quan", "trưởng", "cờ", "3", "99", ":", ",", "\n", "²"]
+    noise = [*words.values(), "Tư pháp", "Y tế", "trưởng", "cờ", "3", "99", ":", ",", "\n", "²"]
+    noise += ["và", "còn lại", "của", "sáng", "luân phiên", ";", "cho"]
+    every_reader = (read_start, read_absent, read_nominees, read_honours, read_dissent, read_choice)
 
-    for _ in range(100):
-        slips = {mark: rng.randrange(30) for mark in rng.sample([*words], rng.randint(1, 4))}
+    for _ in range(200):
+        slips = {mark: rng.randrange(2) for mark in rng.sample([*words], rng.randint(1, 4))}
         form = rng.choice(["{count} {mark}", "{mark}: {count}", "{count} phiếu {mark}"])
         text = ", ".join(form.format(count=count, mark=words[x]) for x, count in slips.items())
-        assert read.slips(text) == slips
+        assert read_slips(text) == slips
 
         text = " ".join(rng.choices(noise, k=rng.randint(1, 6)))
-        for reader in (read.absent, read.nominees, read.honours, read.hands, read.slips):
+        for read in (*every_reader, read_slips):
             with suppress(Refusal):
-                reader(text)
+                read(text)

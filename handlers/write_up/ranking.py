@@ -1,0 +1,154 @@
+"""The scores and honours as a write-up's draft would leave them, and her changes to either."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from typing import NamedTuple
+
+from models.voting.actions.write_up.rehearsal import (
+    list_suggested_honours,
+    plan_honours,
+    rehearse_table,
+)
+
+from handlers.intents.facts import Facts
+from handlers.intents.score_sentence import read_score_sentence
+from handlers.scoring.score_table.stage_changes import load_scores
+from handlers.write_up.draft import PastMeeting
+from handlers.write_up.honour_readers import REST, KnownHonour, TypedHonours
+from models.honours.actions.honour_plan import choose_honour
+from models.honours.queries.honour_plan import HonourPlan, Stand
+from models.honours.rules.honour_plan import LEVELS
+from models.honours.rules.honours import strip_honour_prefix
+from models.scoring.queries.score_table.scores import ScoreTable
+from models.shared.text import require_reason
+from models.voting.refusals import FinalPointsNeeded, PointsNotRead
+from models.voting.rules.write_up import HallMatter, PointChange, StatedHonour
+
+
+class Ranking(NamedTuple):
+    """The scores and the honours that the head is shown."""
+
+    table: ScoreTable
+    plan: HonourPlan | None
+    """None unless the meeting decides honours."""
+    honours: tuple[StatedHonour, ...]
+    """Her whole list; until she has confirmed one, the suggestion with her changes."""
+    tied: tuple[StatedHonour, ...]
+    """The honours for which the suggestion has more units than places."""
+
+    @property
+    def names_by_code(self) -> dict[str, str]:
+        """The names of the honours that the year knows."""
+        known = self.plan.ground.table.honours if self.plan else ()
+        return {honour.code: strip_honour_prefix(honour.vi) for honour in known}
+
+
+def load_ranking(meeting: PastMeeting) -> Ranking | None:
+    """Rehearse the table and its honours; None if the meeting decides neither."""
+    has_honours = HallMatter.HONOURS in meeting.decided
+    if not (has_honours or HallMatter.TABLE in meeting.decided):
+        return None
+
+    with rehearse_table(meeting.recorder, meeting.occasion, meeting.final_draft) as period:
+        plan = _plan_honours(meeting) if has_honours else None
+        table = load_scores(meeting.turn, period)
+    if plan is None or meeting.draft.honours is not None:
+        return Ranking(table, plan, (meeting.draft.honours or ()) if plan else (), ())
+
+    typed = meeting.progress.honours
+    tied = tuple(
+        StatedHonour(pick.unit_id, strip_honour_prefix(pick.honour.vi))
+        for pick in plan.select(Stand.TIED)
+    )
+    return Ranking(table, plan, _replace_honours(list_suggested_honours(plan), typed, plan), tied)
+
+
+def _plan_honours(meeting: PastMeeting) -> HonourPlan:
+    """Suggest honours; for the other units of a tie, by what she has said of one of them."""
+    recorder = meeting.recorder
+    plan = plan_honours(recorder, meeting.occasion, meeting.final_draft)
+    typed = meeting.progress.honours
+    chosen = sorted({unit_id for tie in plan.ties for unit_id in tie.unit_ids} & typed.keys())
+    if not chosen:
+        return plan
+
+    codes = {strip_honour_prefix(honour.vi): honour.code for honour in plan.ground.table.honours}
+    for unit_id in chosen:
+        code = next((codes[name] for name in typed[unit_id] if name in codes), "")
+        key = (plan.cluster_id, plan.year)
+        choose_honour(recorder.session, recorder.me, *key, [unit_id], code, recorder.now)
+    return plan_honours(recorder, meeting.occasion, meeting.final_draft)
+
+
+def _replace_honours(
+    honours: Sequence[StatedHonour], typed: Mapping[int, tuple[str, ...]], plan: HonourPlan
+) -> tuple[StatedHonour, ...]:
+    """Give these units exactly the typed honours, and sort the list by rank."""
+    kept = [honour for honour in honours if honour.unit_id not in typed]
+    given = [StatedHonour(unit_id, name) for unit_id, names in typed.items() for name in names]
+    places = {row.unit_id: place for place, row in enumerate(plan.rows)}
+    return tuple(sorted(kept + given, key=lambda honour: places.get(honour.unit_id, len(places))))
+
+
+def list_known_honours(meeting: PastMeeting, ranking: Ranking) -> list[KnownHonour]:
+    """List the honours that she need not name in full: her own, the year's, and the usual ones."""
+    own = (*meeting.progress.honour_names, *(honour.name for honour in ranking.honours))
+    of_year = ranking.plan.ground.table.honours if ranking.plan else ()
+    usual = (replace(honour, count=0) for level in LEVELS.values() for honour in level)
+    return [
+        *(KnownHonour(name, "", is_usual=True) for name in own),
+        *(
+            KnownHonour(strip_honour_prefix(honour.vi), honour.en, is_usual=bool(honour.count))
+            for honour in (*of_year, *usual)
+        ),
+    ]
+
+
+def change_honours(
+    meeting: PastMeeting, ranking: Ranking, plan: HonourPlan, typed: TypedHonours
+) -> PastMeeting:
+    """Return the write-up in which the named units have these honours, and the others theirs."""
+    by_unit = {unit_id: names for unit_id, names in typed.by_unit.items() if unit_id != REST}
+    if REST in typed.by_unit:
+        spared = {*by_unit, *meeting.progress.honours}
+        if typed.by_unit[REST] and not by_unit:
+            spared |= {honour.unit_id for honour in ranking.honours}
+        rest = (row.unit_id for row in plan.rows if row.rank and row.unit_id not in spared)
+        by_unit |= dict.fromkeys(rest, typed.by_unit[REST])
+
+    if typed.is_addition:
+        for honour in reversed(ranking.honours):
+            if by_unit.get(honour.unit_id) and honour.name not in by_unit[honour.unit_id]:
+                by_unit[honour.unit_id] = (honour.name, *by_unit[honour.unit_id])
+
+    if meeting.draft.honours is None:
+        return meeting.note(honours={**meeting.progress.honours, **by_unit})
+    return meeting.amend(honours=_replace_honours(ranking.honours, by_unit, plan))
+
+
+def change_points(meeting: PastMeeting, text: str) -> PastMeeting:
+    """Return the write-up with a change such as “Y tế mục 3 còn 9 vì …” from each line.
+
+    The points that an item had before the meeting take its change back. Raises PointsNotRead,
+    FinalPointsNeeded, and as the readers of points and reasons.
+    """
+    changes = {(change.sheet_id, change.code): change for change in meeting.draft.changes}
+    unchanged = replace(meeting.final_draft, changes=())
+    with rehearse_table(meeting.recorder, meeting.occasion, unchanged) as period:
+        for line in filter(str.strip, text.splitlines()):
+            sentence = read_score_sentence(Facts(meeting.turn), line, period.id)
+            change = sentence.read_change() if sentence else None
+            if sentence is None or change is None or not change.ruling.value:
+                raise PointsNotRead
+            sentence.refuse_further_changes()
+
+            key = (sentence.opened.sheet.id, change.judged.item.code)
+            # It may correct the earlier change, or add to it.
+            if key in changes and sentence.is_difference(change):
+                raise FinalPointsNeeded
+            if key in changes and change.ruling.points == change.judged.points:
+                del changes[key]
+            else:
+                reason = change.ruling.reason or (changes[key].why if key in changes else "")
+                changes[key] = PointChange(*key, change.ruling.value, require_reason(reason))
+    return meeting.amend(changes=tuple(changes.values()))
