@@ -6,6 +6,7 @@ from functools import cached_property
 
 from handlers.reminders.duty_view import Names
 from handlers.toolkit.turn import Turn
+from models.meetings.tables import MeetingKind
 from models.people.access import Right, has_right
 from models.people.queries.members import map_unit_names
 from models.pledges.actions.agreement import SIGNERS
@@ -26,6 +27,7 @@ from models.scoring.rules.stages import Stage, TableApproval
 from models.scoring.tables import REVIEWS, Period, PeriodCode, SheetState
 from models.shared.duties import Duty, DutyKind
 from models.voting.queries.score_table_votes import find_approval
+from models.voting.queries.write_up import SentWriteUp, list_unapplied_write_ups
 from models.year.queries.calendar import build_calendar
 from models.year.queries.calendar_rows import YearRecords
 from models.year.queries.calendar_state import StepState, YearCalendar
@@ -85,6 +87,20 @@ class Situation:
     def closing_year(self) -> int:
         """The year whose closing conference and dossier are at hand."""
         return pick_closing_year(self.survey.records, self.cluster_id, self.turn.today)
+
+    @cached_property
+    def write_ups(self) -> list[SentWriteUp]:
+        """The write-ups of the years that the reader leads, while they are not applied."""
+        if not self.chairs:
+            return []
+        waiting = list_unapplied_write_ups(self.turn.session, self.cluster_id)
+        return [sent for sent in waiting if self.leads(sent.occasion.year)]
+
+    def has_write_up(self, kind: MeetingKind, year: int) -> bool:
+        """Say whether the reader's write-up of a meeting waits to be applied."""
+        return any(
+            (sent.occasion.kind, sent.occasion.year) == (kind, year) for sent in self.write_ups
+        )
 
     def _is_task(self, duty: Duty) -> bool:
         """Leave out the head's steps that other tasks lead to in their time, and lapsed ones."""

@@ -37,9 +37,10 @@ from models.scoring.tables import Period, PeriodCode, Sheet, SheetState
 from models.shared.topic_names import make_cluster_topic
 from models.voting.queries.corrections import list_winners
 from models.voting.queries.motion import find_rights_year
-from models.voting.queries.recent_decisions import Decisions, load_decisions
+from models.voting.queries.recent_decisions import RECENT, Decisions, load_decisions
 from models.voting.queries.results import load_motion_results
 from models.voting.queries.score_table_votes import awaits_new_vote
+from models.voting.queries.write_up import SentWriteUp, list_correctable_write_ups
 from models.voting.tables import MotionState
 from models.year.queries.beginning import can_correct_beginning
 from models.year.queries.current_review import find_closing_year
@@ -65,6 +66,23 @@ def offer_repairs(
     return button(t("Fix a mistake"), "repairs.list", *args, role="menu")
 
 
+def offer_latest_write_up(turn: Turn, cluster_id: int) -> Button | None:
+    """Return the button that corrects a write-up, if the head has decided nothing since."""
+    sent = next(iter(list_correctable_write_ups(turn.session, turn.me, cluster_id)), None)
+    if sent is None or turn.now - sent.sent_at > RECENT:
+        return None
+    decisions = load_decisions(turn.session, cluster_id, sent.occasion.year, turn.now)
+    others = (
+        *_list_votes(turn, decisions),
+        *_list_meetings(decisions, turn.t),
+        *_list_other_decisions(decisions, turn.now, turn.t),
+    )
+    has_new_period = decisions.period is not None and decisions.period.opened_at > sent.sent_at
+    if has_new_period or any(repair.at > sent.sent_at for repair in others):
+        return None
+    return button(turn.t("Correct the write-up"), "writeup.show", *sent.occasion)
+
+
 @on.show("repairs.list")
 def list_repairs(
     turn: Turn, cluster_id: int, unit_id: int = 0, page: PageNumber = 0, points_first: bool = False
@@ -84,7 +102,9 @@ def list_repairs(
         decisions = _narrow_to_year(turn, decisions, year)
     units = list_member_units(turn.session, cluster_id, turn.today)
     names = {unit.unit_id: unit.short_name for unit in units}
+    write_ups = list_correctable_write_ups(turn.session, turn.me, cluster_id)
     repairs = [
+        *(_make_write_up_repair(sent, t) for sent in write_ups),
         *_list_votes(turn, decisions),
         *_list_meetings(decisions, t),
         *_list_awards(turn, cluster_id),
@@ -166,6 +186,12 @@ def _make_entry(label: str, note: str, action: str, to: str, subject: str = "") 
     action = to_plain_text(action)
     short = f"{action}: {to_uncut_text(subject) or label}"
     return Entry(label, note=to_plain_text(note, TITLE_SHOWN), to=to, action=action, short=short)
+
+
+def _make_write_up_repair(sent: SentWriteUp, t: Translator) -> Repair:
+    note = t("Written up on %(day)s", day=t.date(sent.sent_at))
+    entry = _make_entry(sent.title, note, t("Edit"), pack("writeup.show", *sent.occasion))
+    return Repair(sent.sent_at, entry)
 
 
 def _list_votes(turn: Turn, decisions: Decisions) -> Iterator[Repair]:

@@ -1,6 +1,6 @@
 """Lead a head who speaks of a mistake to its repair. The words are found by rule."""
 
-from handlers.home.recent_decisions import offer_repairs
+from handlers.home.recent_decisions import offer_latest_write_up, offer_repairs
 from handlers.intents.commands import confirmation
 from handlers.intents.commands.free_text import find_meeting_kind
 from handlers.intents.conference_days import link_conference_day
@@ -80,7 +80,8 @@ def find_repair(turn: Turn, request: Request) -> ScreenOpening | None:
         return None
     unit_id = next(iter(sentence.list_values(UNIT)), 0)
     points_first = bool(unit_id and sentence.find("điểm"))
-    return ScreenOpening(offer_repairs(facts.cluster, turn.t, unit_id, points_first=points_first))
+    repairs = offer_repairs(facts.cluster, turn.t, unit_id, points_first=points_first)
+    return ScreenOpening(offer_latest_write_up(turn, facts.cluster) or repairs)
 
 
 def find_named_repairs(turn: Turn) -> str | None:

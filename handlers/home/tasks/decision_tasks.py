@@ -17,6 +17,7 @@ from handlers.voting.due_decisions.next_step import (
     offer_next_step,
     offer_publishing_instead,
 )
+from models.meetings.tables import REVIEWED
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period
 from models.shared.dates import compute_working_day_end
@@ -48,6 +49,9 @@ def list_decision_tasks(here: Situation) -> DecisionTasks:
     if glance is None or not here.leads(glance.period.year):
         return DecisionTasks()
     period = glance.period
+    reviewed = [(x.occasion.year, REVIEWED.get(x.occasion.kind)) for x in here.write_ups]
+    if (period.year, period.code) in reviewed:
+        return DecisionTasks()  # the meeting has decided, and its write-up waits
     if period.stage.is_fixed and here.survey.has.open_vote:
         return DecisionTasks()  # a locked table can wait for the count, and home stays cheap
 

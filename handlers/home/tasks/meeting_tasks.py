@@ -315,7 +315,6 @@ def _find_todays_meeting(situation: Situation) -> Row[Any] | None:
 def _list_meetings(situation: Situation, row: Row[Any] | None) -> Iterator[Task]:
     """Lead to the chair's screen on the whole day of a meeting, also if none was called for it."""
     t = situation.t
-    today = situation.turn.today
     if row is not None:
         if row.closed_at and situation.chairs and row.kind in _WITH_PAPERS:
             yield from list_review_wrap_up_tasks(situation)  # its screen holds the minutes too
@@ -323,7 +322,7 @@ def _list_meetings(situation: Situation, row: Row[Any] | None) -> Iterator[Task]
             yield make_task_from_button(
                 button(t("Minutes of today's meeting"), "chair.show", row.id)
             )
-        elif not is_written_up(row):
+        elif not (is_written_up(row) or situation.has_write_up(row.kind, row.year)):
             action = button(t("Run today's meeting"), "chair.show", row.id)
             is_between_heads = (row.cluster_id, row.year) in situation.survey.outgoing_heads
             body = join_lines(
@@ -331,21 +330,32 @@ def _list_meetings(situation: Situation, row: Row[Any] | None) -> Iterator[Task]
                 is_between_heads
                 and t("The head of %(year)s still chairs its meeting.", year=row.year),
             )
+            yield make_task_from_button(action, body=body)
             has_begun = row.starts_at <= situation.now or has_current_roll(row)
-            occasion = Occasion(row.cluster_id, row.kind, row.year, row.id)
-            links = [offer_write_up(occasion, t)] if has_begun and situation.leads(row.year) else []
-            yield make_task_from_button(action, *links, body=body)
-    if row is not None or not situation.chairs or not situation.calendar.planned_at:
-        return
+            if has_begun and situation.leads(row.year):
+                occasion = Occasion(row.cluster_id, row.kind, row.year, row.id)
+                yield make_task_from_button(offer_write_up(occasion, t))
+    elif situation.chairs and situation.calendar.planned_at:
+        yield from _list_uncalled_meetings(situation)
+
+
+def _list_uncalled_meetings(situation: Situation) -> Iterator[Task]:
+    """Lead to today's conference, which only the year's calendar has."""
+    t = situation.t
+    today = situation.turn.today
     for step, kind in MEETING_OF.items():
         state = situation.calendar.get_state(step)
-        if (
-            not (state.done or situation.calendar.is_optional(state))
-            and get_local_date(state.at) == today
-        ):
-            yield make_task_from_button(
-                button(t("Run today's meeting"), "chair.new", situation.cluster_id, kind.value)
-            )
+        occasion = Occasion(situation.cluster_id, kind, situation.calendar.year, 0)
+        is_due = not (state.done or situation.calendar.is_optional(state))
+        if not is_due or get_local_date(state.at) != today:
+            continue
+        if situation.has_write_up(kind, occasion.year):
+            continue
+        yield make_task_from_button(
+            button(t("Run today's meeting"), "chair.new", situation.cluster_id, kind.value)
+        )
+        if state.starts_at <= situation.now:
+            yield make_task_from_button(offer_write_up(occasion, t))
 
 
 def _find_vote_to_count(turn: Turn) -> int | None:

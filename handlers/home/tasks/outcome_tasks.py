@@ -17,6 +17,7 @@ from models.meetings.queries.past_meeting import Occasion, identify_occasion
 from models.meetings.tables import Meeting, has_current_roll, is_after_last_day, is_written_up
 from models.scoring.tables import PeriodCode
 from models.shared.dates import count_days_between
+from models.voting.tables import WriteUpState
 from models.year.queries.conferences import ConferenceStatus
 from models.year.queries.half_years import HalfYear
 from models.year.queries.review_deadlines import REVIEW_OF
@@ -24,22 +25,25 @@ from models.year.rules.steps import DateSource
 
 
 def list_write_up_tasks(here: Situation) -> Iterator[Task]:
-    """Offer to write up the called meetings whose day has lately passed without their closing."""
+    """Lead to the write-ups that wait, and offer one for each called meeting that has passed."""
     t = here.t
+    for sent in here.write_ups:
+        body = t("It is written up, and waits to be confirmed.")
+        action = button(t("See the write-up"), "writeup.sent", *sent.occasion)
+        if sent.state is not WriteUpState.WAITING:
+            body = t("Its write-up could not be confirmed. Please look at it again.")
+        yield Task(Layout(sent.title, body=body), action)
+
     for row in here.survey.records.meetings:
         if row.cluster_id != here.cluster_id or row.closed_at or not here.leads(row.year):
             continue
         is_recent = 0 < count_days_between(row.starts_at, here.now) <= ASKED_WITHIN.days
-        if not (is_written_up(row) or (is_recent and not row.is_held_on_paper)):
+        is_due = is_written_up(row) or (is_recent and not row.is_held_on_paper)
+        if not is_due or here.has_write_up(row.kind, row.year):
             continue
 
         meeting = here.turn.session.get_one(Meeting, row.id)
-        if is_written_up(meeting):
-            state = button(t("See the write-up"), "writeup.news", meeting.id)
-            yield Task(
-                Layout(meeting.title, body=t("It is written up, and not closed yet.")), state
-            )
-        elif is_after_last_day(meeting, here.now):
+        if is_written_up(meeting) or is_after_last_day(meeting, here.now):
             yield _offer_write_up(here, meeting)
 
 
@@ -59,7 +63,7 @@ def list_outcome_tasks(here: Situation) -> Iterator[Task]:
     """Ask whether a conference that only the calendar has was held, or when it will be."""
     years = {PeriodCode.YEAR_END: here.closing_year, PeriodCode.MID_YEAR: here.review.year}
     for code, year in years.items():
-        if not here.leads(year):
+        if not here.leads(year) or here.has_write_up(REVIEW_OF[code].kind, year):
             continue
 
         calendar = here.get_calendar(year)

@@ -3,6 +3,7 @@
 Examples are “bắt đầu họp” (start the meeting) and “giơ tay” (by show of hands).
 """
 
+from handlers.intents.commands.free_text import find_meeting_kind
 from handlers.intents.current_screen import Reply, TypingPlace
 from handlers.intents.facts import Facts
 from handlers.intents.parsing.unit_lists import NAMES_ONLY, parse_unit_list
@@ -12,12 +13,15 @@ from handlers.toolkit.grammar.sentence import Sentence
 from handlers.toolkit.route import pack, unpack
 from handlers.toolkit.turn import Turn
 from handlers.voting.chair_screen.chair_view import load_meeting_step
+from handlers.voting.conference.chair_routes import is_chair_step
 from models.autopilot.queries.ended_reviews import ASKED_WITHIN
+from models.meetings.queries.meeting_year import choose_meeting_year
 from models.meetings.queries.past_meeting import (
     find_passed_conference,
     find_unclosed_meeting,
     identify_occasion,
 )
+from models.meetings.tables import MeetingKind
 from models.people.queries.members import list_member_units
 from models.shared.dates import get_local_date
 from models.shared.vocabulary import OPENING, POLITE
@@ -30,10 +34,14 @@ _START = (
     "^(?:(?:bắt đầu|khai mạc|tiến hành) (?:(?:cuộc |buổi |phiên )?họp|hội nghị)|khai mạc"
     "|(?:start|begin) (?:the )?(?:meeting|conference))$"
 )
+_KIND = "(?: (?:trù bị|sơ kết|tổng kết|ký(?: kết)? giao ước))?"
+_MEETING = f"(?:(?:cuộc |buổi )?họp|hội nghị){_KIND}"
 _HELD = (
-    "^(?:(?:cụm |khối )?(?:đã họp(?: xong)?(?: rồi)?|họp (?:xong(?: rồi)?|rồi))"
-    "|ghi lại (?:cuộc họp|hội nghị)|we have met|write up the meeting)$"
+    f"^(?:(?:cụm |khối )?(?:đã {_MEETING}(?: xong)?(?: rồi)?"
+    f"|{_MEETING} (?:(?:đã )?xong(?: rồi)?|rồi))"
+    f"|ghi lại {_MEETING}|we have met|write up the meeting)$"
 )
+_MINUTES = f"^(?:ghi(?: lại)?|viết|lập) biên bản(?: {_MEETING}|{_KIND})$"
 _MANNERS = {
     Manner.HANDS: "giơ tay|hands",
     Manner.PHONES: "điện thoại|phones?",
@@ -46,7 +54,7 @@ def serve_chair_request(turn: Turn, place: TypingPlace) -> Reply | TypedPress | 
     """Serve one of these orders from the head; None for any other text or writer."""
     sentence = Sentence.read(turn.text[:LONGEST]).drop(_FILLERS)
     if place.asks.startswith("schedule.day") and sentence.find(_HELD):
-        return _find_past_meeting(Facts(turn))
+        return _choose_past_meeting(Facts(turn), sentence)
     # In a field, “Khai mạc” (opening) may be a line of the programme.
     if place.asks or (place.holds_input and not place.is_ballot):
         return None
@@ -54,7 +62,9 @@ def serve_chair_request(turn: Turn, place: TypingPlace) -> Reply | TypedPress | 
     if sentence.find(_START):
         return _find_todays_meeting(Facts(turn))
     if sentence.find(_HELD):
-        return _find_past_meeting(Facts(turn))
+        return _choose_past_meeting(Facts(turn), sentence)
+    if sentence.find(_MINUTES) and not is_chair_step(place.route):
+        return _find_past_meeting(Facts(turn), sentence)
     return _find_manner_button(sentence, place) or _find_nomination(turn, place)
 
 
@@ -74,16 +84,34 @@ def _find_todays_meeting(facts: Facts) -> str | None:
     return pack("chair.show", facts.chaired) if facts.chaired else None
 
 
-def _find_past_meeting(facts: Facts) -> str | None:
-    """Return the route that writes up the latest meeting, or else asks for its kind."""
+def _choose_past_meeting(facts: Facts, sentence: Sentence) -> str | None:
+    """Return the route that writes up a meeting, or else asks for its kind."""
+    if not facts.look_up("manage"):
+        return None
+    if route := _find_past_meeting(facts, sentence):
+        return route
+
+    turn = facts.turn
+    kind = MeetingKind(find_meeting_kind(sentence))
+    if kind is MeetingKind.THEMATIC:
+        return pack("meeting.past", facts.cluster)
+    year = choose_meeting_year(turn.session, facts.cluster, kind, turn.now)
+    return pack("writeup.show", facts.cluster, kind, year, 0)
+
+
+def _find_past_meeting(facts: Facts, sentence: Sentence) -> str | None:
+    """Return the route that writes up a meeting that has lately passed, of any kind it names."""
     turn = facts.turn
     if not facts.look_up("manage"):
         return None
-    if meeting := find_unclosed_meeting(turn.session, facts.cluster, turn.now, ASKED_WITHIN):
-        return pack("writeup.show", *identify_occasion(meeting))
-    if occasion := find_passed_conference(turn.session, facts.cluster, turn.now, ASKED_WITHIN):
-        return pack("writeup.show", *occasion)
-    return pack("meeting.past", facts.cluster)
+    meeting = find_unclosed_meeting(turn.session, facts.cluster, turn.now, ASKED_WITHIN)
+    occasions = (
+        identify_occasion(meeting) if meeting else None,
+        find_passed_conference(turn.session, facts.cluster, turn.now, ASKED_WITHIN),
+    )
+    kind = find_meeting_kind(sentence)
+    fitting = (x for x in occasions if x and kind in (x.kind, MeetingKind.THEMATIC))
+    return next((pack("writeup.show", *occasion) for occasion in fitting), None)
 
 
 def _find_manner_button(sentence: Sentence, place: TypingPlace) -> TypedPress | None:
