@@ -34,7 +34,7 @@ from models.shared import audit, issued_papers, messaging_tables, restores
 from models.shared.messaging_tables import Card
 from models.shared.tables import select_columns
 from models.voting import tables as voting
-from models.voting.tables import Motion, OpenVote
+from models.voting.tables import Motion, OpenVote, WriteUpVersion
 from models.year import tables as year
 
 TABLES = (
@@ -81,6 +81,7 @@ _HASHES = (
     Registration.sha256,
     OpenVote.written,
     Motion.sha256,
+    WriteUpVersion.sha256,
     issued_papers.PaperFile.sha256,
 )
 _HASH = re.compile(r"\b[0-9a-f]{64}\b")

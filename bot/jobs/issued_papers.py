@@ -4,19 +4,17 @@ from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from datetime import datetime, timedelta
 from functools import partial
-from random import SystemRandom
 
 from sqlmodel import Session
 
 from bot.database import Database
 from bot.files.store import Store
+from bot.jobs.job_turn import make_job_turn
 from bot.sending.paper_rendering import store_paper
 from bot.system.logs import log_error
 from bot.timing.clock import Clock
 from handlers.dossier.dossier_files import store_missing_sent_edition
 from handlers.pledges.agreement_files import store_signed_agreement_edition
-from handlers.toolkit.i18n import choose_translator
-from handlers.toolkit.turn import Turn
 from handlers.voting.papers.count_files import issue_count_minutes
 from models.people.access import load_person_as_actor
 from models.shared.dates import get_local_date
@@ -82,15 +80,7 @@ class PaperKeeper:
 def _issue_paper(session: Session, paper: Unstored, now: datetime) -> None:
     """Store a paper's edition as its issuer could see it on the day of issue."""
     issuer = load_person_as_actor(session, paper.by, get_local_date(paper.at))
-    turn = Turn(
-        session=session,
-        now=now,
-        t=choose_translator(),
-        rng=SystemRandom(),
-        bot_name="",
-        chat_id=0,
-        person=issuer,
-    )
+    turn = make_job_turn(session, issuer, now)
     with suppress(Refusal):  # the issuer lost the seat that day: the first reader stores it
         ISSUERS[paper.kind](turn, *paper.key)
 

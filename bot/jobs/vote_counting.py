@@ -15,7 +15,6 @@ from models.voting.actions.counting import close_due
 from models.voting.actions.interruptions import DEAD_AFTER, Deadline, settle_deadline
 from models.voting.actions.open_votes import LONGEST, announce_full_turnout
 from models.voting.actions.witnessing import invalidate_overdue_witness_screens
-from models.voting.actions.write_up.closing import continue_write_ups
 from models.voting.ballot_sealing import StoreAway
 from models.voting.queries.full_turnout import FullTurnout, find_full_turnouts
 from models.voting.queries.interruptions import find_next_deadline, list_key_changes
@@ -102,7 +101,6 @@ class VoteCounter:
         deadline = settle_deadline(session, motion_id, heard_until, self._presence.back_at, now)
         if deadline is Deadline.PASSED:
             close_due(session, self._keys, motion_id, now)
-            continue_write_ups(session, now)
         return deadline
 
     def _destroy_unused_keys(self) -> None:

@@ -69,11 +69,27 @@ def store_signed_agreement_edition(turn: Turn, agreement_id: int) -> tuple[Editi
         edition = Edition(
             subject, len(editions) + 1, get_local_date(at), turn.now - over_at > IN_TIME, mark
         )
-    turn = in_cluster_language(turn, agreement.cluster_id)
-    store_edition(
-        turn, edition, [render_agreement_file(turn, agreement, suffix, last) for suffix in SUFFIXES]
-    )
+    _store_files(turn, agreement, edition, last)
     return (*editions, edition)
+
+
+def store_written_up_edition(turn: Turn, agreement_id: int, has_moved: bool) -> None:
+    """Store the agreement of a written-up meeting; anew if its day or venue was corrected."""
+    before = list_editions(turn.session, f"agreement:{agreement_id}")
+    editions = store_signed_agreement_edition(turn, agreement_id)
+    if has_moved and editions and len(editions) == len(before):
+        last = editions[-1]
+        edition = Edition(last.subject, last.number + 1, turn.today, False, last.fingerprint)
+        agreement = load_agreement(turn.session, turn.me, agreement_id, turn.today)
+        _store_files(turn, agreement, edition, last)
+
+
+def _store_files(
+    turn: Turn, agreement: AgreementState, edition: Edition, corrects: Edition | None
+) -> None:
+    turn = in_cluster_language(turn, agreement.cluster_id)
+    files = [render_agreement_file(turn, agreement, suffix, corrects) for suffix in SUFFIXES]
+    store_edition(turn, edition, files)
 
 
 def _list_gaps(turn: Turn, agreement: AgreementState) -> list[str]:

@@ -30,7 +30,7 @@ def render_read_back(meeting: PastMeeting) -> Screen:
     draft = meeting.final_draft
     sent = meeting.sent
     if sent and meeting.is_unchanged and sent.state in (WriteUpState.WAITING, WriteUpState.APPLIED):
-        lines = describe_lines(turn, meeting.occasion, draft, sent.outcome)
+        lines = describe_lines(turn, meeting.occasion, sent.outcome)
         return _compose(meeting, _lay_out(meeting, lines), None)
 
     try:
@@ -39,7 +39,7 @@ def render_read_back(meeting: PastMeeting) -> Screen:
         layout = _lay_out(meeting, {key: Markup() for key in _KEYS})
         return _compose(meeting, replace(layout, body=_WARNING + refusal.describe(t)), None)
 
-    lines = describe_lines(turn, meeting.occasion, draft, rehearsal.outcome)
+    lines = describe_lines(turn, meeting.occasion, rehearsal.outcome)
     for matter, obstacle in rehearsal.obstacles.items():
         lines[matter] = _WARNING + obstacle.describe(t)
     layout = _lay_out(meeting, lines)

@@ -726,12 +726,77 @@ class ScoreMotionFixed(Refusal):
 # -- write-ups ------------------------------------------------------------------------------------
 
 
-@dataclass(eq=False)
 class FiguresNeeded(Refusal):
-    matter: str
-    unit_id: int
-    """The unit whose honour it is; otherwise 0."""
     words = "The hands or slips of a vote are still missing."
+
+
+@dataclass(eq=False)
+class DayOfOtherYear(Refusal):
+    day: date
+    words = "%(day)s does not fit this meeting's emulation year. Please check the year."
+
+
+@dataclass(eq=False)
+class TooFewToVote(Refusal):
+    present: int
+    needed: int
+    words = "Only %(present)s units took part, and a vote needs at least %(needed)s."
+
+
+@dataclass(eq=False)
+class VoteAwaited(Refusal):
+    title: str
+    words = "“%(title)s” has no final result yet. Please write the rest up once it has."
+
+
+class MatterDecided(Refusal):
+    words = "This has been decided outside the write-up, and that result stands."
+
+
+class VotedOtherwise(Refusal):
+    words = "The units have voted on this before, so only another vote can settle it."
+
+
+class HonoursNeedTable(Refusal):
+    words = "Honours follow from the score table, which has not been agreed."
+
+
+class NobodyToConfirm(Refusal):
+    words = "This needs another unit's confirmation, and none that may give it has joined."
+
+
+class OutcomeChanged(Refusal):
+    words = "Something has changed meanwhile. Please check the write-up again."
+
+
+class NothingCorrected(Refusal):
+    words = "Nothing differs from what is recorded. Please choose the line to correct."
+
+
+class CorrectionTooLate(Refusal):
+    words = (
+        "This write-up can no longer be changed: the dossier is sent, an award is recorded, or "
+        "the meeting has ended otherwise."
+    )
+
+
+class ChangedSinceWriteUp(Refusal):
+    words = (
+        "The scores, honours, offices or agreement have been changed since this meeting was "
+        "recorded. Telling it again would undo that, so it can no longer be corrected."
+    )
+
+
+class HeadInOffice(Refusal):
+    words = "The recorded head has taken office, so only a new vote can replace that unit."
+
+
+class WriteUpReplaced(Refusal):
+    words = "The head has changed the write-up since. Please read it again."
+
+
+class NothingToConfirm(Refusal):
+    words = "There is nothing left for you to confirm."
 
 
 class MembersChanged(Refusal):

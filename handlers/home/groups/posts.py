@@ -26,8 +26,8 @@ from handlers.toolkit.handler_tables import log_unknown_letter
 from handlers.toolkit.on import GROUP_LETTERS
 from handlers.toolkit.screen import Rows, Screen, join_lines, join_paragraphs
 from handlers.toolkit.turn import Turn
-from handlers.voting.result_screens.write_up_news import describe_days
-from handlers.voting.wording.write_up_words import describe_decisions
+from handlers.voting.result_screens.write_up_news import find_earlier_outcome
+from handlers.voting.result_screens.write_up_view import describe_days, format_lines
 from handlers.year.calling_off import find_cancelled_conference
 from models.meetings.queries.notices import list_coming_meetings, load_meeting_notice
 from models.meetings.tables import Meeting
@@ -53,11 +53,14 @@ from models.scoring.queries.score_table.published import (
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period
 from models.shared.refusals import Refusal
-from models.voting.queries.conferences.conference import load_conference
+from models.voting.queries.conferences.programme import find_reviewed_period
 from models.voting.queries.conferences.scoring_session import takes_objections_until_count
 from models.voting.queries.group_votes import find_last_counted_motion
 from models.voting.queries.open_votes import list_open_vote_progress
+from models.voting.queries.write_up import read_version
 from models.voting.rules.motion import VotingForm
+from models.voting.rules.write_up import HallMatter
+from models.voting.tables import WriteUpVersion
 from models.year.queries.calendar import load_year_calendar
 from models.year.rules.steps import YearStep
 
@@ -121,12 +124,20 @@ def write_meeting_summary(turn: Turn, params: Params) -> Screen:
         return Screen(checkpoint, silent=True)
 
     meeting = turn.session.get_one(Meeting, params["meeting"])
-    conference = load_conference(turn.session, meeting, turn.now)
-    parts = [join_lines(bold(meeting.title), describe_days(turn, conference))]
-    if conference.period and conference.period.stage is Stage.PUBLISHED:
-        table = load_public_table(turn.session, conference.period.id, turn.today)
+    parts = [bold(meeting.title)]
+    before = find_earlier_outcome(turn, params)
+    # Release 0.10.0 queued this post without a version.
+    version = turn.session.get(WriteUpVersion, params.get("version", 0))
+    sent = read_version(turn.session, version) if version else None
+    if sent:
+        parts = [join_lines(*parts, describe_days(sent, turn.t))]
+    period = find_reviewed_period(turn.session, meeting)
+    has_same_ranking = sent and before and before.ranking == sent.outcome.ranking
+    if period and period.stage is Stage.PUBLISHED and not has_same_ranking:
+        table = load_public_table(turn.session, period.id, turn.today)
         parts.append(view.describe_table(table, turn.page, turn.t))
-    parts.append(join_lines(*describe_decisions(turn, conference)))
+    if sent:
+        parts.append(format_lines(turn, sent, (), before, keys=list(HallMatter)))
     is_night = find_daytime(turn.now) > turn.now
     return Screen(join_paragraphs(*parts, checkpoint), silent=is_night)
 

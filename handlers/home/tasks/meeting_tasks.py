@@ -42,7 +42,6 @@ from models.voting.queries.show_of_hands import list_own_hands
 from models.voting.queries.tellers import load_paper_counts
 from models.voting.queries.voters import find_missed_vote
 from models.voting.queries.witnessing import find_session_to_witness, list_hand_lists
-from models.voting.queries.write_up import find_written_up_meeting
 from models.voting.rules.conference import StepKind
 from models.voting.rules.paper_count_and_lots import is_counted_by_hand
 from models.voting.tables import MotionState, ReviewSession
@@ -251,7 +250,7 @@ def _list_results_to_confirm(situation: Situation) -> Iterator[Task]:
         review = turn.session.get_one(ReviewSession, motion.session_id)
         is_head = situation.leads(review.year)
         is_left = not find_running_meeting(turn.session, cluster_id, turn.now)
-        if is_head and is_left and not find_written_up_meeting(turn.session, review.id):
+        if is_head and is_left:
             action = button(situation.t("See the hands to be witnessed"), "hands.check", review.id)
             yield make_task_from_button(action, body=review.title)
 

@@ -15,7 +15,6 @@ from handlers.voting.chair_screen.chair_view import show_step
 from handlers.voting.next_screen import find_chair_screen
 from handlers.voting.outcome import results
 from handlers.voting.outcome.results_letters import write_results_letter
-from handlers.voting.result_screens.write_up_news import show_write_up
 from handlers.voting.wording.hands_words import NO_OPTION, list_reservations
 from handlers.voting.wording.motion_words import format_title
 from models.people.access import Right, list_own_unit_ids
@@ -41,7 +40,6 @@ from models.voting.queries.witnessing import (
     hash_hand_lists,
     list_hand_lists,
 )
-from models.voting.queries.write_up import find_written_up_meeting
 from models.voting.refusals import HandsChanged, MinutesIssued, NoHandCounted
 from models.voting.tables import Motion, MotionState
 
@@ -51,8 +49,7 @@ def _load_reader(turn: Turn, session_id: int) -> view.WitnessReader:
     units = list_member_units(turn.session, cluster_id, turn.today)
     names = {unit.unit_id: unit.short_name for unit in units}
     own = list_own_unit_ids(turn.me, cluster_id)
-    is_written_up = find_written_up_meeting(turn.session, session_id) is not None
-    return view.WitnessReader(session_id, cluster_id, own, names, is_written_up)
+    return view.WitnessReader(session_id, cluster_id, own, names)
 
 
 def _list_own_hands(turn: Turn, reader: view.WitnessReader, state: MotionState) -> list[OwnHand]:
@@ -70,8 +67,6 @@ def _list_to_witness(turn: Turn, session_id: int) -> list[HandList]:
 def show_hands_to_witness(turn: Turn, session_id: int) -> Screen:
     """Show the hands that wait for a witness; if none do, how the reader's unit was entered."""
     reader = _load_reader(turn, session_id)
-    if meeting := find_written_up_meeting(turn.session, session_id):
-        return show_write_up(turn, meeting.id)
     lists = list_hand_lists(turn.session, session_id, turn.now)
     if own := choose_to_witness(lists, turn.me):
         return _render_request(turn, own, reader)
@@ -171,8 +166,6 @@ def object_to_lists(turn: Turn, session_id: int, checksum: str, motion_id: int =
     except HandsChanged:
         return _show_changed(turn, session_id)
     notice = turn.t("The chair has been notified. Please tell the meeting what is wrong.")
-    if reader.is_written_up:
-        notice = turn.t("Your objection is noted. Please tell the head what is wrong.")
     return show_own_hands(turn, session_id).with_notice(notice)
 
 
@@ -193,10 +186,7 @@ def deny_list(turn: Turn, session_id: int, checksum: str, motion_id: int) -> Scr
 
 def _show_after_denial(turn: Turn, session_id: int, motion_id: int) -> Screen:
     notice = turn.t("That result has been annulled. Please tell the meeting what was wrong.")
-    if meeting := find_written_up_meeting(turn.session, session_id):
-        screen = show_write_up(turn, meeting.id)
-        notice = turn.t("That result has been annulled. Please tell the head what was wrong.")
-    elif lists := _list_to_witness(turn, session_id):
+    if lists := _list_to_witness(turn, session_id):
         screen = _render_request(turn, lists, _load_reader(turn, session_id))
     else:
         screen = results.show_result(turn, motion_id)

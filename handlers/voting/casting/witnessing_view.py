@@ -57,8 +57,6 @@ class WitnessReader:
     units: frozenset[int]
     names: Mapping[int, str]
     """The short names of all the cluster's units."""
-    is_written_up: bool
-    """The meeting is over, so a wrong list is entered again, and not voted on again."""
 
     def name_own_unit(self, unit_id: int, t: Translator) -> str:
         """Return "your unit", or its name for somebody who has several."""
@@ -182,12 +180,12 @@ def confirm_denial(
 ) -> Screen:
     """Ask before a witness annuls a provisional result; `dependents` are the titles that follow."""
     layout = replace(
-        _lay_out_lists([hand_list], reader, t), question=_explain_denial(dependents, reader, t)
+        _lay_out_lists([hand_list], reader, t), question=_explain_denial(dependents, t)
     )
     rows = (
         (
             button(
-                _name_denial(reader, t),
+                t("Wrong: vote again"),
                 "hands.deny",
                 reader.session_id,
                 checksum,
@@ -200,17 +198,7 @@ def confirm_denial(
     return replace(_compose_screen(layout, rows, "hands.check", reader, t), is_dialog=True)
 
 
-def _name_denial(reader: WitnessReader, t: Translator) -> Markup:
-    return t("Wrong: enter it again") if reader.is_written_up else t("Wrong: vote again")
-
-
-def _explain_denial(dependents: Sequence[str], reader: WitnessReader, t: Translator) -> Markup:
-    if reader.is_written_up:
-        titles = "; ".join(shorten_names(dependents))
-        return join_lines(
-            t("The result will be annulled and entered again. The minutes will name your unit."),
-            titles and t("These will also be entered again: %(titles)s", titles=titles),
-        )
+def _explain_denial(dependents: Sequence[str], t: Translator) -> Markup:
     return join_lines(
         t("The result will be annulled and the vote held again. The minutes will name your unit."),
         dependents
@@ -528,11 +516,11 @@ def confirm_denying_own_hand(
     layout = Layout(
         format_title(hand.motion.title, hand.motion.round, t),
         body=_state_counted(hand, t),
-        question=_explain_denial(dependents, reader, t),
+        question=_explain_denial(dependents, t),
         section=t("Named vote"),
     )
     args = (hand.motion.id, hand.unit_id)
-    deny = button(_name_denial(reader, t), "hands.dispute", *args, NO_OPTION, style="danger")
+    deny = button(t("Wrong: vote again"), "hands.dispute", *args, NO_OPTION, style="danger")
     back = back_button(t, "hands.counted", reader.session_id)
     return compose(layout, ((deny,), (back,)), route=pack("hands.disputing", *args))
 

@@ -50,7 +50,7 @@ from handlers.voting.wording.step_words import name_step
 from models.meetings.queries.meeting import load_meeting
 from models.meetings.queries.past_meeting import identify_occasion
 from models.meetings.refusals import MeetingCancelled
-from models.meetings.tables import MeetingKind, is_after_last_day, is_written_up
+from models.meetings.tables import MeetingKind, is_after_last_day
 from models.people.access import Right, holds_right
 from models.people.queries.consent import list_waiting
 from models.people.rules.consent import ConsentKind
@@ -64,6 +64,7 @@ from models.voting.queries.conferences.conference import (
 from models.voting.queries.electorate import preview_electorate
 from models.voting.queries.latecomers import list_latecomers
 from models.voting.queries.motion import has_roll
+from models.voting.queries.write_up import find_write_up
 from models.voting.rules.conference import StepKind, StepProgress
 from models.voting.tables import Motion, MotionState
 
@@ -174,8 +175,9 @@ def render_conference_step(context: StepContext) -> Screen:
     conference = context.conference
     step = context.step
     t = context.turn.t
-    if is_written_up(conference.meeting) and not conference.meeting.closed_at:
-        return show_write_up(context.turn, conference.meeting_id)
+    occasion = identify_occasion(conference.meeting)
+    if not conference.meeting.closed_at and find_write_up(context.turn.session, occasion):
+        return show_write_up(context.turn, *occasion)
     ended = list_just_ended(context)
     panel = _render_panel(context, ended)
     if step is not conference.current:

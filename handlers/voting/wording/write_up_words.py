@@ -1,39 +1,31 @@
-"""What a written-up meeting has decided, in the words of its read-back, letters and post."""
+"""The lines of a write-up, which its read-back, the units' letters and the group's post share."""
 
 from collections import defaultdict
-from collections.abc import Collection, Mapping
-from dataclasses import replace
+from collections.abc import Collection, Iterable, Mapping
 
 from markupsafe import Markup
 
-from handlers.honours.honour_words import format_honour_name
+from handlers.scoring.score_table.correcting_view import name_change
 from handlers.toolkit.formatting import office_name
 from handlers.toolkit.i18n import Translator
-from handlers.toolkit.screen import join_lines, shorten_names
+from handlers.toolkit.screen import bold, join_lines, shorten_names, to_plain_text
 from handlers.toolkit.turn import Turn
-from handlers.voting.wording.hands_words import NO_OPTION, map_answers_to_labels
-from handlers.voting.wording.result_sentence import state_result
+from handlers.voting.wording.step_words import list_step_names
 from models.elections.queries.election import OFFICE_OF
-from models.elections.queries.succession import find_named_deputy, find_named_term, find_naming_time
-from models.honours.queries.honours import list_proposals
-from models.honours.rules.honours import strip_honour_prefix
-from models.honours.tables import HonourState
-from models.meetings.tables import REVIEWED
-from models.people.queries.members import list_member_units, map_unit_names
-from models.people.tables import Cluster
-from models.scoring.queries.score_table.published import list_open_places
-from models.scoring.tables import PeriodCode
-from models.voting.queries.conferences.conference import Conference
-from models.voting.queries.conferences.programme import list_motions
-from models.voting.queries.due_decisions import is_motion_on
-from models.voting.queries.results import Result, load_motion_results
-from models.voting.queries.show_of_hands import load_hands
-from models.voting.queries.write_up import DECISIONS, find_entered_slips
+from models.meetings.queries.past_meeting import Occasion
+from models.people.queries.members import map_unit_names
+from models.people.tables import Cluster, Office
+from models.shared.dates import get_local_date
 from models.voting.rules.conference import StepKind
-from models.voting.rules.motion import YES, MotionKind
-from models.voting.rules.paper_count_and_lots import COLLECTED, INVALID, ISSUED, OPTION
+from models.voting.rules.motion import ABSTAIN, NO, YES
+from models.voting.rules.paper_count_and_lots import BLANK, INVALID
+from models.voting.rules.usual_motions import make_unit_option
 from models.voting.rules.write_up import ELECTIONS, HallMatter
-from models.voting.tables import Motion, MotionState, is_set_aside
+from models.voting.rules.write_up_outcome import Need, NeedRole, Outcome, VoteOutcome
+
+Names = Mapping[int, str]
+_CONTENT_SHOWN = 60
+_REASON_SHOWN = 80
 
 
 def name_matter(matter: HallMatter, cluster: Cluster, year: int, t: Translator) -> str:
@@ -44,186 +36,256 @@ def name_matter(matter: HallMatter, cluster: Cluster, year: int, t: Translator) 
     return (t("Score table") if matter is HallMatter.TABLE else t("Honours")).unescape()
 
 
-def describe_decisions(turn: Turn, conference: Conference) -> list[Markup]:
-    """Give each matter that a meeting has decided, under its name."""
-    if conference.meeting.kind not in REVIEWED:
-        return []
-    paragraphs = []
-    for matter in HallMatter:
-        lines = describe_matter(turn, conference, matter, with_earlier=False)
-        name = name_matter(matter, conference.cluster, conference.meeting.year, turn.t)
-        if lines:
-            separator = "\n" if matter is HallMatter.HONOURS else " "
-            paragraphs.append(Markup("{}:{}{}").format(name, separator, join_lines(*lines)))
-    return paragraphs
-
-
-def describe_matter(
-    turn: Turn, conference: Conference, matter: HallMatter, *, with_earlier: bool
-) -> list[Markup]:
-    """Give a matter's standing votes, and what was agreed without one.
-
-    `with_earlier` adds what was decided outside this meeting.
-    """
-    review = conference.review
-    if matter is not HallMatter.TABLE and review.code is not PeriodCode.YEAR_END:
-        return []
-    session = turn.session
-    names = {
-        x.unit_id: x.short_name for x in list_member_units(session, review.cluster.id, turn.today)
+def name_line(key: str, cluster: Cluster, year: int, t: Translator) -> str:
+    """Return the label of one of `describe_lines`."""
+    if key in list(HallMatter):
+        return name_matter(HallMatter(key), cluster, year, t)
+    labels = {
+        "held_at": t("Begins"),
+        "place": t("Venue"),
+        "chair": t("Chaired by"),
+        "absent": t("Attendance"),
+        "programme": t("Programme"),
+        "contents": t("Emulation agreement"),
+        "signing": t("Signatures"),
     }
-    motions = conference.motions
-    if with_earlier:
-        motions = list(list_motions(session, cluster_id=review.cluster.id, year=review.year))
-    motions = [motion for motion in motions if _is_standing_vote(turn, conference, motion, matter)]
-
-    lines = []
-    for motion, result in zip(motions, load_motion_results(session, motions), strict=True):
-        line = _describe_vote(turn, result, names)
-        is_own = motion in conference.motions
-        lines.append(line if is_own else turn.t("%(result)s (decided before)", result=line))
-    return [*lines, *_list_agreed(turn, conference, matter, names, with_earlier=with_earlier)]
+    return labels[key].unescape()
 
 
-def _is_standing_vote(
-    turn: Turn, conference: Conference, motion: Motion, matter: HallMatter
-) -> bool:
-    if motion.state not in (MotionState.OPEN, MotionState.CLOSED) or is_set_aside(motion):
-        return False
-    if matter in ELECTIONS:
-        return motion.kind is ELECTIONS[matter]
-    if matter is HallMatter.TABLE and motion.kind is not MotionKind.SCORE_TABLE:
-        return False
-    return is_motion_on(turn.session, motion, conference.review, DECISIONS[matter])
-
-
-def _describe_vote(turn: Turn, result: Result, names: Mapping[int, str]) -> Markup:
+def describe_lines(
+    turn: Turn, occasion: Occasion, outcome: Outcome, ranked_ids: Collection[int] | None = None
+) -> dict[str, Markup]:
+    """Word each thing that a write-up states. `ranked_ids` limits the ranking to these units."""
     t = turn.t
-    parts = []
-    if result.honour:
-        unit = result.unit.short_name if result.unit else ""
-        subject = ", ".join(filter(None, (unit, format_honour_name(result.honour, t))))
-        parts.append(Markup("{}:").format(subject))
-    if result.state is MotionState.CLOSED:
-        parts.append(state_result(replace(result, is_provisional=False), t))
-    elif len(result.options) == 1:
-        parts.append(Markup("{}.").format(result.names[result.options[0].key].short_name))
-
-    labels = map_answers_to_labels(result.method, result.options, t)
-    labels |= {key: named.short_name for key, named in result.names.items()}
-    figures = find_entered_slips(turn.session, result.motion_id)
-    if figures is None:
-        parts += _list_hands(turn, result, labels, names)
-    elif result.state is MotionState.OPEN:
-        parts.append(_describe_slips(figures, labels, t))
-    return Markup(" ").join(parts)
-
-
-def _list_hands(
-    turn: Turn, result: Result, labels: Mapping[str, str], names: Mapping[int, str]
-) -> list[Markup]:
-    """Name the units by their answers. Those in favour are only counted, unless a result has."""
-    units = defaultdict[str, list[str]](list)
-    for unit_id, hand in load_hands(turn.session, [result.motion_id])[result.motion_id].items():
-        units[next(iter(hand.marks), NO_OPTION)].append(names.get(unit_id, ""))
-
-    in_favour = len(units.pop(YES, ()))
-    lines = [
-        Markup("{}: {}.").format(
-            labels.get(mark) or turn.t("No opinion"), ", ".join(shorten_names(x))
-        )
-        for mark, x in units.items()
-    ]
-    if in_favour and result.state is MotionState.OPEN:
-        return [turn.t("Hands in favour: %(count)s.", count=in_favour), *lines]
-    return lines
+    cluster = turn.session.get_one(Cluster, occasion.cluster_id)
+    names = _map_names(turn, outcome)
+    steps = list_step_names(cluster.kind, occasion.agreement_year, t)
+    secretary = outcome.secretary and t("Secretary: %(name)s", name=outcome.secretary)
+    lines: dict[str, Markup] = {
+        "held_at": join_lines(t.moment(outcome.held_at)),
+        "place": join_lines(outcome.place),
+        "chair": join_lines(outcome.chair, secretary),
+        "absent": _describe_attendance(outcome, names, t),
+        "programme": Markup(", ").join(steps[StepKind(kind)] for kind in outcome.programme),
+        HallMatter.TABLE: _describe_table(outcome, names, ranked_ids, t),
+        HallMatter.HONOURS: _describe_honours(outcome, names, t),
+        **{matter: _describe_office(outcome, matter, names, t) for matter in ELECTIONS},
+        "contents": _describe_contents(outcome, t),
+        "signing": _describe_signatures(outcome, names, t),
+    }
+    return {key: line for key, line in lines.items() if line}
 
 
-def _describe_slips(figures: Mapping[str, int], labels: Mapping[str, str], t: Translator) -> Markup:
-    counts = [
-        f"{label} {count}" for key, label in labels.items() if (count := figures.get(OPTION + key))
-    ]
+def _map_names(turn: Turn, outcome: Outcome) -> Names:
+    unit_ids = {*outcome.present, *outcome.absent}
+    unit_ids |= {row.unit_id for row in (*outcome.ranking, *outcome.changes, *outcome.honours)}
+    unit_ids |= {unit_id for _, unit_id in outcome.named}
+    for vote in outcome.votes:
+        unit_ids.update([vote.honour.unit_id] if vote.honour else vote.candidates)
+    names = map_unit_names(turn.session, sorted(unit_ids), get_local_date(outcome.held_at))
+    return {unit_id: short_name for unit_id, (_, short_name) in names.items()}
+
+
+def _list_units(unit_ids: Iterable[int], names: Names) -> str:
+    return ", ".join(shorten_names([names[unit_id] for unit_id in unit_ids]))
+
+
+def _describe_attendance(outcome: Outcome, names: Names, t: Translator) -> Markup:
+    invited = len(outcome.present) + len(outcome.absent)
+    if not outcome.absent:
+        return t("All %(all)s units are present.", all=invited)
     return t(
-        "Slips: %(counts)s (%(issued)s issued, %(collected)s returned, %(invalid)s invalid).",
-        counts=", ".join(counts),
-        issued=figures[ISSUED],
-        collected=figures[COLLECTED],
-        invalid=figures[INVALID],
+        "Present: %(present)s of %(all)s. Absent: %(units)s.",
+        present=len(outcome.present),
+        all=invited,
+        units=_list_units(outcome.absent, names),
     )
 
 
-def _list_agreed(
-    turn: Turn,
-    conference: Conference,
-    matter: HallMatter,
-    names: Mapping[int, str],
-    *,
-    with_earlier: bool,
-) -> list[Markup]:
-    """Give what stands of a matter without any vote."""
-    session = turn.session
-    t = turn.t
-    key = (conference.cluster.id, conference.meeting.year)
-    since = None if with_earlier else conference.meeting.roll_opened_at
-    agreed = t("Agreed without a vote")
-    if matter is HallMatter.TABLE:
-        return [Markup("{}.").format(agreed)] if conference.waives_approval else []
-    if matter is HallMatter.HONOURS:
-        return [
-            Markup("{}, {}: {}.").format(
-                names.get(row.unit_id, ""), strip_honour_prefix(t.pick(row.vi, row.en)), agreed
-            )
-            for row in list_proposals(session, *key)
-            if row.motion_id is None and row.state is not HonourState.WITHDRAWN
-            if since is None or row.at >= since
-        ]
-
-    find_term = find_named_term if matter is HallMatter.HEAD else find_named_deputy
-    term = find_term(session, *key)
-    named_at = find_naming_time(session, *key)
-    if term is None or (since and named_at and named_at < since):
-        return []
-    return [Markup("{}. {}.").format(names.get(term.unit_id, ""), agreed)]
+# -- the matters ----------------------------------------------------------------------------------
 
 
-def list_ranks(
-    turn: Turn, conference: Conference, unit_ids: Collection[int] | None = None
+def _list_votes(outcome: Outcome, matter: HallMatter) -> list[VoteOutcome]:
+    return [vote for vote in outcome.votes if vote.matter is matter]
+
+
+def _say_agreed(t: Translator) -> Markup:
+    return Markup("{}.").format(t("Agreed without a vote"))
+
+
+def _describe_table(
+    outcome: Outcome, names: Names, ranked_ids: Collection[int] | None, t: Translator
 ) -> Markup:
-    """Give the ranks and points of these units, or of all, in a table that the units can see."""
-    t = turn.t
-    period = conference.period
-    if period is None or not period.stage.is_open:
+    results = [_describe_vote(vote, names, t) for vote in _list_votes(outcome, HallMatter.TABLE)]
+    if HallMatter.TABLE in outcome.agreed:
+        results.append(_say_agreed(t))
+    if not results:
         return Markup()
-    places = [
-        (unit_id, total, rank)
-        for unit_id, total, rank in list_open_places(turn.session, period)
-        if rank and total is not None and (unit_ids is None or unit_id in unit_ids)
-    ]
-    names = map_unit_names(turn.session, [unit_id for unit_id, _, _ in places], turn.today)
-    return Markup("; ").join(
+
+    changes = (
+        Markup("{}, {} ({})").format(
+            names[change.unit_id],
+            name_change(change.label, change.old_points, change.new_points, t),
+            to_plain_text(change.why, _REASON_SHOWN),
+        )
+        for change in outcome.changes
+    )
+    ranks = Markup("; ").join(
         t(
             "%(unit)s %(points)s, rank %(rank)s",
-            unit=names[unit_id][1],
-            points=t.points(total),
-            rank=rank,
+            unit=names[place.unit_id],
+            points=t.points(place.points),
+            rank=place.rank,
         )
-        for unit_id, total, rank in places
+        for place in outcome.ranking
+        if ranked_ids is None or place.unit_id in ranked_ids
     )
+    return join_lines(*results, *changes, ranks)
 
 
-def describe_signatures(conference: Conference, t: Translator) -> Markup:
-    """Count the signatures of a meeting's agreement, and name who has yet to sign."""
-    agreement = conference.agreement
-    if agreement is None or conference.find_step(StepKind.AGREEMENT) is None:
+def _describe_honours(outcome: Outcome, names: Names, t: Translator) -> Markup:
+    """Give one line to all units that have the same honour by the same result."""
+    units = defaultdict[tuple[str, Markup], list[int]](list)
+    for honour in outcome.agreed_honours:
+        units[honour.name, _say_agreed(t)].append(honour.unit_id)
+    for vote in outcome.votes:
+        if vote.honour:
+            units[vote.honour.name, _describe_vote(vote, names, t)].append(vote.honour.unit_id)
+    if not units and HallMatter.HONOURS in outcome.agreed:
+        return t("No unit is proposed.")
+    lines = (
+        Markup("{}: {}. {}").format(name, _list_units(unit_ids, names), result)
+        for (name, result), unit_ids in units.items()
+    )
+    return join_lines(*lines)
+
+
+def _describe_office(outcome: Outcome, matter: HallMatter, names: Names, t: Translator) -> Markup:
+    if unit_id := dict(outcome.named).get(matter):
+        return Markup("{}. {}").format(bold(names[unit_id]), _say_agreed(t))
+    rounds = [_describe_vote(vote, names, t) for vote in _list_votes(outcome, matter)]
+    if len(rounds) > 1:
+        rounds = [
+            t("Round %(number)s: %(result)s", number=number, result=result)
+            for number, result in enumerate(rounds, 1)
+        ]
+    return join_lines(*rounds)
+
+
+# -- one vote -------------------------------------------------------------------------------------
+
+
+def _describe_vote(vote: VoteOutcome, names: Names, t: Translator) -> Markup:
+    """Give the verdict, the manner and the figures."""
+    verdict = bold(_name_verdict(vote, names, t))
+    if vote.is_declared:
+        verdict = t("%(verdict)s, by a majority of those present", verdict=verdict)
+    elif not vote.is_won and _count_best(vote) < vote.needed:
+        verdict = t("%(verdict)s (%(needed)s votes needed)", verdict=verdict, needed=vote.needed)
+    figures = Markup(", ").join(_list_figures(vote, names, t))
+    if vote.is_on_slips:
+        return t("%(verdict)s. Slips: %(figures)s.", verdict=verdict, figures=figures)
+    return t("%(verdict)s. Hands: %(figures)s.", verdict=verdict, figures=figures)
+
+
+def _count_best(vote: VoteOutcome) -> int:
+    others = (NO, ABSTAIN, BLANK, INVALID)
+    return max((count for mark, count in vote.figures if mark not in others), default=0)
+
+
+def _name_verdict(vote: VoteOutcome, names: Names, t: Translator) -> Markup:
+    if vote.matter not in ELECTIONS:
+        return t("Passed") if vote.is_won else t("Not passed")
+    if vote.is_won:
+        return t("%(unit)s is elected", unit=names[vote.winner_id])
+    if len(vote.candidates) == 1:
+        return t("%(unit)s is not elected", unit=names[vote.candidates[0]])
+    return t("Nobody is elected")
+
+
+def _list_figures(vote: VoteOutcome, names: Names, t: Translator) -> list[Markup]:
+    """List the votes for each answer. The hands of all but the first are named."""
+    counts = dict(vote.figures)
+    labels: dict[str, str] = {YES: t("in favour"), NO: t("against"), ABSTAIN: t("no opinion")}
+    if is_choice := len(vote.candidates) > 1:
+        candidates = {make_unit_option(key, "").key: names[key] for key in vote.candidates}
+        labels = dict(sorted(candidates.items(), key=lambda item: -counts.get(item[0], 0)))
+    always_shown = [*labels] if is_choice else [YES]
+    labels |= {BLANK: t("blank") if vote.is_on_slips else t("no opinion"), INVALID: t("invalid")}
+
+    figures = []
+    for mark, label in labels.items():
+        count = counts.get(mark, 0)
+        units = [unit_id for unit_id, hand in vote.hands if (hand or BLANK) == mark]
+        if mark == always_shown[0]:
+            figures.append(Markup("{} {}/{}").format(label, count, vote.cast))
+        elif units:
+            figures.append(Markup("{} {} ({})").format(label, count, _list_units(units, names)))
+        elif count or mark in always_shown:
+            figures.append(Markup("{} {}").format(label, count))
+    return figures
+
+
+# -- the agreement, and whose word is needed ------------------------------------------------------
+
+
+def _describe_contents(outcome: Outcome, t: Translator) -> Markup:
+    """Count the agreement's contents, and quote both ends, so that a cut paste is noticed."""
+    if not outcome.contents:
         return Markup()
-    if not agreement.signed:  # the page from the hall may still come
-        return t("No signature has been noted yet.")
-    unsigned = shorten_names([unit.short_name for unit in agreement.units if not unit.signed])
+    ends = dict.fromkeys((outcome.contents[0], outcome.contents[-1]))
+    quoted = " … ".join(f"“{to_plain_text(text, _CONTENT_SHOWN)}”" for text in ends)
+    return t("Contents: %(count)s. %(quoted)s", count=len(outcome.contents), quoted=quoted)
+
+
+def _describe_signatures(outcome: Outcome, names: Names, t: Translator) -> Markup:
+    if not outcome.page:
+        return Markup()
     count = t(
-        "%(signed)s of %(all)s units have signed.",
-        signed=agreement.signed,
-        all=len(agreement.units),
+        "%(signed)s of %(all)s units signed at the meeting.",
+        signed=len(outcome.signers),
+        all=len(outcome.present) + len(outcome.absent),
     )
+    unsigned = sorted({*outcome.present, *outcome.absent}.difference(outcome.signers))
     if not unsigned:
         return count
-    return Markup("{} {}").format(count, t("Still to sign: %(units)s", units=t.joined(unsigned)))
+    return Markup("{} {}").format(
+        count, t("Not signed there: %(units)s.", units=_list_units(unsigned, names))
+    )
+
+
+def describe_needs(turn: Turn, outcome: Outcome) -> Markup:
+    """Say before the sending whose word a write-up needs."""
+    if not outcome.needs:
+        return turn.t("It is recorded at once, and each unit is told.")
+    return join_lines(
+        turn.t("Nothing is recorded until it is confirmed."), *list_needs(turn, outcome.needs)
+    )
+
+
+def list_needs(turn: Turn, needs: Collection[Need]) -> list[Markup]:
+    """Say who has to confirm. A teller or an impartial unit is the witness too."""
+    has_stricter = any(need.role in (NeedRole.TELLER, NeedRole.CORRECTION) for need in needs)
+    stated = (need for need in needs if not (has_stricter and need.role is NeedRole.WITNESS))
+    return [*dict.fromkeys(_describe_need(turn, need) for need in stated)]
+
+
+def _describe_need(turn: Turn, need: Need) -> Markup:
+    t = turn.t
+    if need.role is NeedRole.SECOND_OFFICE:
+        names = map_unit_names(turn.session, need.unit_ids, turn.today)
+        if len(names) > len(Office):
+            return t("Another unit has to confirm in place of a second office.")
+        units = " / ".join(short_name for _, short_name in names.values())
+        return t("%(units)s has to confirm; after three working days any unit can.", units=units)
+    if need.role is NeedRole.CORRECTION:
+        return t("A unit that attended and gains nothing has to confirm the correction.")
+    if need.role is NeedRole.TELLER:
+        return t.n(
+            "%(count)s unit that attended and was not voted on has to confirm the slips.",
+            "%(count)s units that attended and were not voted on have to confirm the slips.",
+            need.count,
+        )
+    if need.may_lapse:
+        return t("One other unit has to confirm, or three working days to pass without objection.")
+    return t("One other unit that attended has to confirm.")

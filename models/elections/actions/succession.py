@@ -24,6 +24,7 @@ from models.elections.queries.succession import (
     DEPUTY_NAMED,
     NAMED,
     WITHDRAWN,
+    Naming,
     find_revocable_naming,
     list_election_states,
 )
@@ -54,6 +55,7 @@ from models.people.queries.year_kind import load_year_kind
 from models.people.refusals import NotForYou
 from models.people.tables import Cluster, Office, OfficeTerm, Role
 from models.record.actions import append_entry
+from models.record.tables import RecordEntry
 from models.shared.audit import write_audit_entry
 from models.shared.dates import get_local_date
 from models.shared.refusals import StaleCard
@@ -218,19 +220,8 @@ def withdraw_naming(session: Session, me: Actor, cluster_id: int, year: int, now
     naming = find_revocable_naming(session, cluster_id, year, today)
     if naming is None:
         raise NamingStands
-    for term in naming.terms:
-        session.delete(term)
-    for term_id, last in naming.former_ends.items():
-        if shortened := session.get(OfficeTerm, term_id):
-            shortened.to_on = last
     drop_handover(session, me, cluster_id, year)
-    thing = f"year:{cluster_id}:{year + 1}"
-    log_action(session, me, cluster_id, thing, WITHDRAWN, now, unit_id=naming.unit_id)
-    facts = {
-        "office": Office.HEAD.value,
-        "unit": map_unit_codes(session, [naming.unit_id])[naming.unit_id],
-    }
-    entry = append_entry(session, cluster_id, year, "term-withdrawn", facts, now, me)
+    entry = undo_naming(session, me, cluster_id, year, naming, now)
     people = list_other_people(session, me, cluster_id, today)
     key = f"{cluster_id}:{year}:{entry.seq}"
     enqueue_daytime_letters(
@@ -245,6 +236,28 @@ def withdraw_naming(session: Session, me: Actor, cluster_id: int, year: int, now
     )
     invalidate_screens(session, make_cluster_topic(cluster_id), but=me.chat)
     recheck_reminders(session, cluster_id, now)
+
+
+def undo_naming(
+    session: Session, me: Actor, cluster_id: int, year: int, naming: Naming, now: datetime
+) -> RecordEntry:
+    """Restore the terms from before a naming, and record that. The caller checks the right."""
+    for term in naming.terms:
+        session.delete(term)
+    for term_id, last in naming.former_ends.items():
+        if shortened := session.get(OfficeTerm, term_id):
+            shortened.to_on = last
+    thing = f"year:{cluster_id}:{year + 1}"
+    log_action(session, me, cluster_id, thing, WITHDRAWN, now, unit_id=naming.unit_id)
+    return record_withdrawn_term(session, me, (cluster_id, year), Office.HEAD, naming.unit_id, now)
+
+
+def record_withdrawn_term(
+    session: Session, me: Actor, key: tuple[int, int], office: Office, unit_id: int, now: datetime
+) -> RecordEntry:
+    """Write into the record of a (cluster id, year) that a unit's term was taken back."""
+    facts = {"office": office.value, "unit": map_unit_codes(session, [unit_id])[unit_id]}
+    return append_entry(session, *key, "term-withdrawn", facts, now, me)
 
 
 def remove_terms_blocking_election(

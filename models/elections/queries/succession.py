@@ -1,7 +1,7 @@
 """A next head who was named without an election, and the elections that came before."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime
 
 from sqlmodel import Session, col, select
@@ -66,23 +66,30 @@ def _find_standing_naming(session: Session, cluster_id: int, year: int) -> Audit
     return line if line and line.verb == NAMED and line.new else None
 
 
+def find_naming(session: Session, cluster_id: int, year: int) -> Naming | None:
+    """Find the naming after `year`, with those of its terms that are left."""
+    line = _find_standing_naming(session, cluster_id, year)
+    if line is None or line.unit_id is None:
+        return None
+    query = select(OfficeTerm).filter_by(cluster_id=cluster_id, motion_id=None)
+    terms = session.exec(query.where(col(OfficeTerm.id).in_(line.new))).all()
+    former_ends = {int(key): date.fromisoformat(day) for key, day in line.old.items()}
+    return Naming(line.unit_id, terms, former_ends)
+
+
 def find_revocable_naming(
     session: Session, cluster_id: int, year: int, today: date
 ) -> Naming | None:
     """Find the naming after `year`, unless its term has begun or its handover is complete."""
-    line = _find_standing_naming(session, cluster_id, year)
-    if line is None:
+    naming = find_naming(session, cluster_id, year)
+    if naming is None:
         return None
-    terms = session.exec(
-        select(OfficeTerm)
-        .filter_by(cluster_id=cluster_id, motion_id=None)
-        .where(col(OfficeTerm.id).in_(line.new), OfficeTerm.from_on > today)
-    ).all()
-    heads = [x.unit_id for x in terms if x.office is Office.HEAD and x.unit_id == line.unit_id]
+    terms = [term for term in naming.terms if term.from_on > today]
+    has_head = any(x.office is Office.HEAD and x.unit_id == naming.unit_id for x in terms)
     handover = find_handover(session, cluster_id, year)
-    if not heads or (handover and handover.incoming_at):
+    if not has_head or (handover and handover.incoming_at):
         return None
-    return Naming(heads[0], terms, {int(key): date.fromisoformat(x) for key, x in line.old.items()})
+    return replace(naming, terms=terms)
 
 
 def list_election_states(session: Session, cluster_id: int, year: int) -> set[MotionState]:

@@ -8,7 +8,7 @@ from sqlmodel import Session
 from models.criteria.rules.settings import Honour
 from models.dossier.actions.dossier import lock_dossier
 from models.honours.actions.honours import name_proposal, note_honours
-from models.honours.queries.honour_list import list_honour_motions
+from models.honours.queries.honour_list import list_honour_motions, list_honours
 from models.honours.queries.honour_plan import HonourPlan, Stand, draft_plan, load_plan
 from models.honours.queries.honours import require_honour_planner
 from models.honours.rules.honour_plan import LEVELS, NAME_AT_MOST, UNNAMED, find_same, make_honour
@@ -60,17 +60,24 @@ def name_honour(
 
     Who: the head. Refuses: as `choose_honour`, NothingTyped, TextTooLong, HiddenCharacters.
     """
+    honour = ensure_honour(session, me, cluster_id, year, name)
+    choose_honour(session, me, cluster_id, year, [unit_id], honour.code, now)
+
+
+def ensure_honour(session: Session, me: Actor, cluster_id: int, year: int, name: str) -> Honour:
+    """Return the year's honour of this name, which is added if it is new.
+
+    Who: the head. Refuses: NotForYou, NotYourCluster, NothingTyped, TextTooLong, HiddenCharacters.
+    """
     require_honour_planner(me, cluster_id, year)
-    plan = load_plan(session, cluster_id, year)
     named = make_honour(clean_line(name, NAME_AT_MOST))
-    if plan is None:
-        raise NoAgreedTable
     if not any(map(str.isalpha, name)):
         raise NothingTyped
-    honour = find_same(plan.ground.table.honours, named) or named
-    if honour is named:
+    listed = list_honours(session, cluster_id, year)
+    honour = find_same(listed.honours, named) or named
+    if honour.code not in listed.stated:
         _keep_name(session, cluster_id, year, honour)
-    choose_honour(session, me, cluster_id, year, [unit_id], honour.code, now)
+    return honour
 
 
 def set_level(

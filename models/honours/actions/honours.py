@@ -320,9 +320,14 @@ def notify_proposed_units(session: Session, motion: Motion, now: datetime) -> No
 def drop_proposals(session: Session, me: Actor, motion: Motion, now: datetime) -> None:
     """Delete what an annulled vote had proposed; the record notes each proposal as withdrawn."""
     for row in _list_made_by(session, motion):
-        if row.state is HonourState.PROPOSED:
-            _record_state(session, me, row, HonourState.WITHDRAWN, now)
-        session.delete(row)
+        drop_proposal(session, me, row, now)
+
+
+def drop_proposal(session: Session, me: Actor, row: HonourProposal, now: datetime) -> None:
+    """Delete a proposal that never stood. The caller has checked the right."""
+    if row.state is HonourState.PROPOSED:
+        _record_state(session, me, row, HonourState.WITHDRAWN, now)
+    session.delete(row)
 
 
 def _list_made_by(session: Session, motion: Motion) -> Sequence[HonourProposal]:

@@ -9,7 +9,7 @@ from models.meetings.queries.meeting import load_meeting
 from models.meetings.queries.meeting_year import choose_meeting_year
 from models.meetings.refusals import MeetingCancelled
 from models.meetings.tables import REVIEWED, Meeting, MeetingKind
-from models.people.access import Actor, Right, require_right
+from models.people.access import Actor, Right, holds_right, require_right
 from models.shared.refusals import UnknownButton
 from models.year.queries.calendar import load_year_calendar
 from models.year.queries.calendar_state import MEETING_OF
@@ -26,10 +26,30 @@ class Occasion(NamedTuple):
     meeting_id: int
     """0 stands for the year's meeting of this kind, or for a new thematic one."""
 
+    @property
+    def signs_agreement(self) -> bool:
+        """Whether such a meeting signs an agreement."""
+        return self.kind in (MeetingKind.SIGNING, MeetingKind.YEAR_END)
+
+    @property
+    def agreement_year(self) -> int:
+        """The year of the agreement that it would sign."""
+        return self.year + (self.kind is MeetingKind.YEAR_END)
+
 
 def identify_occasion(meeting: Meeting) -> Occasion:
     """Return the occasion of a stored meeting."""
     return Occasion(meeting.cluster_id, meeting.kind, meeting.year, meeting.id)
+
+
+def _get_rights_year(occasion: Occasion) -> int | None:
+    """Return the year for the check of rights; only a review is still an outgoing head's."""
+    return occasion.year if occasion.kind in REVIEWED else None
+
+
+def may_write_up(me: Actor, occasion: Occasion) -> bool:
+    """Say whether the actor may write a meeting up, or correct its write-up."""
+    return holds_right(me, occasion.cluster_id, Right.MANAGE, _get_rights_year(occasion))
 
 
 def find_meeting_to_write_up(session: Session, me: Actor, occasion: Occasion) -> Meeting | None:
@@ -37,15 +57,24 @@ def find_meeting_to_write_up(session: Session, me: Actor, occasion: Occasion) ->
 
     Raises NotForYou, NotYourCluster, UnknownButton, MeetingCancelled.
     """
+    require_right(me, occasion.cluster_id, Right.MANAGE, _get_rights_year(occasion))
+    if not occasion.meeting_id:
+        return find_occasion_meeting(session, occasion)
+
+    meeting = load_meeting(session, me, occasion.meeting_id, Right.MANAGE)
+    if identify_occasion(meeting) != occasion:
+        raise UnknownButton
+    if meeting.cancelled_at is not None:
+        raise MeetingCancelled
+    return meeting
+
+
+def find_occasion_meeting(session: Session, occasion: Occasion) -> Meeting | None:
+    """Find an occasion's meeting, without checking any right."""
     cluster_id, kind, year, meeting_id = occasion
-    require_right(me, cluster_id, Right.MANAGE, year if kind in REVIEWED else None)
     if meeting_id:
-        meeting = load_meeting(session, me, meeting_id, Right.MANAGE)
-        if identify_occasion(meeting) != occasion:
-            raise UnknownButton
-        if meeting.cancelled_at is not None:
-            raise MeetingCancelled
-        return meeting
+        meeting = session.get(Meeting, meeting_id)
+        return meeting if meeting and identify_occasion(meeting) == occasion else None
     if kind is MeetingKind.THEMATIC:
         return None
 

@@ -38,7 +38,6 @@ from models.voting.actions.vote_messages import (
     outdate_turnout_letters,
     outdate_witness_requests,
 )
-from models.voting.actions.write_up.changed_votes import note_changed_vote
 from models.voting.queries.corrections import find_year
 from models.voting.queries.full_turnout import FullTurnout
 from models.voting.queries.motion import (
@@ -333,7 +332,6 @@ def announce_result(session: Session, motion: Motion, now: datetime, me: Actor |
     invalidate_motion_screens(session, [motion], by=None)
     recheck_reminders(session, motion.cluster_id, now)
     drop_requests_to_cancel(session, motion.cluster_id, motion.id, now)
-    note_changed_vote(session, motion.cluster_id)
     outdate_turnout_letters(session, motion)
     if motion.form is VotingForm.OPEN:
         outdate_witness_requests(session, motion)

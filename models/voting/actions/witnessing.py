@@ -32,7 +32,6 @@ from models.voting.actions.vote_messages import (
     outdate_result_letters,
     outdate_witness_requests,
 )
-from models.voting.actions.write_up.changed_votes import note_changed_vote
 from models.voting.ballot_sealing import Keys
 from models.voting.queries.conferences.vote_auto_open import make_opening_topic
 from models.voting.queries.minutes import list_count_papers, list_uncovered_motions
@@ -230,7 +229,6 @@ def _finalize_results(
     }
     year = session.get_one(ReviewSession, motions[0].session_id).year
     append_entry(session, motions[0].cluster_id, year, "hands-confirmed", facts, now, me)
-    note_changed_vote(session, motions[0].cluster_id)
     outdate_witness_requests(session, motions[0])
     outdate_result_letters(session, motions)
     invalidate_motion_screens(session, motions, by=me.chat if me else None)

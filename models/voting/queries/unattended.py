@@ -5,8 +5,7 @@ from datetime import datetime, timedelta
 from sqlalchemy import func
 from sqlmodel import Session, col, select
 
-from models.voting.queries.write_up import list_unclosed_write_ups
-from models.voting.tables import RESTORED, HandCheck, Motion, MotionState, PaperCount, ReviewSession
+from models.voting.tables import RESTORED, HandCheck, Motion, MotionState, PaperCount
 
 COUNT_WAITS = timedelta(minutes=30)
 """The tellers' time to correct a count, after the last of them has entered one."""
@@ -29,17 +28,11 @@ def list_unattended_counts(session: Session, now: datetime) -> list[int]:
 
 
 def list_unattended_sessions(session: Session, now: datetime) -> list[int]:
-    """List the ids of the sessions whose last provisional result is hours old.
-
-    Those of a write-up are left to `settle_write_up`.
-    """
-    written_up = select(ReviewSession.id).where(
-        col(ReviewSession.meeting_id).in_(list_unclosed_write_ups(session))
-    )
+    """List the ids of the sessions whose last provisional result is hours old."""
     query = (
         select(Motion.session_id)
         .join(HandCheck, col(HandCheck.motion_id) == Motion.id)
-        .where(col(HandCheck.is_pending), col(Motion.session_id).not_in(written_up))
+        .where(col(HandCheck.is_pending))
         .group_by(col(Motion.session_id))
         .having(func.max(Motion.closed_at) <= now - HANDS_WAIT)
     )

@@ -15,14 +15,13 @@ from sqlalchemy import func
 from sqlmodel import Session, col, select
 
 from models.meetings.rules import is_among_guests
-from models.meetings.tables import Meeting, Presence, is_written_up
+from models.meetings.tables import Meeting, Presence
 from models.people.access import Actor, list_own_unit_ids
 from models.people.queries.members import map_unit_codes
-from models.people.rules.consent import ANSWER_DAYS
 from models.record.rules import hash_value
 from models.shared import audit_verbs
 from models.shared.audit import Audit
-from models.shared.dates import compute_working_day_end, get_local_date
+from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Card
 from models.shared.shared_reads import mark_common_fact
 from models.shared.tables import CLUSTERS, copy_fields, fetch_prepared, select_columns
@@ -88,8 +87,6 @@ class HandList:
     year: int | None
     acting_unit_id: int | None
     """The deputy's unit, if it chairs the vote's meeting in the head's place."""
-    is_written_up: bool
-    """The hands were entered after the meeting, so nobody is in the room to be asked."""
 
     @property
     def awaits_witness(self) -> bool:
@@ -101,8 +98,6 @@ class HandList:
         """From when on the head may go on without a witness, if she ever may."""
         if self.asked_at is None or self.replaces_result:
             return None
-        if self.is_written_up:
-            return compute_working_day_end(self.asked_at, ANSWER_DAYS)
         return self.asked_at + NOTICE
 
     def is_notice_over(self, now: datetime) -> bool:
@@ -159,7 +154,6 @@ def load_hand_list(session: Session, motion: Motion, now: datetime) -> HandList 
         **copy_fields(HandList, motion),
         year=agenda.year,
         acting_unit_id=meeting.acting_unit_id if meeting else None,
-        is_written_up=meeting is not None and is_written_up(meeting) and not meeting.closed_at,
         motion_id=motion.id,
         method=method,
         options=options,

@@ -1,131 +1,244 @@
-"""What a written-up meeting has recorded, and whom it waits for. Nothing here checks rights."""
+"""The stored versions of a write-up, with the units' answers. Nothing here checks rights."""
 
-from collections.abc import Mapping
-from dataclasses import dataclass
-from datetime import datetime
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from datetime import date, datetime
+from typing import NamedTuple
 
+from pydantic import TypeAdapter
 from sqlmodel import Session, col, select
 
-from models.meetings.tables import Meeting, is_written_up
-from models.people.access import Actor, list_own_unit_ids
-from models.record.rules import hash_value
+from models.honours.tables import HonourProposal, HonourState
+from models.meetings.queries.past_meeting import Occasion, find_occasion_meeting, may_write_up
+from models.meetings.tables import Meeting, MeetingKind, is_written_up
+from models.people.access import Actor, Right, holds_right, list_own_unit_ids, load_actor
+from models.people.rules.consent import ANSWER_DAYS
 from models.shared.audit import Audit
-from models.shared.audit_verbs import SLIPS_ENTERED
-from models.voting.queries.conferences.programme import list_motions
-from models.voting.queries.due_decisions import Decision
-from models.voting.queries.motion import list_roll
-from models.voting.queries.tellers import find_teller_units
-from models.voting.queries.witnessing import (
-    HandList,
-    choose_to_witness,
-    hash_hand_lists,
-    list_hand_lists,
-)
-from models.voting.rules.motion import VotingForm
-from models.voting.rules.write_up import HallMatter
-from models.voting.tables import Motion, MotionState, PaperCount, ReviewSession
+from models.shared.dates import compute_working_day_end, get_local_date
+from models.voting.rules.write_up import WriteUp
+from models.voting.rules.write_up_outcome import Entries, Need, Outcome
+from models.voting.tables import WriteUpAnswer, WriteUpState, WriteUpVersion
+from models.year.queries.half_years import find_dossier_sent_day
 
 WRITTEN_UP = "written-up"
-"""The kind of the record's entry, and the verb of the audit log, for each recorded write-up."""
-DECISIONS = {
-    HallMatter.TABLE: Decision.TABLE,
-    HallMatter.HONOURS: Decision.HONOURS,
-    HallMatter.HEAD: Decision.ELECTION,
-    HallMatter.DEPUTY: Decision.ELECTION,
-}
-"""The decision of a review to which each matter belongs."""
+"""The kind of the record's entry for each applied version, and the audit log's verb for a first."""
+CORRECTED = "write-up-corrected"
+"""The audit log's verb for a later one."""
+DOCUMENT_JSON = TypeAdapter(WriteUp)
+OUTCOME_JSON = TypeAdapter(Outcome)
+ENTRIES_JSON = TypeAdapter(Entries)
+UNAPPLIED = (WriteUpState.WAITING, WriteUpState.OBJECTED, WriteUpState.FAILED)
 
 
-def find_written_up_meeting(session: Session, session_id: int) -> Meeting | None:
-    """Find a session's meeting, if that was written up and is not closed yet."""
-    meeting_id = session.get_one(ReviewSession, session_id).meeting_id
-    meeting = session.get(Meeting, meeting_id) if meeting_id else None
-    return meeting if meeting and is_written_up(meeting) and not meeting.closed_at else None
+class Objection(NamedTuple):
+    """What a unit says is wrong."""
+
+    unit_id: int
+    why: str
+    at: datetime
 
 
-def list_unclosed_write_ups(session: Session, cluster_id: int | None = None) -> list[int]:
-    """List the ids of the written-up meetings that still wait, of one cluster or of all."""
-    query = select(Meeting.id).filter_by(is_held_on_paper=True, closed_at=None, cancelled_at=None)
-    if cluster_id is not None:
-        query = query.filter_by(cluster_id=cluster_id)
-    return [*session.exec(query.where(col(Meeting.roll_opened_at).is_not(None)))]
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SentWriteUp:
+    """A version of a write-up, and what the units have said to it."""
+
+    version_id: int
+    occasion: Occasion
+    title: str
+    draft: WriteUp
+    outcome: Outcome
+    state: WriteUpState
+    by: int
+    sent_at: datetime
+    applied_at: datetime | None
+    applied: WriteUp | None
+    """The version in force, which may be this one."""
+    is_correction: bool
+    """An earlier version had been applied."""
+    confirmed: tuple[int, ...]
+    objections: tuple[Objection, ...]
+    """Also those to earlier versions that said the same, unless the unit has confirmed since."""
+
+    @property
+    def answer_by(self) -> datetime:
+        """When a witness is no longer waited for, and other units may answer for an office."""
+        return compute_working_day_end(self.sent_at, ANSWER_DAYS)
+
+    def list_open_needs(self, now: datetime) -> list[Need]:
+        """List the confirmations that are still missing."""
+        is_overdue = now > self.answer_by
+        needs = self.outcome.needs
+        return [need for need in needs if not need.is_met(self.confirmed, is_overdue=is_overdue)]
+
+    def list_awaited_units(self, now: datetime) -> set[int]:
+        """List the units whose confirmation would bring it nearer to being applied."""
+        if self.state is not WriteUpState.WAITING:
+            return set()
+        units = (x.list_units(is_overdue=now > self.answer_by) for x in self.list_open_needs(now))
+        return set[int]().union(*units).difference(self.confirmed)
 
 
-def find_last_entry(session: Session, meeting_id: int) -> Audit | None:
-    """Find the audit log's line of a meeting's latest write-up: who recorded it, and when."""
-    query = select(Audit).filter_by(thing=f"meeting:{meeting_id}", verb=WRITTEN_UP)
-    return session.exec(query.order_by(col(Audit.id).desc())).first()
+def get_occasion(version: WriteUpVersion) -> Occasion:
+    """Return the meeting that a version is about."""
+    return Occasion(version.cluster_id, version.kind, version.year, version.meeting_id or 0)
 
 
-def list_entry_times(session: Session, meeting: Meeting) -> list[datetime]:
-    """List when a meeting's write-ups were recorded, the earliest first."""
+def list_versions(session: Session, occasion: Occasion) -> Sequence[WriteUpVersion]:
+    """List all versions of a meeting's write-up, the oldest first."""
+    meeting = find_occasion_meeting(session, occasion)
+    is_own = col(WriteUpVersion.meeting_id) == (meeting.id if meeting else 0)
+    if occasion.kind is not MeetingKind.THEMATIC:
+        is_own |= col(WriteUpVersion.meeting_id).is_(None)
+    query = select(WriteUpVersion).filter_by(
+        cluster_id=occasion.cluster_id, kind=occasion.kind, year=occasion.year
+    )
+    return session.exec(query.where(is_own).order_by(col(WriteUpVersion.id))).all()
+
+
+def find_applied_version(session: Session, occasion: Occasion) -> WriteUpVersion | None:
+    """Find the version of a meeting's write-up that is in force."""
+    versions = list_versions(session, occasion)
+    return next((version for version in versions if version.state is WriteUpState.APPLIED), None)
+
+
+def find_entries(session: Session, occasion: Occasion) -> Entries | None:
+    """Find what the version in force has entered."""
+    applied = find_applied_version(session, occasion)
+    return ENTRIES_JSON.validate_python(applied.entries) if applied else None
+
+
+def list_answers(session: Session, versions: Sequence[WriteUpVersion]) -> Sequence[WriteUpAnswer]:
+    """List the answers to these versions, the oldest first."""
+    is_to_them = col(WriteUpAnswer.version_id).in_([version.id for version in versions])
+    query = select(WriteUpAnswer).where(is_to_them).order_by(col(WriteUpAnswer.id))
+    return session.exec(query).all()
+
+
+def find_write_up(session: Session, occasion: Occasion) -> SentWriteUp | None:
+    """Find the latest version of a meeting's write-up that has not been replaced."""
+    versions = list_versions(session, occasion)
+    standing = [version for version in versions if version.state is not WriteUpState.REPLACED]
+    return read_version(session, standing[-1]) if standing else None
+
+
+def read_version(session: Session, version: WriteUpVersion) -> SentWriteUp:
+    """Read a version with its answers."""
+    occasion = get_occasion(version)
+    versions = list_versions(session, occasion)
+    earlier = [other for other in versions if other.id < version.id]
+    outcome = OUTCOME_JSON.validate_python(version.outcome)
+    alike = [other for other in earlier if OUTCOME_JSON.validate_python(other.outcome) == outcome]
+    answers = list_answers(session, [*alike, version])
+    last_words = {answer.unit_id: answer for answer in answers}
+    confirmed = (x.unit_id for x in answers if x.version_id == version.id and not x.why)
+    applied = next((other for other in versions if other.state is WriteUpState.APPLIED), None)
+    return SentWriteUp(
+        version_id=version.id,
+        occasion=occasion,
+        title=version.title,
+        draft=DOCUMENT_JSON.validate_python(version.document),
+        outcome=outcome,
+        state=version.state,
+        by=version.by,
+        sent_at=version.at,
+        applied_at=version.applied_at,
+        applied=DOCUMENT_JSON.validate_python(applied.document) if applied else None,
+        is_correction=any(other.applied_at for other in earlier),
+        confirmed=tuple(dict.fromkeys(confirmed)),
+        objections=tuple(Objection(x.unit_id, x.why, x.at) for x in last_words.values() if x.why),
+    )
+
+
+def is_year_settled(session: Session, cluster_id: int, year: int) -> bool:
+    """Say whether a year's dossier is sent, or the decision on one of its honours is recorded."""
+    is_decided = col(HonourProposal.state).in_((HonourState.AWARDED, HonourState.NOT_AWARDED))
+    awards = select(HonourProposal.id).filter_by(cluster_id=cluster_id, year=year).where(is_decided)
+    is_sent = find_dossier_sent_day(session, cluster_id, year) is not None
+    return is_sent or session.exec(awards).first() is not None
+
+
+def is_correctable(session: Session, sent: SentWriteUp) -> bool:
+    """Say whether a write-up can still be answered, applied or told again.
+
+    One that was never applied ends if its meeting is cancelled, or closed from the chair's screen.
+    """
+    if sent.applied:
+        return not is_year_settled(session, sent.occasion.cluster_id, sent.occasion.year)
+    meeting = find_occasion_meeting(session, sent.occasion)
+    return meeting is None or not (meeting.cancelled_at or meeting.closed_at)
+
+
+def _list_correctable(
+    session: Session, cluster_ids: Sequence[int], states: Sequence[WriteUpState]
+) -> list[SentWriteUp]:
+    query = select(WriteUpVersion).where(
+        col(WriteUpVersion.cluster_id).in_(cluster_ids), col(WriteUpVersion.state).in_(states)
+    )
+    latest: dict[Occasion, WriteUpVersion] = {}
+    for version in session.exec(query.order_by(col(WriteUpVersion.id).desc())).all():
+        latest.setdefault(get_occasion(version), version)
+    write_ups = (read_version(session, version) for version in latest.values())
+    return [sent for sent in write_ups if is_correctable(session, sent)]
+
+
+def list_correctable_write_ups(session: Session, me: Actor, cluster_id: int) -> list[SentWriteUp]:
+    """List the write-ups that the actor can tell again, the newest first."""
+    write_ups = _list_correctable(session, [cluster_id], (*UNAPPLIED, WriteUpState.APPLIED))
+    return [sent for sent in write_ups if may_write_up(me, sent.occasion)]
+
+
+def list_unapplied_write_ups(session: Session, cluster_id: int) -> list[SentWriteUp]:
+    """List the write-ups and corrections that wait for a unit or the head, the newest first."""
+    return _list_correctable(session, [cluster_id], UNAPPLIED)
+
+
+def list_due_versions(session: Session, now: datetime) -> list[int]:
+    """List the ids of all clusters' versions whose days for an answer or a reminder are over."""
+    query = select(WriteUpVersion.id).where(col(WriteUpVersion.remind_at) < now)
+    return [*session.exec(query.order_by(col(WriteUpVersion.id)))]
+
+
+def load_writer(session: Session, me: Actor, occasion: Occasion) -> Actor:
+    """Return the actor with the rights that she had when the write-up was first sent.
+
+    The terms that it gives may have begun since. Whoever was not the head then keeps her own.
+    """
+    versions = list_versions(session, occasion)
+    if not versions:
+        return me
+    then = load_actor(session, me.person_id, get_local_date(versions[0].at))
+    was_head = holds_right(then, occasion.cluster_id, Right.MANAGE)
+    return replace(then, chat=me.chat) if was_head else me
+
+
+def load_sender(session: Session, version: WriteUpVersion) -> Actor:
+    """Load who has sent a version, with her rights of that day."""
+    return load_actor(session, version.by, get_local_date(version.at))
+
+
+def list_answering_units(session: Session, me: Actor, sent: SentWriteUp) -> frozenset[int]:
+    """List the units for which the actor can answer: none if she speaks for the sender's."""
+    cluster_id = sent.occasion.cluster_id
+    own = list_own_unit_ids(me, cluster_id)
+    sender = load_actor(session, sent.by, get_local_date(sent.sent_at))
+    return own if own.isdisjoint(list_own_unit_ids(sender, cluster_id)) else frozenset()
+
+
+def is_awaited(session: Session, me: Actor, sent: SentWriteUp, now: datetime) -> bool:
+    """Say whether a version waits for a confirmation that the actor can give."""
+    return not sent.list_awaited_units(now).isdisjoint(list_answering_units(session, me, sent))
+
+
+def list_entry_times(
+    session: Session, meeting: Meeting, verbs: Sequence[str] = (WRITTEN_UP, CORRECTED)
+) -> list[datetime]:
+    """List when a meeting's write-up and its corrections were applied, the earliest first."""
     if not is_written_up(meeting):
         return []
-    query = select(Audit.at).filter_by(thing=f"meeting:{meeting.id}", verb=WRITTEN_UP)
-    return [*session.exec(query.order_by(col(Audit.id)))]
+    query = select(Audit.at).filter_by(thing=f"meeting:{meeting.id}")
+    return [*session.exec(query.where(col(Audit.verb).in_(verbs)).order_by(col(Audit.id)))]
 
 
-def find_recorded_meeting(session: Session, cluster_id: int, draft_key: str) -> Meeting | None:
-    """Find the meeting for which a draft has been recorded."""
-    lines = session.exec(select(Audit).filter_by(cluster_id=cluster_id, verb=WRITTEN_UP))
-    line = next((line for line in lines if line.new == draft_key), None)
-    return session.get(Meeting, int(line.thing.removeprefix("meeting:"))) if line else None
-
-
-def find_entered_slips(session: Session, motion_id: int) -> dict[str, int] | None:
-    """Find the figures that the head has entered for a vote on slips, if it was written up."""
-    query = select(Audit.new).filter_by(thing=f"motion:{motion_id}", verb=SLIPS_ENTERED)
-    figures: dict[str, int] | None = session.exec(query).first()
-    return figures
-
-
-def map_waiting_slips(session: Session, meeting_id: int) -> dict[int, dict[str, int]]:
-    """Map a meeting's open votes on slips to the head's figures."""
-    motions = list_motions(session, meeting_id=meeting_id)
-    waiting = (x for x in motions if x.state is MotionState.OPEN and x.form is VotingForm.PAPER)
-    return {x.id: figures for x in waiting if (figures := find_entered_slips(session, x.id))}
-
-
-def list_meeting_hands(session: Session, meeting_id: int, now: datetime) -> list[HandList]:
-    """List the hands of a meeting that are not final yet."""
-    session_ids = {motion.session_id for motion in list_motions(session, meeting_id=meeting_id)}
-    return [x for key in sorted(session_ids) for x in list_hand_lists(session, key, now)]
-
-
-@dataclass(frozen=True, slots=True)
-class Confirmation:
-    """What one person is asked to confirm of a write-up."""
-
-    lists: tuple[HandList, ...]
-    slips: Mapping[int, Mapping[str, int]]
-    """The head's figures, by motion id."""
-
-    @property
-    def is_due(self) -> bool:
-        """Whether there is anything."""
-        return bool(self.lists or self.slips)
-
-    @property
-    def stamp(self) -> str:
-        """The short hash by which a button names exactly these hands and figures."""
-        return hash_value([hash_hand_lists(self.lists), sorted(self.slips)])[:12]
-
-
-def load_confirmation(session: Session, me: Actor, meeting: Meeting, now: datetime) -> Confirmation:
-    """Load the hands that somebody can witness, and the slips of which she can be a teller."""
-    lists = choose_to_witness(list_meeting_hands(session, meeting.id, now), me)
-    slips = {
-        motion_id: figures
-        for motion_id, figures in map_waiting_slips(session, meeting.id).items()
-        if _is_awaited_teller(session, me, session.get_one(Motion, motion_id))
-    }
-    return Confirmation(tuple(lists), slips)
-
-
-def _is_awaited_teller(session: Session, me: Actor, motion: Motion) -> bool:
-    """Say whether somebody voted in the hall for a unit that may count, and has not."""
-    counted = set(session.exec(select(PaperCount.unit_id).filter_by(motion_id=motion.id)))
-    roll = list_roll(session, motion.id)
-    present = {x.unit_id for x in roll if x.present and x.person_id == me.person_id}
-    tellers = list_own_unit_ids(me, motion.cluster_id) & find_teller_units(session, motion)
-    return bool(tellers & present) and tellers.isdisjoint(counted)
+def list_entry_days(session: Session, meeting: Meeting, verb: str) -> tuple[date, ...]:
+    """List the days on which a meeting was written up, or else those on which it was corrected."""
+    return tuple(sorted({get_local_date(at) for at in list_entry_times(session, meeting, [verb])}))

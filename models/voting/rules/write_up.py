@@ -24,6 +24,11 @@ class HallMatter(StrEnum):
 
 
 ELECTIONS = {HallMatter.HEAD: MotionKind.HEAD, HallMatter.DEPUTY: MotionKind.DEPUTY}
+MOTION_KINDS = {
+    HallMatter.TABLE: MotionKind.SCORE_TABLE,
+    HallMatter.HONOURS: MotionKind.HONOUR,
+    **ELECTIONS,
+}
 
 
 class Way(StrEnum):
@@ -103,7 +108,6 @@ class WriteUp:
     changes: tuple[PointChange, ...] = ()
     honours: tuple[StatedHonour, ...] | None = None
     """All that were put to the hall; None until she has said."""
-    is_ranking_checked: bool = False
     nominees: Mapping[HallMatter, tuple[int, ...]] = field(default_factory=dict)
     ways: Mapping[HallMatter, Way] = field(default_factory=dict)
     hands: Mapping[str, Mapping[int, str]] = field(default_factory=dict)
@@ -117,8 +121,11 @@ class WriteUp:
     unsigned: tuple[int, ...] = ()
     """The units that attended, and did not sign."""
     page: SignedPage | None = None
-    is_signing_left: bool = False
-    """Nobody signed at the meeting, or the photo is sent later."""
+
+    @property
+    def decided(self) -> list[HallMatter]:
+        """The matters that were not left for later, in their order."""
+        return [matter for matter in HallMatter if self.get_way(matter) is not Way.LATER]
 
     def get_way(self, matter: HallMatter) -> Way:
         """Return how a matter was decided; one of which nothing is said stays due."""
@@ -144,6 +151,10 @@ class WriteUp:
         if way is Way.SLIPS:
             return vote.key not in self.slips
         return not self.is_unanimous(vote.matter) and vote.key not in self.hands
+
+    def get_hands(self, vote: HallVote) -> Mapping[int, str]:
+        """Return the marks of a vote by hands, as far as they have to be given."""
+        return {} if self.is_unanimous(vote.matter) else self.hands.get(vote.key, {})
 
     def is_unanimous(self, matter: HallMatter) -> bool:
         """Say whether all hands were in favour. A choice among candidates always has figures."""

@@ -1,24 +1,32 @@
 """A year-end conference of eight units that the head writes up three days later."""
 
 from dataclasses import replace
-from datetime import timedelta
+from datetime import date, timedelta
 from decimal import Decimal
 
 from sqlalchemy import delete
 
-from handlers.voting.wording.motion_words import make_cluster_wording
+from bot.jobs.job_turn import make_job_turn
+from handlers.voting.wording.write_up_recorder import make_recorder
 from models.criteria.rules.answers import Answer
 from models.dossier.tables import DossierDraft
 from models.honours.rules.honour_plan import LEVELS
+from models.honours.rules.honours import strip_honour_prefix
+from models.honours.tables import HonourProposal
 from models.meetings.queries.past_meeting import Occasion
-from models.meetings.tables import Meeting, MeetingKind
-from models.people.tables import Cluster
+from models.meetings.tables import MeetingKind
+from models.people.tables import OfficeTerm
+from models.scoring.tables import Period
 from models.shared.messaging_tables import ZaloGroup
-from models.voting.actions.write_up.closing import confirm_write_up
-from models.voting.actions.write_up.recorder import Recorder
-from models.voting.actions.write_up.recording import record_write_up
-from models.voting.queries.write_up import load_confirmation
-from models.voting.rules.write_up import HallMatter, SignedPage, Way, WriteUp
+from models.voting.actions.write_up.answering import (
+    confirm_write_up,
+    object_to_write_up,
+    settle_write_up,
+)
+from models.voting.actions.write_up.rehearsal import rehearse_write_up
+from models.voting.actions.write_up.sending import send_write_up
+from models.voting.queries.write_up import find_write_up, list_due_versions
+from models.voting.rules.write_up import HallMatter, SignedPage, StatedHonour, Way, WriteUp
 from models.voting.tables import Motion, ReviewSession
 from tests.documents.sample_files import picture
 from tests.honours.honour_years import edit_honours
@@ -31,6 +39,7 @@ from tests.zalo.zalo_chat_helpers import join_without_page
 ENTERED = STARTS + timedelta(days=3, hours=1)
 """9:00 on the Friday after the conference."""
 FLAG, CERTIFICATE = (honour.code for honour in LEVELS["province"])
+FLAG_NAME, CERTIFICATE_NAME = (strip_honour_prefix(honour.vi) for honour in LEVELS["province"])
 PERCENTS = (96, 100, 99, 98, 97, 95, 94, 93)
 """The first item's result, by the unit's place on the roster."""
 PAGE = SignedPage("ab" * 32, "giao-uoc.jpg")
@@ -40,6 +49,8 @@ CONTENTS = "1. Hoàn thành nhiệm vụ được giao\n2. Giữ gìn đoàn k�
 
 class PastConference(Gathering):
     """A conference whose sheets are appraised. `units` has the ids, in the roster's order."""
+
+    occasion = Occasion(1, MeetingKind.YEAR_END, 2026, 0)
 
     def __init__(self, stage, *, called=True, at=ENTERED):
         stage.do(lambda session: edit_honours(session, lambda _honours: []))
@@ -74,7 +85,10 @@ class PastConference(Gathering):
             chair="Nguyễn Văn An, Giám đốc",
             absent=(self.units[7],),
             level="province",
-            honours={self.units[4]: CERTIFICATE},
+            honours=(
+                StatedHonour(self.units[1], FLAG_NAME),
+                *(StatedHonour(unit_id, CERTIFICATE_NAME) for unit_id in self.units[2:5]),
+            ),
             nominees={HallMatter.HEAD: (self.units[2],), HallMatter.DEPUTY: (self.units[3],)},
             ways=dict.fromkeys(HallMatter, way),
             contents=CONTENTS,
@@ -82,46 +96,68 @@ class PastConference(Gathering):
         )
         return replace(usual, **changes)
 
-    def make_recorder(self, session, who=None):
-        stage = self.stage
-        words, source = make_cluster_wording(session.get_one(Cluster, 1), 2026)
-        me, now = self.actor(session, who or self.head), stage.clock()
-        sign_by = now + timedelta(days=10)
-        return Recorder(session, stage.keys, me, now, stage.rng, "Hội nghị", words, source, sign_by)
+    def act(self, action, *args, who=None):
+        """Run an action that takes a recorder, by default as the head."""
 
-    def record(self, draft=None, *, who=None, kind=MeetingKind.YEAR_END):
-        """Record a write-up, by default the usual one; return the meeting's id."""
+        def work(session):
+            turn = make_job_turn(session, self.actor(session, who or self.head), self.stage.clock())
+            return action(make_recorder(replace(turn, rng=self.stage.rng), self.occasion), *args)
+
+        return self.stage.do(work)
+
+    def rehearse(self, draft, *, who=None):
+        return self.act(rehearse_write_up, self.occasion, draft, who=who)
+
+    def send(self, draft=None, *, who=None):
+        """Send a write-up as it is read back, by default the usual one; return its version."""
         draft = draft or self.draft()
+        stamp = self.rehearse(draft, who=who).outcome.stamp
+        return self.act(send_write_up, self.occasion, draft, stamp, who=who)
 
-        def work(session):
-            recorder = self.make_recorder(session, who)
-            return record_write_up(recorder, Occasion(1, kind, 2026, 0), draft).id
-
-        return self.stage.do(work)
-
-    def load_confirmation(self, place):
-        """What the leader of the unit at this place is asked to confirm."""
-
-        def work(session):
-            me = self.actor(session, self.names[place])
-            meeting = session.get_one(Meeting, self.id)
-            return load_confirmation(session, me, meeting, self.stage.clock())
-
-        return self.stage.do(work)
+    @property
+    def sent(self):
+        """The latest version."""
+        return self.stage.do(lambda session: find_write_up(session, self.occasion))
 
     def confirm(self, place=5):
-        """The leader of the unit at this place says that the write-up is right."""
-        stamp = self.load_confirmation(place).stamp
-        self.stage.do(
-            lambda session: confirm_write_up(
-                session,
-                self.stage.keys,
-                self.actor(session, self.names[place]),
-                self.id,
-                stamp,
-                self.stage.clock(),
-            )
-        )
+        """The leader of the unit at this place says that the latest version is right."""
+        self.act(confirm_write_up, self.sent.version_id, who=self.names[place])
+
+    def object(self, place=6, why="Đơn vị tôi không đồng ý"):
+        self.by(object_to_write_up, self.sent.version_id, why, who=self.names[place])
+
+    def record(self, draft=None):
+        """Send a write-up and have it confirmed by whoever is needed; return the meeting's id."""
+        sent = self.send(draft)
+        while awaited := sent.list_awaited_units(self.stage.clock()):
+            strictest = min(sent.list_open_needs(self.stage.clock()), key=lambda x: len(x.unit_ids))
+            unit_ids = awaited.intersection(strictest.unit_ids)
+            self.confirm(5 if self.units[5] in unit_ids else self.units.index(min(unit_ids)))
+            sent = self.sent
+        assert sent.applied_at is not None
+        return sent.occasion.meeting_id
+
+    def let_days_pass(self, days):
+        """Move the clock, and let the scheduler settle what is then due."""
+        self.stage.clock.advance(timedelta(days=days))
+        due = self.stage.do(lambda session: list_due_versions(session, self.stage.clock()))
+        for version_id in due:
+            self.act(settle_write_up, version_id)
+
+    @property
+    def table_stage(self):
+        return self.stage.rows(Period)[0].stage
+
+    @property
+    def proposals(self):
+        """Each proposed unit with its honour's name."""
+        return sorted((row.unit_id, row.vi) for row in self.stage.rows(HonourProposal))
+
+    @property
+    def new_offices(self):
+        """The units that hold the offices in the middle of the next year."""
+        terms = self.stage.rows(OfficeTerm, cluster_id=1)
+        return {x.office: x.unit_id for x in terms if x.from_on <= date(2027, 7, 1) <= x.to_on}
 
     @property
     def session_id(self):

@@ -8,7 +8,6 @@ from sqlmodel import Session, col
 
 from models.honours.actions.honours import drop_proposals
 from models.people.access import Actor, Right, holds_right, list_own_unit_ids
-from models.people.outbox import silence_letters
 from models.people.queries.members import map_unit_codes
 from models.voting.actions.corrections.voted_scores import (
     lock_voted_sheet,
@@ -21,12 +20,9 @@ from models.voting.actions.open_votes import (
     record_void,
 )
 from models.voting.actions.vote_messages import outdate_result_letters, outdate_witness_requests
-from models.voting.actions.write_up.letters import notify_head, outdate_notices
 from models.voting.queries.motion import list_session_motions
 from models.voting.queries.provisional_results import list_dependents
 from models.voting.queries.witnessing import HandList
-from models.voting.queries.write_up import find_written_up_meeting
-from models.voting.rules.conference import classify_motion
 from models.voting.tables import (
     DENIED,
     DEPENDED,
@@ -57,24 +53,6 @@ def annul_denied_vote(
     the session and the motion. The record keeps the annulled counts.
     """
     motion = session.get_one(Motion, hand_list.motion_id)
-    meeting = find_written_up_meeting(session, motion.session_id)
-    if meeting is None:
-        _annul_with_dependents(session, me, motion, hand_list, unit_id, now)
-        queue_results(session, motion, now, alone=True, but=me.person_id)
-        return
-
-    # The units hear of it when the head has entered these lines again.
-    with silence_letters(session):
-        annulled = _annul_with_dependents(session, me, motion, hand_list, unit_id, now)
-    steps = {classify_motion(vote.kind, vote.subject) for vote in annulled}
-    meeting.skipped_steps = [step for step in meeting.skipped_steps if step not in steps]
-    outdate_notices(session, meeting)
-    notify_head(session, meeting, now)
-
-
-def _annul_with_dependents(
-    session: Session, me: Actor, motion: Motion, hand_list: HandList, unit_id: int, now: datetime
-) -> list[Motion]:
     dependents = list_dependents(session, motion)
     for dependent in sorted(dependents, key=lambda dependent: dependent.id):
         session.refresh(dependent, with_for_update=True)
@@ -91,7 +69,7 @@ def _annul_with_dependents(
     outdate_witness_requests(session, motion)
     outdate_result_letters(session, [motion, *dependents])
     invalidate_motion_screens(session, [motion, *dependents], by=None)
-    return [motion, *dependents]
+    queue_results(session, motion, now, alone=True, but=me.person_id)
 
 
 def add_dispute(

@@ -3,77 +3,119 @@
 from datetime import datetime
 from typing import Any
 
-from sqlmodel import Session, col
+from sqlmodel import Session, col, select
 
-from models.elections.queries.election import find_elected_unit, find_term_of_vote
-from models.meetings.tables import Meeting
+from models.elections.queries.election import find_term_of_vote
 from models.people.access import Actor
+from models.people.actions.audit_log import log_action
 from models.people.outbox import (
     enqueue_daytime_letters,
     enqueue_group_letter,
+    invalidate_screens,
     mark_letters_outdated,
+    recheck_reminders,
 )
 from models.people.queries.members import list_other_people, list_reachable_people
 from models.record.queries import find_chain_head
 from models.shared.dates import get_local_date
-from models.shared.messaging_tables import Letter
-from models.voting.queries.conferences.conference import (
-    Conference,
-    find_won_elections,
-    load_conference,
-)
+from models.shared.messaging_tables import IS_WAITING, Letter
+from models.shared.topic_names import make_cluster_topic
+from models.voting.queries.due_decisions import map_won_elections
 from models.voting.queries.write_up import (
-    find_last_entry,
+    OUTCOME_JSON,
+    get_occasion,
+    list_answers,
+    list_versions,
+    read_version,
 )
+from models.voting.rules.write_up import ELECTIONS
+from models.voting.tables import WriteUpState, WriteUpVersion
+
+SENT = "write-up-sent"
+"""The kind of the letter in which a unit reads a version."""
+NEWS = "write-up-news"
+"""The kind of the letter that says what has become of one."""
 
 
-def notify_units(session: Session, me: Actor, meeting: Meeting, now: datetime) -> None:
-    """Queue the one message in which everybody else reads what was entered."""
-    params = _make_params(session, meeting)
-    people = list_other_people(session, me, meeting.cluster_id, get_local_date(now))
-    key = f"{meeting.id}:{params['seq']}"
-    enqueue_daytime_letters(session, now, "written-up", key, people, **params)
+def note_change(
+    session: Session, me: Actor | None, version: WriteUpVersion, verb: str, now: datetime
+) -> None:
+    """Log a change to a version, and have its screens and the units' letters rewritten."""
+    cluster_id = version.cluster_id
+    log_action(session, me, cluster_id, f"write-up:{version.id}", verb, now)
+    mark_letters_outdated(session, col(Letter.key).startswith(f"{SENT}:{version.id}:"))
+    invalidate_screens(session, make_cluster_topic(cluster_id), but=me.chat if me else None)
+    recheck_reminders(session, cluster_id, now)
 
 
-def outdate_notices(session: Session, meeting: Meeting) -> None:
-    """Have the units' messages rewritten, also those that only their pages show yet."""
-    has_key = col(Letter.key).startswith(f"written-up:{meeting.id}:")
-    mark_letters_outdated(session, has_key)
+def notify_units(session: Session, me: Actor, version: WriteUpVersion, now: datetime) -> None:
+    """Queue everybody else's one message; who has had the last version gets only the changes."""
+    people = list_other_people(session, me, version.cluster_id, get_local_date(now))
+    params = _make_params(session, version)
+    key = str(version.id)
+    earlier = [x for x in list_versions(session, get_occasion(version)) if x.id < version.id]
+    if earlier:
+        has_key = col(Letter.key).startswith(f"{SENT}:{earlier[-1].id}:")
+        readers = set(session.exec(select(Letter.person_id).where(has_key, ~IS_WAITING)))
+        informed = [person_id for person_id in people if person_id in readers]
+        enqueue_daytime_letters(session, now, SENT, key, informed, since=earlier[-1].id, **params)
+    enqueue_daytime_letters(session, now, SENT, key, people, **params)  # unless queued just now
 
 
-def notify_head(session: Session, meeting: Meeting, now: datetime) -> None:
-    """Tell who wrote a meeting up that it is closed or waits for her, once for each state."""
-    entry = find_last_entry(session, meeting.id)
-    people = [entry.person_id] if entry and entry.person_id else []
-    key = f"{meeting.id}:{load_conference(session, meeting, now).fingerprint}"
-    params: dict[str, Any] = {"meeting": meeting.id, "is_closed": meeting.closed_at is not None}
-    if meeting.closed_at:
-        enqueue_daytime_letters(session, now, "write-up-closed", key, people, **params)
-    else:
-        enqueue_daytime_letters(session, now, "write-up-waits", key, people, **params)
+def remind_units(session: Session, version: WriteUpVersion, now: datetime) -> None:
+    """Ask the units again whose word a version waits for."""
+    today = get_local_date(now)
+    unit_ids = frozenset(read_version(session, version).list_awaited_units(now))
+    people = list_reachable_people(session, version.cluster_id, unit_ids, today, but=version.by)
+    key = f"{version.id}:{today}"
+    enqueue_daytime_letters(session, now, SENT, key, people, version=version.id, is_reminder=True)
 
 
-def announce_closing(session: Session, me: Actor, conference: Conference, now: datetime) -> None:
-    """Queue the group's one post, and the letters to the units that the meeting has elected."""
-    meeting = conference.meeting
-    outdate_notices(session, meeting)
-    params = _make_params(session, meeting)
+def notify_sender(session: Session, version: WriteUpVersion, event: str, now: datetime) -> None:
+    """Tell who has sent a version how it stands, once for each event."""
+    key = f"{version.id}:{event}"
+    params = {"version": version.id, "state": version.state.value}
+    enqueue_daytime_letters(session, now, NEWS, key, [version.by], **params)
+
+
+def announce_applied(
+    session: Session,
+    version: WriteUpVersion,
+    replaced: WriteUpVersion | None,
+    told: int,
+    now: datetime,
+) -> None:
+    """Give the checkpoint to the group, the sender and the confirmers, and tell the elected."""
+    params = _make_params(session, version)
+    key = f"{version.meeting_id}:{version.id}"
+    since = {"since": replaced.id} if replaced else {}
     enqueue_group_letter(
-        session, now, "meeting-summary", str(meeting.id), meeting.cluster_id, **params
+        session, now, "meeting-summary", key, version.cluster_id, **params, **since
     )
-    for motion in find_won_elections(session, meeting).values():
-        if motion in conference.motions and find_term_of_vote(session, motion.id):
-            units = frozenset({find_elected_unit(motion)})
-            people = list_reachable_people(
-                session, meeting.cluster_id, units, get_local_date(now), me.person_id
+    confirmers = {answer.person_id for answer in list_answers(session, [version]) if not answer.why}
+    people = {version.by, *confirmers} - {told}
+    state = version.state.value
+    enqueue_daytime_letters(session, now, NEWS, key, people, state=state, **params)
+
+    offices = OUTCOME_JSON.validate_python(version.outcome).offices
+    if replaced:
+        offices -= OUTCOME_JSON.validate_python(replaced.outcome).offices
+    won = map_won_elections(session, version.cluster_id, version.year)
+    for matter, unit_id in sorted(offices):
+        motion = won.get(ELECTIONS[matter])
+        if motion and find_term_of_vote(session, motion.id):
+            winners = list_reachable_people(
+                session, version.cluster_id, frozenset({unit_id}), get_local_date(now), version.by
             )
             enqueue_daytime_letters(
-                session, now, "elected", str(motion.id), people, motion=motion.id
+                session, now, "elected", str(motion.id), winners, motion=motion.id
             )
 
 
-def _make_params(session: Session, meeting: Meeting) -> dict[str, Any]:
-    """Return the parameters of a message about a meeting that carries the last checkpoint."""
-    head = find_chain_head(session, meeting.cluster_id, meeting.year)
-    checkpoint = head.make_params() if head else {}
-    return {"meeting": meeting.id, "cluster": meeting.cluster_id, **checkpoint}
+def _make_params(session: Session, version: WriteUpVersion) -> dict[str, Any]:
+    """Return the parameters of a message about a version; an applied one has a checkpoint."""
+    params = {"version": version.id, "cluster": version.cluster_id}
+    head = find_chain_head(session, version.cluster_id, version.year)
+    if head is None or version.state is not WriteUpState.APPLIED:
+        return params
+    return {**params, "meeting": version.meeting_id, **head.make_params()}

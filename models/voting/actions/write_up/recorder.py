@@ -1,6 +1,6 @@
 """The context in which a write-up's actions run, for real or as a rehearsal."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import datetime
@@ -12,25 +12,25 @@ from models.people.access import Actor
 from models.scoring.access import forget_sheets
 from models.shared.savepoint import open_savepoint
 from models.voting.actions.agenda import Wording
-from models.voting.ballot_sealing import Keys
 
 
 @dataclass(frozen=True, slots=True)
 class Recorder:
-    """Who records a write-up and when, and what the live actions need besides."""
+    """Who acts on a write-up and when, and what the live actions need besides."""
 
     session: Session
-    keys: Keys
     me: Actor
     now: datetime
     rng: Random
     title: str
-    """For a meeting that was never prepared."""
+    """The meeting's title; the usual one if it was never prepared."""
     words: Wording
     source: str
     """The name of the criteria table, for the majorities that it states."""
     sign_by: datetime
     """The deadline for the units that have not signed a new agreement."""
+    store_agreement: Callable[[int, bool], None]
+    """Stores an agreement's paper, given its id and whether its day or venue was corrected."""
 
 
 @contextmanager

@@ -1,314 +1,293 @@
-"""Record a write-up: run a live meeting's actions on the head's draft, in one transaction."""
+"""Apply a write-up: run a live meeting's actions on the head's account, and close the meeting."""
 
-from dataclasses import replace
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import UTC
 
-from models.elections.actions.succession import name_successor
-from models.elections.refusals import SameUnitTwice
-from models.honours.actions.honour_plan import choose_honour, set_level
-from models.honours.actions.honours import propose_units
-from models.honours.queries.honour_plan import HonourPlan, Stand, list_honour_drafts, load_plan
-from models.meetings.actions.meeting import log_meeting_change
 from models.meetings.actions.past_meeting import (
-    lock_past_meeting,
     mark_others_present,
+    move_past_meeting,
     open_past_roll,
 )
+from models.meetings.actions.rollcall import list_stays
 from models.meetings.queries.past_meeting import Occasion
-from models.meetings.tables import REVIEWED, Meeting
-from models.people.access import make_draft_key
+from models.meetings.tables import Meeting
 from models.people.outbox import silence_letters
-from models.pledges.actions.agreement import publish_agreement, record_signed_page
-from models.pledges.rules.agreement import read_contents
-from models.record.actions import append_entry
+from models.people.rules.consent import ConsentKind
+from models.pledges.queries.agreement import AgreementState
 from models.scoring.access import forget_sheets
-from models.scoring.actions.score_table.correcting import ask_correction
-from models.scoring.actions.score_table.review import record_agreed_points
-from models.scoring.actions.stage_changes import close_and_open_table
-from models.scoring.refusals import ChangeNeedsApproval, OwnUnit
-from models.scoring.tables import Period
-from models.shared.dates import compute_day_end, get_local_date
-from models.shared.refusals import UnknownButton
-from models.voting.actions.agenda import ensure_session
-from models.voting.actions.conferences.conference import (
-    finish_spoken_step,
-    skip_step,
-    waive_approval,
-)
+from models.scoring.queries.score_table.changes import list_changes
+from models.scoring.queries.score_table.published import list_open_places
+from models.scoring.tables import Sheet
+from models.shared.dates import get_local_date
+from models.shared.refusals import Refusal, UnknownButton
+from models.shared.savepoint import open_savepoint
+from models.voting.actions.agenda import add_meeting_session, ensure_session
+from models.voting.actions.conferences.conference import close_meeting, finish_spoken_step
 from models.voting.actions.conferences.signer import name_signer
-from models.voting.actions.review_votes import draft_review_votes, set_nominees
-from models.voting.actions.score_table_votes import lock_table
-from models.voting.actions.witnessing import ask_to_confirm_results
-from models.voting.actions.write_up.closing import (
-    DECIDING_STEPS,
-    close_if_settled,
-    holds_up_matters,
-)
-from models.voting.actions.write_up.letters import notify_units
+from models.voting.actions.write_up.confirmers import Confirmers
+from models.voting.actions.write_up.honours import enter_honours
+from models.voting.actions.write_up.offices import carry_terms, enter_office
 from models.voting.actions.write_up.recorder import Recorder
-from models.voting.actions.write_up.votes import enter_votes
-from models.voting.queries.conferences.conference import load_conference
-from models.voting.queries.conferences.conference_plan import NextVotes, fit_to_hall, plan_decision
-from models.voting.queries.decision_obstacles import Obstacle, find_obstacle
-from models.voting.queries.due_decisions import (
-    Decision,
-    ReviewState,
-    is_decision_due,
-    list_vacant_offices,
+from models.voting.actions.write_up.scores import enter_table
+from models.voting.actions.write_up.signatures import enter_agreement
+from models.voting.actions.write_up.sitting import Sitting
+from models.voting.actions.write_up.striking import hash_decisions, strike_version
+from models.voting.queries.conferences.conference import find_awaited_vote, load_conference
+from models.voting.queries.conferences.programme import find_reviewed_period
+from models.voting.queries.motion import list_session_motions
+from models.voting.queries.provisional_results import list_provisional
+from models.voting.queries.signers import load_meeting_signers
+from models.voting.queries.write_up import DOCUMENT_JSON, OUTCOME_JSON, list_answers, list_versions
+from models.voting.queries.write_up_plans import (
+    check_day,
+    has_settled_day,
+    has_settled_roll,
+    list_due_matters,
 )
-from models.voting.queries.write_up import WRITTEN_UP, find_recorded_meeting
-from models.voting.refusals import DeputyAgreedAlone, HonoursTied, NoAgreedTable, OneNomineeAgreed
+from models.voting.refusals import HeadInOffice, MatterDecided, VoteAwaited
 from models.voting.rules.conference import SPOKEN_STEPS, StepProgress
-from models.voting.rules.further_round import calls_for_round
-from models.voting.rules.tally import read_count
-from models.voting.rules.write_up import ELECTIONS, HallMatter, PointChange, Way, WriteUp
-from models.voting.tables import Motion, MotionState
+from models.voting.rules.write_up import ELECTIONS, HallMatter, Way, WriteUp
+from models.voting.rules.write_up_outcome import (
+    ChangedPoints,
+    Entries,
+    Need,
+    NeedRole,
+    Outcome,
+    Place,
+    list_gaining_units,
+)
+from models.voting.tables import WriteUpState, WriteUpVersion
 
 
-def record_write_up(recorder: Recorder, occasion: Occasion, draft: WriteUp) -> Meeting:
-    """Record what a meeting has decided, and return the meeting.
+@dataclass(frozen=True, slots=True)
+class Recording:
+    """What applying a write-up has given. With an obstacle, the caller undoes all of it."""
 
-    Who: the head. When: it is not closed. Does: enters the roll, each due matter and the
-    signatures, and tells each unit once. What rests on something unconfirmed stays due; if nothing
-    waits, the meeting is closed. The same draft again changes nothing. Refuses: FiguresNeeded,
-    MembersChanged, DeputyAgreedAlone, OneNomineeAgreed, and what the live actions refuse.
+    meeting: Meeting
+    outcome: Outcome
+    obstacles: Mapping[HallMatter, Refusal]
+    entries: Entries
+    struck_ballots: Sequence[str]
+
+
+def record_meeting(
+    recorder: Recorder, occasion: Occasion, draft: WriteUp, confirmers: Confirmers
+) -> Recording:
+    """Enter a write-up in place of the version in force, and close its meeting. Tell nobody.
+
+    Who: the head, as `load_writer` gives her. Refuses: VoteAwaited, NobodyToConfirm, and what
+    striking, the roll, the agreement and the closing refuse. A matter's refusal is an obstacle.
     """
     session = recorder.session
-    me = recorder.me
-    now = recorder.now
-    lock_past_meeting(session, me, occasion)
-    key = make_draft_key(me, draft.draft_id)
-    if recorded := find_recorded_meeting(session, occasion.cluster_id, key):
-        return recorded
-
+    versions = list_versions(session, occasion)
+    applied = next((x for x in versions if x.state is WriteUpState.APPLIED), None)
+    since_applied = [version for version in versions if applied is None or version.id >= applied.id]
+    due = list_due_matters(session, recorder.me, occasion, recorder.now)
+    entries = Entries(
+        has_called_roll=not has_settled_day(session, occasion),
+        has_taken_roll=not has_settled_roll(session, occasion, recorder.now),
+    )
     with silence_letters(session):
-        meeting = _enter_meeting(recorder, occasion, draft)
-        session_id = ensure_session(session, me, meeting, meeting.title, now)
-        review = load_conference(session, meeting, now).review if meeting.kind in REVIEWED else None
-        unapproved = _change_points(recorder, review, draft) if review else []
-    for change in unapproved:  # the second office must hear of it
-        ask_correction(session, me, *change, now, exchange_id=None)
+        struck = None
+        if applied:
+            struck = strike_version(recorder, applied, draft, next(iter(confirmers.people), 0))
+            entries = struck.entries
+        meeting = _enter_meeting(recorder, occasion, draft, entries)
+        has_objection = any(answer.why for answer in list_answers(session, since_applied))
+        sitting = Sitting(
+            recorder=recorder,
+            occasion=occasion,
+            meeting=meeting,
+            draft=draft,
+            confirmers=confirmers,
+            entries=entries,
+            present=tuple(sorted({stay.unit_id for stay in list_stays(session, meeting.id)})),
+            needs_word=has_objection or applied is not None,
+        )
+        obstacles = _enter_matters(sitting, due)
+        agreement = enter_agreement(sitting)
+        conference = load_conference(session, meeting, recorder.now)
+        close_meeting(session, recorder.me, conference, recorder.now)
+        try:
+            carry_terms(recorder, occasion, struck.terms if struck else ())
+        except HeadInOffice as refusal:
+            obstacles.setdefault(HallMatter.HEAD, refusal)
 
-    with silence_letters(session):
-        if review:
-            _enter_decisions(recorder, meeting, review, draft)
-        _enter_signatures(recorder, meeting, draft)
-        ask_to_confirm_results(session, me, session_id, now)
-        _leave_rest_due(recorder, meeting)
-        log_meeting_change(session, me, meeting, WRITTEN_UP, now, new=key)
-        facts = {"session": session_id, "held_at": meeting.starts_at.isoformat(timespec="seconds")}
-        append_entry(session, meeting.cluster_id, meeting.year, WRITTEN_UP, facts, now, me)
-    close_if_settled(session, me, meeting, now)
-    notify_units(session, me, meeting, now)
-    return meeting
+    outcome = _read_outcome(sitting, agreement, obstacles)
+    _ask_about_whole(sitting, outcome, since_applied)
+    entries.decisions = hash_decisions(session, meeting, draft, entries)
+    outcome = replace(outcome, needs=tuple(confirmers.needs))
+    return Recording(meeting, outcome, obstacles, entries, struck.ballots if struck else ())
 
 
-def _enter_meeting(recorder: Recorder, occasion: Occasion, draft: WriteUp) -> Meeting:
-    """Enter the day, the attendance, who chaired, and the usual programme."""
+def _enter_meeting(
+    recorder: Recorder, occasion: Occasion, draft: WriteUp, entries: Entries
+) -> Meeting:
+    """Enter the day, the attendance, who chaired, the usual programme, and a session for votes."""
     session = recorder.session
     me = recorder.me
     now = recorder.now
-    if draft.held_at is None:
+    if draft.held_at is None or (entries.has_taken_roll and draft.absent is None):
         raise UnknownButton
+    if entries.has_called_roll:
+        check_day(session, occasion, draft.held_at, now)
     meeting = open_past_roll(session, me, occasion, recorder.title, draft.held_at, draft.place, now)
-    if draft.absent is not None:
-        mark_others_present(session, me, meeting, draft.absent, now)
-    if draft.chair:
-        name, _, title = draft.chair.partition(",")
-        name_signer(session, me, meeting.id, name.strip(), title.strip(), now)
+    if entries.has_called_roll:
+        move_past_meeting(meeting, draft.held_at)
+    _enter_attendance(recorder, meeting, draft, entries)
 
-    for step in load_conference(session, meeting, now).steps:
+    conference = load_conference(session, meeting, now)
+    provisional = list_provisional(session, meeting.cluster_id, meeting.year)
+    if awaited := find_awaited_vote(session, conference) or next(iter(provisional), None):
+        raise VoteAwaited(awaited.title)
+    for step in conference.steps:
         if step.kind in SPOKEN_STEPS and step.state is StepProgress.PENDING:
             finish_spoken_step(session, me, meeting.id, step.kind, now)
+    entries.skipped_steps = tuple(meeting.skipped_steps)
+
+    entries.session_id = ensure_session(session, me, meeting, meeting.title, now)
+    # A correction gives the session up, so it must hold no vote of the live meeting.
+    if any(motion.opening for motion in list_session_motions(session, entries.session_id)):
+        entries.session_id = add_meeting_session(session, me, meeting, meeting.title, now)
     return meeting
 
 
-# -- scores and honours ---------------------------------------------------------------------------
-
-
-def _change_points(recorder: Recorder, review: ReviewState, draft: WriteUp) -> list[PointChange]:
-    if review.period is None or draft.get_way(HallMatter.TABLE) is Way.LATER:
-        return []
-    return present_table(recorder, review.period, draft)
-
-
-def present_table(recorder: Recorder, period: Period, draft: WriteUp) -> list[PointChange]:
-    """Open the table and make the hall's changes; return those that need a second office.
-
-    Who: the head. Refuses: what `close_and_open_table` and `record_agreed_points` refuse.
-    """
+def _enter_attendance(
+    recorder: Recorder, meeting: Meeting, draft: WriteUp, entries: Entries
+) -> None:
     session = recorder.session
-    now = recorder.now
-    close_and_open_table(session, recorder.me, period.id, compute_day_end(get_local_date(now)), now)
-    forget_sheets(session)
-    if period.stage.is_fixed:
-        return list(draft.changes)
+    before = {stay.id for stay in list_stays(session, meeting.id)}
+    if entries.has_taken_roll:
+        mark_others_present(session, recorder.me, meeting, draft.absent or (), recorder.now)
+    if draft.chair:
+        name, _, title = draft.chair.partition(",")
+        name_signer(session, recorder.me, meeting.id, name.strip(), title.strip(), recorder.now)
+    stays = list_stays(session, meeting.id)
+    entries.stay_ids = tuple(stay.id for stay in stays if stay.id not in before)
 
-    unapproved = []
-    for change in draft.changes:
+
+def _enter_matters(sitting: Sitting, due: Sequence[HallMatter]) -> dict[HallMatter, Refusal]:
+    """Enter each decided matter whole or not at all, and return why any could not be."""
+    session = sitting.recorder.session
+    obstacles: dict[HallMatter, Refusal] = {}
+    for matter in sitting.draft.decided:
         try:
-            record_agreed_points(session, recorder.me, *change, now)
-        except ChangeNeedsApproval, OwnUnit:  # both are raised before anything is written
-            unapproved.append(change)
-    return unapproved
+            with open_savepoint(session):
+                _enter_matter(sitting, matter, due)
+        except Refusal as refusal:
+            obstacles[matter] = refusal
+            sitting.votes = [vote for vote in sitting.votes if vote.matter is not matter]
+        forget_sheets(session)
+    return obstacles
 
 
-def plan_honours(recorder: Recorder, review: ReviewState, draft: WriteUp) -> HonourPlan:
-    """Store the hall's changes to the suggested honours, and return the plan.
-
-    Who: the head. When: the table is locked. Refuses: NoAgreedTable, and as `choose_honour`.
-    """
-    session = recorder.session
-    key = (review.cluster.id, review.year)
-    if draft.level:
-        set_level(session, recorder.me, *key, draft.level, recorder.now)
-    for unit_id, code in draft.honours.items():
-        choose_honour(session, recorder.me, *key, [unit_id], code, recorder.now)
-    plan = load_plan(session, *key, asks_level=True, meeting=review.meeting)
-    if plan is None:
-        raise NoAgreedTable
-    return plan
+def _enter_matter(sitting: Sitting, matter: HallMatter, due: Sequence[HallMatter]) -> None:
+    period = find_reviewed_period(sitting.recorder.session, sitting.meeting)
+    if matter not in due:
+        raise MatterDecided
+    if matter in ELECTIONS:
+        enter_office(sitting, matter)
+    elif period and matter is HallMatter.TABLE:
+        enter_table(sitting, period)
+    elif period:
+        enter_honours(sitting, period)
 
 
-def _enter_decisions(
-    recorder: Recorder, meeting: Meeting, review: ReviewState, draft: WriteUp
-) -> None:
-    # A successor cannot be named while any hands wait for their witness.
-    if draft.get_way(HallMatter.HEAD) is Way.AGREED:
-        _name_successors(recorder, review, draft)
-    if _is_ready(recorder, review, Decision.TABLE, draft.get_way(HallMatter.TABLE)):
-        _enter_table(recorder, meeting, review, draft)
-    if _is_ready(recorder, review, Decision.HONOURS, draft.get_way(HallMatter.HONOURS)):
-        _enter_honours(recorder, meeting, review, draft)
-    for matter in ELECTIONS:
-        if _is_ready(recorder, review, Decision.ELECTION, draft.get_way(matter)):
-            _enter_election(recorder, meeting, review, draft, matter)
+# -- whose word the whole needs -------------------------------------------------------------------
 
 
-def _is_ready(recorder: Recorder, review: ReviewState, decision: Decision, way: Way) -> bool:
-    """Say whether a matter was decided, is due, and rests on nothing that is unsettled."""
-    if way is Way.LATER or not is_decision_due(recorder.session, review, decision):
-        return False
-    return find_obstacle(recorder.session, review, decision, recorder.now) in (None, Obstacle.LOCK)
+def _ask_about_whole(sitting: Sitting, outcome: Outcome, earlier: Sequence[WriteUpVersion]) -> None:
+    """Ask for what no single vote needs. `earlier` begins with the version in force, if any."""
+    confirmers = sitting.confirmers
+    if outcome.agreed:
+        sitting.ask_witness()
+    told = (DOCUMENT_JSON.validate_python(version.document) for version in earlier)
+    once_voted = {vote.matter for document in told for vote in document.list_votes()}
+    if any(sitting.draft.get_way(matter) in (Way.AGREED, Way.LATER) for matter in once_voted):
+        confirmers.ask_second_office(())
+    if earlier and earlier[0].state is WriteUpState.APPLIED:
+        _ask_about_correction(sitting, OUTCOME_JSON.validate_python(earlier[0].outcome), outcome)
+
+    roles = (NeedRole.SECOND_OFFICE, NeedRole.CORRECTION)
+    if need := next((need for need in confirmers.needs if need.role in roles), None):
+        # The turn of an office that confirms is guarded, and would ask for yet another one.
+        giver, *_ = confirmers.ask(need).values()
+        confirmers.store_consent(giver, ConsentKind.DECISION, {"meeting": sitting.meeting.id})
 
 
-def _enter_table(recorder: Recorder, meeting: Meeting, review: ReviewState, draft: WriteUp) -> None:
-    session = recorder.session
-    period = review.period
-    is_agreed = draft.get_way(HallMatter.TABLE) is Way.AGREED
-    if is_agreed:
-        waive_approval(session, recorder.me, meeting.id, recorder.now)
-    needs_lock = is_agreed or find_obstacle(session, review, Decision.TABLE) is Obstacle.LOCK
-    if period and needs_lock and not period.stage.is_fixed:
-        lock_table(session, recorder.me, period.id, recorder.now)
-    if not is_agreed:
-        votes = plan_decision(session, review, Decision.TABLE, recorder.source)
-        drafts = _draft_votes(recorder, meeting, review, votes)
-        enter_votes(recorder, meeting, drafts, HallMatter.TABLE, draft)
-
-
-def _enter_honours(
-    recorder: Recorder, meeting: Meeting, review: ReviewState, draft: WriteUp
-) -> None:
-    session = recorder.session
-    key = (review.cluster.id, review.year)
-    plan = plan_honours(recorder, review, draft)
-    if plan.select(Stand.TIED):
-        raise HonoursTied
-
-    is_agreed = draft.get_way(HallMatter.HONOURS) is Way.AGREED
-    unvoted = plan.select(Stand.PLANNED) if is_agreed else plan.list_without_vote()
-    if picks := [(pick.unit_id, pick.honour.code) for pick in unvoted]:
-        propose_units(session, recorder.me, *key, picks, recorder.now)
-    if is_agreed:
+def _ask_about_correction(sitting: Sitting, before: Outcome, after: Outcome) -> None:
+    """Ask a unit that attended in both versions and gains nothing, if such a one has joined."""
+    confirmers = sitting.confirmers
+    if not (before.decides_anything or after.decides_anything):
         return
-
-    votes = plan_decision(session, review, Decision.HONOURS, recorder.source)
-    if votes.again:  # the list may have changed since a unit denied it
-        wanted = list_honour_drafts(session, *key, recorder.source, meeting=meeting)
-        votes = NextVotes(new=tuple(wanted))
-    drafts = _draft_votes(recorder, meeting, review, votes)
-    enter_votes(recorder, meeting, drafts, HallMatter.HONOURS, draft)
-
-
-# -- offices --------------------------------------------------------------------------------------
+    if confirmers.has_anybody_to_ask():
+        attended = {*before.present} & {*after.present}
+        impartial = {*confirmers.list_members()} - list_gaining_units(before, after)
+        everybody = confirmers.list_members()
+        unit_ids = confirmers.choose_units(attended & impartial, impartial, attended, everybody)
+        confirmers.ask(Need(NeedRole.CORRECTION, unit_ids))
 
 
-def _name_successors(recorder: Recorder, review: ReviewState, draft: WriteUp) -> None:
-    names_deputy = draft.get_way(HallMatter.DEPUTY) is Way.AGREED
-    heads = draft.nominees[HallMatter.HEAD]
-    deputies = draft.nominees[HallMatter.DEPUTY] if names_deputy else (None,)
-    if len(heads) > 1 or len(deputies) > 1:
-        raise OneNomineeAgreed
-    key = (review.cluster.id, review.year)
-    name_successor(recorder.session, recorder.me, *key, heads[0], deputies[0], recorder.now)
+# -- the outcome ----------------------------------------------------------------------------------
 
 
-def _enter_election(
-    recorder: Recorder, meeting: Meeting, review: ReviewState, draft: WriteUp, matter: HallMatter
-) -> None:
-    session = recorder.session
-    if list_vacant_offices(session, review)[0] is not ELECTIONS[matter]:
-        return  # it is filled, or follows a head's election that has no winner yet
-    if draft.get_way(matter) is Way.AGREED:
-        raise DeputyAgreedAlone
-
-    votes = plan_decision(session, review, Decision.ELECTION, recorder.source)
-    drafts = _draft_votes(recorder, meeting, review, votes)
-    if drafts and drafts[0].round == 1:
-        nominees = [unit_id for unit_id in draft.nominees[matter] if unit_id not in votes.elected]
-        if not nominees:
-            raise SameUnitTwice
-        set_nominees(session, recorder.me, drafts[0], nominees, recorder.now)
-    enter_votes(recorder, meeting, drafts, matter, draft)
-
-
-# -- votes, signatures and the rest ---------------------------------------------------------------
-
-
-def _draft_votes(
-    recorder: Recorder, meeting: Meeting, review: ReviewState, votes: NextVotes
-) -> list[Motion]:
-    if not votes.can_open:
-        return []
-    session = recorder.session
-    conference = load_conference(session, meeting, recorder.now)
-    fitted = replace(votes, new=tuple(fit_to_hall(draft, conference) for draft in votes.new))
-    return draft_review_votes(
-        session, recorder.me, review, fitted, meeting.title, recorder.words, recorder.now
+def _read_outcome(
+    sitting: Sitting, agreement: AgreementState | None, obstacles: Mapping[HallMatter, Refusal]
+) -> Outcome:
+    session = sitting.recorder.session
+    meeting = sitting.meeting
+    draft = sitting.draft
+    conference = load_conference(session, meeting, sitting.recorder.now)
+    signers = load_meeting_signers(session, meeting)
+    decided = [matter for matter in draft.decided if matter not in obstacles]
+    voted = {vote.matter for vote in sitting.votes}
+    agreed = tuple(matter for matter in decided if matter not in voted)
+    has_scores = any(matter not in ELECTIONS for matter in decided)
+    on_page = {*sitting.present}.difference(draft.unsigned) if draft.page else set()
+    signed = (unit.unit_id for unit in agreement.units if unit.signed) if agreement else ()
+    return Outcome(
+        held_at=meeting.starts_at.astimezone(UTC),
+        place=meeting.place,
+        chair=", ".join(filter(None, (signers.chair.name, signers.chair.title))),
+        present=sitting.present,
+        absent=tuple(sorted(unit.unit_id for unit in conference.units if not unit.stays)),
+        changes=_read_changes(sitting) if HallMatter.TABLE in decided else (),
+        ranking=_read_ranking(sitting) if has_scores else (),
+        votes=tuple(vote for vote in sitting.votes if vote.matter in decided),
+        agreed=agreed,
+        agreed_honours=(draft.honours or ()) if HallMatter.HONOURS in agreed else (),
+        named=tuple((x, draft.nominees[x][0]) for x in agreed if x in ELECTIONS),
+        contents=tuple(item.sentence for item in agreement.contents) if agreement else (),
+        signers=tuple(sorted(on_page.intersection(signed))),
+        page=draft.page.sha256 if draft.page else "",
+        secretary=signers.secretary.name,
+        programme=tuple(step.kind.value for step in conference.steps if step.kind in SPOKEN_STEPS),
+        needs=(),
     )
 
 
-def _enter_signatures(recorder: Recorder, meeting: Meeting, draft: WriteUp) -> None:
-    session = recorder.session
-    me = recorder.me
-    now = recorder.now
-    if not (draft.contents or draft.page):
-        return
-    conference = load_conference(session, meeting, now)
-    if conference.agreement is None:
-        key = (meeting.cluster_id, conference.agreement_year)
-        contents = read_contents(draft.contents)
-        publish_agreement(session, me, *key, draft.draft_id, contents, recorder.sign_by, now)
-        conference = load_conference(session, meeting, now)
-    if conference.agreement is None or draft.page is None:
-        return
-
-    present = {unit.unit_id for unit in conference.units if unit.stays} - {*draft.unsigned}
-    unanswered = [unit.unit_id for unit in conference.agreement.units if unit.signed is None]
-    if signer_ids := [unit_id for unit_id in unanswered if unit_id in present]:
-        record_signed_page(session, me, conference.agreement, signer_ids, *draft.page, now)
-
-
-def _leave_rest_due(recorder: Recorder, meeting: Meeting) -> None:
-    """Skip the matters that are left undecided, unless more of them is to be entered afterwards."""
-    conference = load_conference(recorder.session, meeting, recorder.now)
-    if holds_up_matters(recorder.session, conference):
-        return
-    for step in conference.steps:
-        has_next_round = any(
-            calls_for_round(read_count(vote.result))
-            for vote in step.undecided
-            if vote.state is MotionState.CLOSED
+def _read_changes(sitting: Sitting) -> tuple[ChangedPoints, ...]:
+    session = sitting.recorder.session
+    period = find_reviewed_period(session, sitting.meeting)
+    today = get_local_date(sitting.recorder.now)
+    return tuple(
+        ChangedPoints(
+            session.get_one(Sheet, change.sheet_id).unit_id,
+            change.label,
+            change.old_points,
+            change.new_points,
+            change.why,
         )
-        if step.kind in DECIDING_STEPS and not has_next_round:
-            skip_step(recorder.session, recorder.me, conference, step, recorder.now)
+        for change in (list_changes(session, period.id, today) if period else ())
+        if change.version in sitting.entries.table_versions
+    )
+
+
+def _read_ranking(sitting: Sitting) -> tuple[Place, ...]:
+    session = sitting.recorder.session
+    period = find_reviewed_period(session, sitting.meeting)
+    places = list_open_places(session, period) if period else ()
+    return tuple(
+        Place(unit_id, total, rank) for unit_id, total, rank in places if rank and total is not None
+    )

@@ -1,0 +1,44 @@
+"""A meeting while its write-up is being applied."""
+
+from collections.abc import Callable
+from dataclasses import dataclass, field
+
+from models.meetings.queries.past_meeting import Occasion
+from models.meetings.tables import Meeting
+from models.people.access import Actor
+from models.voting.actions.corrections.comparison import keep_decisions
+from models.voting.actions.write_up.confirmers import Confirmers
+from models.voting.actions.write_up.recorder import Recorder
+from models.voting.refusals import DecisionDiffers, VotedOtherwise
+from models.voting.rules.write_up import WriteUp
+from models.voting.rules.write_up_outcome import Entries, VoteOutcome
+
+
+@dataclass(slots=True, kw_only=True)
+class Sitting:
+    """What the steps of applying share. The recorder acts as the writer."""
+
+    recorder: Recorder
+    occasion: Occasion
+    meeting: Meeting
+    draft: WriteUp
+    confirmers: Confirmers
+    entries: Entries
+    present: tuple[int, ...]
+    needs_word: bool
+    """A witness's silence does not suffice: a unit has objected, or this is a correction."""
+    votes: list[VoteOutcome] = field(default_factory=list)
+
+    def ask_witness(self, *, is_required: bool = False) -> dict[int, Actor]:
+        """Return who confirms what the hall did, by unit; nobody if that is not waited for."""
+        may_lapse = not (is_required or self.needs_word)
+        return self.confirmers.ask_witness(self.present, may_lapse=may_lapse)
+
+    def settle_without_vote(self, work: Callable[[], object]) -> None:
+        """Do what no vote has decided, unless it passes over one. Refuses: VotedOtherwise."""
+        recorder = self.recorder
+        cluster_ids = [self.occasion.cluster_id]
+        try:
+            keep_decisions(recorder.session, recorder.me, cluster_ids, recorder.now, work)
+        except DecisionDiffers:
+            raise VotedOtherwise from None
