@@ -6,6 +6,7 @@ from dataclasses import replace
 from markupsafe import Markup
 
 from handlers.record.record_view import describe_checkpoint
+from handlers.toolkit.formatting import bold, quote
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.layout import Layout, Status
 from handlers.toolkit.layout_parts import make_rows
@@ -14,12 +15,10 @@ from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
     Button,
     Screen,
-    bold,
     button,
     compose,
     join_lines,
     join_paragraphs,
-    quote,
     to_plain_text,
 )
 from handlers.toolkit.turn import Turn

@@ -6,9 +6,9 @@ from collections.abc import Collection, Iterable, Mapping
 from markupsafe import Markup
 
 from handlers.scoring.score_table.correcting_view import name_change
-from handlers.toolkit.formatting import office_name
+from handlers.toolkit.formatting import bold, office_name
 from handlers.toolkit.i18n import Translator
-from handlers.toolkit.screen import bold, join_lines, shorten_names, to_plain_text
+from handlers.toolkit.screen import join_lines, shorten_names, to_plain_text
 from handlers.toolkit.turn import Turn
 from handlers.voting.wording.step_words import list_step_names
 from models.elections.queries.election import OFFICE_OF
