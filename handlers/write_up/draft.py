@@ -22,7 +22,7 @@ from models.voting.queries.conferences.conference import load_conference
 from models.voting.queries.due_decisions import ReviewState
 from models.voting.queries.opening import load_voting_rules
 from models.voting.queries.signers import find_signer
-from models.voting.queries.write_up import SentWriteUp
+from models.voting.queries.write_up import SentWriteUp, load_writer
 from models.voting.rules.motion import OwnUnitRule
 from models.voting.rules.write_up import HallMatter, HallVote, Way, WriteUp
 
@@ -202,9 +202,10 @@ class PastMeeting:
     @cached_property
     def signers(self) -> Mapping[int, MemberUnit]:
         """The attending units whose signatures the head could enter, by their numbers."""
-        if self.occasion.kind not in (MeetingKind.SIGNING, MeetingKind.YEAR_END):
+        if not self.occasion.signs_agreement:
             return {}
-        if not may_lead_signing(self.recorder.me, self.cluster.id, self.occasion.agreement_year):
+        writer = load_writer(self.turn.session, self.turn.me, self.occasion)
+        if not may_lead_signing(writer, self.cluster.id, self.occasion.agreement_year):
             return {}
         settled = plans.list_settled_signers(self.turn.session, self.occasion)
         return {key: unit for key, unit in self.present.items() if unit.unit_id not in settled}

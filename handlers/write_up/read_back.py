@@ -20,7 +20,7 @@ from models.voting.tables import WriteUpState
 
 _WARNING = Markup("⚠️ ")
 _DETAILS = (Topic.DAY, Topic.PLACE, Topic.CHAIR, Topic.ABSENT)
-_KEYS = (*_DETAILS, *HallMatter, Topic.CONTENTS, Topic.SIGNING)
+_KEYS = (*_DETAILS, "programme", *HallMatter, Topic.CONTENTS, Topic.SIGNING)
 
 
 def render_read_back(meeting: PastMeeting) -> Screen:

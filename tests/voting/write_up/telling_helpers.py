@@ -27,10 +27,14 @@ UNANIMOUS_CONFERENCE = (
 """Leads to the read-back of a `PastConference`."""
 
 
-def find_sent_draft(meeting):
+def find_sent_write_up(meeting):
     """Return the last version that the head has sent of a `Gathering`."""
     occasion = identify_occasion(meeting.row)
-    return meeting.stage.do(lambda session: find_write_up(session, occasion)).draft
+    return meeting.stage.do(lambda session: find_write_up(session, occasion))
+
+
+def find_sent_draft(meeting):
+    return find_sent_write_up(meeting).draft
 
 
 def list_stated_honours(conference):
