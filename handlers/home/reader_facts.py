@@ -91,7 +91,7 @@ class Situation:
     @cached_property
     def write_ups(self) -> list[SentWriteUp]:
         """The write-ups of the years that the reader leads, while they are not applied."""
-        if not self.chairs:
+        if not (self.chairs and self.survey.has.write_up):
             return []
         waiting = list_unapplied_write_ups(self.turn.session, self.cluster_id)
         return [sent for sent in waiting if self.leads(sent.occasion.year)]

@@ -17,6 +17,7 @@ from models.meetings.queries.past_meeting import Occasion, identify_occasion
 from models.meetings.tables import Meeting, has_current_roll, is_after_last_day, is_written_up
 from models.scoring.tables import PeriodCode
 from models.shared.dates import count_days_between
+from models.voting.queries.write_up import is_awaited, list_unapplied_write_ups
 from models.voting.tables import WriteUpState
 from models.year.queries.conferences import ConferenceStatus
 from models.year.queries.half_years import HalfYear
@@ -27,6 +28,8 @@ from models.year.rules.steps import DateSource
 def list_write_up_tasks(here: Situation) -> Iterator[Task]:
     """Lead to the write-ups that wait, and offer one for each called meeting that has passed."""
     t = here.t
+    if here.survey.has.write_up:
+        yield from _list_write_ups_to_confirm(here)
     for sent in here.write_ups:
         body = t("It is written up, and waits to be confirmed.")
         action = button(t("See the write-up"), "writeup.sent", *sent.occasion)
@@ -45,6 +48,15 @@ def list_write_up_tasks(here: Situation) -> Iterator[Task]:
         meeting = here.turn.session.get_one(Meeting, row.id)
         if is_written_up(meeting) or is_after_last_day(meeting, here.now):
             yield _offer_write_up(here, meeting)
+
+
+def _list_write_ups_to_confirm(here: Situation) -> Iterator[Task]:
+    turn = here.turn
+    for sent in list_unapplied_write_ups(turn.session, here.cluster_id):
+        if is_awaited(turn.session, turn.me, sent, here.now):
+            body = here.t("The head has written this meeting up. Is it right?")
+            action = button(here.t("See the write-up"), "writeup.sent", *sent.occasion)
+            yield Task(Layout(sent.title, body=body), action)
 
 
 def _offer_write_up(here: Situation, meeting: Meeting) -> Task:

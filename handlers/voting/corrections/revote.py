@@ -51,6 +51,7 @@ from models.voting.queries.corrections import can_vote_again, list_revotes
 from models.voting.queries.due_decisions import find_roll_before_vote
 from models.voting.queries.motion import load_motion
 from models.voting.queries.results import load_motion_results, load_result
+from models.voting.queries.write_up import find_correctable_source
 from models.voting.refusals import NotRepeatable, StillOpen
 from models.voting.rules.closing_time import choose_closing_time
 from models.voting.rules.motion import VotingForm
@@ -111,6 +112,8 @@ def ask_mistake(turn: Turn, motion_id: int) -> Screen:
     t = turn.t
     plan = plans.load_honour_plan(vote)
     choices = list[Button]()
+    if sent := find_correctable_source(turn.session, vote.motion):
+        choices.append(button(t("Correct the write-up"), "writeup.show", *sent.occasion))
     has_other_units = bool(plan and plans.list_other_units(vote, plan))
     if plans.has_rank_changed(vote) and (has_other_units or plans.can_keep_unit(vote)):
         choices.append(

@@ -20,6 +20,7 @@ from models.meetings.queries.rollcall import Roll, RollUnit
 from models.meetings.rules import Span, count_peak_attendance, find_quorate_spans, split_guest_names
 from models.meetings.tables import Reply
 from models.people.tables import Office
+from models.voting.queries.conferences.write_up_notes import WriteUpNotes
 from models.voting.queries.minutes import Minutes
 
 
@@ -114,12 +115,22 @@ def format_long_moment(moment: datetime, t: Translator) -> str:
     return f"{t.time(moment)}, {t.long_date(moment)}"
 
 
-def describe_days_of_entry(state: Minutes, t: Translator) -> Markup:
-    """Say when a meeting was written up; nothing for a live one."""
-    if not state.entered_on:
-        return Markup()
-    days = t.joined([t.date(day) for day in state.entered_on])
-    return t("The meeting was written up afterwards, on %(days)s.", days=days)
+def describe_write_up(notes: WriteUpNotes, t: Translator) -> list[Markup]:
+    """Say when a meeting was written up and corrected, who confirmed that, and who objects."""
+    days = t.joined([t.date(day) for day in notes.entered_on])
+    sentences = [t("The meeting was written up afterwards, on %(days)s.", days=days)]
+    if notes.corrected_on:
+        days = t.joined([t.date(day) for day in notes.corrected_on])
+        sentences.append(t("The write-up was corrected on %(days)s.", days=days))
+    if notes.confirmers:
+        sentences.append(t("Confirmed by: %(units)s.", units=t.joined(notes.confirmers)))
+    elif notes.is_unconfirmed:
+        sentences.append(t("No other unit has confirmed it."))
+    objections = (
+        t("%(unit)s objects to the write-up: “%(why)s”.", unit=unit, why=why.rstrip("."))
+        for unit, why in notes.objections
+    )
+    return [Markup(" ").join(sentences), *objections]
 
 
 def _name_attendees(unit: RollUnit, state: Minutes) -> list[str]:

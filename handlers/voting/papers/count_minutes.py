@@ -308,6 +308,15 @@ def build_count_minutes_paper(state: CountMinutes, t: Translator) -> Official:
                 day=t.date(earlier.at),
             )
         )
+    for struck in state.struck:
+        paper.say(
+            t(
+                "The meeting's write-up was corrected, so these minutes replace minutes No. "
+                "%(number)s of %(day)s.",
+                number=struck.full,
+                day=t.date(struck.at),
+            )
+        )
     if state.supplement and not state.earlier:
         paper.say(t("Results that earlier minutes hold are not repeated here."))
     for number, votes in number_questions(drop_table_versions(state.results, 0, t)):

@@ -27,7 +27,7 @@ from handlers.toolkit.formatting import office_name
 from handlers.toolkit.i18n import Translator
 from handlers.voting.papers.attendance import (
     add_attendance,
-    describe_days_of_entry,
+    describe_write_up,
     format_long_moment,
 )
 from handlers.voting.papers.corrections import add_corrections, add_reopenings
@@ -388,8 +388,8 @@ def split_programme(programme: str) -> list[str]:
 def _add_ending(paper: Official, state: Minutes, later: Sequence[str], t: Translator) -> None:
     """Add when the meeting ended, and apart from it what has happened since."""
     roll = state.roll
-    if entry := describe_days_of_entry(state, t):
-        paper.say(entry)
+    for paragraph in describe_write_up(state.write_up, t) if state.write_up else ():
+        paper.say(paragraph)
     ended = format_long_moment(roll.ended_at, t) if roll.ended_at else BLANK * 4
     if roll.closed_at and not roll.ended_at:
         paper.optional_blanks += 1

@@ -28,9 +28,10 @@ def describe_corrections(result: Result, t: Translator) -> list[Markup]:
         )
     if result.rule_confirmed_by is not None:
         who = result.rule_confirmed_by or t("The administrator")
-        paragraphs.insert(
-            0, t("%(who)s has agreed to a lower quorum or majority than the usual one.", who=who)
-        )
+        consent = t("%(who)s has agreed to a lower quorum or majority than the usual one.", who=who)
+        if result.is_by_those_present:
+            consent = t("%(who)s has confirmed that the majority of those present counts.", who=who)
+        paragraphs.insert(0, consent)
     if result.replaces_why:
         again = _cite_replaced_vote(result.replaced, t)
         reason = state_reason(result.replaces_why, t)
@@ -63,6 +64,8 @@ def name_standing_correction(vote: Result | MotionItem, t: Translator) -> Markup
         return Markup()
     if correction.kind is CorrectionKind.REPLACED:
         return t("replaced by a new vote")
+    if correction.is_struck:
+        return t("struck from the write-up")
     return t("the proposal was withdrawn")
 
 
@@ -77,6 +80,9 @@ def state_reason(why: str, t: Translator) -> Markup:
 def _list_sentences(result: Result, named: NamedCorrection, t: Translator) -> Iterator[Markup]:
     correction = named.correction
     params = {"unit": named.unit, "day": t.date(correction.at) if correction.at else ""}
+    if correction.is_struck:
+        yield t("This vote was struck on %(day)s, when the write-up was corrected.", **params)
+        return
     match correction.kind:
         case CorrectionKind.REPLACED if named.unit:
             yield t("%(unit)s is no longer proposed: a new vote on %(day)s did not pass.", **params)

@@ -5,8 +5,10 @@ from datetime import datetime, timedelta
 from sqlmodel import Session
 
 from models.autopilot.queries.clusters import find_first_joining
+from models.meetings.queries.past_meeting import Occasion
 from models.scoring.tables import PeriodCode
 from models.shared.dates import count_days_between
+from models.voting.queries.write_up import find_write_up
 from models.year.queries.calendar_state import YearCalendar
 from models.year.queries.review_deadlines import REVIEW_OF
 
@@ -29,4 +31,5 @@ def is_outcome_unknown(
     joined_at = find_first_joining(session, calendar.cluster_id)
     if joined_at is not None and joined_at > conference.at:
         return False
-    return not conference.is_settled
+    occasion = Occasion(calendar.cluster_id, REVIEW_OF[code].kind, calendar.year, 0)
+    return not conference.is_settled and find_write_up(session, occasion) is None

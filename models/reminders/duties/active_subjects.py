@@ -46,8 +46,9 @@ from models.scoring.tables import (
 )
 from models.shared.dates import get_local_date
 from models.shared.tables import CLUSTERS, TODAY, YEARS, fetch_prepared, select_columns
+from models.voting.queries.write_up import UNAPPLIED
 from models.voting.rules.motion import MotionKind, VotingForm
-from models.voting.tables import HandCheck, Motion, MotionState
+from models.voting.tables import HandCheck, Motion, MotionState, WriteUpVersion
 from models.year.queries.calendar import build_calendar
 from models.year.queries.calendar_rows import YearRecords, load_records
 from models.year.queries.calendar_state import YearCalendar
@@ -116,6 +117,11 @@ _PROBES = {
     ),
     "provisional": _select_cluster_ids(Motion, col(HandCheck.is_pending)).join(
         HandCheck, col(HandCheck.motion_id) == Motion.id
+    ),
+    "write_up": _select_cluster_ids(
+        WriteUpVersion,
+        col(WriteUpVersion.state).in_(UNAPPLIED),
+        col(WriteUpVersion.year).in_(YEARS),
     ),
     "revote": _select_cluster_ids(
         Motion, col(Motion.replaces_id).is_not(None) | (col(Motion.state) == MotionState.VOID)

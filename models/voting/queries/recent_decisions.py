@@ -17,6 +17,7 @@ from models.scoring.queries.progress_board import find_latest_period
 from models.scoring.tables import Period, ProxySheet, Sheet
 from models.voting.queries.corrections import can_vote_again
 from models.voting.queries.units.membership import is_built_on
+from models.voting.queries.write_up import find_correctable_source
 from models.voting.tables import Motion, MotionState
 
 RECENT = timedelta(days=60)
@@ -97,9 +98,13 @@ def _list_votes(session: Session, cluster_id: int, since: datetime) -> tuple[Mot
     )
     motions = session.exec(query).all()[::-1]
     repeated = {motion.replaces_id for motion in motions if motion.state is MotionState.OPEN}
+    # What a write-up has entered is corrected by telling it again.
+    by_session = {motion.session_id: motion for motion in motions}
+    told = {key for key, motion in by_session.items() if find_correctable_source(session, motion)}
     return tuple(
         motion
         for motion in motions
+        if motion.session_id not in told
         if motion.state is MotionState.OPEN
         or (motion.id not in repeated and can_vote_again(session, motion))
     )

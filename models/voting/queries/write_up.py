@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from datetime import date, datetime
+from datetime import datetime
 from typing import NamedTuple
 
 from pydantic import TypeAdapter
@@ -17,7 +17,7 @@ from models.shared.audit import Audit
 from models.shared.dates import compute_working_day_end, get_local_date
 from models.voting.rules.write_up import WriteUp
 from models.voting.rules.write_up_outcome import Entries, Need, Outcome
-from models.voting.tables import WriteUpAnswer, WriteUpState, WriteUpVersion
+from models.voting.tables import Motion, WriteUpAnswer, WriteUpState, WriteUpVersion
 from models.year.queries.half_years import find_dossier_sent_day
 
 WRITTEN_UP = "written-up"
@@ -239,6 +239,13 @@ def list_entry_times(
     return [*session.exec(query.where(col(Audit.verb).in_(verbs)).order_by(col(Audit.id)))]
 
 
-def list_entry_days(session: Session, meeting: Meeting, verb: str) -> tuple[date, ...]:
-    """List the days on which a meeting was written up, or else those on which it was corrected."""
-    return tuple(sorted({get_local_date(at) for at in list_entry_times(session, meeting, [verb])}))
+def find_correctable_source(session: Session, motion: Motion) -> SentWriteUp | None:
+    """Find the write-up that has entered a vote, while it can be told again."""
+    query = select(WriteUpVersion).filter_by(
+        cluster_id=motion.cluster_id, state=WriteUpState.APPLIED
+    )
+    for version in session.exec(query).all():
+        if ENTRIES_JSON.validate_python(version.entries).session_id == motion.session_id:
+            sent = read_version(session, version)
+            return sent if is_correctable(session, sent) else None
+    return None

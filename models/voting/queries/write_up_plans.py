@@ -48,7 +48,6 @@ from models.voting.rules.further_round import (
 )
 from models.voting.rules.motion import (
     YES,
-    Base,
     Method,
     MotionKind,
     MotionTerms,
@@ -283,12 +282,6 @@ def foresee_vote(session: Session, occasion: Occasion, draft: WriteUp, vote: Hal
         sequels=() if count.passed else tuple(sequel for sequel in Sequel if possible[sequel]),
         candidates=tuple(x.unit_id or 0 for x in options if x.key in count.candidates),
     )
-
-
-def count_by_those_present(terms: MotionTerms) -> MotionTerms:
-    """Return the terms whose majority is one of the units that are present."""
-    thresholds = tuple(replace(threshold, base=Base.PRESENT) for threshold in terms.thresholds)
-    return replace(terms, thresholds=thresholds, preset="")
 
 
 def _count_figures(

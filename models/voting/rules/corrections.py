@@ -40,6 +40,11 @@ class VoteCorrection:
     new_winners: tuple[int, ...] = ()
     new_honour: str = ""
 
+    @property
+    def is_struck(self) -> bool:
+        """Whether the whole vote was withdrawn, which only the correction of a write-up does."""
+        return self.kind is CorrectionKind.WITHDRAWN and not self.unit_id
+
     def is_after(self, moment: datetime | None) -> bool:
         """Tell whether it was made after that moment, if there is one."""
         return self.at is not None and moment is not None and self.at > moment

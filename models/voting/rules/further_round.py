@@ -12,6 +12,7 @@ from models.voting.rules.motion import (
     DEFAULT_PRESET,
     PLURALITY,
     PRESETS,
+    Base,
     MotionTerms,
     Op,
     TieStep,
@@ -25,6 +26,12 @@ def has_default_majority(terms: MotionTerms) -> bool:
     """Say whether a vote needs more than half of all units only because nobody has set a rule."""
     is_half = terms.thresholds == (PRESETS[DEFAULT_PRESET].threshold,)
     return is_half and terms.preset == DEFAULT_PRESET and not (terms.source or terms.min_yes)
+
+
+def count_by_those_present(terms: MotionTerms) -> MotionTerms:
+    """Return the terms whose majority is one of the units that are present."""
+    thresholds = tuple(replace(threshold, base=Base.PRESENT) for threshold in terms.thresholds)
+    return replace(terms, thresholds=thresholds, preset="")
 
 
 def calls_for_round(count: Count) -> bool:

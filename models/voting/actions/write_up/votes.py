@@ -32,7 +32,6 @@ from models.voting.queries.witnessing import load_hand_list
 from models.voting.queries.write_up_plans import (
     build_hall_terms,
     check_quorum,
-    count_by_those_present,
     foresee_vote,
 )
 from models.voting.refusals import (
@@ -42,6 +41,7 @@ from models.voting.refusals import (
     TooFewToVote,
     VotedSinceMeeting,
 )
+from models.voting.rules.further_round import count_by_those_present
 from models.voting.rules.motion import (
     YES,
     Absent,

@@ -17,6 +17,7 @@ from models.scoring.tables import TableVersion
 from models.shared.audit import Audit
 from models.voting.queries.conferences.programme import find_reviewed_period
 from models.voting.queries.conferences.scoring_session import compute_meeting_end
+from models.voting.queries.write_up import list_entry_times
 from models.voting.rules.motion import MotionKind, VotingForm
 from models.voting.tables import Motion, ReviewSession, get_ballot_id
 
@@ -59,13 +60,17 @@ def list_later_proposal_changes(
     later_ballots = {get_ballot_id(vote) for vote in list_later_votes(session, meeting)}
     standing: set[tuple[str, str]] = set()
     voted_in_time: set[tuple[str, str]] = set()
+    entry_times = list_entry_times(session, meeting)
     changes = []
     for event in _read_events(session, meeting, until):
         key = (event.unit_code, event.honour_code)
         vote = (event.unit_code, event.ballot)
         # Until she closes it, the chair may still be entering what the hall has decided.
         is_from_hall = event.is_proposed and event.ballot not in later_ballots
-        is_later = event.at > (closed_at if is_from_hall else compute_meeting_end(meeting))
+        # Correcting a write-up strikes its proposals, and closes the meeting anew.
+        is_struck = event.at in entry_times
+        is_by_closing = is_from_hall or is_struck
+        is_later = event.at > (closed_at if is_by_closing else compute_meeting_end(meeting))
         if key not in unit_ids:  # its vote was annulled, or its honour got a name afterwards
             if not is_later:
                 voted_in_time.add(vote)

@@ -30,6 +30,7 @@ from models.voting.queries.conferences.conference import (
 from models.voting.queries.conferences.later_decisions import find_later_lock, list_later_votes
 from models.voting.queries.motion import find_repetition
 from models.voting.queries.shortened_votes import list_shortened_votes
+from models.voting.queries.write_up import list_entry_times
 from models.voting.rules.conference import StepKind
 from models.voting.rules.motion import MotionKind
 from models.voting.tables import MotionState
@@ -86,7 +87,7 @@ def read_proceedings(session: Session, meeting_id: int, as_of: datetime) -> Proc
     conference = load_conference(session, meeting, until)
     locks = [at for at in _list_locks(session, conference) if since <= at <= until]
     events = [HeldStep(StepKind.ROLL, since), *_list_events(session, conference, locks, until)]
-    held = sorted((event for event in events if since <= event.at <= until), key=lambda x: x.at)
+    held = _sort_as_held(session, conference, [x for x in events if since <= x.at <= until])
     agreement = conference.agreement
     units = agreement.units if agreement else ()
     on_page = _list_signers_of_late_page(session, conference, until, as_of)
@@ -113,6 +114,19 @@ def read_proceedings(session: Session, meeting_id: int, as_of: datetime) -> Proc
         named=named,
         named_on=find_day_outside_meeting(meeting, named_at) if named_at else None,
     )
+
+
+def _sort_as_held(
+    session: Session, conference: Conference, steps: list[HeldStep]
+) -> list[HeldStep]:
+    """Sort steps by their times; those that were written up, as the programme has them."""
+    entered_at = next(iter(list_entry_times(session, conference.meeting)), None)
+    if entered_at is None:
+        return sorted(steps, key=lambda step: step.at)
+    places = {step.kind: place for place, step in enumerate(conference.steps)}
+    live = sorted((step for step in steps if step.at < entered_at), key=lambda step: step.at)
+    told = (step for step in steps if step.at >= entered_at)
+    return [*live, *sorted(told, key=lambda step: places.get(step.kind, len(places)))]
 
 
 def _list_signers_of_late_page(
