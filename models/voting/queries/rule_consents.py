@@ -45,7 +45,7 @@ def add_rule_consents(session: Session, results: Sequence[Result]) -> tuple[Resu
 
 
 def _is_for_those_present(consent: ConsentRequest) -> bool:
-    """Say whether a consent is only to a majority of those present, where nobody has set another."""
+    """Say whether a consent is only to a majority of those present, in place of the default."""
     if consent.kind is not ConsentKind.LOWER_RULE:
         return False
     terms, rule = (read_terms(consent.details[key]) for key in ("terms", "rule"))
