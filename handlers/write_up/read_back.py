@@ -4,9 +4,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from markupsafe import Markup
-from models.voting.actions.write_up.rehearsal import rehearse_write_up
 
-from handlers.home.recent_decisions import offer_repairs
 from handlers.toolkit.layout import Entry, Layout
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import Button, Screen, button, join_lines
@@ -15,6 +13,7 @@ from handlers.write_up.draft import PastMeeting
 from handlers.write_up.questions import Topic, list_lines
 from handlers.write_up.questions_view import compose_step
 from models.shared.refusals import Refusal
+from models.voting.actions.write_up.rehearsal import rehearse_write_up
 from models.voting.rules.write_up import HallMatter
 from models.voting.tables import WriteUpState
 
@@ -62,8 +61,7 @@ def _compose(meeting: PastMeeting, layout: Layout, send: Button | None) -> Scree
     occasion = meeting.occasion
     others = None
     if meeting.sent and meeting.is_unchanged:
-        repairs = offer_repairs(occasion.cluster_id, t)
-        others = button(t("Correct something else"), repairs.to)
+        others = button(t("Correct something else"), "repairs.list", occasion.cluster_id)
     screen = compose_step(meeting, layout, [send, others], pack("writeup.show", *occasion))
     takes = pack("writeup.page", *occasion) if meeting.takes_page else ""
     return replace(screen, asks=pack("writeup.line", *occasion), takes=takes, unasked=True)

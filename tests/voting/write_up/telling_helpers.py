@@ -70,7 +70,7 @@ class Teller:
         await self.device.send_photo(content)
 
     async def _choose(self, label):
-        await self.device.tap(label, message_id=self.device.card_id)
+        await self.device.tap(label)
 
 
 class ZaloTeller(Teller):

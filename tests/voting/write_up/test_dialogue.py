@@ -71,8 +71,7 @@ async def begin(stage, *answers):
 async def begin_in_zalo(stage):
     """Return the head and a witness at a conference whose venue and chair are known."""
     past = await ZaloConference.prepare(stage)
-    past.change({MeetingField.PLACE: VENUE})
-    await past.wait()
+    stage.do(lambda session: session.execute(update(Meeting).values(place=VENUE)))
     return ZaloTeller(past.chats[0]), ZaloTeller(past.chats[1]), past
 
 
@@ -393,7 +392,7 @@ async def test_a_line_that_is_asked_again_keeps_its_answer_until_she_gives_anoth
     head, past = await begin(stage, *TO_READ_BACK)
     read_back = head.text
 
-    await head.tell("[Cụm phó 2027]", "[Giữ như cũ]")
+    await head.tell("[Cụm phó 2027]", "[Giữ nguyên]")
     assert head.text == read_back
     await head.tell("99")
     assert "nhắn số dòng đó trước" in head.device.text
