@@ -72,18 +72,16 @@ def _covers_entry(session: Session, post: Letter, entry: RecordEntry) -> bool:
             return True  # it is read from the record when it leaves
         # A meeting that has recorded nothing sends none.
         is_sent = col(Letter.state) == LetterState.SENT
-        was_sent = _has_meeting_letter(session, post, MEETING_CHECKPOINT, is_sent)
+        was_sent = _has_letter(session, f"{MEETING_CHECKPOINT}:{post.params['meeting']}:", is_sent)
         return was_sent and entry.at <= post.not_before
     if post.kind == "meeting-summary":
-        # The members' checkpoint is that of the write-up, which may be long before the closing.
+        # All members have its checkpoint only if the write-up was applied when it was sent.
         is_later = col(Letter.params)["seq"].as_integer() >= entry.seq
-        return _has_meeting_letter(session, post, "written-up", is_later)
+        return _has_letter(session, f"write-up-sent:{post.params.get('version')}:", is_later)
     return int(post.params["seq"]) >= entry.seq
 
 
-def _has_meeting_letter(
-    session: Session, post: Letter, kind: str, condition: ColumnElement[bool]
-) -> bool:
-    """Say whether a letter of that kind, about the same meeting as a post, meets a condition."""
-    has_key = col(Letter.key).startswith(f"{kind}:{post.params['meeting']}:")
+def _has_letter(session: Session, key_start: str, condition: ColumnElement[bool]) -> bool:
+    """Say whether a letter whose key begins like this meets a condition."""
+    has_key = col(Letter.key).startswith(key_start)
     return session.exec(select(Letter.id).where(has_key, condition).limit(1)).first() is not None

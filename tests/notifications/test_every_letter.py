@@ -63,7 +63,7 @@ UNDATED = """
     head-acts-on head-appointed meeting-checkpoint consent-overdue consent-lapsed vote-interrupted
     ballots-outnumber chair-taken chair-taken-back counts-differ
     head-lost successor-waits began-anew honours-added sheets-complete way-moved
-    written-up write-up-closed write-up-waits
+    written-up write-up-closed write-up-news write-up-sent
 """
 """The letters that need not name a date."""
 
@@ -71,7 +71,7 @@ NEWS = """
     code-exposed dossier-answered dossier-sent lot-drawn moved movement-proposed objection-answered
     plan-moved points-agreed proxy-entered proxy-removed proxy-replaced reopening-declined replied
     seat-given stage:agreed stage:opened-table stage:published stage:reopened table-corrected
-    table-swapped time-declined time-granted withdrawn write-up-closed
+    table-swapped time-declined time-granted withdrawn write-up-closed write-up-news
 """
 """The letters whose main button only shows what they tell, and so is never out of date."""
 ACTS = {*on.ACTS, *on.IDEMPOTENT_ACTS}
@@ -195,12 +195,18 @@ def play_waiting_successor(play):
     play.database.do(play.inspect)
 
 
-def play_waiting_write_up(play):
+def play_earlier_write_up(play):
+    """Release 0.10.0 has left its letters waiting."""
+
+    def close_meeting(session):
+        session.get_one(Meeting, 1).closed_at = play.now
+        play.inspect(session)
+
     open_period(play)
     play.head.press("meeting.make:1:year_end:20261215T0100Z", "meeting.call:1")
     play.wait(days=40)
-    play.unqueued = [(1, "write-up-waits", {"meeting": 1, "is_closed": False})]
-    play.database.do(play.inspect)
+    play.unqueued = [(2, "written-up", {"meeting": 1}), (1, "write-up-closed", {"meeting": 1})]
+    play.database.do(close_meeting)
 
 
 def play_second_election(play):
@@ -217,7 +223,7 @@ PLAYED = {
         "troubles": play_troubles,
         "successor": play_waiting_successor,
         "lost_head": play_lost_head,
-        "waiting_write_up": play_waiting_write_up,
+        "earlier_write_up": play_earlier_write_up,
         "lapse": play_lapsed_request,
         "acting_head": play_year_without_successor,
         "corrections": play_second_election,

@@ -191,7 +191,6 @@ async def write_up_another_head(stage):
     """A unit has confirmed her write-up of the hands."""
     conference = PastConference(stage)
     conference.record()
-    conference.confirm()
 
 
 async def let_deputy_take_chair(stage):

@@ -115,8 +115,8 @@ def format_long_moment(moment: datetime, t: Translator) -> str:
     return f"{t.time(moment)}, {t.long_date(moment)}"
 
 
-def describe_write_up(notes: WriteUpNotes, t: Translator) -> list[Markup]:
-    """Say when a meeting was written up and corrected, who confirmed that, and who objects."""
+def describe_write_up(notes: WriteUpNotes, t: Translator) -> Markup:
+    """Say when a meeting was written up and corrected, and who confirmed that."""
     days = t.joined([t.date(day) for day in notes.entered_on])
     sentences = [t("The meeting was written up afterwards, on %(days)s.", days=days)]
     if notes.corrected_on:
@@ -126,11 +126,7 @@ def describe_write_up(notes: WriteUpNotes, t: Translator) -> list[Markup]:
         sentences.append(t("Confirmed by: %(units)s.", units=t.joined(notes.confirmers)))
     elif notes.is_unconfirmed:
         sentences.append(t("No other unit has confirmed it."))
-    objections = (
-        t("%(unit)s objects to the write-up: “%(why)s”.", unit=unit, why=why.rstrip("."))
-        for unit, why in notes.objections
-    )
-    return [Markup(" ").join(sentences), *objections]
+    return Markup(" ").join(sentences)
 
 
 def _name_attendees(unit: RollUnit, state: Minutes) -> list[str]:

@@ -8,7 +8,7 @@ from handlers.toolkit.layout import Layout
 from handlers.toolkit.navigation import make_home_row
 from handlers.toolkit.paging import select_page
 from handlers.toolkit.screen import Button, Screen, button, compose, join_lines, join_paragraphs
-from handlers.voting.papers.attendance import describe_days_of_entry
+from handlers.voting.papers.attendance import describe_write_up
 from handlers.voting.papers.resolution import introduce_prior_vote
 from handlers.voting.wording.result_sentence import state_result
 from handlers.voting.wording.results_words import format_result_title
@@ -49,7 +49,7 @@ def render_decisions(minutes: Minutes, page: int, t: Translator) -> Screen:
         all=len(roll.units),
     )
     body = join_paragraphs(
-        join_lines(attendance, describe_days_of_entry(minutes, t)),
+        join_lines(attendance, minutes.write_up and describe_write_up(minutes.write_up, t)),
         not roll.closed_at and t("The meeting is not closed yet."),
         *listed.rows,
     )

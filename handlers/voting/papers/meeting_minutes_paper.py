@@ -58,6 +58,7 @@ from models.people.tables import Office
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.rules.stages import TableApproval
 from models.voting.queries.conferences.proceedings import HeldStep, Proceedings
+from models.voting.queries.conferences.write_up_notes import WriteUpNotes
 from models.voting.queries.minutes import Minutes
 from models.voting.queries.signers import REVIEWS
 from models.voting.rules.conference import StepKind
@@ -385,11 +386,17 @@ def split_programme(programme: str) -> list[str]:
     return [line for line in lines if line]
 
 
+def _add_write_up(paper: Official, notes: WriteUpNotes, t: Translator) -> None:
+    paper.say(describe_write_up(notes, t))
+    for unit, why in notes.objections:
+        paper.say(t("%(unit)s objects to the write-up: “%(why)s”.", unit=unit, why=why.rstrip(".")))
+
+
 def _add_ending(paper: Official, state: Minutes, later: Sequence[str], t: Translator) -> None:
     """Add when the meeting ended, and apart from it what has happened since."""
     roll = state.roll
-    for paragraph in describe_write_up(state.write_up, t) if state.write_up else ():
-        paper.say(paragraph)
+    if state.write_up:
+        _add_write_up(paper, state.write_up, t)
     ended = format_long_moment(roll.ended_at, t) if roll.ended_at else BLANK * 4
     if roll.closed_at and not roll.ended_at:
         paper.optional_blanks += 1

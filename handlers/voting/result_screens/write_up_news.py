@@ -30,6 +30,7 @@ from models.record.queries import ChainHead, find_chain_head, read_checkpoint
 from models.shared.refusals import UnknownButton
 from models.shared.text import require_reason
 from models.voting.actions.write_up.answering import confirm_write_up, object_to_write_up
+from models.voting.actions.write_up.half_finished import confirm_half_finished
 from models.voting.actions.write_up.letters import NEWS, SENT
 from models.voting.queries.conferences.programme import list_motions
 from models.voting.queries.provisional_results import is_provisional
@@ -189,12 +190,19 @@ def write_news(turn: Turn, params: Params) -> Screen | None:
 # -- a meeting without a stored version: held live, or written up by release 0.10.0 ---------------
 
 
-@on.act("writeup.confirm", idempotent=True, coded=True)
 @on.show("writeup.news")
 def show_meeting(turn: Turn, meeting_id: int) -> Screen:
     """Answer a button of release 0.10.0 with the meeting as it stands."""
     meeting = load_meeting(turn.session, turn.me, meeting_id)
     return show_write_up(turn, *identify_occasion(meeting))
+
+
+@on.act("writeup.confirm", idempotent=True, coded=True)
+def confirm_entered_hands(turn: Turn, meeting_id: int, stamp: str) -> Screen:
+    """Witness the hands of a letter of release 0.10.0, or lead to the ordinary screens."""
+    is_done = confirm_half_finished(turn.session, turn.keys, turn.me, meeting_id, stamp, turn.now)
+    screen = show_meeting(turn, meeting_id)
+    return screen.with_notice(turn.t("✅ Confirmed. Thank you.")) if is_done else screen
 
 
 @on.letter("written-up", "write-up-closed", daytime=True)

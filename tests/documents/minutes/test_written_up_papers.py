@@ -47,7 +47,7 @@ async def test_a_write_up_of_the_same_afternoon_prints_only_the_start(stage):
     head = await stage.head()
     conference = PastConference(stage, at=AFTERNOON)
     draft = conference.draft(slips={"deputy": {"yes": 6, "no": 1}})
-    conference.record(replace(draft, ways={**draft.ways, HallMatter.DEPUTY: Way.SLIPS}))
+    conference.send(replace(draft, ways={**draft.ways, HallMatter.DEPUTY: Way.SLIPS}))
     stage.clock.advance(timedelta(minutes=50))
     conference.confirm()
 
@@ -73,7 +73,6 @@ async def test_a_later_write_up_keeps_the_changed_points_and_the_meetings_day(ei
     [sheet] = stage.rows(Sheet, unit_id=conference.units[6])
     change = PointChange(sheet.id, "I.1.1", "90", "Thiếu minh chứng")
     conference.record(conference.draft(changes=(change,)))
-    conference.confirm()
 
     minutes = await read_minutes(head, conference.id)
     await show(head, f"agreement.paper:{stage.rows(Agreement)[0].id}:docx")
@@ -89,7 +88,6 @@ async def test_neither_a_codes_holder_nor_the_witness_is_listed_as_attending(sta
     head = await stage.head()
     conference = PastConference(stage)
     conference.record()
-    conference.confirm()
 
     minutes = await read_minutes(head, conference.id)
 
@@ -120,7 +118,6 @@ async def test_the_minutes_count_a_page_that_came_after_the_closing(stage):
     head = await stage.head()
     conference = PastConference(stage)
     conference.record(conference.draft(page=None))
-    conference.confirm()
     before = await read_minutes(head, conference.id)
     stage.clock.advance(timedelta(days=1))
 
@@ -137,7 +134,6 @@ async def test_a_unit_that_did_not_sign_the_halls_page_is_not_counted_later(stag
     head = await stage.head()
     conference = PastConference(stage)
     conference.record(conference.draft(unsigned=(conference.units[6],)))
-    conference.confirm()
     stage.clock.advance(timedelta(days=1))
 
     conference.by(record_paper_signature, stage.rows(Agreement)[0].id, conference.units[6], *PAGE)
@@ -160,3 +156,59 @@ async def test_a_remote_vote_between_the_meeting_and_its_write_up_is_a_dated_not
     assert "8/8 đơn vị đồng ý" not in meeting
     assert note.count("8/8 đơn vị đồng ý") == 1
     assert "17/12/2026" in note
+
+
+async def test_a_majority_of_those_present_is_one_round_and_lowers_no_rule(stage):
+    head = await stage.head()
+    conference = PastConference(stage)
+    conference.record(conference.draft_contest())
+
+    papers = (await read_minutes(head, conference.id), read_count_minutes(conference))
+
+    for paper in papers:
+        assert "Kết quả tính theo đa số đơn vị có mặt" in paper
+        assert re.findall("thấp hơn|[Vv]òng", paper) == []
+
+
+@pytest.mark.in_ci
+async def test_corrected_papers_give_the_right_facts_and_no_second_vote(stage):
+    head = await stage.head()
+    conference = PastConference(stage)
+    first = conference.draft(absent=())
+    conference.record(first)
+    read_count_minutes(conference)
+    stage.clock.advance(timedelta(days=1))
+    nominees = {**first.nominees, HallMatter.DEPUTY: conference.units[6:7]}
+    conference.record(conference.draft(nominees=nominees, honours=first.honours[:3]))
+    conference.object(7, "Đơn vị tôi có dự")
+
+    minutes = await read_minutes(head, conference.id)
+    counted = read_count_minutes(conference)
+
+    assert "vào ngày 18/12/2026. Đã đính chính ngày 19/12/2026. Đơn vị xác nhận:" in minutes
+    assert "không nhất trí với nội dung ghi lại: “Đơn vị tôi có dự”." in minutes
+    assert re.findall(r"(\d/8) đơn vị đã ký", minutes) == ["7/8"]
+    assert minutes.index("Cụm phó năm 2027") < minutes.index("đơn vị đã ký")
+    assert re.findall("GHI CHÚ SAU|rút đề nghị|biểu quyết lại|8/8", minutes + counted) == []
+    assert "biên bản này thay thế Biên bản số 01/BB" in counted
+
+
+async def test_the_minutes_say_that_nobody_has_confirmed_what_was_agreed(stage):
+    head = await stage.head()
+    conference = PastConference(stage)
+    conference.send(conference.draft(Way.AGREED))
+
+    conference.let_days_pass(6)
+
+    assert "Không có đơn vị nào khác xác nhận." in await read_minutes(head, conference.id)
+
+
+async def test_a_stored_agreement_gets_a_new_edition_with_the_corrected_venue(stage):
+    head = await stage.head()
+    conference = PastConference(stage)
+    conference.record(conference.draft(ways={}, absent=()))
+
+    conference.record(conference.draft(ways={}, absent=(), place="Phòng họp số 1"))
+
+    await show(head, f"agreement.paper:{stage.rows(Agreement)[0].id}:docx")
+    assert "tại Phòng họp số 1," in words(head.files[-1][1])

@@ -80,7 +80,7 @@ async def test_the_letters_of_a_write_up_compute_no_ranking(stage):
     with record_statements(stage.database.engine) as statements:
         batch = await stage.app.letter_sender._claim_batch()
 
-    notices = {letter.id for letter in stage.rows(Letter, kind="written-up")}
+    notices = {letter.id for letter in stage.rows(Letter, kind="write-up-sent")}
     assert sum(letter.letter_id in notices for letter in batch) >= 7
     assert list_reads(statements, "entry") == []
 

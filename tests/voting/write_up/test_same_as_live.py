@@ -48,7 +48,6 @@ async def write_up(stage):
     await stage.head()
     past = PastConference(stage)
     past.record()
-    past.confirm()
     return past
 
 

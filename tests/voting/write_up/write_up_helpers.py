@@ -26,7 +26,7 @@ from models.voting.actions.write_up.answering import (
 from models.voting.actions.write_up.rehearsal import rehearse_write_up
 from models.voting.actions.write_up.sending import send_write_up
 from models.voting.queries.write_up import find_write_up, list_due_versions
-from models.voting.rules.write_up import HallMatter, SignedPage, StatedHonour, Way, WriteUp
+from models.voting.rules.write_up import HallMatter, Sequel, SignedPage, StatedHonour, Way, WriteUp
 from models.voting.tables import Motion, ReviewSession
 from tests.documents.sample_files import picture
 from tests.honours.honour_years import edit_honours
@@ -95,6 +95,21 @@ class PastConference(Gathering):
             page=PAGE,
         )
         return replace(usual, **changes)
+
+    def draft_contest(self, **changes):
+        """One hand is against the table, and the head is declared elected by 4 slips to 3."""
+        contest = self.draft(
+            ways=dict.fromkeys(HallMatter, Way.UNANIMOUS)
+            | {HallMatter.TABLE: Way.HANDS, HallMatter.HEAD: Way.SLIPS},
+            nominees={
+                HallMatter.HEAD: (self.units[2], self.units[4]),
+                HallMatter.DEPUTY: (self.units[3],),
+            },
+            hands={HallMatter.TABLE: {self.units[6]: "no"}},
+            slips={HallMatter.HEAD: {f"u{self.units[2]}": 4, f"u{self.units[4]}": 3}},
+            sequels={HallMatter.HEAD: Sequel.DECLARED},
+        )
+        return replace(contest, **changes)
 
     def act(self, action, *args, who=None):
         """Run an action that takes a recorder, by default as the head."""

@@ -1,0 +1,223 @@
+"""A correction strikes what a write-up has entered, and applies the new version in its place."""
+
+from dataclasses import replace
+from datetime import date, timedelta
+
+import pytest
+
+from bot import verify
+from models.elections.tables import Handover
+from models.honours.actions.honours import forward_proposals
+from models.meetings.tables import Presence
+from models.people.tables import Office, OfficeTerm
+from models.pledges.actions.agreement import record_paper_signature
+from models.pledges.tables import Agreement, AgreementWord
+from models.record.tables import RecordEntry
+from models.scoring.actions.score_table.correcting import ask_correction
+from models.scoring.rules.stages import Stage
+from models.scoring.tables import Reopening, ScoreChange
+from models.voting.actions.corrections.table_corrections import confirm_correction
+from models.voting.actions.write_up.rehearsal import (
+    list_suggested_honours,
+    plan_honours,
+    rehearse_table,
+)
+from models.voting.queries.recent_decisions import load_decisions
+from models.voting.queries.write_up_plans import list_due_matters
+from models.voting.refusals import (
+    ChangedSinceWriteUp,
+    CorrectionTooLate,
+    HeadInOffice,
+    NothingCorrected,
+    NothingToConfirm,
+)
+from models.voting.rules.motion import NO
+from models.voting.rules.write_up import HallMatter, PointChange, StatedHonour, Way
+from models.voting.tables import Motion, WriteUpState, is_set_aside
+from tests.meetings.meetings import STARTS
+from tests.record.record_helpers import exported
+from tests.voting.write_up.write_up_helpers import ENTERED, FLAG_NAME, PAGE, PastConference
+
+TABLE, HONOURS, HEAD, DEPUTY = HallMatter
+JANUARY = ENTERED + timedelta(days=18)
+
+
+def draft_offices(past, head=2, deputy=3, way=Way.UNANIMOUS):
+    """Only the offices are decided, for the units at these places."""
+    nominees = {HEAD: (past.units[head],), DEPUTY: (past.units[deputy],)}
+    return past.draft(ways=dict.fromkeys(nominees, way), nominees=nominees)
+
+
+def list_new_terms(stage):
+    terms = (term for term in stage.rows(OfficeTerm) if term.from_on.year == 2027)
+    return sorted((term.office, term.from_on, term.to_on, term.unit_id) for term in terms)
+
+
+@pytest.mark.in_ci
+async def test_every_line_is_corrected_and_the_record_only_grows(either_stage):
+    stage = either_stage
+    past = PastConference(stage)
+    past.record(past.draft(absent=()))
+    record = [entry.hash for entry in stage.rows(RecordEntry)]
+    stage.clock.advance(timedelta(days=1))
+    honours = (StatedHonour(past.units[2], FLAG_NAME),)
+    corrected = past.draft(
+        held_at=STARTS - timedelta(days=1),
+        place="Phòng họp số 1",
+        chair="Trần Thị Bình, Phó Giám đốc",
+        honours=honours,
+        nominees={HEAD: past.units[3:4], DEPUTY: past.units[2:3]},
+        contents="1. Một nội dung khác",
+    )
+
+    past.send(corrected)
+    assert len(past.proposals) == 4
+    past.confirm()
+
+    assert (past.row.starts_at, past.row.place) == (corrected.held_at, corrected.place)
+    assert (past.proposals, past.table_stage) == ([*honours], Stage.PUBLISHED)
+    assert past.new_offices == {Office.HEAD: past.units[3], Office.DEPUTY: past.units[2]}
+    assert [row.incoming_id for row in stage.rows(Handover)] == [past.units[3]]
+    assert [stay.name for stay in stage.rows(Presence, is_chair=True)] == [corrected.chair]
+    [agreement] = stage.rows(Agreement, replaced_at=None)
+    signed = [(word.agreement_id, word.unit_id) for word in stage.rows(AgreementWord)]
+    assert sorted(signed) == [(agreement.id, unit_id) for unit_id in past.units[:7]]
+    assert [*map(is_set_aside, stage.rows(Motion))] == [True] * 7 + [False] * 4
+
+    assert [entry.hash for entry in stage.rows(RecordEntry)][: len(record)] == record
+    report = verify.report(verify.verify(exported(stage)), [], [])
+    [sentence] = [line for line in report if "đính chính" in line.lower()]
+    assert "gạch 7 lần biểu quyết đã ghi, có xác nhận của" in sentence
+
+
+@pytest.mark.in_ci
+def test_a_correction_needs_a_unit_that_attended_and_gains_nothing_however_long(flat):
+    past = PastConference(flat)
+    past.record(draft_offices(past, way=Way.AGREED))
+
+    past.send(replace(draft_offices(past, deputy=4, way=Way.AGREED), absent=()))
+    past.confirm(4)  # the new deputy is a witness, and no more
+    with pytest.raises(NothingToConfirm):
+        past.confirm(7)
+    past.let_days_pass(7)
+    assert past.new_offices[Office.DEPUTY] == past.units[3]
+
+    past.confirm(5)
+    assert past.new_offices == {Office.HEAD: past.units[2], Office.DEPUTY: past.units[4]}
+
+
+def test_telling_the_recorded_version_again_only_withdraws_a_waiting_correction(flat):
+    past = PastConference(flat)
+    past.record(draft_offices(past))
+    with pytest.raises(NothingCorrected):
+        past.send(draft_offices(past))
+    past.send(draft_offices(past, deputy=4))
+
+    past.send(draft_offices(past))
+
+    assert (past.sent.version_id, past.sent.state) == (1, WriteUpState.APPLIED)
+
+
+def test_a_meeting_that_decided_nothing_is_corrected_at_once_with_its_signatures(flat):
+    past = PastConference(flat)
+    past.send(past.draft(ways={}, absent=(), page=None))
+    past.by(record_paper_signature, flat.rows(Agreement)[0].id, 0, *PAGE)
+
+    past.send(past.draft(ways={}, page=None))
+
+    assert {stay.unit_id for stay in flat.rows(Presence)} == {*past.units[:7]}
+    assert {word.unit_id for word in flat.rows(AgreementWord)} == {*past.units[:7]}
+
+
+# -- scores and honours ---------------------------------------------------------------------------
+
+
+def cut(past, place, points):
+    return PointChange(past.way.sheet_of(past.names[place]), "I.1.1", points, "Thiếu minh chứng")
+
+
+@pytest.mark.in_ci
+def test_a_cut_of_the_wrong_unit_is_taken_back(flat):
+    past = PastConference(flat)
+    ways = {TABLE: Way.UNANIMOUS}
+    past.record(past.draft(ways=ways, changes=(cut(past, 5, "90"),)))
+
+    past.record(past.draft(ways=ways, changes=(cut(past, 6, "90"),)))
+
+    points = {place.unit_id: place.points for place in past.sent.outcome.ranking}
+    assert (points[past.units[5]], points[past.units[6]]) == (995, 990)
+    assert [change.sheet_id for change in flat.rows(ScoreChange)] == [cut(past, 6, "90").sheet_id]
+    assert (past.table_stage, flat.rows(Reopening)) == (Stage.PUBLISHED, [])
+    verify.verify(exported(flat))
+
+
+@pytest.mark.parametrize("way", [Way.HANDS, Way.LATER])
+def test_a_table_that_was_not_passed_after_all_is_open_again(flat, way):
+    past = PastConference(flat)
+    past.record(past.draft(Way.AGREED))
+
+    past.record(past.draft(ways={TABLE: way}, hands={TABLE: dict.fromkeys(past.units[3:7], NO)}))
+
+    assert (past.table_stage, past.proposals, past.new_offices) == (Stage.REVIEW, [], {})
+    assert flat.rows(Handover) == []
+    verify.verify(exported(flat))
+
+
+def test_the_questions_of_a_correction_see_the_meeting_as_before_it(flat):
+    past = PastConference(flat)
+    past.record(past.draft(changes=(cut(past, 1, "90"),)))
+    draft = past.draft()
+
+    def suggest(recorder):
+        with rehearse_table(recorder, past.occasion, draft):
+            return list_suggested_honours(plan_honours(recorder, past.occasion, draft))
+
+    assert past.act(suggest) == draft.honours[:3]
+    assert past.by(list_due_matters, past.occasion) == tuple(HallMatter)
+    assert flat.do(lambda session: load_decisions(session, 1, 2026, ENTERED).votes) == ()
+
+
+def test_a_later_correction_of_points_is_not_undone_by_telling_the_meeting_again(flat):
+    past = PastConference(flat)
+    past.record(past.draft(ways={TABLE: Way.UNANIMOUS}))
+    past.by(lambda session, me, now: ask_correction(session, me, *cut(past, 6, "90"), now, None))
+    past.by(confirm_correction, 1, 1, who=past.names[1])
+
+    with pytest.raises(ChangedSinceWriteUp):
+        past.send(past.draft(ways={TABLE: Way.UNANIMOUS}, absent=()))
+
+
+def test_the_sent_dossier_ends_corrections_and_objections(flat):
+    past = PastConference(flat)
+    past.record(past.draft(Way.AGREED))
+
+    past.by(forward_proposals, 1, 2026, date(2026, 12, 18))
+
+    with pytest.raises(CorrectionTooLate):
+        past.send(past.draft(Way.AGREED, absent=()))
+    with pytest.raises(CorrectionTooLate):
+        past.object()
+
+
+# -- terms that have begun ------------------------------------------------------------------------
+
+
+@pytest.mark.in_ci
+@pytest.mark.parametrize("way", [Way.UNANIMOUS, Way.AGREED])
+def test_after_the_terms_begin_she_corrects_the_deputy_but_no_sitting_head(flat, way):
+    past = PastConference(flat)
+    past.record(draft_offices(past, way=way))
+    flat.clock.set(JANUARY)
+
+    obstacles = past.rehearse(draft_offices(past, head=5, way=way)).obstacles
+    assert {matter: type(why) for matter, why in obstacles.items()} == {HEAD: HeadInOffice}
+    past.record(draft_offices(past, deputy=4, way=way))
+
+    first, today, last = date(2027, 1, 1), date(2027, 1, 5), date(2027, 12, 31)
+    assert list_new_terms(flat) == [
+        (Office.DEPUTY, first, today, past.units[3]),
+        (Office.DEPUTY, today + timedelta(days=1), last, past.units[4]),
+        (Office.HEAD, first, last, past.units[2]),
+    ]
+    assert len(flat.rows(Handover)) == 1
+    verify.verify(exported(flat))

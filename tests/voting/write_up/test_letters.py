@@ -1,0 +1,109 @@
+"""What the units, the head and the group read of a write-up, and how a unit answers."""
+
+from dataclasses import replace
+
+import pytest
+
+from models.voting.rules.motion import NO
+from models.voting.rules.write_up import HallMatter, Way
+from models.voting.tables import WriteUpState
+from tests.voting.corrections.repair_helpers import join_deputy
+from tests.voting.write_up.write_up_helpers import PastConference, ZaloConference
+
+TABLE, HONOURS, HEAD, DEPUTY = HallMatter
+QUESTION = "Có đúng như đồng chí thấy"
+OCCASION = "1:year_end:2026:1"
+
+
+async def test_in_zalo_units_object_and_confirm_and_read_only_what_was_changed(stage):
+    past = await ZaloConference.prepare(stage)
+    head, member, absent, group = past.chats
+    draft = past.draft_contest()
+    past.send(draft)
+    await past.wait()
+
+    assert "Thông qua. Giơ tay: đồng ý 6/7, không đồng ý 1 (Quản lý thị trường)." in member.last
+    assert (
+        "Kho bạc trúng cử, theo đa số đơn vị có mặt. Phiếu giấy: Kho bạc 4/7, Hải quan 3."
+        in member.last
+    )
+    assert (QUESTION in member.last, QUESTION in absent.last, group.posts) == (True, False, [])
+
+    await absent.choose("Chưa đúng")
+    await absent.send("Đơn vị tôi đến muộn, có ký giao ước")
+    await absent.choose("Gửi chủ trì")
+    await past.wait()
+    assert "báo chưa đúng: “Đơn vị tôi đến muộn, có ký giao ước”" in head.last
+
+    past.send(replace(draft, draft_id="again", place="Phòng họp số 1"))
+    await past.wait()
+    assert ("Phòng họp số 1" in member.last, "trúng cử" in member.last) == (True, False)
+
+    await member.choose("Đúng")
+    past.confirm(1)
+    await past.wait()
+    assert past.sent.state is WriteUpState.APPLIED
+    assert ["Mã đối chiếu" in text for text in (head.last, member.last)] == [True, True]
+    [post] = [post for post in group.posts if "trúng cử" in post]
+    assert "Mã đối chiếu" in post
+
+
+@pytest.mark.by_page_too
+async def test_home_leads_a_unit_to_the_write_up_and_no_other_is_asked_afterwards(stage):
+    witness, other = [await stage.joins(unit) for unit in ("Dự trữ", "Hải quan")]
+    past = PastConference(stage)
+    past.send(past.draft(ways={HEAD: Way.UNANIMOUS}))
+    await past.wait()
+    assert len([text for text in other.texts if QUESTION in text]) == 1
+
+    await witness.tap_data("home.show")
+    await witness.tap("Xem bản ghi", message_id=witness.card_id)
+    await witness.tap("Đúng", message_id=witness.card_id)
+    await past.wait()
+
+    assert past.sent.state is WriteUpState.APPLIED
+    assert [text for text in other.texts if QUESTION in text] == []
+
+
+async def test_a_button_of_a_replaced_version_confirms_nothing_and_shows_the_new_one(stage):
+    member = await stage.joins("Dự trữ")
+    past = PastConference(stage)
+    past.send(past.draft(ways={HEAD: Way.AGREED}))
+    past.send(past.draft(ways={HEAD: Way.AGREED}, place="Phòng họp số 1"))
+
+    for route in ("writeup.right:1", "writeup.wrong:1"):
+        await member.tap_data(route)
+        assert "Phòng họp số 1" in member.card
+
+    assert past.sent.confirmed == ()
+
+
+async def test_the_deputys_one_press_applies_a_correction(stage):
+    """Her turns are guarded against changes of what the units have decided."""
+    deputy = await join_deputy(stage)
+    past = PastConference(stage)
+    past.record()
+    hands = {TABLE: {past.units[6]: NO}}
+    draft = past.draft(honours=past.draft().honours[:2], hands=hands)
+    draft = replace(draft, ways={TABLE: Way.HANDS, HONOURS: Way.UNANIMOUS, HEAD: Way.AGREED})
+
+    version_id = past.send(draft).version_id
+    await deputy.tap_data(f"writeup.right:{version_id}")
+
+    assert (past.sent.state, past.proposals) == (WriteUpState.APPLIED, sorted(draft.honours))
+
+
+async def test_the_heads_screens_say_what_a_write_up_waits_for(stage):
+    head = await stage.head()
+    past = PastConference(stage)
+    await head.tap_data("writeup.sent:1:mid_year:2026:0")
+    assert "Bot ghi nhận" not in head.card
+    past.send(past.draft(ways={HEAD: Way.UNANIMOUS}))
+
+    await head.tap_data("chair.show:1")
+    assert "hoặc sau" in head.card
+
+    past.send(past.draft_contest())
+    await head.tap_data(f"writeup.sent:{OCCASION}")
+    assert "Cần Thống kê xác nhận" in head.card
+    assert "xác nhận số phiếu" in head.card
