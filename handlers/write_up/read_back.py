@@ -7,7 +7,8 @@ from markupsafe import Markup
 
 from handlers.toolkit.layout import Entry, Layout
 from handlers.toolkit.route import pack
-from handlers.toolkit.screen import Button, Screen, button, join_lines
+from handlers.toolkit.screen import Button, Screen, button
+from handlers.voting.result_screens.write_up_view import list_objections
 from handlers.voting.wording.write_up_words import describe_lines, describe_needs, name_line
 from handlers.write_up.draft import PastMeeting
 from handlers.write_up.questions import Topic, list_lines
@@ -85,7 +86,7 @@ def _lay_out(meeting: PastMeeting, lines: Mapping[str, Markup]) -> Layout:
     awaits_photo = meeting.takes_page and meeting.draft.page is None
     return Layout(
         meeting.recorder.title,
-        body=_list_objections(meeting),
+        body=list_objections(turn, meeting.sent) if meeting.sent else "",
         entries=tuple(entries),
         question=t(
             "To correct a line, send its number, or the number with what is right: %(number)s "
@@ -105,19 +106,3 @@ def _describe_omission(meeting: PastMeeting, key: str) -> Markup:
     if key == Topic.SIGNING:
         return t("If it was signed, send a photo of the page.")
     return t("Not decided; it stays due.")
-
-
-def _list_objections(meeting: PastMeeting) -> Markup:
-    sent = meeting.sent
-    if sent is None or sent.state is WriteUpState.WAITING:
-        return Markup()
-    return join_lines(
-        *(
-            meeting.turn.t(
-                "%(unit)s says that this is not right: “%(why)s”",
-                unit=meeting.name_unit(objection.unit_id),
-                why=objection.why,
-            )
-            for objection in sent.objections
-        )
-    )

@@ -93,7 +93,8 @@ def _name_state(turn: Turn, sent: SentWriteUp) -> Status:
     return Status(t("Waiting for the head to send it again"), "waiting")
 
 
-def _list_objections(turn: Turn, sent: SentWriteUp) -> Markup:
+def list_objections(turn: Turn, sent: SentWriteUp) -> Markup:
+    """Quote each unit that objects to a version."""
     names = map_unit_names(turn.session, [x.unit_id for x in sent.objections], turn.today)
     lines = (
         turn.t(
@@ -135,7 +136,7 @@ def render_notice(
         and has_hands
         and has_attended
         and t("Where your unit is not named, its hand counts for the first answer."),
-        _list_objections(turn, sent),
+        list_objections(turn, sent),
     )
     layout = Layout(
         sent.title,
@@ -223,7 +224,7 @@ def render_state(turn: Turn, sent: SentWriteUp, checkpoint: ChainHead | None) ->
     layout = Layout(
         sent.title,
         status=_name_state(turn, sent),
-        body=join_paragraphs(_list_objections(turn, sent), _explain_state(turn, sent)),
+        body=join_paragraphs(list_objections(turn, sent), _explain_state(turn, sent)),
         footnote=describe_checkpoint(checkpoint, turn.today, t),
     )
     return compose(layout, rows)

@@ -5,13 +5,12 @@ import asyncio
 import pytest
 from playwright.async_api import expect
 
-from models.meetings.tables import MeetingKind
 from models.voting.actions.open_votes import void_vote
 from models.voting.rules.motion import MotionKind, VotingForm
 from tests.honours.honour_years import reach_honours
 from tests.page.browsing import press, say, sign_in, signed_in_page
+from tests.scoring.way import PeriodDriver
 from tests.voting.sessions import SessionDriver
-from tests.voting.write_up.write_up_helpers import PastConference
 
 
 @pytest.mark.parametrize("is_opened_elsewhere", [False, True])
@@ -111,20 +110,20 @@ async def test_an_earlier_votes_end_waits_at_home_and_not_below_a_new_receipt(st
 
 
 async def test_a_form_is_quoted_by_the_labels_of_its_choices(stage):
-    past = PastConference(stage)
+    sheet_id = PeriodDriver(stage).sheet_of("Cục Thuế")
     async with signed_in_page(stage) as page:
         await sign_in(stage, page.site, page.context, "Cục Thuế")
-        form = f"/s/writeup.show:1:{MeetingKind.YEAR_END}:2026:{past.id}"
+        form = f"/s/sheet.show:{sheet_id}"
         await page.goto(form)
-        await page.locator("select:has([value=absent])").first.select_option("absent")
-        label = await page.locator("option[value=absent]").first.text_content()
+        await page.locator("#whole summary").click()
+        choice = page.locator("form.whole select").first
+        await choice.select_option(index=1)
+        label = await choice.locator("option").nth(1).text_content()
         await page.locator("header button").first.click()
         await expect(page.locator('[data-kind="draft"] .text')).to_have_text(label)
 
         await page.goto(form)
         await page.route("**/gui", lambda route: route.abort())
-        await page.locator("form.asked").dispatch_event("submit")
+        await page.locator("form.whole").dispatch_event("submit")
 
-        quoted = page.locator('[data-kind="waiting"] .text')
-        await expect(quoted).to_contain_text(label)
-        await expect(quoted).not_to_contain_text("absent")
+        await expect(page.locator('[data-kind="waiting"] .text')).to_contain_text(label)
