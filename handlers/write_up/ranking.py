@@ -138,6 +138,8 @@ def change_points(meeting: PastMeeting, text: str) -> PastMeeting:
         for line in filter(str.strip, text.splitlines()):
             sentence = read_score_sentence(Facts(meeting.turn), line, period.id)
             change = sentence.read_change() if sentence else None
+            if change and change.ruling.choices:
+                raise FinalPointsNeeded
             if sentence is None or change is None or not change.ruling.value:
                 raise PointsNotRead
             sentence.refuse_further_changes()

@@ -256,6 +256,23 @@ async def test_a_second_difference_is_not_added_to_the_first(stage):
     assert head.text.count("Sửa điểm: ") == 2
 
 
+async def test_a_difference_is_not_calculated_on_an_item_that_the_appraisal_has_cut(stage):
+    head = Teller(await stage.head())
+    period = PeriodDriver(stage)
+    period.submit_all()
+    period.close()
+    period.appraise_all({6: {"I.1.3": ("5", "Báo cáo chậm")}})
+    Gathering(stage)
+    stage.clock.set(ENTERED)
+    await stage.later(seconds=40)
+
+    await head.tell(*TO_LEVEL, "Dự trữ mục I.1.3 trừ 2 điểm vì báo cáo chậm")
+    assert "số điểm cuối cùng" in head.device.text
+
+    await head.tell("Dự trữ mục I.1.3 còn 3 vì báo cáo chậm")
+    assert "thành 3 (" in head.text
+
+
 @pytest.mark.telegram
 async def test_each_honour_may_have_the_same_slips_and_no_slip_is_guessed(stage):
     head, _, past = await begin_in_zalo(stage)
