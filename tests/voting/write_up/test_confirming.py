@@ -53,7 +53,6 @@ def map_letters(past, since):
     return kinds
 
 
-@pytest.mark.in_ci
 def test_only_another_unit_that_attended_confirms_and_only_once(flat):
     past = PastConference(flat)
     past.send(past.draft(ways={HEAD: Way.AGREED}))
@@ -68,6 +67,18 @@ def test_only_another_unit_that_attended_confirms_and_only_once(flat):
     past.confirm()
 
     assert (past.new_offices[Office.HEAD], len(flat.rows(WriteUpAnswer))) == (past.units[2], 1)
+
+
+async def test_a_head_with_nobody_to_ask_records_and_corrects_at_once(stage):
+    await stage.head()
+    past = PastConference(stage, is_head_alone=True)
+    change = PointChange(past.way.sheet_of("Cục Thuế"), "I.1.1", "96,5", "Cộng nhầm")
+
+    versions = [past.send(past.draft_contest(changes=changes)) for changes in ((change,), ())]
+
+    assert [sent.state for sent in versions] == [APPLIED] * 2
+    assert past.new_offices == {Office.HEAD: past.units[2], Office.DEPUTY: past.units[3]}
+    verify.verify(exported(stage))
 
 
 def test_listing_all_others_as_absent_does_not_spare_her_their_word(flat):
@@ -106,7 +117,6 @@ async def test_without_a_witness_the_scheduler_applies_it_after_three_working_da
     verify.verify(exported(stage))
 
 
-@pytest.mark.in_ci
 def test_hands_wait_with_the_slips_and_the_tellers_are_reminded(flat):
     past = PastConference(flat)
     ways = {HEAD: Way.SLIPS, DEPUTY: Way.UNANIMOUS}
@@ -139,7 +149,6 @@ def test_slips_on_her_own_unit_need_two_others(flat):
     assert {count.unit_id for count in flat.rows(PaperCount)} == {*past.units[5:7]}
 
 
-@pytest.mark.in_ci
 def test_her_own_points_wait_for_the_deputy_and_then_for_any_unit(flat):
     past = PastConference(flat)
     change = PointChange(past.way.sheet_of("Cục Thuế"), "I.1.1", "96,5", "Cộng nhầm")
@@ -214,7 +223,6 @@ def test_a_changed_version_needs_its_own_confirmation(flat):
     assert (len(flat.rows(Presence)), past.sent.objections) == (8, ())
 
 
-@pytest.mark.in_ci
 @pytest.mark.parametrize("way", [Way.AGREED, Way.LATER])
 def test_what_she_told_as_voted_becomes_unvoted_only_with_a_second_office(flat, way):
     past = PastConference(flat)

@@ -12,6 +12,7 @@ from models.meetings.tables import Presence
 from models.people.tables import Office, OfficeTerm
 from models.pledges.actions.agreement import record_paper_signature
 from models.pledges.tables import Agreement, AgreementWord
+from models.record.actions import append_entry
 from models.record.tables import RecordEntry
 from models.scoring.actions.score_table.correcting import ask_correction
 from models.scoring.rules.stages import Stage
@@ -90,7 +91,6 @@ async def test_every_line_is_corrected_and_the_record_only_grows(either_stage):
     assert "gạch 7 lần biểu quyết đã ghi, có xác nhận của" in sentence
 
 
-@pytest.mark.in_ci
 def test_a_correction_needs_a_unit_that_attended_and_gains_nothing_however_long(flat):
     past = PastConference(flat)
     past.record(draft_offices(past, way=Way.AGREED))
@@ -104,6 +104,17 @@ def test_a_correction_needs_a_unit_that_attended_and_gains_nothing_however_long(
 
     past.confirm(5)
     assert past.new_offices == {Office.HEAD: past.units[2], Office.DEPUTY: past.units[4]}
+
+
+def test_the_verifier_refuses_a_correction_that_strikes_a_standing_vote(flat):
+    past = PastConference(flat)
+    past.record(draft_offices(past))
+    facts = {"held_at": STARTS.isoformat(), "struck": [past.motions[0].seal]}
+
+    past.by(lambda session, me, now: append_entry(session, 1, 2026, "written-up", facts, now, me))
+
+    with pytest.raises(verify.BrokenError, match="chưa được rút"):
+        verify.verify(exported(flat))
 
 
 def test_telling_the_recorded_version_again_only_withdraws_a_waiting_correction(flat):
@@ -202,7 +213,6 @@ def test_the_sent_dossier_ends_corrections_and_objections(flat):
 # -- terms that have begun ------------------------------------------------------------------------
 
 
-@pytest.mark.in_ci
 @pytest.mark.parametrize("way", [Way.UNANIMOUS, Way.AGREED])
 def test_after_the_terms_begin_she_corrects_the_deputy_but_no_sitting_head(flat, way):
     past = PastConference(flat)

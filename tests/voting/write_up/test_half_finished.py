@@ -100,7 +100,7 @@ async def test_the_old_button_witnesses_the_hands_and_closes_a_finished_meeting(
     enter_as_before(past, [Decision.TABLE], skipped=skipped)
 
     await member.tap_data(f"writeup.confirm:{past.id}:000000000000")
-    assert "Xem danh sách giơ tay chờ xác nhận" in " ".join(member.buttons)
+    assert "Xem kết quả giơ tay cần xác nhận" in " ".join(member.buttons)
     await member.tap_data(f"writeup.confirm:{past.id}:{hash_value([hash_lists(past), []])[:12]}")
 
     assert (past.row.closed_at is not None) is is_closed

@@ -57,7 +57,7 @@ async def test_home_leads_a_unit_to_the_write_up_and_no_other_is_asked_afterward
     assert len([text for text in other.texts if QUESTION in text]) == 1
 
     await witness.tap_data("home.show")
-    await witness.tap("Xem bản ghi", message_id=witness.card_id)
+    await witness.tap("Xem phần đã ghi", message_id=witness.card_id)
     await witness.tap("Đúng", message_id=witness.card_id)
     await past.wait()
 

@@ -149,7 +149,6 @@ def test_a_draft_that_lacks_an_answer_is_not_sent(flat):
     assert past.sent is None
 
 
-@pytest.mark.in_ci
 def test_only_what_was_read_back_is_sent_and_only_once(flat):
     past = PastConference(flat)
     draft = past.draft()
@@ -284,7 +283,6 @@ def test_a_waiting_request_to_change_points_holds_up_the_table(flat):
 # -- honours --------------------------------------------------------------------------------------
 
 
-@pytest.mark.in_ci
 @pytest.mark.parametrize("way", [Way.UNANIMOUS, Way.AGREED])
 def test_exactly_the_stated_honours_are_proposed_whatever_their_names(flat, way):
     past = PastConference(flat)
@@ -360,7 +358,6 @@ def test_four_of_seven_elect_only_if_the_hall_declared_it(flat):
     verify.verify(exported(flat))
 
 
-@pytest.mark.in_ci
 def test_no_round_is_invented_when_nobody_is_elected(flat):
     past = PastConference(flat)
 

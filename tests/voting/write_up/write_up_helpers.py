@@ -52,7 +52,7 @@ class PastConference(Gathering):
 
     occasion = Occasion(1, MeetingKind.YEAR_END, 2026, 0)
 
-    def __init__(self, stage, *, called=True, at=ENTERED):
+    def __init__(self, stage, *, called=True, at=ENTERED, is_head_alone=False):
         stage.do(lambda session: edit_honours(session, lambda _honours: []))
         self.way = PeriodDriver(stage)
         self.way.submit_all(
@@ -63,7 +63,8 @@ class PastConference(Gathering):
         super().__init__(stage, called=called)
         self.votes = SessionDriver.__new__(SessionDriver)
         self.votes.stage, self.votes.cluster = stage, self.cluster
-        self.votes.everybody_joins()
+        if not is_head_alone:
+            self.votes.everybody_joins()
         self.units, self.names = zip(*self.votes.units(), strict=True)
         stage.clock.set(at)
 

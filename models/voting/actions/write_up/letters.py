@@ -49,16 +49,20 @@ def note_change(
 
 
 def notify_units(session: Session, me: Actor, version: WriteUpVersion, now: datetime) -> None:
-    """Queue everybody else's one message; who has had the last version gets only the changes."""
+    """Queue everybody else's one message.
+
+    Who has had the version in force, or else the last one, gets only the changes since.
+    """
     people = list_other_people(session, me, version.cluster_id, get_local_date(now))
     params = _make_params(session, version)
     key = str(version.id)
     earlier = [x for x in list_versions(session, get_occasion(version)) if x.id < version.id]
     if earlier:
-        has_key = col(Letter.key).startswith(f"{SENT}:{earlier[-1].id}:")
+        since = ([x for x in earlier if x.applied_at] or earlier)[-1].id
+        has_key = col(Letter.key).startswith(f"{SENT}:{since}:")
         readers = set(session.exec(select(Letter.person_id).where(has_key, ~IS_WAITING)))
         informed = [person_id for person_id in people if person_id in readers]
-        enqueue_daytime_letters(session, now, SENT, key, informed, since=earlier[-1].id, **params)
+        enqueue_daytime_letters(session, now, SENT, key, informed, since=since, **params)
     enqueue_daytime_letters(session, now, SENT, key, people, **params)  # unless queued just now
 
 

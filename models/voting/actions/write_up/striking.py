@@ -106,7 +106,8 @@ def hash_decisions(session: Session, meeting: Meeting, draft: WriteUp, entries: 
     """
     key = (meeting.cluster_id, meeting.year)
     motions = list_session_motions(session, entries.session_id)
-    facts: dict[str, object] = {"votes": [len(motion.corrections) for motion in motions]}
+    votes = [len(motion.corrections) for motion in motions if motion.opening]
+    facts: dict[str, object] = {"votes": votes}
     period = find_reviewed_period(session, meeting)
     if period and not {HallMatter.TABLE, HallMatter.HONOURS}.isdisjoint(draft.decided):
         facts["table"] = [period.version, period.stage.is_fixed]
