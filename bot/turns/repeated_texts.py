@@ -4,7 +4,8 @@ The reply notes the text that led to it. If the same text comes next, it is refu
 writer gets her receipt and the question again, and may then send it on purpose.
 
 Neighbouring items of a sheet often have equal answers, which are echoed and checked before the
-sheet is submitted. There a text is a double only if its writer cannot have seen the next question.
+sheet is submitted; so have the questions of a write-up. There a text is a double only if its writer
+cannot have seen the next question.
 """
 
 import re
@@ -65,7 +66,7 @@ def refuse_repeated_text(
 
 
 def is_next_answer(card: Card, *, was_read: bool) -> bool:
-    """Say whether a text is meant for a sheet's next step, even if it equals the last answer."""
+    """Say whether a text is meant for a draft's next step, even if it equals the last answer."""
     return was_read and card.screen.get("follows_answer", False)
 
 

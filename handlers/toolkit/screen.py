@@ -225,7 +225,7 @@ class Screen:
     led_by: str = field(default="", repr=False)
     """The hash of the text that it replies to, if that text would also answer it."""
     follows_answer: bool = False
-    """It is the step after an item of a draft sheet, where the same reply is usual."""
+    """It is a step of a draft sheet or write-up, where the same reply is usual."""
     beside: str = ""
     """The route of the card that it only draws again or answers beside; its reply letters stay."""
     cue: NoticeCue | None = None

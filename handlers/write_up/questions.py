@@ -76,7 +76,8 @@ def _list_open_questions(meeting: PastMeeting) -> Iterator[Question]:
     offices = [matter for matter in meeting.decided if matter in ELECTIONS]
     if list_open_offices(meeting, ALL):
         yield Question(Topic.OFFICES)
-    if _shares_question(meeting, _list_unanswered(meeting, offices)):
+    unanswered = _list_unanswered(meeting, offices)
+    if len(unanswered) > 1 and _shares_question(meeting, unanswered):
         yield Question(Topic.WAY)
     yield from _list_vote_questions(meeting, offices)
 

@@ -55,15 +55,14 @@ def ask_question(meeting: PastMeeting, question: Question, *, is_answered: bool 
     if is_answered:
         choices = [*choices, replace(keep, role="back")]
     screen = compose_step(meeting, layout, choices, pack("writeup.ask", *args))
+    screen = replace(screen, follows_answer=True)  # the next vote often has the same figures
 
     if question.topic is Topic.CONTENTS:
         return replace(screen, asks=pack("writeup.contents", *args), expects="text")
     if question.topic is Topic.SIGNING:
         takes = pack("writeup.page", *meeting.occasion)
         return replace(screen, asks=pack("writeup.contents", *args), takes=takes)
-    # Votes that follow each other often have the same figures.
-    is_count = question.topic is Topic.COUNT
-    return replace(screen, asks=pack("writeup.answer", *args), follows_answer=is_count)
+    return replace(screen, asks=pack("writeup.answer", *args))
 
 
 def _word_question(meeting: PastMeeting, question: Question) -> tuple[Question, Wording]:

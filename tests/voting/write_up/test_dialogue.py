@@ -87,7 +87,7 @@ async def test_a_unanimous_conference_takes_nine_messages_and_its_correction_thr
     assert head.sent - begun == 9
     await past.wait()
     await witness.tell("[Đúng]")
-    await stage.later(days=1)
+    await stage.later(days=3)
     assert stage.rows(OfficeTerm)[-1].unit_id == past.units[3]
 
     await head.tell("nhầm")
@@ -394,13 +394,17 @@ async def test_a_line_with_a_day_begins_no_invitation_and_keeps_what_is_not_type
         head, past = await begin(stage)
     await head.tell(*(x for x in TO_READ_BACK if not (in_zalo and x == VENUE)))
 
+    for text in ("1 16/12/2025", "1 20/12/2026"):
+        await head.tell(text)
+        assert f"Ngày {text[2:]}" in (head.text if in_zalo else head.device.text)
+
     starts = []
-    for text in ("1 14h ngày 16/12", "1 14h30", "1 17/12", "1 16/12/2025", "1 20/12/2026"):
+    for text in ("1 14h ngày 16/12", "1 14h30", "1 17/12"):
         await head.tell(text)
         starts += re.findall(r"Giờ bắt đầu · (.*)/2026", head.text)[-1:]
     await head.tell(f"[{RECORD}]")
 
-    assert starts[:3] == ["14:00 ngày 16/12", "14:30 ngày 16/12", "14:30 ngày 17/12"]
+    assert starts == ["14:00 ngày 16/12", "14:30 ngày 16/12", "14:30 ngày 17/12"]
     assert find_sent_draft(past).held_at == STARTS + timedelta(days=2, hours=6, minutes=30)
     assert len(stage.rows(Meeting)) == 1
 
@@ -440,7 +444,7 @@ async def test_a_mistake_leads_to_the_write_up_until_she_has_done_something_else
     assert not head.is_offered(CORRECT)
 
     await head.tell("[Sửa việc khác]")
-    assert "Cần sửa" in head.text
+    assert "cần sửa việc nào" in head.text
     await stage.later(hours=1)
     past.by(create_draft, 1, MeetingKind.THEMATIC, "Giao ban", ENTERED + timedelta(days=9))
     past.by(call_meeting, stage.rows(Meeting)[-1].id)
