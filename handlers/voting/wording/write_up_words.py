@@ -125,7 +125,7 @@ def _describe_table(
     changes = (
         Markup("{}, {} ({})").format(
             names[change.unit_id],
-            name_change(change.label, change.old_points, change.new_points, t),
+            name_change(change.label, None, change.old_points, change.new_points, t),
             to_plain_text(change.why, _REASON_SHOWN),
         )
         for change in outcome.changes
