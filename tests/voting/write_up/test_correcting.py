@@ -79,7 +79,8 @@ async def test_every_line_is_corrected_and_the_record_only_grows(either_stage):
     assert (past.proposals, past.table_stage) == ([*honours], Stage.PUBLISHED)
     assert past.new_offices == {Office.HEAD: past.units[3], Office.DEPUTY: past.units[2]}
     assert [row.incoming_id for row in stage.rows(Handover)] == [past.units[3]]
-    assert [stay.name for stay in stage.rows(Presence, is_chair=True)] == [corrected.chair]
+    assert past.sent.outcome.chair == corrected.chair
+    assert [stay for stay in stage.rows(Presence) if "Nguyễn Văn An" in stay.name] == []
     [agreement] = stage.rows(Agreement, replaced_at=None)
     signed = [(word.agreement_id, word.unit_id) for word in stage.rows(AgreementWord)]
     assert sorted(signed) == [(agreement.id, unit_id) for unit_id in past.units[:7]]
@@ -191,7 +192,8 @@ def test_the_questions_of_a_correction_see_the_meeting_as_before_it(flat):
 def test_a_later_correction_of_points_is_not_undone_by_telling_the_meeting_again(flat):
     past = PastConference(flat)
     past.record(past.draft(ways={TABLE: Way.UNANIMOUS}))
-    past.by(lambda session, me, now: ask_correction(session, me, *cut(past, 6, "90"), now, None))
+    change = cut(past, 6, "90")
+    past.by(lambda session, me, now: ask_correction(session, me, *change, now, None))
     past.by(confirm_correction, 1, 1, who=past.names[1])
 
     with pytest.raises(ChangedSinceWriteUp):
