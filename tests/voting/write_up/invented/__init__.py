@@ -1,0 +1,1 @@
+"""Invented year-end conferences, and a head who tells them."""
