@@ -154,7 +154,7 @@ def test_her_own_points_wait_for_the_deputy_and_then_for_any_unit(flat):
     change = PointChange(past.way.sheet_of("Cục Thuế"), "I.1.1", "96,5", "Cộng nhầm")
     past.send(past.draft(ways={TABLE: Way.AGREED}, changes=(change,)))
 
-    past.confirm(5)
+    past.confirm(6)
     assert (past.sent.state, past.table_stage) == (WAITING, Stage.APPRAISAL)
 
     past.let_days_pass(6)
@@ -229,7 +229,7 @@ def test_what_she_told_as_voted_becomes_unvoted_only_with_a_second_office(flat, 
     past.send(past.draft(ways={HEAD: Way.HANDS}, hands={HEAD: dict.fromkeys(past.units[3:7], NO)}))
 
     past.send(past.draft(ways={HEAD: way, TABLE: Way.AGREED}))
-    past.confirm(5)
+    past.confirm(6)
 
     [need] = past.sent.list_open_needs(ENTERED)
     assert (past.sent.state, need.role) == (WAITING, NeedRole.SECOND_OFFICE)

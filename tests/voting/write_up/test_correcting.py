@@ -194,7 +194,7 @@ def test_a_later_correction_of_points_is_not_undone_by_telling_the_meeting_again
     past.record(past.draft(ways={TABLE: Way.UNANIMOUS}))
     change = cut(past, 6, "90")
     past.by(lambda session, me, now: ask_correction(session, me, *change, now, None))
-    past.by(confirm_correction, 1, 1, who=past.names[1])
+    past.by(confirm_correction, 1, 1, who=past.names[5])
 
     with pytest.raises(ChangedSinceWriteUp):
         past.send(past.draft(ways={TABLE: Way.UNANIMOUS}, absent=()))

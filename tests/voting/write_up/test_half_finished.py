@@ -29,7 +29,7 @@ from models.voting.actions.witnessing import (
 )
 from models.voting.ballot_sealing import NoKeys
 from models.voting.queries.conferences.conference import load_conference
-from models.voting.queries.conferences.conference_plan import plan_decision
+from models.voting.queries.conferences.conference_plan import plan_votes
 from models.voting.queries.due_decisions import Decision
 from models.voting.queries.witnessing import hash_hand_lists, list_hand_lists
 from models.voting.queries.write_up import WRITTEN_UP
@@ -58,8 +58,9 @@ def enter_as_before(past, decisions, manner=Manner.HANDS, skipped=()):
         set_level(session, me, 1, 2026, "province", now)
         meeting.is_held_on_paper = False  # only a running meeting still counts provisionally
         for decision in decisions:
-            review = load_conference(session, meeting, now).review
-            votes = plan_decision(session, review, decision, "")
+            conference = load_conference(session, meeting, now)
+            review = conference.review
+            votes = plan_votes(session, conference, conference.find_step(decision), "")
             drafts = draft_review_votes(session, me, review, votes, "", recorder.words, now)
             ids, agenda = [draft.id for draft in drafts], drafts[0].session_id
             apply_manner(session, me, ids, manner, now)
@@ -159,7 +160,7 @@ async def test_its_waiting_letters_are_sent_with_their_checkpoint(stage):
     params = {"meeting": past.id, "cluster": 1, "year": 2026, "seq": 1, "checkpoint": "1:abcdef"}
 
     def queue(session, me, now):
-        reader = past.actor(session, past.names[5]).person_id
+        reader = past.actor(session, past.names[6]).person_id
         enqueue_letters(session, now, "written-up", "1", [reader], **params)
         enqueue_letters(session, now, "write-up-closed", "1", [me.person_id], **params)
         enqueue_group_letter(session, now, "meeting-summary", "1", 1, **params)

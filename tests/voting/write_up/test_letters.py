@@ -22,11 +22,8 @@ async def test_in_zalo_units_object_and_confirm_and_read_only_what_was_changed(s
     past.send(draft)
     await past.wait()
 
-    assert "Thông qua. Giơ tay: đồng ý 6/7, không đồng ý 1 (Quản lý thị trường)." in member.last
-    assert (
-        "Kho bạc trúng cử, theo đa số đơn vị có mặt. Phiếu giấy: Kho bạc 4/7, Hải quan 3."
-        in member.last
-    )
+    assert "Thông qua. Giơ tay: đồng ý 6/7, không đồng ý 1 (Cục Dự trữ Nhà nước)." in member.last
+    assert "đa số đơn vị có mặt. Phiếu giấy: Kho bạc Nhà nước 4/7, Cục Hải quan 3." in member.last
     assert (QUESTION in member.last, QUESTION in absent.last, group.posts) == (True, False, [])
 
     await absent.choose("Chưa đúng")
@@ -40,7 +37,7 @@ async def test_in_zalo_units_object_and_confirm_and_read_only_what_was_changed(s
     assert ("Phòng họp số 1" in member.last, "trúng cử" in member.last) == (True, False)
 
     await member.choose("Đúng")
-    past.confirm(1)
+    past.confirm()
     await past.wait()
     assert past.sent.state is WriteUpState.APPLIED
     assert ["Mã đối chiếu" in text for text in (head.last, member.last)] == [True, True]
@@ -70,6 +67,7 @@ async def test_a_button_of_a_replaced_version_confirms_nothing_and_shows_the_new
     past = PastConference(stage)
     past.send(past.draft(ways={HEAD: Way.AGREED}))
     past.send(past.draft(ways={HEAD: Way.AGREED}, place="Phòng họp số 1"))
+    await past.wait()
 
     for route in ("writeup.right:1", "writeup.wrong:1"):
         await member.tap_data(route)
@@ -96,14 +94,16 @@ async def test_the_deputys_one_press_applies_a_correction(stage):
 async def test_the_heads_screens_say_what_a_write_up_waits_for(stage):
     head = await stage.head()
     past = PastConference(stage)
-    await head.tap_data("writeup.sent:1:mid_year:2026:0")
-    assert "Bot ghi nhận" not in head.card
     past.send(past.draft(ways={HEAD: Way.UNANIMOUS}))
+    await past.wait()
+    await head.tap_data("writeup.sent:1:mid_year:2026:0")
+    assert "không còn" in head.toast
 
     await head.tap_data("chair.show:1")
     assert "hoặc sau" in head.card
 
     past.send(past.draft_contest())
+    await past.wait()
     await head.tap_data(f"writeup.sent:{OCCASION}")
-    assert "Cần Thống kê xác nhận" in head.card
+    assert "Quản lý thị trường xác nhận; quá ba ngày" in head.card
     assert "xác nhận số phiếu" in head.card

@@ -136,7 +136,7 @@ class PastConference(Gathering):
         return self.stage.do(lambda session: find_write_up(session, self.occasion))
 
     def confirm(self, place=5):
-        """The leader of the unit at this place says that the latest version is right."""
+        """The leader of the unit at this place, by default the deputy's, confirms it."""
         self.act(confirm_write_up, self.sent.version_id, who=self.names[place])
 
     def object(self, place=6, why="Đơn vị tôi không đồng ý"):
