@@ -35,7 +35,6 @@ class Objection(NamedTuple):
 
     unit_id: int
     why: str
-    at: datetime
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -145,7 +144,7 @@ def read_version(session: Session, version: WriteUpVersion) -> SentWriteUp:
         applied=DOCUMENT_JSON.validate_python(applied.document) if applied else None,
         is_correction=any(other.applied_at for other in earlier),
         confirmed=tuple(dict.fromkeys(confirmed)),
-        objections=tuple(Objection(x.unit_id, x.why, x.at) for x in last_words.values() if x.why),
+        objections=tuple(Objection(x.unit_id, x.why) for x in last_words.values() if x.why),
     )
 
 
