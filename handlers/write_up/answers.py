@@ -2,8 +2,6 @@
 
 from contextlib import suppress
 
-from models.voting.queries.write_up_plans import check_day
-
 from handlers.toolkit.grammar.sentence import Sentence
 from handlers.write_up import honour_readers, readers, vote_answers, vote_readers
 from handlers.write_up.draft import PastMeeting
@@ -25,6 +23,7 @@ from handlers.write_up.ranking import (
     load_ranking,
 )
 from models.honours.rules.honour_plan import LEVELS
+from models.honours.rules.honours import strip_honour_prefix
 from models.meetings.rules import PLACE_LIMIT
 from models.people.queries.members import list_representatives
 from models.people.tables import Role
@@ -32,6 +31,7 @@ from models.pledges.queries.agreement import load_first_draft
 from models.pledges.rules.agreement import read_contents
 from models.shared.refusals import DateInFuture, UnknownButton
 from models.shared.text import clean_line
+from models.voting.queries.write_up_plans import check_day
 from models.voting.refusals import (
     ChoiceNotRead,
     ContentsNeeded,
@@ -252,6 +252,9 @@ def _name_honours(meeting: PastMeeting, text: str) -> PastMeeting:
         names = honour_readers.read_honour_names(text, meeting.members, known)
     except HonoursNotRead:
         return _change_ranking(meeting, text)
+    for level, honours in LEVELS.items():
+        if {*names} <= {strip_honour_prefix(honour.vi) for honour in honours}:
+            return meeting.amend(level=level)
     return meeting.note(honour_names=tuple(names))
 
 

@@ -3,8 +3,6 @@
 from dataclasses import replace
 
 from markupsafe import Markup
-from models.voting.actions.write_up.sending import send_write_up
-from models.voting.queries.write_up_plans import DECISIONS
 
 from handlers.meetings.venues import resembles_venue
 from handlers.toolkit import on
@@ -25,11 +23,14 @@ from models.meetings.queries.past_meeting import Occasion
 from models.meetings.tables import MeetingKind
 from models.shared.name_parsing import has_title_in_name
 from models.shared.refusals import Refusal, UnknownButton
+from models.voting.actions.write_up.sending import send_write_up
 from models.voting.queries.decision_obstacles import Obstacle, find_obstacle
 from models.voting.queries.due_decisions import ReviewState
 from models.voting.queries.write_up import is_correctable
+from models.voting.queries.write_up_plans import DECISIONS
 from models.voting.refusals import LineNotRead, OutcomeChanged
 from models.voting.rules.write_up import ELECTIONS, HallMatter, SignedPage
+from models.voting.tables import WriteUpState
 
 _SETTLED_BY_WRITE_UP = (None, Obstacle.LOCK, Obstacle.TABLE)
 
@@ -260,4 +261,6 @@ def send_draft(
     except OutcomeChanged:
         return _go_on(past).with_notice(say_changed_meanwhile(turn.t))
     receipt = turn.t("✅ The meeting has been recorded.")
+    if sent.state is WriteUpState.WAITING:
+        receipt = turn.t("✅ The write-up has been sent to the units.")
     return show_write_up(turn, *sent.occasion).with_notice(receipt)

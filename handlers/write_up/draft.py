@@ -11,7 +11,7 @@ from handlers.toolkit.turn import Turn
 from handlers.voting.wording.write_up_recorder import make_recorder
 from models.meetings.queries.meeting import list_invited_ids
 from models.meetings.queries.past_meeting import Occasion
-from models.meetings.tables import Meeting, MeetingKind
+from models.meetings.tables import Meeting
 from models.people.queries.members import MemberUnit, list_member_units
 from models.people.tables import Cluster
 from models.pledges.queries.agreement import may_lead_signing
@@ -34,6 +34,8 @@ PROGRESS_KEY = "progress"
 class Progress:
     """The head's answers that are not yet part of the write-up, or only steer its questions."""
 
+    version_id: int = 0
+    """The sent version that the draft corrects."""
     honour_names: tuple[str, ...] = ()
     """Those of an authority that the bot does not know."""
     honours: Mapping[int, tuple[str, ...]] = field(default_factory=dict)

@@ -68,7 +68,10 @@ def read_honour_names(text: str, members: Members, known: Sequence[KnownHonour])
     lines = [_mark_recipients(line, members) for line in re.split("[;\n]", text) if line.strip()]
     if any(line.find(UNIT) for line in lines):
         raise HonoursNotRead
-    return [name for line in lines for name in _read_names(line, known, is_set_off=False)]
+    names = [name for line in lines for name in _read_names(line, known, is_set_off=False)]
+    if not names:
+        raise HonoursNotRead
+    return names
 
 
 def _mark_recipients(line: str, members: Members) -> Sentence:

@@ -4,8 +4,6 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from models.voting.queries.write_up_plans import DECISIONS, list_due_matters
-
 from handlers.toolkit.turn import Turn
 from handlers.write_up.draft import (
     DRAFT_JSON,
@@ -23,6 +21,7 @@ from models.meetings.queries.past_meeting import (
 )
 from models.meetings.tables import is_written_up
 from models.voting.queries.write_up import find_write_up
+from models.voting.queries.write_up_plans import DECISIONS, list_due_matters
 from models.voting.rules.write_up import HallMatter, HallVote, Way, WriteUp
 
 
@@ -40,13 +39,13 @@ def load_past_meeting(turn: Turn, occasion: Occasion) -> PastMeeting:
     )
     if KEY not in turn.kept or turn.kept.get("occasion") != list(occasion):
         return _begin_draft(meeting)
+    progress = PROGRESS_JSON.validate_python(turn.kept.get(PROGRESS_KEY, {}))
+    # Her other chat has sent a version since, which this draft would silently undo.
+    if meeting.sent and meeting.sent.version_id != progress.version_id:
+        return _begin_draft(meeting)
     if PROGRESS_KEY not in turn.kept:
         return _convert_old_draft(meeting, turn.kept[KEY])
-    return replace(
-        meeting,
-        draft=DRAFT_JSON.validate_python(turn.kept[KEY]),
-        progress=PROGRESS_JSON.validate_python(turn.kept[PROGRESS_KEY]),
-    )
+    return replace(meeting, draft=DRAFT_JSON.validate_python(turn.kept[KEY]), progress=progress)
 
 
 def _begin_draft(meeting: PastMeeting) -> PastMeeting:
@@ -55,7 +54,8 @@ def _begin_draft(meeting: PastMeeting) -> PastMeeting:
     if sent := meeting.sent:
         ways = {matter: sent.draft.get_way(matter) for matter in meeting.due}
         draft = replace(sent.draft, draft_id=turn.draft_id, ways=ways)
-        return replace(meeting, draft=draft).note(is_signing_left=draft.page is None)
+        progress = Progress(sent.version_id, is_signing_left=draft.page is None)
+        return replace(meeting, draft=draft, progress=progress)
 
     if stored is None:
         start = find_planned_start(turn.session, meeting.occasion, turn.now)

@@ -4,11 +4,9 @@ from collections.abc import Iterator, Sequence
 from enum import StrEnum
 from typing import NamedTuple
 
-from models.voting.queries.write_up_plans import check_quorum
-
 from handlers.write_up.draft import PastMeeting
 from handlers.write_up.vote_answers import has_rivals
-from models.shared.refusals import UnknownButton
+from models.voting.queries.write_up_plans import check_quorum
 from models.voting.refusals import TooFewToVote
 from models.voting.rules.write_up import ELECTIONS, HallMatter, HallVote, Way
 
@@ -147,13 +145,8 @@ def find_missed_quorum(meeting: PastMeeting) -> TooFewToVote | None:
 
 
 def list_matters(meeting: PastMeeting, question: Question) -> list[HallMatter]:
-    """List the matters that a question is about: its subject, or those that lack their manner.
-
-    Raises UnknownButton.
-    """
+    """List the matters that a question is about: its subject, or those that lack their manner."""
     if question.subject != ALL:
-        if question.subject not in meeting.due:
-            raise UnknownButton
         return [HallMatter(question.subject)]
     unanswered = _list_unanswered(meeting, meeting.decided)
     if question.topic is Topic.WAY:

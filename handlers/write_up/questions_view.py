@@ -52,8 +52,8 @@ def ask_question(meeting: PastMeeting, question: Question, *, is_answered: bool 
     question, (layout, choices) = _word_question(meeting, question)
     args = (*meeting.occasion, *question)
     keep = button(meeting.turn.t("Leave it as it is"), "writeup.show", *meeting.occasion)
-    if is_answered:
-        choices = [*choices, replace(keep, role="back")]
+    if is_answered and not any(choice and choice.to == keep.to for choice in choices):
+        choices = [*choices, keep]
     screen = compose_step(meeting, layout, choices, pack("writeup.ask", *args))
     screen = replace(screen, follows_answer=True)  # the next vote often has the same figures
 
@@ -88,9 +88,7 @@ def compose_step(
     """Return a screen of a write-up, which keeps its draft. Only the page draws it again."""
     t = meeting.turn.t
     layout = replace(layout, section=t("Write up the meeting"))
-    rows = make_rows(*buttons)
-    if not any(choice and choice.role == "back" for choice in buttons):
-        rows = (*rows, make_home_row(t))
+    rows = (*make_rows(*buttons), make_home_row(t))
     return compose(layout, rows, route=route, kept=meeting.kept, is_dialog=True)
 
 

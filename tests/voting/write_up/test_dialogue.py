@@ -7,6 +7,11 @@ import pytest
 from sqlalchemy import update
 
 from bot import verify
+from bot.jobs.job_turn import make_job_turn
+from handlers.write_up import answers
+from handlers.write_up.dialogue import ask_line_again
+from handlers.write_up.loading import load_past_meeting
+from handlers.write_up.questions import Question, Topic
 from models.honours.rules.honour_plan import LEVELS
 from models.honours.tables import HonourProposal
 from models.meetings.actions.meeting import call_meeting, create_draft
@@ -19,6 +24,7 @@ from models.pledges.tables import Agreement, AgreementWord
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
 from models.shared.messaging_tables import Card
+from models.shared.refusals import UnknownButton
 from models.voting.tables import Motion
 from tests.meetings.meetings import STARTS, Gathering
 from tests.one_person.decided_states import reject_table_without_a_meeting
@@ -59,12 +65,12 @@ TO_ABSENT, TO_LEVEL, TO_RANKING, TO_OFFICES, TO_CONTENTS, TO_SIGNING, TO_READ_BA
 )
 
 
-async def begin(stage, *answers):
+async def begin(stage, *texts):
     """Return the head once she has given these answers, and her conference."""
     head = Teller(await stage.head())
     past = PastConference(stage)
     await past.wait()
-    await head.tell(*answers)
+    await head.tell(*texts)
     return head, past
 
 
@@ -166,7 +172,7 @@ async def test_a_mid_year_meeting_takes_four_messages(stage, request_):
 async def test_the_suggestions_and_the_read_back_store_nothing(stage):
     head, _ = await begin(stage, *TO_READ_BACK)
 
-    assert f"Cục Thống kê, {FLAG}: Thông qua: 7/8" in head.text
+    assert f"{FLAG}: Cục Thống kê. Thông qua. Giơ tay: đồng ý 7/7." in head.text
     assert [stage.rows(x) for x in (Presence, Motion, HonourProposal, Agreement)] == [[]] * 4
     assert not stage.rows(Period)[0].stage.is_open
     assert not stage.rows(Cluster, id=1)[0].honour_level
@@ -202,6 +208,8 @@ async def test_the_honours_of_another_authority_are_taken_by_their_names(stage):
     flag = "Cờ thi đua của Ủy ban MTTQ tỉnh"
     head, past = await begin(stage, *TO_LEVEL, flag)
     assert not head.is_offered(UNANIMOUS)
+    await head.tell("giơ tay")
+    assert "⚠️" in head.device.text
 
     await head.tell("Thống kê cờ; Kho bạc giấy khen", "Thống kê thêm tập thể lao động xuất sắc")
     await head.tell(f"[{UNANIMOUS}]", "chưa", "chưa", f"[{RECORD}]")
@@ -214,7 +222,7 @@ async def test_the_honours_of_another_authority_are_taken_by_their_names(stage):
 
 
 async def test_the_rest_means_the_units_that_she_has_not_spoken_of(stage):
-    head, past = await begin(stage, *TO_RANKING, "Cờ thi đua: Thống kê, Hải quan")
+    head, past = await begin(stage, *TO_LEVEL, "không", FLAG, "Cờ thi đua: Thống kê, Hải quan")
     assert f"Ngân hàng Nhà nước 998 · {CERTIFICATE} (gợi ý)" in head.text
 
     await head.tell("Dự trữ bằng khen, còn lại không", f"[{UNANIMOUS}]", "chưa", "chưa")
@@ -323,8 +331,35 @@ async def test_a_question_with_choices_takes_no_other_text(stage):
     head, _ = await begin(stage, *TO_OFFICES, "Kho bạc, Ngân hàng", "17")
     assert "chọn một" in head.device.text
 
-    await head.tell("phiếu giấy", "phiếu giấy", "4 đồng ý, 3 không", "ừm")
+    await head.tell("phiếu giấy", "phiếu giấy", "4 đồng ý, 3 không")
     assert "Cuộc họp đã xử lý thế nào?" in head.text
+    await head.tell("Hải quan")
+    assert "chọn một" in head.device.text
+
+
+def test_an_answer_to_a_question_that_does_not_apply_is_refused(flat):
+    past = PastConference(flat)
+    past.send(past.draft(ways={}))
+
+    def answer(session):
+        turn = make_job_turn(session, past.actor(session, past.head), flat.clock())
+        meeting = load_past_meeting(turn, past.occasion)
+        hands = answers.apply_choice(meeting, Question(Topic.WAY, "table"), "hands")
+        attempts = (
+            lambda: answers.apply_text(meeting, Question(Topic.COUNT, "table"), "7"),
+            lambda: answers.apply_text(meeting, Question(Topic.RANKING, "table"), "Kho bạc cờ"),
+            lambda: answers.apply_choice(meeting, Question(Topic.WAY, "lunch"), "hands"),
+            lambda: answers.apply_choice(meeting, Question(Topic.PLACE), "later"),
+            lambda: answers.apply_choice(meeting, Question(Topic.PLACE), "nobody"),
+            lambda: answers.apply_choice(hands, Question(Topic.COUNT, "table"), "declared"),
+            lambda: ask_line_again(turn, *past.occasion, Topic.COUNT, "table"),
+        )
+        for attempt in attempts:
+            with pytest.raises(UnknownButton):
+                attempt()
+        return answers.apply_choice(hands, Question(Topic.COUNT, "table"), "nobody").draft.hands
+
+    assert flat.do(answer) == {"table": {}}
 
 
 @pytest.mark.parametrize(
@@ -453,6 +488,16 @@ async def test_a_mistake_leads_to_the_write_up_until_she_has_done_something_else
 
     await head.tell("[Hội nghị tổng kết]")
     assert READ_BACK in head.text
+
+
+async def test_a_draft_gives_way_to_a_version_that_her_other_chat_has_sent(stage):
+    head, past = await begin(stage, *TO_READ_BACK)
+    past.send(past.draft(place="Phòng họp số 1"))
+
+    await head.tell(f"[{RECORD}]")
+
+    assert "Phòng họp số 1" in head.text
+    assert find_sent_draft(past).place == "Phòng họp số 1"
 
 
 async def test_an_unsent_draft_of_0_10_0_keeps_her_answers(stage):

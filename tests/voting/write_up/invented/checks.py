@@ -45,7 +45,7 @@ def check_read_back(text, facts):
     assert facts.place in lines["Địa điểm"]
     assert _find_units(lines["Thành phần"], facts) == facts.absent
     assert f"{len(facts.contents)} nội dung" in lines["Giao ước thi đua"]
-    assert _find_units(lines["Chữ ký"], facts) == facts.absent | facts.unsigned
+    assert _find_units(lines["Chữ ký"].splitlines()[0], facts) == facts.absent | facts.unsigned
     for unit, total in facts.totals.items():
         assert f"{unit} {total}, hạng" in lines[f.TABLE]
     _check_verdict(lines[f.TABLE].splitlines()[0], facts, f.TABLE)
