@@ -1,7 +1,6 @@
 """A ranking carries a checkpoint only if none covers its table, and a posted one stays."""
 
 import re
-from datetime import timedelta
 
 import pytest
 from sqlmodel import select
@@ -12,6 +11,7 @@ from models.scoring.actions import stage_changes
 from models.shared.messaging_tables import Letter
 from models.voting.actions.score_table_votes import lock_table, publish_table
 from models.voting.rules.motion import VotingForm
+from models.voting.rules.write_up import Way
 from tests.record.record_helpers import add, checked
 from tests.voting.deciding.vote_chats_helpers import InTelegram, InZalo
 from tests.voting.room import call_roll
@@ -125,9 +125,9 @@ async def test_a_table_that_is_agreed_anew_is_published_with_a_new_code(stage):
 async def test_a_ranking_that_a_write_up_publishes_comes_with_its_one_code(stage):
     past = await ZaloConference.prepare(stage)
     _, member, _, group = past.chats
-    past.by(stage_changes.close_and_open_table, past.way.period_id, stage.clock() + timedelta(1))
-    past.by(lock_table, past.way.period_id)
-    past.record(past.draft(ways={}))
+    past.send(past.draft(Way.AGREED))
+    await past.wait()
+    await member.choose("Đúng")
     await past.wait()
 
     assert past.row.closed_at == stage.rows(RecordEntry, kind="table-published")[0].at

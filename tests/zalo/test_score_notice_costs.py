@@ -11,7 +11,7 @@ from models.scoring.queries.score_table.published import list_open_places
 from models.scoring.tables import Period
 from models.shared.shared_reads import share_reads
 from models.voting.actions.write_up.recorder import rehearse_changes
-from models.voting.rules.write_up import HallMatter, Way
+from models.voting.rules.write_up import Way
 from tests.notifications.push_helpers import join_with_push, pushing
 from tests.scoring.score_table.agreeing_helpers import under_review
 from tests.statements import record_statements
@@ -45,14 +45,6 @@ def lower_points(way, session, place, points):
     record_agreed_points(session, way.head(session), sheet_id, "I.1.1", points, "Thiếu", now)
 
 
-async def write_up_with_unlocked_table(stage):
-    conference = PastConference(stage)
-    conference.way.open()
-    await conference.wait()
-    conference.record(conference.draft(ways=dict.fromkeys(HallMatter, Way.LATER)))
-    return conference
-
-
 @at_two_sizes
 async def test_the_notices_of_the_publication_read_the_agreed_table_once(stage, readers):
     chats = await join_without_page(stage, *UNITS[:readers])
@@ -79,24 +71,16 @@ async def test_the_pushes_of_the_publication_read_the_agreed_table_once(stage, r
 
 
 @at_two_sizes
-async def test_the_notices_of_a_write_up_rank_an_unlocked_table_once(stage, readers):
+async def test_the_notices_of_a_write_up_give_ranks_without_reading_the_table(stage, readers):
     chats = await join_without_page(stage, *UNITS[:readers])
-    conference = await write_up_with_unlocked_table(stage)
+    conference = PastConference(stage)
+    await conference.wait()
+    conference.send(conference.draft(Way.AGREED))
     with record_statements(stage.database.engine) as statements:
         await conference.wait()
 
     assert ["hạng" in chat.last for chat in chats] == [True] * readers
-    assert count_table_reads(statements) == (1, 0)
-
-
-async def test_a_notice_has_the_rank_of_a_change_that_followed_its_letter(stage):
-    [chat] = await join_without_page(stage, "Bảo hiểm xã hội")  # the last of eight
-    conference = await write_up_with_unlocked_table(stage)
-    await stage.app.letter_sender.send_due()
-    stage.do(partial(lower_points, conference.way, place=6, points="80"))
-    await conference.wait()
-
-    assert re.findall(r"hạng (\d)", "\n".join(chat.received)) == ["7"]
+    assert count_table_reads(statements) == (0, 0)
 
 
 async def test_letters_get_no_ranks_of_a_version_that_was_undone(stage):

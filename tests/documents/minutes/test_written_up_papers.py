@@ -12,7 +12,7 @@ from models.scoring.tables import Sheet
 from models.voting.actions.counting import number_count_minutes
 from models.voting.queries.minutes import count_minutes
 from models.voting.rules.motion import VotingForm
-from models.voting.rules.write_up import HallMatter, PointChange, Way
+from models.voting.rules.write_up import HallMatter, PointChange, StatedHonour, Way
 from models.voting.tables import Motion
 from tests.documents.minutes.minutes_helpers import split_annex, words
 from tests.documents.papers import VI
@@ -212,3 +212,18 @@ async def test_a_stored_agreement_gets_a_new_edition_with_the_corrected_venue(st
 
     await show(head, f"agreement.paper:{stage.rows(Agreement)[0].id}:docx")
     assert "tại Phòng họp số 1," in words(head.files[-1][1])
+
+
+async def test_the_dossier_proposes_only_the_honours_of_the_corrected_write_up(stage):
+    head = await stage.head()
+    conference = PastConference(stage)
+    first = conference.draft_contest()
+    conference.record(first)
+    second = StatedHonour(conference.units[1], "Giấy khen của Giám đốc Sở")
+    conference.record(conference.draft_contest(honours=(*first.honours[:3], second)))
+
+    await show(head, "dossier.draft:1:2026:submission")
+
+    letter = words(head.files[-1][1])
+    assert [letter.count(name) for name in conference.names[1:5]] == [2, 1, 1, 0]
+    assert "Giấy khen của Giám đốc Sở" in letter
