@@ -49,7 +49,6 @@ class SentWriteUp:
     state: WriteUpState
     by: int
     sent_at: datetime
-    applied_at: datetime | None
     applied: WriteUp | None
     """The version in force, which may be this one."""
     is_correction: bool
@@ -140,7 +139,6 @@ def read_version(session: Session, version: WriteUpVersion) -> SentWriteUp:
         state=version.state,
         by=version.by,
         sent_at=version.at,
-        applied_at=version.applied_at,
         applied=DOCUMENT_JSON.validate_python(applied.document) if applied else None,
         is_correction=any(other.applied_at for other in earlier),
         confirmed=tuple(dict.fromkeys(confirmed)),

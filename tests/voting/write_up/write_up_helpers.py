@@ -27,7 +27,7 @@ from models.voting.actions.write_up.rehearsal import rehearse_write_up
 from models.voting.actions.write_up.sending import send_write_up
 from models.voting.queries.write_up import find_write_up, list_due_versions
 from models.voting.rules.write_up import HallMatter, Sequel, SignedPage, StatedHonour, Way, WriteUp
-from models.voting.tables import Motion, ReviewSession
+from models.voting.tables import Motion, ReviewSession, WriteUpState
 from tests.documents.sample_files import picture
 from tests.honours.honour_years import edit_honours
 from tests.meetings.meetings import STARTS, Gathering
@@ -150,7 +150,7 @@ class PastConference(Gathering):
             unit_ids = awaited.intersection(strictest.unit_ids)
             self.confirm(5 if self.units[5] in unit_ids else self.units.index(min(unit_ids)))
             sent = self.sent
-        assert sent.applied_at is not None
+        assert sent.state is WriteUpState.APPLIED
         return sent.occasion.meeting_id
 
     def let_days_pass(self, days):
