@@ -17,6 +17,7 @@ from handlers.routing_tables import on
 from handlers.toolkit.i18n import translator
 from handlers.toolkit.route import get_route_name, unpack
 from handlers.toolkit.screen import Screen
+from handlers.toolkit.turn import LoginMoved
 from models.dossier.tables import Dossier
 from models.meetings.tables import Meeting
 from models.people.queries.members import map_unit_names
@@ -267,7 +268,7 @@ class LetterPlay(QuickPlay):
             return
         route, args = (payload, ()) if table == "COMMANDS" else unpack(payload)
         request = {**sent, "args": args, "kept": player.card.kept}
-        with suppress(Refusal):
+        with suppress(Refusal, LoginMoved):
             self._send(player.role, getattr(on, table)[route], request)
 
     def inspect(self, session):
