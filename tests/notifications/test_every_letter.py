@@ -64,7 +64,7 @@ UNDATED = """
     head-acts-on head-appointed meeting-checkpoint consent-overdue consent-lapsed vote-interrupted
     ballots-outnumber chair-taken chair-taken-back counts-differ
     head-lost successor-waits began-anew honours-added sheets-complete way-moved
-    written-up write-up-closed write-up-news write-up-sent
+    written-up write-up-closed write-up-news write-up-sent write-up-waits
 """
 """The letters that need not name a date."""
 
@@ -73,6 +73,7 @@ NEWS = """
     plan-moved points-agreed proxy-entered proxy-removed proxy-replaced reopening-declined replied
     seat-given stage:agreed stage:opened-table stage:published stage:reopened table-corrected
     table-swapped time-declined time-granted withdrawn write-up-closed write-up-news
+    write-up-waits
 """
 """The letters whose main button only shows what they tell, and so is never out of date."""
 ACTS = {*on.ACTS, *on.IDEMPOTENT_ACTS}
@@ -206,7 +207,8 @@ def play_earlier_write_up(play):
     open_period(play)
     play.head.press("meeting.make:1:year_end:20261215T0100Z", "meeting.call:1")
     play.wait(days=40)
-    play.unqueued = [(2, "written-up", {"meeting": 1}), (1, "write-up-closed", {"meeting": 1})]
+    params = {"meeting": 1}
+    play.unqueued = [(2, "written-up", params), (1, "write-up-closed write-up-waits", params)]
     play.database.do(close_meeting)
 
 

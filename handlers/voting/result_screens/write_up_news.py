@@ -205,7 +205,7 @@ def confirm_entered_hands(turn: Turn, meeting_id: int, stamp: str) -> Screen:
     return screen.with_notice(turn.t("✅ Confirmed. Thank you.")) if is_done else screen
 
 
-@on.letter("written-up", "write-up-closed", daytime=True)
+@on.letter("written-up", "write-up-closed", "write-up-waits", daytime=True)
 def write_meeting_letter(turn: Turn, params: Params) -> Screen:
     """Write a letter that release 0.10.0 has queued."""
     meeting = load_meeting(turn.session, turn.me, params["meeting"])

@@ -16,7 +16,7 @@ _INDEXED = ("cluster_id", "meeting_id", "remind_at", "sha256")
 
 
 def upgrade() -> None:
-    """Create the tables, and drop the waiting letters that ask to go on with a write-up."""
+    """Create the tables."""
     op.create_table(
         "writeupversion",
         sa.Column("id", sa.Integer(), nullable=False),
@@ -58,7 +58,6 @@ def upgrade() -> None:
         sa.PrimaryKeyConstraint("id", name=op.f("pk_writeupanswer")),
     )
     op.create_index(op.f("ix_writeupanswer_version_id"), "writeupanswer", ["version_id"])
-    op.execute("DELETE FROM letter WHERE kind = 'write-up-waits' AND state = 'waiting'")
 
 
 def _refer(table: str, column: str, target: str) -> sa.ForeignKeyConstraint:

@@ -163,13 +163,14 @@ async def test_its_waiting_letters_are_sent_with_their_checkpoint(stage):
         reader = past.actor(session, past.names[6]).person_id
         enqueue_letters(session, now, "written-up", "1", [reader], **params)
         enqueue_letters(session, now, "write-up-closed", "1", [me.person_id], **params)
+        enqueue_letters(session, now, "write-up-waits", "1", [me.person_id], meeting=past.id)
         enqueue_group_letter(session, now, "meeting-summary", "1", 1, **params)
 
     stage.clock.advance(timedelta(days=4, hours=-5))
     past.by(queue)
     await past.wait()
 
-    states = [stage.rows(Letter, kind=kind)[0].state for kind in ("written-up", "write-up-closed")]
-    assert states == [LetterState.SENT] * 2
+    kinds = ("written-up", "write-up-closed", "write-up-waits")
+    assert [stage.rows(Letter, kind=kind)[0].state for kind in kinds] == [LetterState.SENT] * 3
     readers = (member.received, head.received, group.posts)
     assert ["1:abcdef" in " ".join(texts) for texts in readers] == [True] * 3
