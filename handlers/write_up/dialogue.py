@@ -19,6 +19,7 @@ from handlers.write_up.questions import Question, Topic, find_next_question, lis
 from handlers.write_up.questions_view import ask_question, introduce, render_obstacle
 from handlers.write_up.read_back import render_read_back
 from handlers.write_up.vote_answers import reopen_matter
+from handlers.write_up.vote_readers import read_way
 from models.meetings.queries.past_meeting import Occasion
 from models.meetings.tables import MeetingKind
 from models.shared.name_parsing import has_title_in_name
@@ -161,6 +162,8 @@ def _is_answer(
     if _doubt_answer(turn, cluster_id, kind, year, meeting_id, topic):
         return False
     if topic is Topic.CONTENTS or (topic is Topic.CHAIR and has_title_in_name(turn.text)):
+        return True
+    if topic in (Topic.RANKING, Topic.WAY) and read_way(turn.text):
         return True
     try:
         past = load_past_meeting(turn, Occasion(cluster_id, kind, year, meeting_id))

@@ -496,7 +496,7 @@ async def test_a_draft_gives_way_to_a_version_that_her_other_chat_has_sent(stage
 
     await head.tell(f"[{RECORD}]")
 
-    assert "Phòng họp số 1" in head.text
+    assert "2. Địa điểm · Phòng họp số 1" in "".join(head.device.texts)
     assert find_sent_draft(past).place == "Phòng họp số 1"
 
 
