@@ -16,7 +16,6 @@ from handlers.toolkit.screen import (
     button,
     compose,
     join_lines,
-    join_paragraphs,
     shorten_names,
     to_plain_text,
 )
@@ -208,7 +207,7 @@ def _ask_ranking(meeting: PastMeeting, question: Question, ranking: Ranking) -> 
         and t("To change points, send: %(unit)s item 3 to 9 because …", unit=example),
     )
     lines = join_lines(*_list_ranking(meeting, ranking), *_list_changes(meeting, ranking))
-    layout = Layout(_name_matters(meeting, matters), body=join_paragraphs(lines, hints))
+    layout = Layout(_name_matters(meeting, matters), body=lines, footnote=hints)
     if HallMatter.HONOURS in matters and (ranking.tied or not ranking.honours):
         request = t("Which units were proposed, and for which honour?")
         if ranking.tied:

@@ -46,7 +46,7 @@ def pytest_addoption(parser):
     parser.addoption(
         "--seeds",
         type=parse_seeds,
-        help="the seeds of newcomers and troubled reviews: 3,7 or 3-7 or all",
+        help="the seeds of the simulations: 3,7 or 3-7 or all",
     )
 
 
