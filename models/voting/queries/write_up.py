@@ -93,6 +93,15 @@ def list_versions(session: Session, occasion: Occasion) -> Sequence[WriteUpVersi
     return session.exec(query.where(is_own).order_by(col(WriteUpVersion.id))).all()
 
 
+def list_cancelled_versions(session: Session, occasion: Occasion) -> Sequence[WriteUpVersion]:
+    """List the unapplied versions about the year's cancelled meetings of the same kind."""
+    cancelled = select(Meeting.id).where(col(Meeting.cancelled_at).is_not(None))
+    query = select(WriteUpVersion).filter_by(
+        cluster_id=occasion.cluster_id, kind=occasion.kind, year=occasion.year, applied_at=None
+    )
+    return session.exec(query.where(col(WriteUpVersion.meeting_id).in_(cancelled))).all()
+
+
 def find_applied_version(session: Session, occasion: Occasion) -> WriteUpVersion | None:
     """Find the version of a meeting's write-up that is in force."""
     versions = list_versions(session, occasion)

@@ -138,6 +138,12 @@ class Outcome:
         elected = {(vote.matter, vote.winner_id) for vote in self.votes if vote.winner_id}
         return elected.union(self.named)
 
+    def list_agreed_units(self, matters: Collection[HallMatter]) -> set[int]:
+        """List the units that get an office or an honour in these matters without a vote."""
+        honours = self.agreed_honours if HallMatter.HONOURS in matters else ()
+        named = {unit_id for matter, unit_id in self.named if matter in matters}
+        return named.union(honour.unit_id for honour in honours)
+
 
 def list_gaining_units(before: Outcome, after: Outcome) -> set[int]:
     """List the units to which a correction gives an honour, an office, points or the first rank."""

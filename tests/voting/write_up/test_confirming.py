@@ -1,7 +1,7 @@
 """Whose word a write-up needs, what an objection does, and how each wait ends."""
 
 from collections import defaultdict
-from datetime import timedelta
+from datetime import date, timedelta
 
 import pytest
 
@@ -237,6 +237,34 @@ def test_what_she_told_as_voted_becomes_unvoted_only_with_a_second_office(flat, 
     assert past.sent.state is APPLIED
 
 
+def test_a_deputy_who_gains_by_it_does_not_confirm_that_there_was_no_vote(flat):
+    past = PastConference(flat)
+    nominees = {HEAD: past.units[5:6]}
+    hands = {HEAD: dict.fromkeys(past.units[1:5], NO)}
+    past.send(past.draft(ways={HEAD: Way.HANDS}, nominees=nominees, hands=hands))
+    past.send(past.draft(ways={HEAD: Way.AGREED}, nominees=nominees))
+
+    past.confirm(5)
+    assert past.sent.state is WAITING
+
+    past.confirm(6)
+    assert past.new_offices[Office.HEAD] == past.units[5]
+
+
+async def test_cancelling_the_meeting_shakes_off_neither_a_vote_nor_an_objection(either_stage):
+    past = PastConference(either_stage)
+    past.send(past.draft(ways={HEAD: Way.HANDS}, hands={HEAD: dict.fromkeys(past.units[3:7], NO)}))
+    past.object()
+    past.by(cancel_meeting, past.id, "Không họp được")
+
+    needs = past.send(past.draft(ways={HEAD: Way.AGREED})).outcome.needs
+
+    assert [(need.role, need.may_lapse) for need in needs] == [
+        (NeedRole.WITNESS, False),
+        (NeedRole.SECOND_OFFICE, False),
+    ]
+
+
 def test_a_unit_objects_after_the_confirmation_and_the_result_stands(flat):
     past = PastConference(flat)
     past.record(past.draft(ways=ELECTED))
@@ -265,6 +293,16 @@ def test_nothing_is_applied_if_the_points_have_changed_since_the_sending(flat):
     assert map_letters(past, before) == {0: ["write-up-news"]}
     past.record()
     assert past.table_stage is Stage.PUBLISHED
+
+
+def test_a_unit_that_is_about_to_leave_holds_up_no_vote(flat):
+    past = PastConference(flat, at=ENTERED + timedelta(days=12))
+    past.leaves("Bảo hiểm", date(2026, 12, 31))
+
+    past.record(past.draft(ways=ELECTED))
+
+    assert past.new_offices[Office.HEAD] == past.units[2]
+    verify.verify(exported(flat))
 
 
 def test_the_write_up_of_a_cancelled_meeting_waits_no_longer(flat):

@@ -38,7 +38,13 @@ from models.voting.queries.conferences.programme import find_reviewed_period
 from models.voting.queries.motion import list_session_motions
 from models.voting.queries.provisional_results import list_provisional
 from models.voting.queries.signers import load_meeting_signers
-from models.voting.queries.write_up import DOCUMENT_JSON, OUTCOME_JSON, list_answers, list_versions
+from models.voting.queries.write_up import (
+    DOCUMENT_JSON,
+    OUTCOME_JSON,
+    list_answers,
+    list_cancelled_versions,
+    list_versions,
+)
 from models.voting.queries.write_up_plans import (
     check_day,
     has_settled_day,
@@ -82,7 +88,10 @@ def record_meeting(
     session = recorder.session
     versions = list_versions(session, occasion)
     applied = next((x for x in versions if x.state is WriteUpState.APPLIED), None)
-    since_applied = [version for version in versions if applied is None or version.id >= applied.id]
+    if applied:
+        earlier = [version for version in versions if version.id >= applied.id]
+    else:  # cancelling a meeting and telling it anew must not shake off what was said of it
+        earlier = [*list_cancelled_versions(session, occasion), *versions]
     due = list_due_matters(session, recorder.me, occasion, recorder.now)
     entries = Entries(
         has_called_roll=not has_settled_day(session, occasion),
@@ -94,7 +103,7 @@ def record_meeting(
             struck = strike_version(recorder, applied, draft, next(iter(confirmers.people), 0))
             entries = struck.entries
         meeting = _enter_meeting(recorder, occasion, draft, entries)
-        has_objection = any(answer.why for answer in list_answers(session, since_applied))
+        has_objection = any(answer.why for answer in list_answers(session, earlier))
         sitting = Sitting(
             recorder=recorder,
             occasion=occasion,
@@ -115,7 +124,7 @@ def record_meeting(
             obstacles.setdefault(HallMatter.HEAD, refusal)
 
     outcome = _read_outcome(sitting, agreement, obstacles)
-    _ask_about_whole(sitting, outcome, since_applied)
+    _ask_about_whole(sitting, outcome, earlier)
     entries.decisions = hash_decisions(session, meeting, draft, entries)
     outcome = replace(outcome, needs=tuple(confirmers.needs))
     return Recording(meeting, outcome, obstacles, entries, struck.ballots if struck else ())
@@ -204,8 +213,8 @@ def _ask_about_whole(sitting: Sitting, outcome: Outcome, earlier: Sequence[Write
         sitting.ask_witness()
     told = (DOCUMENT_JSON.validate_python(version.document) for version in earlier)
     once_voted = {vote.matter for document in told for vote in document.list_votes()}
-    if any(sitting.draft.get_way(matter) in (Way.AGREED, Way.LATER) for matter in once_voted):
-        confirmers.ask_second_office(())
+    if unvoted := {x for x in once_voted if sitting.draft.get_way(x) in (Way.AGREED, Way.LATER)}:
+        confirmers.ask_second_office(outcome.list_agreed_units(unvoted))
     if earlier and earlier[0].state is WriteUpState.APPLIED:
         _ask_about_correction(sitting, OUTCOME_JSON.validate_python(earlier[0].outcome), outcome)
 

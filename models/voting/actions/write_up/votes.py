@@ -2,14 +2,15 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from datetime import timedelta
 
 from models.elections.queries.election import find_elected_unit
 from models.people.actions.audit_log import log_action
 from models.people.queries.members import list_member_units
-from models.people.rules.consent import ANSWER_DAYS, ConsentKind
+from models.people.rules.consent import ConsentKind
 from models.people.tables import Cluster
 from models.shared.audit_verbs import SLIPS_ENTERED
-from models.shared.dates import compute_working_day_end, get_local_date
+from models.shared.dates import get_local_date
 from models.voting.actions.conferences.conference import draft_votes
 from models.voting.actions.conferences.voting_method import apply_manner
 from models.voting.actions.corrections.decision_guard import DEFAULT_REASONS
@@ -68,6 +69,9 @@ from models.voting.rules.voting_method import Manner
 from models.voting.rules.write_up import ELECTIONS, MOTION_KINDS, HallVote, Sequel, Way
 from models.voting.rules.write_up_outcome import Need, NeedRole, VoteOutcome
 from models.voting.tables import HandCheck, Motion, MotionState
+
+_OPEN_FOR = timedelta(minutes=5)
+"""The votes are counted at once. A longer one would be refused if a unit is about to leave."""
 
 # -- drafting -------------------------------------------------------------------------------------
 
@@ -168,7 +172,7 @@ def _open_votes(sitting: Sitting, motions: Sequence[Motion], manner: Manner) -> 
         recorder.me,
         sitting.entries.session_id,
         {motion.id: motion.version for motion in motions},
-        compute_working_day_end(now, ANSWER_DAYS),
+        now + _OPEN_FOR,
         now,
         recorder.rng,
         by_hands=manner is Manner.HANDS,
