@@ -286,7 +286,7 @@ def _enter_figures(meeting: PastMeeting, topic: Topic, vote: HallVote, text: str
     if len(candidates) > 1 or draft.get_way(vote.matter) is Way.SLIPS:
         figures = vote_readers.read_figures(text, candidates, members, meeting.count_voters(vote))
         return vote_answers.enter_figures(meeting, vote, figures)
-    earlier = draft.hands.get(vote.key, {})
+    earlier = vote_answers.get_marks(meeting, vote)
     marks = vote_readers.read_dissent(text, earlier, members, meeting.present)
     return vote_answers.enter_hands(meeting, vote, marks)
 

@@ -45,7 +45,7 @@ class Progress:
     figures: Mapping[str, Mapping[str, int]] = field(default_factory=dict)
     """Each vote's numbers by mark, while its manner, its names or some slips are unknown."""
     supporters: Mapping[str, Mapping[int, str]] = field(default_factory=dict)
-    """Each choice's marks by unit, until they agree with its figures."""
+    """Each vote's marks by unit, until they fit its figures and the attendance."""
     is_signing_left: bool = False
     """Nobody signed at the meeting, or the photo is sent later."""
 

@@ -335,13 +335,24 @@ def _ask_count(meeting: PastMeeting, question: Question, vote: HallVote) -> Word
     if meeting.draft.get_way(vote.matter) is Way.SLIPS:
         example = t("6 agree, 1 disagree, 1 invalid")
         body = t("How many slips? For example: %(example)s", example=example)
-    choices = [_offer(meeting, question, t("All agreed to this"), answers.NOBODY)]
-    if answers.list_further_approvals(meeting, vote):
-        label = t("All agreed to this and the other honours")
-        if vote.matter in ELECTIONS:
-            label = t("All agreed to both offices")
-        choices.append(_offer(meeting, question, label, answers.REST))
-    return Layout(title, body=body), choices
+    named = [*vote_answers.get_marks(meeting, vote)]
+    context = t("So far: %(units)s", units=_name_units(meeting, named)) if named else ""
+    return Layout(title, context=context, body=body), _offer_no_dissent(meeting, question, vote)
+
+
+def _offer_no_dissent(meeting: PastMeeting, question: Question, vote: HallVote) -> list[Button]:
+    """Offer that all agreed, or after a change of attendance that no further unit disagreed."""
+    t = meeting.turn.t
+    label = t("Nobody else") if vote_answers.get_marks(meeting, vote) else t("All agreed to this")
+    choices = [_offer(meeting, question, label, answers.NOBODY)]
+    further = answers.list_further_approvals(meeting, vote)
+    if not further:
+        return choices
+
+    label = t("All agreed to this and the rest")
+    if any(vote_answers.get_marks(meeting, each) for each in (vote, *further)):
+        label = t("Nobody else, here or in the other votes")
+    return [*choices, _offer(meeting, question, label, answers.REST)]
 
 
 def _ask_missing_slips(meeting: PastMeeting, question: Question, vote: HallVote) -> Wording:

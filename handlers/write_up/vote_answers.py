@@ -107,7 +107,7 @@ def _enter_candidates(
     elif meeting.draft.get_way(office) is Way.UNANIMOUS:
         meeting = meeting.amend(ways={**meeting.draft.ways, office: Way.HANDS})
     standing = {*map(mark_candidate, candidates)}
-    supporters = {x: mark for x, mark in _get_marks(meeting, vote).items() if mark in standing}
+    supporters = {x: mark for x, mark in get_marks(meeting, vote).items() if mark in standing}
     meeting = _forget_figures(meeting, [vote])
     meeting = _note_supporters(meeting, vote, {} if is_sole else supporters)
     return enter_figures(meeting, vote, figures) if figures else meeting
@@ -134,11 +134,12 @@ def _forget_figures(meeting: PastMeeting, votes: Sequence[HallVote]) -> PastMeet
 def _get_figures(meeting: PastMeeting, vote: HallVote) -> Mapping[str, int]:
     waiting = meeting.progress.figures.get(vote.key)
     return (
-        waiting or meeting.draft.slips.get(vote.key) or Counter(_get_marks(meeting, vote).values())
+        waiting or meeting.draft.slips.get(vote.key) or Counter(get_marks(meeting, vote).values())
     )
 
 
-def _get_marks(meeting: PastMeeting, vote: HallVote) -> Mapping[int, str]:
+def get_marks(meeting: PastMeeting, vote: HallVote) -> Mapping[int, str]:
+    """Return the hands that she has named in a vote, whether or not they are complete."""
     return meeting.progress.supporters.get(vote.key) or meeting.draft.hands.get(vote.key, {})
 
 
@@ -151,7 +152,7 @@ def enter_figures(meeting: PastMeeting, vote: HallVote, figures: Mapping[str, in
     way = meeting.draft.ways.get(vote.matter)
     voters = meeting.count_voters(vote)
     is_choice = len(meeting.list_candidates(vote)) > 1
-    supporters = _get_marks(meeting, vote) if is_choice else {}
+    supporters = get_marks(meeting, vote) if is_choice else {}
     meeting = _forget_figures(meeting, [vote])
     if way is Way.SLIPS and sum(figures.values()) == voters:
         slips = {mark: count for mark, count in figures.items() if count and mark != NOT_CAST}
@@ -187,16 +188,19 @@ def enter_hands(meeting: PastMeeting, vote: HallVote, marks: Mapping[int, str]) 
 
 
 def enter_no_dissent(meeting: PastMeeting, votes: Sequence[HallVote]) -> PastMeeting:
-    """Return the write-up in which all who attended were in favour in these votes."""
+    """Return the write-up in which all agreed in these votes, but for those she has named."""
     for vote in votes:
-        meeting = enter_figures(meeting, vote, {YES: meeting.count_voters(vote)})
+        if named := get_marks(meeting, vote):
+            meeting = enter_hands(meeting, vote, named)
+        else:
+            meeting = enter_figures(meeting, vote, {YES: meeting.count_voters(vote)})
     return meeting
 
 
 def list_unnamed_votes(meeting: PastMeeting, vote: HallVote) -> list[tuple[int, int]]:
     """List the candidates whose votes lack their units' names, with those votes, fewest first."""
     figures = meeting.progress.figures[vote.key]
-    named = Counter(_get_marks(meeting, vote).values())
+    named = Counter(get_marks(meeting, vote).values())
     unnamed = [
         (unit_id, figures.get(mark, 0))
         for unit_id in meeting.list_candidates(vote)
@@ -214,14 +218,14 @@ def enter_supporters(meeting: PastMeeting, vote: HallVote, unit_ids: Sequence[in
     if len(unit_ids) != votes:
         raise SupportersMiscounted(len(unit_ids), votes)
     mark = mark_candidate(candidate)
-    others = {unit_id: x for unit_id, x in _get_marks(meeting, vote).items() if x != mark}
+    others = {unit_id: x for unit_id, x in get_marks(meeting, vote).items() if x != mark}
     meeting = _note_supporters(meeting, vote, others | dict.fromkeys(unit_ids, mark))
     return _complete_supporters(meeting, vote)
 
 
 def _complete_supporters(meeting: PastMeeting, vote: HallVote) -> PastMeeting:
     """Enter a choice's hands once all are named, or the rest can only be the last candidate's."""
-    marks = dict(_get_marks(meeting, vote))
+    marks = dict(get_marks(meeting, vote))
     match list_unnamed_votes(meeting, vote):
         case []:
             return enter_hands(meeting, vote, marks)
@@ -268,8 +272,8 @@ def _fit_to_attendance(meeting: PastMeeting, before: PastMeeting, vote: HallVote
         return meeting
 
     marks = {unit_id: mark for unit_id, mark in draft.hands[vote.key].items() if unit_id in present}
-    if len(before.list_candidates(vote)) <= 1:
-        return meeting.amend(hands={**draft.hands, vote.key: marks})
-    if present <= before.present_ids:
+    if not present <= before.present_ids:  # she has not said what the other unit did
+        return _note_supporters(_forget_figures(meeting, [vote]), vote, marks)
+    if len(before.list_candidates(vote)) > 1:
         return enter_hands(meeting, vote, marks)
-    return _note_supporters(_forget_figures(meeting, [vote]), vote, marks)
+    return meeting.amend(hands={**draft.hands, vote.key: marks})

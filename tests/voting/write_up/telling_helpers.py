@@ -95,4 +95,4 @@ class ZaloTeller(Teller):
         await self.device.send(photo=content)
 
     async def _choose(self, label):
-        await reading_helpers.choose(label, lambda: self.text, self.device.send)
+        await self.device.choose(label)

@@ -461,6 +461,17 @@ async def test_a_line_that_is_asked_again_keeps_its_answer_until_she_gives_anoth
     assert stage.rows(OfficeTerm)[-1].unit_id == past.units[4]
 
 
+async def test_a_unit_that_turns_out_to_have_attended_is_not_taken_to_agree(stage):
+    head, past = await begin(stage, *TO_RANKING, f"[{DISSENT}]", "Dự trữ", "Hải quan", "[trở đi]")
+    await head.tell("chưa", "chưa", "4 Bảo hiểm có mặt")
+    assert "Đã ghi: Cục Dự trữ" in head.text
+
+    await head.tell("Bảo hiểm nữa", "[các nội dung khác]", f"[{RECORD}]")
+
+    dissent = [[*marks] for marks in find_sent_draft(past).hands.values()]
+    assert dissent == [[*past.units[6:]], [past.units[4]], [], []]
+
+
 async def test_a_new_text_of_the_agreement_keeps_the_photo(stage):
     head, past = await begin(stage, *TO_READ_BACK, "9", "1. Tiết kiệm\n2. Kỷ cương", "3. Sáng tạo")
 

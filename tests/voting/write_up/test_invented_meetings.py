@@ -70,7 +70,7 @@ class Play:
             if not self.is_applied and unit.is_offered("Đúng"):
                 assert checks.dump_rows(self.stage) == before
                 await unit.tell("[Đúng]")
-        assert self.is_applied, find_sent_write_up(self.meeting).outcome.needs
+        assert self.is_applied, "\n\n".join(unit.text for unit in self.others)
 
     async def keep_silent(self):
         """Nobody answers the write-up that was sent on a Friday."""
