@@ -36,6 +36,7 @@ from models.voting.rules.motion import NO
 from models.voting.rules.write_up import HallMatter, PointChange, StatedHonour, Way
 from models.voting.tables import Motion, WriteUpState, is_set_aside
 from tests.meetings.meetings import STARTS
+from tests.people.units_helpers import ADD, END, Units
 from tests.record.record_helpers import exported
 from tests.voting.write_up.write_up_helpers import ENTERED, FLAG_NAME, PAGE, PastConference
 
@@ -232,4 +233,22 @@ def test_after_the_terms_begin_she_corrects_the_deputy_but_no_sitting_head(flat,
         (Office.HEAD, first, last, past.units[2]),
     ]
     assert len(flat.rows(Handover)) == 1
+    verify.verify(exported(flat))
+
+
+@pytest.mark.parametrize("is_joining", [False, True])
+def test_after_a_change_of_members_the_meetings_own_units_keep_their_votes(flat, is_joining):
+    past = PastConference(flat)
+    past.record(past.draft_contest(absent=past.units[1:2]))
+    votes = past.sent.outcome.votes
+    if is_joining:
+        Units(flat).change(ADD, name="Sở Tư pháp", days=14)
+    else:
+        Units(flat).change(END, "Bảo hiểm", days=14)
+    flat.clock.set(JANUARY)
+
+    past.record(past.draft_contest(absent=past.units[1:2], place="Phòng họp số 1"))
+
+    assert (past.row.place, past.sent.outcome.votes) == ("Phòng họp số 1", votes)
+    assert (len(past.proposals), past.table_stage) == (4, Stage.PUBLISHED)
     verify.verify(exported(flat))

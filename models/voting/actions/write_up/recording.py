@@ -112,6 +112,7 @@ def record_meeting(
             confirmers=confirmers,
             entries=entries,
             present=tuple(sorted({stay.unit_id for stay in list_stays(session, meeting.id)})),
+            first_sent_on=get_local_date(versions[0].at if versions else recorder.now),
             needs_word=has_objection or applied is not None,
         )
         obstacles = _enter_matters(sitting, due)

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass, field
+from datetime import date
 
 from models.meetings.queries.past_meeting import Occasion
 from models.meetings.tables import Meeting
@@ -25,6 +26,8 @@ class Sitting:
     confirmers: Confirmers
     entries: Entries
     present: tuple[int, ...]
+    first_sent_on: date
+    """A change of members after this day stops neither the write-up nor its correction."""
     needs_word: bool
     """A witness's silence does not suffice: a unit has objected, or this is a correction."""
     votes: list[VoteOutcome] = field(default_factory=list)

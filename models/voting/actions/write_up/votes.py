@@ -159,9 +159,11 @@ def _open_votes(sitting: Sitting, motions: Sequence[Motion], manner: Manner) -> 
     session = recorder.session
     now = recorder.now
     meeting = sitting.meeting
-    # A vote's roll holds today's members.
-    then = list_member_units(session, meeting.cluster_id, get_local_date(meeting.starts_at))
-    if {unit.unit_id for unit in then} != {*sitting.confirmers.list_members()}:
+    held_on = get_local_date(meeting.starts_at)
+    # Otherwise the head could choose the voters by naming a day.
+    voters = list_member_units(session, meeting.cluster_id, held_on)
+    members = list_member_units(session, meeting.cluster_id, sitting.first_sent_on)
+    if {unit.unit_id for unit in voters} != {unit.unit_id for unit in members}:
         raise MembersChanged
 
     _declare_revotes(sitting, motions)
@@ -176,6 +178,7 @@ def _open_votes(sitting: Sitting, motions: Sequence[Motion], manner: Manner) -> 
         now,
         recorder.rng,
         by_hands=manner is Manner.HANDS,
+        members_on=held_on,
     )
 
 
