@@ -169,6 +169,12 @@ class PastMeeting:
             left.add(HallMatter.HONOURS)
         return [matter for matter in self.due if matter not in left]
 
+    @property
+    def overtaken(self) -> list[HallMatter]:
+        """The matters that she has told, and that something else has decided since."""
+        told = {*self.draft.decided, *(self.sent.draft.decided if self.sent else ())}
+        return [matter for matter in HallMatter if matter in told and matter not in self.due]
+
     def _has_fixed_table(self) -> bool:
         """Say whether the table is locked, and not merely by the write-up that she corrects."""
         applied = self.sent.applied if self.sent else None

@@ -15,6 +15,7 @@ from handlers.write_up.questions import Topic, list_lines
 from handlers.write_up.questions_view import compose_step
 from models.shared.refusals import Refusal
 from models.voting.actions.write_up.rehearsal import rehearse_write_up
+from models.voting.refusals import MatterDecided
 from models.voting.rules.write_up import HallMatter
 from models.voting.tables import WriteUpState
 
@@ -40,6 +41,8 @@ def render_read_back(meeting: PastMeeting) -> Screen:
         return _compose(meeting, replace(layout, body=_WARNING + refusal.describe(t)), None)
 
     lines = describe_lines(turn, meeting.occasion, rehearsal.outcome)
+    for matter in meeting.overtaken:
+        lines[matter] = MatterDecided().describe(t)
     for matter, obstacle in rehearsal.obstacles.items():
         lines[matter] = _WARNING + obstacle.describe(t)
     layout = _lay_out(meeting, lines)

@@ -12,6 +12,7 @@ from handlers.write_up import answers
 from handlers.write_up.dialogue import ask_line_again
 from handlers.write_up.loading import load_past_meeting
 from handlers.write_up.questions import Question, Topic
+from models.elections.actions.succession import name_successor
 from models.honours.rules.honour_plan import LEVELS
 from models.honours.tables import HonourProposal
 from models.meetings.actions.meeting import call_meeting, create_draft
@@ -653,6 +654,16 @@ async def test_the_read_back_says_why_a_matter_cannot_be_decided(stage, way, is_
 
     assert (stage.rows(Period)[0].stage, len(stage.rows(Motion))) == (Stage.REVIEW, 1)
     assert meeting.row.closed_at is not None
+
+
+async def test_the_read_back_says_that_a_told_matter_has_been_decided_meanwhile(stage):
+    head, past = await begin(stage, *TO_CONTENTS, "chưa", f"[{RECORD}]")
+    past.by(name_successor, 1, 2026, past.units[4], None)
+
+    await head.device.tap_data("writeup.show:1:year_end:2026:1")
+
+    [line] = [line for line in head.text.splitlines() if "Cụm trưởng 2027" in line]
+    assert "Nội dung này đã được quyết định ngoài bản ghi" in line
 
 
 async def test_the_halls_vote_replaces_a_rejection_once_another_unit_confirms(stage):
