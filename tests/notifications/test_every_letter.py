@@ -64,7 +64,7 @@ UNDATED = """
     head-acts-on head-appointed meeting-checkpoint consent-overdue consent-lapsed vote-interrupted
     ballots-outnumber chair-taken chair-taken-back counts-differ
     head-lost successor-waits began-anew honours-added sheets-complete way-moved
-    written-up write-up-closed write-up-news write-up-sent write-up-waits
+    ballot-results:undecided written-up write-up-closed write-up-news write-up-sent write-up-waits
 """
 """The letters that need not name a date."""
 
@@ -301,6 +301,8 @@ class LetterPlay(QuickPlay):
 
     def word(self, session, letter):
         name = f"stage:{letter.params['step']}" if letter.kind == "stage" else letter.kind
+        if name == "ballot-results" and "checkpoint" not in letter.params:
+            name = "ballot-results:undecided"  # of a poll, or of a cancelled vote
         if name in self.wordings:
             return
         turn = self.make_reader_turn(session, letter.person_id)
@@ -347,7 +349,7 @@ def test_every_letter_with_a_main_button_is_retired_or_rewritten_or_mere_news(wo
     kept_true = {*on.list_calling_letters(), *on.FOLLOW_UPS}
     with_call = {name for name, wording in wordings.items() if wording.has_call}
 
-    assert sorted(with_call - kept_true) == NEWS.split()
+    assert sorted(with_call - kept_true - {"ballot-results:undecided"}) == NEWS.split()
 
 
 def test_every_call_keeps_its_text_and_loses_its_buttons_when_its_matter_ends(wordings):
@@ -401,4 +403,5 @@ def test_a_checkpoint_comes_with_results_only(wordings):
 
     assert {"ballot-results", "meeting-checkpoint"} <= mails.keys()
     assert not mails.keys() & {"stage:closed", "stage:agreed", *DATED.split()}
+    assert "ballot-results:undecided" not in mails
     assert all(mail.count("Mã đối chiếu") == 1 for mail in mails.values())
