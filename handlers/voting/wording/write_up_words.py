@@ -78,7 +78,8 @@ def describe_lines(
 
 def _map_names(turn: Turn, outcome: Outcome) -> Names:
     unit_ids = {*outcome.present, *outcome.absent}
-    unit_ids |= {row.unit_id for row in (*outcome.ranking, *outcome.changes, *outcome.honours)}
+    for rows in (outcome.ranking, outcome.changes, outcome.honours):
+        unit_ids |= {row.unit_id for row in rows}
     unit_ids |= {unit_id for _, unit_id in outcome.named}
     for vote in outcome.votes:
         unit_ids.update([vote.honour.unit_id] if vote.honour else vote.candidates)
