@@ -40,11 +40,14 @@ from models.voting.refusals import (
     HonourNameNeeded,
     HonoursNotRead,
     HonoursTied,
+    NomineesNotRead,
+    PointsNotRead,
     SignedPageNeeded,
     SlipsNotRead,
     SupportersMiscounted,
     TooManyVotes,
     UnitsNotRead,
+    WayNotRead,
 )
 from models.voting.rules.motion import ABSTAIN, NO
 from models.voting.rules.paper_count_and_lots import BLANK, INVALID
@@ -215,10 +218,15 @@ def _describe_matters(meeting: PastMeeting, question: Question, text: str) -> Pa
 
     offices = [matter for matter in matters if matter in ELECTIONS]
     if offices and question.subject == ALL:
-        raise ChoiceNotRead
-    if offices:
-        return _enter_nominees(meeting, offices, text)
-    return _change_ranking(meeting, text)
+        raise WayNotRead
+    try:
+        if offices:
+            return _enter_nominees(meeting, offices, text)
+        return _change_ranking(meeting, text)
+    except (HonoursNotRead, NomineesNotRead, PointsNotRead) as refusal:
+        if question.topic is not Topic.OFFICES and vote_readers.mentions_way(text):
+            raise WayNotRead from refusal
+        raise
 
 
 def _correct_figures(meeting: PastMeeting, matter: HallMatter, text: str) -> PastMeeting | None:

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
+from handlers.intents.request import extract_meaningful_words
 from handlers.meetings.venues import resembles_venue
 from handlers.toolkit import on
 from handlers.toolkit.field_kinds import OwnDraft, is_name
@@ -19,7 +20,7 @@ from handlers.write_up.questions import Question, Topic, find_next_question, lis
 from handlers.write_up.questions_view import ask_question, introduce, render_obstacle
 from handlers.write_up.read_back import render_read_back
 from handlers.write_up.vote_answers import reopen_matter
-from handlers.write_up.vote_readers import read_way
+from handlers.write_up.vote_readers import read_way, tells_of_decision
 from models.meetings.queries.past_meeting import Occasion
 from models.meetings.tables import MeetingKind
 from models.shared.name_parsing import has_title_in_name
@@ -158,19 +159,30 @@ def _is_answer(
     topic: Topic,
     subject: str,
 ) -> bool:
-    """Say whether a text reads as the answer, so that it is not taken for a request."""
+    """Say whether a text is meant as the answer, so that it is not taken for a request.
+
+    What she says of votes or points is about the past meeting, even if it cannot be read.
+    """
     if _doubt_answer(turn, cluster_id, kind, year, meeting_id, topic):
-        return False
+        return tells_of_decision(turn.text, counts_approval=False)  # “đồng ý” may end the doubt
     if topic is Topic.CONTENTS or (topic is Topic.CHAIR and has_title_in_name(turn.text)):
         return True
     if topic in (Topic.RANKING, Topic.WAY) and read_way(turn.text):
         return True
+    question = Question(topic, subject)
     try:
         past = load_past_meeting(turn, Occasion(cluster_id, kind, year, meeting_id))
-        answers.apply_text(past, Question(topic, subject), turn.text)
+        if tells_of_decision(turn.text, counts_approval=True):
+            return not _is_label(turn.text, _ask(past, question))
+        answers.apply_text(past, question, turn.text)
     except Refusal as refusal:
         return isinstance(refusal, answers.REFUSED_ANSWERS)
     return True
+
+
+def _is_label(text: str, screen: Screen) -> bool:
+    words = extract_meaningful_words(text)
+    return any(words == extract_meaningful_words(x.label) for row in screen.rows for x in row)
 
 
 _ANSWER = OwnDraft(is_stored=True, doubt=_doubt_answer, claims=_is_answer)
@@ -233,8 +245,9 @@ def ask_line_again(
 
 
 def _names_line(turn: Turn) -> bool:
-    """Claim a text that begins with a line's number: “1 8h ngày 7/1” is no invitation."""
-    return readers.split_off_line_number(turn.text) is not None
+    """Claim a text that is about a line: “1 8h ngày 7/1” is no invitation."""
+    has_number = readers.split_off_line_number(turn.text) is not None
+    return has_number or tells_of_decision(turn.text, counts_approval=False)
 
 
 @on.text("writeup.line", kind=OwnDraft(is_stored=True, claims=_names_line))

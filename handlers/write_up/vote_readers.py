@@ -6,6 +6,7 @@ from itertools import groupby
 from typing import NamedTuple
 
 from handlers.intents.parsing.names import mark_units
+from handlers.intents.parsing.sentence_types import is_question
 from handlers.intents.parsing.unit_lists import HANDS, NAMES_ONLY, Listed
 from handlers.toolkit.grammar.examples import UNIT
 from handlers.toolkit.grammar.sentence import Sentence, Token
@@ -27,9 +28,15 @@ _OFFICES = {
 _WAYS = {
     Way.AGREED: "(?:thống nhất )?không biểu quyết|luân phiên|no vote|rotation",
     Way.SLIPS: "(?:bỏ )?phiếu (?:giấy|kín)|bỏ phiếu|(?:paper )?slips",
-    Way.UNANIMOUS: f"(?:giơ tay )?(?:(?:{APPROVING}) (?:hết|100)|tất cả (?:{APPROVING}))",
+    Way.UNANIMOUS: (
+        f"(?:giơ tay )?(?:(?:{APPROVING}) (?:hết|cả|100)|tất cả (?:{APPROVING}))|giơ tay nhất trí"
+    ),
     Way.HANDS: "giơ tay(?: có ý kiến khác)?|hands",
 }
+_DECIDING = (
+    "bầu|biểu quyết|phiếu|giơ tay|trúng cử|điểm|votes?|voted|voting|elect(?:ed|ion)?|slips|hands"
+    "|points?"
+)
 _ROTATION = "(?:theo )?luân phiên|(?:by )?rotation"
 _BESIDE_WAY = f"{COURTESIES}|biểu quyết(?= bằng| giơ)|bầu(?= bằng| giơ)|bằng|theo|by"
 _BESIDE_NOMINEES = "[,:]|bầu|làm|là|chọn|đơn vị|năm 20[0-9]{2}|20[0-9]{2}|với|elected|is"
@@ -55,6 +62,19 @@ def read_way(text: str) -> Way | None:
     """Read a text that only names a manner of deciding, such as “phiếu giấy”; else None."""
     sentence = Sentence.read(text).drop(_BESIDE_WAY)
     return next((way for way, words in _WAYS.items() if sentence.find(f"^(?:{words})$")), None)
+
+
+def mentions_way(text: str) -> bool:
+    """Say whether a text names a manner of deciding, whatever else it says."""
+    return bool(Sentence.read(text).find("|".join(_WAYS.values())))
+
+
+def tells_of_decision(text: str, *, counts_approval: bool) -> bool:
+    """Say whether a text speaks of votes, elections or points, and asks for no information."""
+    sentence = Sentence.read(text).drop("địa điểm|thời điểm")
+    if is_question(sentence) or sentence.find("xem|show"):
+        return False
+    return bool(sentence.find(f"{_DECIDING}|{APPROVING}" if counts_approval else _DECIDING))
 
 
 # -- nominees -------------------------------------------------------------------------------------

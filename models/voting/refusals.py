@@ -834,6 +834,13 @@ class ChoiceNotRead(Refusal):
     words = "That was not noted. Please choose one of the answers."
 
 
+class WayNotRead(Refusal):
+    words = (
+        "That was not noted. Please first send only how it was decided, such as “hands” or "
+        "“slips”. Any figures are asked for next."
+    )
+
+
 class ContentsNeeded(Refusal):
     words = "If the agreement was signed, please paste its contents."
 
@@ -876,8 +883,8 @@ class LineNotRead(Refusal):
 
 class NomineesNotRead(Refusal):
     words = (
-        "That was not noted. Please send the units by name. If several stood, say for which "
-        "office, and with how many votes: head A 4, B 3"
+        "That was not noted. Please send only the units, not yet how they were elected. If "
+        "several stood, add the office and the votes: head A 4, B 3"
     )
 
 
