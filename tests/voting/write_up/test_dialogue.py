@@ -512,6 +512,7 @@ async def test_a_draft_gives_way_to_a_version_that_her_other_chat_has_sent(stage
     assert find_sent_draft(past).place == "Phòng họp số 1"
 
 
+@pytest.mark.telegram  # it rewrites the card, and an open page keeps its own question
 async def test_an_unsent_draft_of_0_10_0_keeps_her_answers(stage):
     head, past = await begin(stage, *TO_ABSENT)
     units = past.units
