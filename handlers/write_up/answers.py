@@ -24,15 +24,14 @@ from handlers.write_up.ranking import (
 )
 from models.honours.rules.honour_plan import LEVELS
 from models.honours.rules.honours import strip_honour_prefix
-from models.meetings.rules import PLACE_LIMIT
 from models.people.queries.members import list_representatives
 from models.people.tables import Role
 from models.pledges.queries.agreement import load_first_draft
 from models.pledges.rules.agreement import read_contents
 from models.shared.refusals import DateInFuture, UnknownButton
-from models.shared.text import clean_line
 from models.voting.queries.write_up_plans import check_day
 from models.voting.refusals import (
+    ChangedItemNeeded,
     ChoiceNotRead,
     ContentsNeeded,
     DayOfOtherYear,
@@ -40,6 +39,7 @@ from models.voting.refusals import (
     HonourNameNeeded,
     HonoursNotRead,
     HonoursTied,
+    NewPointsNeeded,
     NomineesNotRead,
     PointsNotRead,
     SignedPageNeeded,
@@ -60,6 +60,7 @@ REFUSED_ANSWERS = (
     DayOfOtherYear,
     FinalPointsNeeded,
     HonourNameNeeded,
+    NewPointsNeeded,
     SupportersMiscounted,
     TooManyVotes,
 )
@@ -165,7 +166,7 @@ def _enter_detail(meeting: PastMeeting, topic: Topic, text: str) -> PastMeeting:
             check_day(turn.session, meeting.occasion, start, turn.now)
             return meeting.amend(held_at=start)
         case Topic.PLACE:
-            return meeting.amend(place=clean_line(text, PLACE_LIMIT))
+            return meeting.amend(place=readers.read_venue(text))
         case Topic.CHAIR:
             return meeting.amend(chair=readers.read_chair(text))
         case Topic.ABSENT:
@@ -223,7 +224,7 @@ def _describe_matters(meeting: PastMeeting, question: Question, text: str) -> Pa
         if offices:
             return _enter_nominees(meeting, offices, text)
         return _change_ranking(meeting, text)
-    except (HonoursNotRead, NomineesNotRead, PointsNotRead) as refusal:
+    except (ChangedItemNeeded, HonoursNotRead, NomineesNotRead, PointsNotRead) as refusal:
         if question.topic is not Topic.OFFICES and vote_readers.mentions_way(text):
             raise WayNotRead from refusal
         raise

@@ -13,6 +13,7 @@ from handlers.toolkit.screen import NO_WORDS, Screen
 from handlers.toolkit.turn import Turn
 from handlers.voting.due_decisions.words import explain_waiting, say_changed_meanwhile
 from handlers.voting.result_screens.write_up_news import show_write_up
+from handlers.voting.wording.write_up_words import name_line
 from handlers.write_up import answers, readers
 from handlers.write_up.draft import KEY, PastMeeting
 from handlers.write_up.loading import load_past_meeting
@@ -25,12 +26,13 @@ from models.meetings.queries.past_meeting import Occasion
 from models.meetings.tables import MeetingKind
 from models.shared.name_parsing import has_title_in_name
 from models.shared.refusals import Refusal, UnknownButton
+from models.shared.text import fold_text
 from models.voting.actions.write_up.sending import send_write_up
 from models.voting.queries.decision_obstacles import Obstacle, find_obstacle
 from models.voting.queries.due_decisions import ReviewState
 from models.voting.queries.write_up import is_correctable
 from models.voting.queries.write_up_plans import DECISIONS
-from models.voting.refusals import LineNotRead, OutcomeChanged
+from models.voting.refusals import LineNotRead, LineNumberNeeded, OutcomeChanged
 from models.voting.rules.write_up import ELECTIONS, HallMatter, SignedPage
 from models.voting.tables import WriteUpState
 
@@ -132,13 +134,17 @@ def _doubt_answer(
     turn: Turn, _cluster_id: int, _kind: MeetingKind, _year: int, _meeting_id: int, topic: Topic
 ) -> Markup:
     """Ask whether a text is the answer, at the questions that would take any text."""
-    if topic is Topic.PLACE and not resembles_venue(turn.text):
+    if topic is Topic.PLACE and not _is_answer_on_venue(turn.text):
         return turn.t("Is this the venue?")
     if topic is Topic.CHAIR and not _is_answer_on_chair(turn):
         return turn.t("Is this who chaired?")
     if topic is Topic.CONTENTS and not _is_answer_on_agreement(turn.text):
         return turn.t("Is this the whole text of the agreement?")
     return NO_WORDS
+
+
+def _is_answer_on_venue(text: str) -> bool:
+    return resembles_venue(text) and not readers.may_tell_more_than_venue(text)
 
 
 def _is_answer_on_chair(turn: Turn) -> bool:
@@ -163,6 +169,8 @@ def _is_answer(
 
     What she says of votes or points is about the past meeting, even if it cannot be read.
     """
+    if topic is Topic.PLACE and readers.tells_more_than_venue(turn.text):
+        return True
     if _doubt_answer(turn, cluster_id, kind, year, meeting_id, topic):
         return tells_of_decision(turn.text, counts_approval=False)  # “đồng ý” may end the doubt
     if topic is Topic.CONTENTS or (topic is Topic.CHAIR and has_title_in_name(turn.text)):
@@ -244,6 +252,16 @@ def ask_line_again(
     return _ask(*_open_line(past, Question(topic, subject)))
 
 
+def _find_labelled_line(past: PastMeeting) -> tuple[int, str] | None:
+    """Find the number and label of the line whose label begins the text: “giờ bắt đầu là 8h”."""
+    text = fold_text(past.turn.text.strip())
+    for number, line in list_lines(past).items():
+        label = name_line(line.line_key, past.cluster, past.occasion.year, past.turn.t)
+        if text.startswith(fold_text(label)):
+            return number, label
+    return None
+
+
 def _names_line(turn: Turn) -> bool:
     """Claim a text that is about a line: “1 8h ngày 7/1” is no invitation."""
     has_number = readers.split_off_line_number(turn.text) is not None
@@ -259,7 +277,8 @@ def correct_line(
     number, text = readers.split_off_line_number(turn.text) or (0, "")
     line = list_lines(past).get(number)
     if line is None:
-        raise LineNotRead
+        named = _find_labelled_line(past)
+        raise LineNumberNeeded(*named) if named else LineNotRead()
     past, question = _open_line(past, line)
     return _take_answer(past, question, text) if text else _ask(past, question)
 

@@ -1,11 +1,12 @@
 """The screen of each question of a write-up."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from markupsafe import Markup
 
 from handlers.honours.honour_words import format_honour_name
+from handlers.scoring.score_table.correcting_view import name_change
 from handlers.toolkit.layout import Layout
 from handlers.toolkit.layout_parts import make_rows
 from handlers.toolkit.navigation import make_home_row
@@ -32,7 +33,7 @@ from handlers.write_up.questions import (
     list_matters,
     list_open_offices,
 )
-from handlers.write_up.ranking import Ranking, load_ranking
+from handlers.write_up.ranking import Ranking, load_ranking, load_unchanged_table
 from models.honours.rules.honour_plan import LEVELS
 from models.people.queries.members import MemberUnit
 from models.pledges.rules.agreement import read_contents
@@ -244,18 +245,22 @@ def _name_honours(meeting: PastMeeting, ranking: Ranking, unit_id: int) -> list[
     return [*names, *(t("%(honour)s (tied)", honour=name).unescape() for name in tied)]
 
 
-def _list_changes(meeting: PastMeeting, ranking: Ranking) -> list[Markup]:
+def _list_changes(meeting: PastMeeting, ranking: Ranking) -> Iterator[Markup]:
+    if not meeting.final_draft.changes:
+        return
+    t = meeting.turn.t
     rows = {row.sheet_id: row for row in ranking.table.rows}
-    return [
-        meeting.turn.t(
-            "Changed: %(unit)s, item %(item)s, to %(points)s (%(why)s).",
-            unit=rows[change.sheet_id].short_name,
-            item=ranking.table.get_table(rows[change.sheet_id]).get_label(change.code),
-            points=change.typed,
+    old_items = {row.sheet_id: row.items for row in load_unchanged_table(meeting).rows}
+    for change in meeting.final_draft.changes:
+        row = rows[change.sheet_id]
+        label = ranking.table.get_table(row).get_label(change.code)
+        old, new = (items[change.code].final for items in (old_items[row.sheet_id], row.items))
+        yield t(
+            "Changed: %(unit)s, %(change)s (%(why)s).",
+            unit=row.short_name,
+            change=name_change(label, None, old, new, t),
             why=change.why,
         )
-        for change in meeting.final_draft.changes
-    ]
 
 
 # -- offices and manners --------------------------------------------------------------------------

@@ -1,18 +1,14 @@
 """The scores and honours as a write-up's draft would leave them, and her changes to either."""
 
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from typing import NamedTuple
 
-from models.voting.actions.write_up.rehearsal import (
-    list_suggested_honours,
-    plan_honours,
-    rehearse_table,
-)
-
 from handlers.intents.facts import Facts
-from handlers.intents.score_sentence import read_score_sentence
-from handlers.scoring.score_table.stage_changes import load_scores
+from handlers.intents.score_sentence import ItemChange, ScoreSentence, read_score_sentence
+from handlers.scoring.score_table.stage_changes import load_scores, load_unit_scores
+from handlers.toolkit.turn import Turn
 from handlers.write_up.draft import PastMeeting
 from handlers.write_up.honour_readers import REST, KnownHonour, TypedHonours
 from models.honours.actions.honour_plan import choose_honour
@@ -20,8 +16,20 @@ from models.honours.queries.honour_plan import HonourPlan, Stand
 from models.honours.rules.honour_plan import LEVELS
 from models.honours.rules.honours import strip_honour_prefix
 from models.scoring.queries.score_table.scores import ScoreTable
+from models.shared.points import ZERO
+from models.shared.refusals import WordsLeftOver
 from models.shared.text import require_reason
-from models.voting.refusals import FinalPointsNeeded, PointsNotRead
+from models.voting.actions.write_up.rehearsal import (
+    list_suggested_honours,
+    plan_honours,
+    rehearse_table,
+)
+from models.voting.refusals import (
+    ChangedItemNeeded,
+    FinalPointsNeeded,
+    NewPointsNeeded,
+    PointsNotRead,
+)
 from models.voting.rules.write_up import HallMatter, PointChange, StatedHonour
 
 
@@ -61,6 +69,13 @@ def load_ranking(meeting: PastMeeting) -> Ranking | None:
         for pick in plan.select(Stand.TIED)
     )
     return Ranking(table, plan, _replace_honours(list_suggested_honours(plan), typed, plan), tied)
+
+
+def load_unchanged_table(meeting: PastMeeting) -> ScoreTable:
+    """Rehearse the scores as they were before the meeting changed any."""
+    unchanged = replace(meeting.final_draft, changes=())
+    with rehearse_table(meeting.recorder, meeting.occasion, unchanged) as period:
+        return load_scores(meeting.turn, period)
 
 
 def _plan_honours(meeting: PastMeeting) -> HonourPlan:
@@ -129,19 +144,17 @@ def change_honours(
 def change_points(meeting: PastMeeting, text: str) -> PastMeeting:
     """Return the write-up with a change such as “Y tế mục 3 còn 9 vì …” from each line.
 
-    The points that an item had before the meeting take its change back. Raises PointsNotRead,
-    FinalPointsNeeded, and as the readers of points and reasons.
+    The points that an item had before the meeting take its change back. Raises PointsNotRead, and
+    as `_read_change` and the reader of reasons.
     """
     changes = {(change.sheet_id, change.code): change for change in meeting.draft.changes}
     unchanged = replace(meeting.final_draft, changes=())
     with rehearse_table(meeting.recorder, meeting.occasion, unchanged) as period:
         for line in filter(str.strip, text.splitlines()):
             sentence = read_score_sentence(Facts(meeting.turn), line, period.id)
-            change = sentence.read_change() if sentence else None
-            if change and change.ruling.choices:
-                raise FinalPointsNeeded
-            if sentence is None or change is None or not change.ruling.value:
+            if sentence is None:
                 raise PointsNotRead
+            change = _read_change(meeting.turn, sentence)
             sentence.refuse_further_changes()
 
             key = (sentence.opened.sheet.id, change.judged.item.code)
@@ -154,3 +167,17 @@ def change_points(meeting: PastMeeting, text: str) -> PastMeeting:
                 reason = change.ruling.reason or (changes[key].why if key in changes else "")
                 changes[key] = PointChange(*key, change.ruling.value, require_reason(reason))
     return meeting.amend(changes=tuple(changes.values()))
+
+
+def _read_change(turn: Turn, sentence: ScoreSentence) -> ItemChange:
+    """Read an item's new points. Raises ChangedItemNeeded, NewPointsNeeded, FinalPointsNeeded."""
+    item = sentence.clause.item
+    state, row = load_unit_scores(turn, sentence.opened)
+    if item is None or item.code not in row.items:
+        raise ChangedItemNeeded(row.short_name)
+    with suppress(WordsLeftOver):
+        change = sentence.read_change()
+        if change and change.ruling.value:
+            return change
+    points = turn.t.points(row.items[item.code].final or ZERO)
+    raise NewPointsNeeded(row.short_name, state.get_table(row).get_label(item.code), points)

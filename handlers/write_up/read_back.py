@@ -7,7 +7,7 @@ from markupsafe import Markup
 
 from handlers.toolkit.layout import Entry, Layout
 from handlers.toolkit.route import pack
-from handlers.toolkit.screen import Button, Screen, button
+from handlers.toolkit.screen import Button, Screen, button, join_lines
 from handlers.voting.result_screens.write_up_view import list_objections
 from handlers.voting.wording.write_up_words import describe_lines, describe_needs, name_line
 from handlers.write_up.draft import PastMeeting
@@ -89,7 +89,10 @@ def _lay_out(meeting: PastMeeting, lines: Mapping[str, Markup]) -> Layout:
     awaits_photo = meeting.takes_page and meeting.draft.page is None
     return Layout(
         meeting.recorder.title,
-        body=list_objections(turn, meeting.sent) if meeting.sent else "",
+        body=join_lines(
+            meeting.is_unchanged and t("This is what you sent. Nothing has been changed yet."),
+            meeting.sent and list_objections(turn, meeting.sent),
+        ),
         entries=tuple(entries),
         question=t(
             "To correct a line, send its number, or the number with what is right: %(number)s "

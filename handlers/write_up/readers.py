@@ -17,7 +17,7 @@ from handlers.intents.parsing.unit_lists import (
 from handlers.toolkit.grammar.dates_and_times import MEETING_HOURS
 from handlers.toolkit.grammar.sentence import Sentence
 from handlers.toolkit.steering import require_name
-from models.meetings.rules import NAME_LIMIT
+from models.meetings.rules import NAME_LIMIT, PLACE_LIMIT
 from models.people.queries.members import MemberUnit
 from models.shared.dates import (
     convert_to_local,
@@ -29,7 +29,7 @@ from models.shared.dates import (
 from models.shared.name_parsing import split_name_and_title
 from models.shared.text import clean_line
 from models.shared.vocabulary import ENDING, OPENING, PLAIN_NO, PLAIN_YES
-from models.voting.refusals import DayNeeded, SignedPageNeeded, UnitsNotRead
+from models.voting.refusals import DayNeeded, SignedPageNeeded, UnitsNotRead, VenueNotAlone
 from models.year.rules.steps import USUAL_HOUR, make_moment_at_hour
 
 Members = Sequence[MemberUnit]
@@ -52,6 +52,8 @@ _ABSENCES = Vocabulary(
 _EXCUSE = re.compile(
     r"\(?\b(?:c[óo]|kh[ôo]ng(?: c[óo])?) (?:l[ýyíi] do|ph[ée]p)\b\)?", re.IGNORECASE
 )
+_HOUR = "[0-9]{1,2}(?:[hg:][0-9]{0,2}| giờ)"
+_BESIDE_VENUE = f"(?:họp|lúc|hồi|từ) {_HOUR}|chủ trì|chaired"
 _PART_OF_DAY = "sáng|chiều"
 _NOON = time(12)
 _NUMBERED_LINE = re.compile(
@@ -111,6 +113,23 @@ def _choose_hour(known_hour: time, part_of_day: str) -> time:
     if is_morning == (known_hour < _NOON):
         return known_hour
     return USUAL_HOUR if is_morning else MEETING_HOURS["chieu"]
+
+
+def read_venue(text: str) -> str:
+    """Read a venue. Raises VenueNotAlone if the text also tells the hour or who chaired."""
+    if tells_more_than_venue(text):
+        raise VenueNotAlone
+    return clean_line(text, PLACE_LIMIT)
+
+
+def tells_more_than_venue(text: str) -> bool:
+    """Say whether a text states a meeting's hour or its chair."""
+    return bool(Sentence.read(text).drop("phòng họp").find(_BESIDE_VENUE))
+
+
+def may_tell_more_than_venue(text: str) -> bool:
+    """Say whether a text has what may be an hour or an absence, or else part of an address."""
+    return bool(Sentence.read(text).find(f"{_HOUR}|vắng|absent"))
 
 
 def separate_title(text: str) -> str:

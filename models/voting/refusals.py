@@ -873,12 +873,46 @@ class PointsNotRead(Refusal):
     )
 
 
+@dataclass(eq=False)
+class ChangedItemNeeded(Refusal):
+    unit: str
+    words = (
+        "That was not noted. To change points, please name one item by its number or name: "
+        "%(unit)s item 3 to 9 because …"
+    )
+
+
+@dataclass(eq=False)
+class NewPointsNeeded(Refusal):
+    unit: str
+    item: str
+    points: str
+    words = (
+        "That was not noted, as the new points are unclear. Before the meeting, item %(item)s had "
+        "%(points)s. Please send: %(unit)s item %(item)s to … because …"
+    )
+
+
+class VenueNotAlone(Refusal):
+    words = (
+        "That was not noted. Please send only the venue. You can correct the hour and the chair "
+        "before anything is recorded."
+    )
+
+
 class DayNeeded(Refusal):
     words = "That was not noted. Please send the day too, for example: 8:00 15/12"
 
 
 class LineNotRead(Refusal):
     words = "Nothing was changed. To correct a line, please begin with its number."
+
+
+@dataclass(eq=False)
+class LineNumberNeeded(Refusal):
+    number: int
+    line: str
+    words = "Nothing was changed. To correct “%(line)s”, send %(number)s and then what is right."
 
 
 class NomineesNotRead(Refusal):

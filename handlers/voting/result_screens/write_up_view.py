@@ -41,6 +41,7 @@ from models.voting.tables import WriteUpState
 
 OBJECTION = "write-up-objection"
 """The key under which a screen keeps a typed objection."""
+_REPLACED_SHOWN = 160
 _REASONS_ROOM = 1200
 """The characters that all objections together get on a screen."""
 
@@ -60,8 +61,13 @@ def format_lines(
     if before:
         old = describe_lines(turn, sent.occasion, before, ranked_ids)
         stated = {key: t("No longer stated.") for key in old} | dict(lines)
+        changed = {
+            key: join_lines(line, _recall_replaced(old.get(key, Markup()), line, t))
+            for key, line in stated.items()
+            if line != old.get(key)
+        }
         # A new photo, or a change in the middle of the agreement, shows in no line.
-        lines = {key: line for key, line in stated.items() if line != old.get(key)} or lines
+        lines = changed or lines
     elif keys is not None:
         lines = {key: line for key, line in lines.items() if key in keys}
     cluster = turn.session.get_one(Cluster, sent.occasion.cluster_id)
@@ -70,6 +76,14 @@ def format_lines(
         for key, line in lines.items()
     )
     return join_lines(*labelled)
+
+
+def _recall_replaced(old: Markup, new: Markup, t: Translator) -> Markup:
+    """Quote the rows of a line that its new version no longer has."""
+    replaced = join_lines(*(row for row in old.splitlines() if row not in new.splitlines()))
+    if not replaced:
+        return Markup()
+    return t("(Before this: %(old)s)", old=to_plain_text(replaced, _REPLACED_SHOWN))
 
 
 def describe_days(sent: SentWriteUp, t: Translator) -> Markup:

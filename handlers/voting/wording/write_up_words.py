@@ -117,7 +117,9 @@ def _say_agreed(t: Translator) -> Markup:
 def _describe_table(
     outcome: Outcome, names: Names, ranked_ids: Collection[int] | None, t: Translator
 ) -> Markup:
-    results = [_describe_vote(vote, names, t) for vote in _list_votes(outcome, HallMatter.TABLE)]
+    results = [
+        _describe_vote(outcome, vote, names, t) for vote in _list_votes(outcome, HallMatter.TABLE)
+    ]
     if HallMatter.TABLE in outcome.agreed:
         results.append(_say_agreed(t))
     if not results:
@@ -151,7 +153,9 @@ def _describe_honours(outcome: Outcome, names: Names, t: Translator) -> Markup:
         units[honour.name, _say_agreed(t)].append(honour.unit_id)
     for vote in outcome.votes:
         if vote.honour:
-            units[vote.honour.name, _describe_vote(vote, names, t)].append(vote.honour.unit_id)
+            units[vote.honour.name, _describe_vote(outcome, vote, names, t)].append(
+                vote.honour.unit_id
+            )
     if not units and HallMatter.HONOURS in outcome.agreed:
         return t("No unit is proposed.")
     lines = (
@@ -164,7 +168,7 @@ def _describe_honours(outcome: Outcome, names: Names, t: Translator) -> Markup:
 def _describe_office(outcome: Outcome, matter: HallMatter, names: Names, t: Translator) -> Markup:
     if unit_id := dict(outcome.named).get(matter):
         return Markup("{}. {}").format(bold(names[unit_id]), _say_agreed(t))
-    rounds = [_describe_vote(vote, names, t) for vote in _list_votes(outcome, matter)]
+    rounds = [_describe_vote(outcome, vote, names, t) for vote in _list_votes(outcome, matter)]
     if len(rounds) > 1:
         rounds = [
             t("Round %(number)s: %(result)s", number=number, result=result)
@@ -176,14 +180,14 @@ def _describe_office(outcome: Outcome, matter: HallMatter, names: Names, t: Tran
 # -- one vote -------------------------------------------------------------------------------------
 
 
-def _describe_vote(vote: VoteOutcome, names: Names, t: Translator) -> Markup:
+def _describe_vote(outcome: Outcome, vote: VoteOutcome, names: Names, t: Translator) -> Markup:
     """Give the verdict, the manner and the figures."""
     verdict = bold(_name_verdict(vote, names, t))
     if vote.is_declared:
         verdict = t("%(verdict)s, by a majority of those present", verdict=verdict)
     elif not vote.is_won and _count_best(vote) < vote.needed:
         verdict = t("%(verdict)s (%(needed)s votes needed)", verdict=verdict, needed=vote.needed)
-    figures = Markup(", ").join(_list_figures(vote, names, t))
+    figures = Markup(", ").join(_list_figures(vote, len(outcome.present), names, t))
     if vote.is_on_slips:
         return t("%(verdict)s. Slips: %(figures)s.", verdict=verdict, figures=figures)
     return t("%(verdict)s. Hands: %(figures)s.", verdict=verdict, figures=figures)
@@ -204,7 +208,7 @@ def _name_verdict(vote: VoteOutcome, names: Names, t: Translator) -> Markup:
     return t("Nobody is elected")
 
 
-def _list_figures(vote: VoteOutcome, names: Names, t: Translator) -> list[Markup]:
+def _list_figures(vote: VoteOutcome, present: int, names: Names, t: Translator) -> list[Markup]:
     """List the votes for each answer. The hands of all but the first are named."""
     counts = dict(vote.figures)
     labels: dict[str, str] = {YES: t("in favour"), NO: t("against"), ABSTAIN: t("no opinion")}
@@ -219,12 +223,21 @@ def _list_figures(vote: VoteOutcome, names: Names, t: Translator) -> list[Markup
         count = counts.get(mark, 0)
         units = [unit_id for unit_id, hand in vote.hands if (hand or BLANK) == mark]
         if mark == always_shown[0]:
-            figures.append(Markup("{} {}/{}").format(label, count, vote.cast))
+            figures.append(
+                Markup("{} {}").format(label, _describe_share(count, vote.cast, present, t))
+            )
         elif units:
             figures.append(Markup("{} {} ({})").format(label, count, _list_units(units, names)))
         elif count or mark in always_shown:
             figures.append(Markup("{} {}").format(label, count))
     return figures
+
+
+def _describe_share(count: int, cast: int, present: int, t: Translator) -> Markup:
+    """Say of what some votes are a part, since the results count them out of all units."""
+    if cast == present:
+        return t("%(count)s of the %(present)s units present", count=count, present=present)
+    return t("%(count)s of the %(cast)s units that voted", count=count, cast=cast)
 
 
 # -- the agreement, and whose word is needed ------------------------------------------------------

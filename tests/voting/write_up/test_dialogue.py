@@ -173,7 +173,7 @@ async def test_a_mid_year_meeting_takes_four_messages(stage, request_):
 async def test_the_suggestions_and_the_read_back_store_nothing(stage):
     head, _ = await begin(stage, *TO_READ_BACK)
 
-    assert f"{FLAG}: Cục Thống kê. Thông qua. Giơ tay: đồng ý 7/7." in head.text
+    assert f"{FLAG}: Cục Thống kê. Thông qua. Giơ tay: đồng ý 7/7 đơn vị có mặt." in head.text
     assert [stage.rows(x) for x in (Presence, Motion, HonourProposal, Agreement)] == [[]] * 4
     assert not stage.rows(Period)[0].stage.is_open
     assert not stage.rows(Cluster, id=1)[0].honour_level
@@ -261,7 +261,7 @@ async def test_a_second_difference_is_not_added_to_the_first(stage):
     assert "⚠️" in head.device.text
 
     await head.tell("Dự trữ mục I.1.3 còn 7", "Kho bạc mục I.1.3 trừ 1 điểm vì nộp muộn")
-    assert "thành 7 (báo cáo chậm)" in head.text.lower()
+    assert "→ 7 điểm (báo cáo chậm)" in head.text.lower()
     assert head.text.count("Sửa điểm: ") == 2
 
 
@@ -279,7 +279,7 @@ async def test_a_difference_is_not_calculated_on_an_item_that_the_appraisal_has_
     assert "số điểm cuối cùng" in head.device.text
 
     await head.tell("Dự trữ mục I.1.3 còn 3 vì báo cáo chậm")
-    assert "thành 3 (" in head.text
+    assert "→ 3 điểm (" in head.text
 
 
 @pytest.mark.telegram

@@ -1,9 +1,11 @@
 """What the head types in her own words at a write-up is read, or refused at its question."""
 
+import re
+
 import pytest
 
 from models.voting.tables import Motion
-from tests.voting.write_up.telling_helpers import SLIPS, UNANIMOUS
+from tests.voting.write_up.telling_helpers import READ_BACK, RECORD, SLIPS, UNANIMOUS
 from tests.voting.write_up.test_dialogue import TO_READ_BACK, begin, begin_in_zalo
 
 pytestmark = pytest.mark.telegram
@@ -39,3 +41,44 @@ async def test_a_typed_label_about_votes_still_chooses_its_answer(stage):
 
     assert head.is_offered(SLIPS)
     assert "Khen thưởng" not in head.text
+
+
+async def test_a_change_of_points_shows_the_old_ones_and_its_refusal_what_is_missing(stage):
+    head, _ = await begin(stage, *TO_READ_BACK[:4])
+
+    await head.tell("Dự trữ bị trừ 1 điểm mục I.1.3 vì nộp chậm")
+    old = re.search(r"mục I.1.3 được (\S+) điểm. .* mục I.1.3 còn …", head.device.text)[1]
+    await head.tell("Dự trữ trừ 1 điểm")
+    assert "số hoặc tên một mục" in head.device.text
+    await head.tell("trừ 1 điểm mục I.1.3")
+    assert "nhắn tên đơn vị, mục" in head.device.text
+    await head.tell("Dự trữ mục I.1.3 còn 2 vì nộp chậm")
+
+    assert f"I.1.3: {old} → 2 điểm (nộp chậm)" in head.text
+
+
+async def test_an_hour_or_a_chair_is_not_stored_as_part_of_the_venue(stage):
+    head, _ = await begin(stage, "họp xong rồi")
+
+    for text in ("Họp lúc 8h30 tại hội trường. Kho bạc vắng.", "Hội trường A, đ/c Hải chủ trì"):
+        await head.tell(text)
+        assert "chỉ nhắn địa điểm" in head.device.text
+    await head.tell("Hội trường tầng 3, 8h30")
+    assert "có phải địa điểm họp không" in head.text
+    await head.tell("Phòng họp 2, Sở Tài chính")
+
+    assert "Đơn vị nào vắng" in head.text
+
+
+async def test_a_correction_in_a_sentence_says_that_nothing_is_changed_and_how_to(stage):
+    head, _ = await begin(stage, *TO_READ_BACK, f"[{RECORD}]")
+
+    await head.tell("Tôi ghi nhầm cuộc họp hôm qua: cụm phó là Hải quan chứ không phải Ngân hàng")
+    assert "bot chưa sửa gì" in head.text
+    assert READ_BACK in head.text
+    await head.tell("giờ bắt đầu là 7h00")
+    assert "Muốn sửa “Giờ bắt đầu”, đồng chí nhắn số 1" in head.device.text
+    await head.tell("1 7h00")
+
+    assert "07:00" in head.text
+    assert "bot chưa sửa gì" not in head.text

@@ -22,8 +22,14 @@ async def test_in_zalo_units_object_and_confirm_and_read_only_what_was_changed(s
     past.send(draft)
     await past.wait()
 
-    assert "Thông qua. Giơ tay: đồng ý 6/7, không đồng ý 1 (Cục Dự trữ Nhà nước)." in member.last
-    assert "đa số đơn vị có mặt. Phiếu giấy: Kho bạc Nhà nước 4/7, Cục Hải quan 3." in member.last
+    assert (
+        "Thông qua. Giơ tay: đồng ý 6/7 đơn vị có mặt, không đồng ý 1 (Cục Dự trữ Nhà nước)."
+        in member.last
+    )
+    assert (
+        "đa số đơn vị có mặt. Phiếu giấy: Kho bạc Nhà nước 4/7 đơn vị có mặt, Cục Hải quan 3."
+        in member.last
+    )
     assert (QUESTION in member.last, QUESTION in absent.last, group.posts) == (True, False, [])
 
     await absent.choose("Chưa đúng")
@@ -35,6 +41,7 @@ async def test_in_zalo_units_object_and_confirm_and_read_only_what_was_changed(s
     past.send(replace(draft, draft_id="again", place="Phòng họp số 1"))
     await past.wait()
     assert ("Phòng họp số 1" in member.last, "trúng cử" in member.last) == (True, False)
+    assert f"(Trước ghi là: {draft.place})" in member.last
 
     await member.choose("Đúng")
     past.confirm()
