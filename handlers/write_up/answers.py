@@ -287,6 +287,8 @@ def _enter_figures(meeting: PastMeeting, topic: Topic, vote: HallVote, text: str
     draft = meeting.draft
     members = meeting.members
     candidates = meeting.list_candidates(vote)
+    if vote.round > 1:
+        text = vote_readers.strip_second_round(text)
     if topic is Topic.SUPPORTERS and not vote_readers.states_figures(text, members):
         unit_ids = vote_readers.read_supporters(text, members, meeting.present)
         return vote_answers.enter_supporters(meeting, vote, unit_ids)

@@ -173,9 +173,9 @@ def _is_answer(
         return True
     if _doubt_answer(turn, cluster_id, kind, year, meeting_id, topic):
         return tells_of_decision(turn.text, counts_approval=False)  # “đồng ý” may end the doubt
-    if topic is Topic.CONTENTS or (topic is Topic.CHAIR and has_title_in_name(turn.text)):
-        return True
-    if topic in (Topic.RANKING, Topic.WAY) and read_way(turn.text):
+    names_chair = topic is Topic.CHAIR and has_title_in_name(turn.text)
+    names_way = topic in (Topic.RANKING, Topic.WAY) and read_way(turn.text)
+    if topic is Topic.CONTENTS or names_chair or names_way:
         return True
     question = Question(topic, subject)
     try:

@@ -61,6 +61,8 @@ _NUMBERED_LINE = re.compile(
     re.IGNORECASE | re.DOTALL,
 )
 _LIST_ITEM = re.compile(r"\s*(?:[0-9]{1,3}\s*[.)/]|[-•*+–])\s*[^\W\d]")
+_BEFORE_VENUE = re.compile(r"^\s*(?:họp )?(?:tại|ở)\s+", re.IGNORECASE)
+_AFTER_CHAIR = re.compile(r"[\s,]+(?:là người |làm )?ch[ủu] tr[ìi][\s.]*$", re.IGNORECASE)
 _BEFORE_TITLE = re.compile(r"\s+[-–]\s+")
 
 
@@ -119,7 +121,7 @@ def read_venue(text: str) -> str:
     """Read a venue. Raises VenueNotAlone if the text also tells the hour or who chaired."""
     if tells_more_than_venue(text):
         raise VenueNotAlone
-    return clean_line(text, PLACE_LIMIT)
+    return clean_line(_BEFORE_VENUE.sub("", text), PLACE_LIMIT)
 
 
 def tells_more_than_venue(text: str) -> bool:
@@ -133,7 +135,8 @@ def may_tell_more_than_venue(text: str) -> bool:
 
 
 def separate_title(text: str) -> str:
-    """Put a comma in place of the dash in “Lê An - Giám đốc”."""
+    """Put a comma in place of the dash in “Lê An - Giám đốc”, and leave out a last “chủ trì”."""
+    text = _AFTER_CHAIR.sub("", text)
     return text if "," in text else _BEFORE_TITLE.sub(", ", text, count=1)
 
 

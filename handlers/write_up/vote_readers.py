@@ -210,6 +210,13 @@ def read_figures(
     return figures
 
 
+def strip_second_round(text: str) -> str:
+    """Return the figures of “vòng 2 Nội vụ 4, Thanh tra 2”, and any other text as it is."""
+    sentence = Sentence.read(text)
+    match = sentence.find("^(?:vòng|lần|round) (?:2|hai)")
+    return sentence.cut(sentence.locate(match)[1]).typed if match else text
+
+
 def check_figures(figures: Mapping[str, int], present: int) -> None:
     """Raise TooManyVotes if there are more votes than units that attended."""
     if sum(figures.values()) > present:

@@ -5,7 +5,13 @@ import re
 import pytest
 
 from models.voting.tables import Motion
-from tests.voting.write_up.telling_helpers import READ_BACK, RECORD, SLIPS, UNANIMOUS
+from tests.voting.write_up.telling_helpers import (
+    READ_BACK,
+    RECORD,
+    SLIPS,
+    UNANIMOUS,
+    find_sent_draft,
+)
 from tests.voting.write_up.test_dialogue import TO_READ_BACK, begin, begin_in_zalo
 
 pytestmark = pytest.mark.telegram
@@ -82,3 +88,20 @@ async def test_a_correction_in_a_sentence_says_that_nothing_is_changed_and_how_t
 
     assert "07:00" in head.text
     assert "bot chưa sửa gì" not in head.text
+
+
+async def test_a_sentence_opens_the_write_up_and_words_around_an_answer_are_not_stored(stage):
+    head, past = await begin(stage)
+    past.forget_signer()
+
+    await head.tell("Sáng nay cụm đã họp tổng kết rồi, tôi muốn nhập lại kết quả cuộc họp")
+    await head.tell("tại phòng họp số 2", "đ/c Lê Quang Hải, Giám đốc, chủ trì")
+    await head.tell(*TO_READ_BACK[2:5], "trưởng Kho bạc 3, Hải quan 3; phó Ngân hàng", f"[{SLIPS}]")
+    await head.tell("[Phiếu trắng]", "vòng 2 Kho bạc 5, Hải quan 2")
+    assert "Bot chưa ghi tin này" in head.device.text  # she has not said that it was held
+    await head.tell("[vòng 2]", "vòng 2 Kho bạc 5, Hải quan 2")
+    await head.tell(f"[{UNANIMOUS}]", "chưa", f"[{RECORD}]")
+
+    draft = find_sent_draft(past)
+    assert (draft.place, draft.chair) == ("phòng họp số 2", "Lê Quang Hải, Giám đốc")
+    assert [sorted(slips.values()) for slips in draft.slips.values()] == [[1, 3, 3], [2, 5]]

@@ -34,7 +34,7 @@ async def test_in_zalo_units_object_and_confirm_and_read_only_what_was_changed(s
 
     await absent.choose("Chưa đúng")
     await absent.send("Đơn vị tôi đến muộn, có ký giao ước")
-    await absent.choose("Gửi chủ trì")
+    await absent.choose("Gửi người ghi")
     await past.wait()
     assert "báo chưa đúng: “Đơn vị tôi đến muộn, có ký giao ước”" in head.last
 

@@ -39,7 +39,8 @@ _MEETING = f"(?:(?:cuộc |buổi )?họp|hội nghị){_KIND}"
 _HELD = (
     f"^(?:(?:cụm |khối )?(?:đã {_MEETING}(?: xong)?(?: rồi)?"
     f"|{_MEETING} (?:(?:đã )?xong(?: rồi)?|rồi))"
-    f"|ghi lại {_MEETING}|we have met|write up the meeting)$"
+    f"|(?:.*(?<!không )(?<!chưa )muốn )?(?:ghi|nhập) lại (?:kết quả )?{_MEETING}"
+    "|we have met|write up the meeting)$"
 )
 _MINUTES = f"^(?:ghi(?: lại)?|viết|lập) biên bản(?: {_MEETING}|{_KIND})$"
 _MANNERS = {
