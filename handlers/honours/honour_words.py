@@ -44,8 +44,8 @@ def format_vote_count(vote: Vote | None, t: Translator) -> Markup:
 
 
 def cite_vote(vote: Vote | None, t: Translator) -> str:
-    """Give a vote's numbers for a paper, on which only a secret vote has ballots."""
-    if vote and vote.is_open:
+    """Give a vote's numbers for a paper, which speaks only of ballots that were cast."""
+    if vote and vote.votes is not None and vote.is_base_of_units:
         return to_plain_text(
             t("%(votes)s/%(base)s units in favour", votes=vote.votes, base=vote.base)
         )

@@ -48,6 +48,7 @@ from models.record.rules import SHORT
 from models.shared.dates import get_local_date
 from models.voting.queries.minutes import CountMinutes
 from models.voting.queries.results import NamedVote, Result
+from models.voting.queries.tellers import TELLERS
 from models.voting.rules.motion import ABSTAIN, NO, YES, Base, Method, Op, VotingForm
 
 # -- one question ---------------------------------------------------------------------------------
@@ -262,7 +263,7 @@ def _list_lot_commitments(results: Sequence[Result], t: Translator) -> list[str]
 
 
 def explain_counting(
-    results: Sequence[Result], t: Translator, *, one_teller: bool = False, confirmed: bool = False
+    results: Sequence[Result], t: Translator, *, one_teller: bool = False
 ) -> list[str]:
     """Explain how the votes were counted, for each form that was used."""
     forms = {result.form for result in results}
@@ -279,10 +280,10 @@ def explain_counting(
     }
     if one_teller:
         explanations[VotingForm.PAPER] = t("Ballots on paper were counted by one teller.")
-    if confirmed:
+    if any(result.are_slips_confirmed for result in results):
         explanations[VotingForm.PAPER] = t(
             "The figures of the ballots on paper were entered after the meeting, and then "
-            "confirmed by the tellers."
+            "confirmed by units of the cluster."
         )
     return [to_paper_text(text) for form, text in explanations.items() if form in forms]
 
@@ -324,9 +325,7 @@ def build_count_minutes_paper(state: CountMinutes, t: Translator) -> Official:
     paper.say(_format_closing(state, t), before_signing=True)
     _add_signatures(paper, state, t)
     marks = [cite_checkpoint(state.checkpoint, t), *_list_lot_commitments(state.results, t)]
-    methods = explain_counting(
-        state.results, t, one_teller=len(state.tellers) == 1, confirmed=state.are_slips_confirmed
-    )
+    methods = explain_counting(state.results, t, one_teller=len(state.tellers) == 1)
     parts = [
         (t("How the votes were counted"), methods),
         (t("How the votes were entered"), list_vote_notes(state.results, t)),
@@ -341,6 +340,9 @@ def _list_details(state: CountMinutes, t: Translator) -> list[tuple[str, str]]:
     head = t("Chair of the meeting") if state.meeting_title else _name_head(state, t)
     tellers = "; ".join(describe_member(teller, t) for teller in state.tellers)
     witnesses = dict.fromkeys(result.witness for result in state.results if result.witness)
+    confirmers = dict.fromkeys(
+        unit for result in state.results if result.are_slips_confirmed for unit in result.tellers
+    )
     return [
         (t("Day of the meeting"), t.date(state.met_on))
         if state.met_on
@@ -348,9 +350,8 @@ def _list_details(state: CountMinutes, t: Translator) -> list[tuple[str, str]]:
         (t("Venue"), _name_venue(state, t)),
         (head, describe_member(state.head, t) or BLANK * 4),
         (t("Secretary of the meeting"), describe_member(state.secretary, t)),
-        (t("Figures of the ballots on paper confirmed by"), tellers)
-        if state.are_slips_confirmed
-        else (t("Tellers of the ballots on paper"), tellers),
+        (t("Tellers of the ballots on paper"), tellers),
+        (t("Figures of the ballots on paper confirmed by"), "; ".join(confirmers)),
         (t("Units that confirmed the count"), "; ".join(witnesses)),
     ]
 
@@ -396,11 +397,15 @@ def _format_closing(state: CountMinutes, t: Translator) -> str:
 
 def _add_signatures(paper: Official, state: CountMinutes, t: Translator) -> None:
     office = t("CHAIR") if state.meeting_title else _name_head(state, t).upper()
-    tellers = [
-        {"for": "", "as": to_paper_text(t("TELLER")), "name": get_real_name(teller)}
+    names = [
+        get_real_name(teller)
         for teller in state.tellers
         if teller not in (state.head, state.secretary)
     ]
+    # A write-up does not say who counted in the hall, so they write their names by hand.
+    if any(result.are_slips_confirmed for result in state.results):
+        names += [""] * TELLERS
+    tellers = [{"for": "", "as": to_paper_text(t("TELLER")), "name": name} for name in names]
     secretary = make_secretary_signer(get_real_name(state.secretary), t)
     paper.signatures([secretary, make_signer(office, state.head), *tellers])
     paper.recipients(t("Recipients:"), list_recipients(state.issuing, t))

@@ -248,9 +248,15 @@ def add_hand_count_caveats(text: str, result: Result, t: Translator) -> str:
 
 
 def _measure_votes(result: Result, key: str, t: Translator) -> dict[str, object]:
-    votes = result.count.votes.get(key, 0) if result.count else 0
+    count = result.count
+    votes = count.votes.get(key, 0) if count else 0
     size = results_words.get_base_size(result)
     share = results_words.format_percentage(votes, size, t)
+    # “6/7 phiếu” would claim a ballot that nobody cast.
+    if count and result.form is not VotingForm.OPEN and size > count.sizes.cast:
+        base = results_words.name_threshold_base(count.needs[0].base, t)
+        of_base = t("%(share)s of all %(size)s %(base)s", share=share, size=size, base=base)
+        return {"votes": format_votes(result, votes, t), "share": of_base}
     return {"votes": format_votes(result, f"{votes}/{size}", t), "share": share}
 
 

@@ -70,8 +70,8 @@ class Vote:
     base: int
     needed: int = 0
     waits: bool = False
-    is_open: bool
-    """The units voted by name or by hand, so there were no ballots."""
+    is_base_of_units: bool
+    """Its base counts units: they voted by name or by hand, or some of them cast no ballot."""
     correction: VoteCorrection | None = None
     """What has set it aside. A replaced vote has not `passed`; a withdrawn proposal's has."""
     has_lost_tie: bool
@@ -219,7 +219,7 @@ def _build_vote(motion: Motion, count: Count, key: str, base: int, *, shown: boo
         base=base,
         needed=needed,
         waits=waits,
-        is_open=motion.form is VotingForm.OPEN,
+        is_base_of_units=motion.form is VotingForm.OPEN or base > count.sizes.cast,
         has_lost_tie=not has_passed and (is_level or key in count.tied),
     )
 

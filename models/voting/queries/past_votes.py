@@ -5,6 +5,7 @@ from datetime import datetime, timedelta
 
 from sqlmodel import Session, col, select
 
+from models.voting.queries.results import find_confirmed_slips
 from models.voting.tables import (
     IS_ENTERED,
     Elector,
@@ -56,8 +57,10 @@ def list_past_votes(
         PaperCount.unit_id == unit_id, PaperCount.person_id != person_id
     )
     voted = {*session.exec(named), *session.exec(secret)}
-    witnessed = set(session.exec(witness))
-    counted = set(session.exec(teller))
+    with_count = set(session.exec(teller))
+    confirmed = find_confirmed_slips(session, with_count)
+    witnessed = confirmed.union(session.exec(witness))
+    counted = with_count - confirmed
     motions = select(Motion).where(
         Motion.cluster_id == cluster_id,
         Motion.state == MotionState.CLOSED,

@@ -406,7 +406,7 @@ def test_the_minutes_of_a_bloc_name_no_office_of_a_cluster(flat):
     conference = Conference(flat)
     conference.vote_by_hands("Thông qua quy chế")
     state = conference.end()
-    results = [SimpleNamespace(form=form) for form in VotingForm]
+    results = [SimpleNamespace(form=form, are_slips_confirmed=False) for form in VotingForm]
     text = " ".join([*split_annex(render_minutes_docx(state, VI)), *explain_counting(results, VI)])
 
     assert "Trưởng khối" in text

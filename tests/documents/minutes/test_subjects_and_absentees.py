@@ -108,7 +108,10 @@ def test_a_unit_that_is_away_from_a_paper_ballot_is_absent(flat):
         flat.do(lambda session, row=row: session.add(row))
     conference.close_early(motion)
 
-    assert "đạt 87,5%. Vắng mặt khi biểu quyết: 1 đơn vị.\n" in conference.read_minutes()[0]
+    assert (
+        "với 7 phiếu đồng ý, đạt 87,5% trên tổng số 8 đơn vị có quyền biểu quyết. "
+        "Vắng mặt khi biểu quyết: 1 đơn vị.\n"
+    ) in conference.read_minutes()[0]
 
 
 @pytest.mark.in_ci

@@ -6,14 +6,16 @@ from datetime import timedelta
 
 import pytest
 
+from models.people.tables import Person
 from models.pledges.actions.agreement import record_paper_signature
 from models.pledges.tables import Agreement, AgreementWord
 from models.scoring.tables import Sheet
 from models.voting.actions.counting import number_count_minutes
 from models.voting.queries.minutes import count_minutes
+from models.voting.queries.past_votes import list_past_votes
 from models.voting.rules.motion import VotingForm
-from models.voting.rules.write_up import HallMatter, PointChange, StatedHonour, Way
-from models.voting.tables import Motion
+from models.voting.rules.write_up import HallMatter, HallVote, PointChange, StatedHonour, Way
+from models.voting.tables import Motion, PaperCount
 from tests.documents.minutes.minutes_helpers import split_annex, words
 from tests.documents.papers import VI
 from tests.documents.rendering_helpers import render_count_minutes_docx
@@ -64,6 +66,43 @@ async def test_a_write_up_of_the_same_afternoon_prints_only_the_start(stage):
     [slips] = stage.rows(Motion, form=VotingForm.PAPER)
     await show(head, f"results.show:{slips.id}")
     assert "Đơn vị xác nhận số liệu:" in head.card
+
+
+def test_whoever_confirms_the_slips_is_not_named_as_their_teller(flat):
+    conference = PastConference(flat)
+    draft = conference.draft(slips={"deputy": {"yes": 6, "no": 1}})
+    conference.record(replace(draft, ways={**draft.ways, HallMatter.DEPUTY: Way.SLIPS}))
+    counts = flat.rows(PaperCount)
+    [other] = [count for count in counts if count.unit_id != conference.units[0]]
+    [confirmer] = flat.rows(Person, id=other.person_id)
+    unit = conference.names[conference.units.index(other.unit_id)]
+
+    counted = read_count_minutes(conference)
+    past_votes = flat.do(lambda session: list_past_votes(session, 1, other.unit_id, 0, ENTERED))
+
+    [confirmers] = re.findall(r"Đơn vị xác nhận số liệu phiếu giấy: (.*)\.", counted)
+    assert confirmers.split("; ") == [conference.names[0], unit]
+    assert confirmer.name not in counted
+    assert re.findall("(?i)người kiểm phiếu", counted) == ["NGƯỜI KIỂM PHIẾU"] * 2
+    assert {(vote.has_witnessed, vote.has_counted) for vote in past_votes} == {(True, False)}
+
+
+async def test_seven_slips_of_eight_units_are_not_printed_as_eight_ballots(stage):
+    head = await stage.head()
+    conference = PastConference(stage)
+    first = conference.draft()
+    honour = first.honours[0]
+    slips = {HallVote(HallMatter.HONOURS, honour).key: {"yes": 6, "no": 1}}
+    ways = {**first.ways, HallMatter.HONOURS: Way.SLIPS}
+    conference.record(conference.draft(honours=(honour,), slips=slips, ways=ways))
+
+    minutes = await read_minutes(head, conference.id)
+    await show(head, "dossier.draft:1:2026:report")
+
+    assert "6 phiếu đồng ý, đạt 75% trên tổng số 8 đơn vị có quyền biểu quyết (" in minutes
+    assert "7/8 đơn vị đồng ý, đạt 87,5%" in minutes
+    assert "/8 phiếu" not in minutes
+    assert "(6/8 đơn vị đồng ý)" in words(head.files[-1][1])
 
 
 async def test_a_later_write_up_keeps_the_changed_points_and_the_meetings_day(either_stage):

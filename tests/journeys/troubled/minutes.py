@@ -85,8 +85,8 @@ def _check_table(body, closing):
 
 
 def _check_votes(part, counts):
-    approvals = re.findall(r"(?:với|Đồng ý:) (\d+)/\d+ ", part)
-    choices = re.findall(rf"Xã ({NAME}): (\d+)/\d+ ", part)
+    approvals = re.findall(r"(?:với|Đồng ý:) (\d+)(?:/\d+ | phiếu)", part)
+    choices = re.findall(rf"Xã ({NAME}): (\d+)(?:/\d+ | phiếu)", part)
     shown = [count for count in counts if not (count.is_void or count.hides_figures)]
     assert sorted(map(int, approvals)) == sorted(
         count.in_favour for count in shown if not count.question.is_choice

@@ -176,7 +176,7 @@ def check_minutes(meeting, facts, *, is_corrected):
     for vote in facts.votes:
         for pattern in _list_result_patterns(facts, vote):
             assert re.search(pattern, results), results
-    figures = re.findall(r"\d+/\d+ (?:đơn vị|phiếu)", results)
+    figures = re.findall(r"\d+/\d+ (?:đơn vị|phiếu)|trên tổng số \d+ đơn vị", results)
     assert len(figures) == sum(len(facts.list_rivals(vote)) or 1 for vote in facts.votes), results
     for office in (f.HEAD, f.DEPUTY):
         title = office.removesuffix(" 2027")
@@ -187,9 +187,9 @@ def check_minutes(meeting, facts, *, is_corrected):
 def _list_result_patterns(facts, vote):
     count = facts.count(vote)
     if rivals := facts.list_rivals(vote):
-        return [rf"Xã {unit}\D*\b{count[unit]}/" for unit in rivals]
+        return [rf"Xã {unit}\D*\b{count[unit]}(?:/| phiếu,)" for unit in rivals]
     unit, _, honour = vote.partition(": ")
     subject = f"{honour} cho Xã {unit}" if honour else "bảng điểm"
     if vote in facts.nominees:
         subject = f"Xã {facts.nominees[vote][0]}"
-    return [rf"{subject}.*\b{count[f.YES]}/"]
+    return [rf"{subject}.*\b{count[f.YES]}(?:/| phiếu(?: đồng ý)?,)"]
