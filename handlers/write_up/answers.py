@@ -170,9 +170,10 @@ def _enter_detail(meeting: PastMeeting, topic: Topic, text: str) -> PastMeeting:
         case Topic.CHAIR:
             return meeting.amend(chair=readers.read_chair(text))
         case Topic.ABSENT:
-            earlier = draft.absent or ()
-            absent = readers.read_absent_units(text, earlier, meeting.members, meeting.invited)
-            return vote_answers.change_attendance(meeting, absent)
+            units = (meeting.members, meeting.invited)
+            absent = readers.read_absent_units(text, draft.absent or (), *units)
+            excused = readers.read_excused_units(text, draft.excused, *units)
+            return vote_answers.change_attendance(meeting, absent, excused)
         case Topic.CONTENTS:
             return _enter_contents(meeting, text)
     return _enter_signatures(meeting, text)

@@ -50,8 +50,14 @@ _ABSENCES = Vocabulary(
     f"{ATTENDANCE.no_exception}|{NAMES_ONLY.no_exception}",
 )
 _EXCUSE = re.compile(
-    r"\(?\b(?:c[óo]|kh[ôo]ng(?: c[óo])?) (?:l[ýyíi] do|ph[ée]p)\b\)?", re.IGNORECASE
+    r"\(?\b(?:c[óo]|(kh[ôo]ng)(?: c[óo])?) (?:l[ýyíi] do|ph[ée]p)\b\)?", re.IGNORECASE
 )
+_EXCUSED = "excused"
+_EXCUSES = Vocabulary(
+    {_EXCUSED: f"(?:(?:{ATTENDANCE.states[ABSENT]}) )?có lý do", **ATTENDANCE.states},
+    _ABSENCES.no_exception,
+)
+_LEADING_ABSENCE = re.compile(r"^\W*(?:h[ôo]m nay |ch[ỉi] )*v[ắa]ng\b(?: m[ặa]t)?", re.IGNORECASE)
 _HOUR = "[0-9]{1,2}(?:[hg:][0-9]{0,2}| giờ)"
 _BESIDE_VENUE = f"(?:họp|lúc|hồi|từ) {_HOUR}|chủ trì|chaired"
 _PART_OF_DAY = "sáng|chiều"
@@ -164,6 +170,28 @@ def read_absent_units(
     """
     named = read_unit_list(_EXCUSE.sub("", text), _ABSENCES, members, invited)
     return _amend_exceptions(earlier, named)
+
+
+def read_excused_units(
+    text: str, earlier: Collection[int], members: Members, invited: Listed
+) -> set[int]:
+    """Read who was absent “có lý do”. Units that are not named keep the `earlier` answer.
+
+    Raises UnitsNotRead, also if it is unclear whom an excuse is for.
+    """
+    named = read_unit_list(_EXCUSE.sub("", text), _ABSENCES, members, invited)
+    excused = {*earlier}.difference(named.states)
+    start = 0
+    for excuse in _EXCUSE.finditer(text):
+        names = _LEADING_ABSENCE.sub("", text[start : excuse.start()])
+        start = excuse.end()
+        if excuse[1]:  # “không phép”
+            continue
+        # “Vắng có phép: Y tế” names its units afterwards.
+        phrase = f"{names} có lý do" if names.strip() else f"có lý do {text[start:]}"
+        states = read_unit_list(phrase, _EXCUSES, members, invited).states
+        excused.update(unit_id for unit_id, state in states.items() if state == _EXCUSED)
+    return excused
 
 
 def read_unsigned_units(

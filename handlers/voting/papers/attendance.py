@@ -44,7 +44,7 @@ def add_attendance(paper: Official, state: Minutes, part: str, t: Translator) ->
     )
     _add_attendees(paper, state, t)
     if roll.absent:
-        absent = "; ".join(to_paper_text(_describe_absence(unit, t)) for unit in roll.absent)
+        absent = "; ".join(_describe_absence(unit, state.write_up, t) for unit in roll.absent)
         paper.say(t("Absent: %(units)s.", units=absent))
     paper.say(capitalise(describe_meeting_quorum(roll, t)))
     if arrivals := _list_arrivals_after_first_vote(state, t):
@@ -199,10 +199,16 @@ def _describe_break(
     return t("away %(since)s–%(until)s", since=left, until=back) if back != left else None
 
 
-def _describe_absence(unit: RollUnit, t: Translator) -> Markup:
+def _describe_absence(unit: RollUnit, write_up: WriteUpNotes | None, t: Translator) -> str:
+    """Name an absent unit. A write-up asks for no reason, so it cannot say that none was given."""
     if unit.reply is Reply.EXCUSED:
-        return t("%(unit)s (excused: %(why)s)", unit=unit.name, why=unit.why.rstrip("."))
-    return t("%(unit)s (no reason given)", unit=unit.name)
+        why = unit.why.rstrip(".")
+        return to_paper_text(t("%(unit)s (excused: %(why)s)", unit=unit.name, why=why))
+    if write_up is None:
+        return to_paper_text(t("%(unit)s (no reason given)", unit=unit.name))
+    if unit.unit_id in write_up.excused_ids:
+        return to_paper_text(t("%(unit)s (excused)", unit=unit.name))
+    return unit.name
 
 
 def describe_meeting_quorum(roll: Roll, t: Translator) -> str:

@@ -95,11 +95,15 @@ def _describe_attendance(outcome: Outcome, names: Names, t: Translator) -> Marku
     invited = len(outcome.present) + len(outcome.absent)
     if not outcome.absent:
         return t("All %(all)s units are present.", all=invited)
+    absentees = shorten_names([names[unit_id] for unit_id in outcome.absent])
     return t(
         "Present: %(present)s of %(all)s. Absent: %(units)s.",
         present=len(outcome.present),
         all=invited,
-        units=_list_units(outcome.absent, names),
+        units=Markup(", ").join(
+            t("%(unit)s (excused)", unit=name) if unit_id in outcome.excused else name
+            for unit_id, name in zip(outcome.absent, absentees, strict=True)
+        ),
     )
 
 

@@ -103,6 +103,8 @@ class WriteUp:
     chair: str = ""
     """The name, and after a comma the title; empty if the year's signer chaired."""
     absent: tuple[int, ...] | None = None
+    excused: tuple[int, ...] = ()
+    """The absent units of which she has said that they had a reason."""
     level: str = ""
     """The authority whose honours are proposed, if the cluster had not chosen one."""
     changes: tuple[PointChange, ...] = ()

@@ -98,6 +98,7 @@ class Outcome:
     chair: str
     present: tuple[int, ...]
     absent: tuple[int, ...]
+    excused: tuple[int, ...] = field(default=(), kw_only=True)
     changes: tuple[ChangedPoints, ...]
     ranking: tuple[Place, ...]
     votes: tuple[VoteOutcome, ...]

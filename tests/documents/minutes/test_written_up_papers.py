@@ -22,6 +22,7 @@ from tests.documents.rendering_helpers import render_count_minutes_docx
 from tests.meetings.meetings import STARTS
 from tests.scoring.score_table.correcting_helpers import show
 from tests.voting.deciding.deciding_helpers import order_vote
+from tests.voting.write_up.telling_helpers import RECORD, UNANIMOUS_CONFERENCE, Teller
 from tests.voting.write_up.write_up_helpers import ENTERED, PAGE, PastConference
 
 AFTERNOON = STARTS + timedelta(hours=7)
@@ -103,6 +104,22 @@ async def test_seven_slips_of_eight_units_are_not_printed_as_eight_ballots(stage
     assert "7/8 đơn vị đồng ý, đạt 87,5%" in minutes
     assert "/8 phiếu" not in minutes
     assert "(6/8 đơn vị đồng ý)" in words(head.files[-1][1])
+
+
+async def test_the_minutes_say_of_an_absence_only_what_she_has_told(stage):
+    head = await stage.head()
+    conference = PastConference(stage)
+    await conference.wait()
+    teller = Teller(head)
+    first, venue, _, *rest = UNANIMOUS_CONFERENCE
+    await teller.tell(first, venue, "Bảo hiểm có phép, Dự trữ", *rest)
+    assert re.findall(r"(Bảo hiểm|Dự trữ)[^,\n]* \(có lý do\)", teller.text) == ["Bảo hiểm"]
+    await teller.tell(f"[{RECORD}]")
+    conference.confirm()
+
+    minutes = await read_minutes(head, conference.id)
+
+    assert f"Vắng mặt: {conference.names[6]}; {conference.names[7]} (có lý do)." in minutes
 
 
 async def test_a_later_write_up_keeps_the_changed_points_and_the_meetings_day(either_stage):

@@ -45,6 +45,10 @@ def read_absent(text):
     return readers.read_absent_units(text, (5,), MEMBERS, LISTED)
 
 
+def read_excused(text):
+    return readers.read_excused_units(text, (5,), MEMBERS, LISTED)
+
+
 def read_nominees(text, offices=(HEAD, DEPUTY)):
     return vote_readers.read_nominees(text, offices, MEMBERS).candidates
 
@@ -84,6 +88,14 @@ def read_choice(text):
         (read_absent, "Tư pháp vắng có lý do", (2,)),
         (read_absent, "Tư pháp nữa", (2, 5)),
         (read_absent, "Y tế có mặt", ()),
+        (read_excused, "Tư pháp nữa", {5}),
+        (read_excused, "Tư pháp vắng có lý do", {2, 5}),
+        (read_excused, "vang tu phap co phep", {2, 5}),
+        (read_excused, "Tư pháp và Nội vụ vắng mặt có phép, Y tế vắng không phép", {2, 3}),
+        (read_excused, "Y tế vắng, Nội vụ vắng có lý do", {3}),
+        (read_excused, "Y tế không phép, Nội vụ (có phép), Tư pháp", {3}),
+        (read_excused, "Tư pháp vắng có lý do, Y tế có mặt", {2}),
+        (read_excused, "vắng có lý do: Tư pháp, Nội vụ", {2, 3, 5}),
         (read_nominees, "Tư pháp, Y tế", {HEAD: {2: None}, DEPUTY: {5: None}}),
         (read_nominees, "phó Tư pháp; trưởng Y tế", {HEAD: {5: None}, DEPUTY: {2: None}}),
         (read_nominees, "Tư pháp trưởng, Y tế phó", {HEAD: {2: None}, DEPUTY: {5: None}}),
@@ -188,8 +200,16 @@ def test_shuffled_slips_keep_their_figures_and_noise_crashes_no_reader():
     rng = Random(1)  # noqa: S311 - the same texts each time
     words = {"yes": "đồng ý", "no": "không đồng ý", "invalid": "không hợp lệ", "abstain": "trắng"}
     noise = [*words.values(), "Tư pháp", "Y tế", "trưởng", "cờ", "3", "99", ":", ",", "\n", "²"]
-    noise += ["và", "còn lại", "của", "sáng", "luân phiên", ";", "cho"]
-    every_reader = (read_start, read_absent, read_nominees, read_honours, read_dissent, read_choice)
+    noise += ["và", "còn lại", "của", "sáng", "luân phiên", ";", "cho", "có phép", "vắng"]
+    every_reader = (
+        read_start,
+        read_absent,
+        read_excused,
+        read_nominees,
+        read_honours,
+        read_dissent,
+        read_choice,
+    )
 
     for _ in range(200):
         slips = {mark: rng.randrange(2) for mark in rng.sample([*words], rng.randint(1, 4))}

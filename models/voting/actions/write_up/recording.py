@@ -262,6 +262,7 @@ def _read_outcome(
         chair=", ".join(filter(None, (signers.chair.name, signers.chair.title))),
         present=sitting.present,
         absent=tuple(sorted(unit.unit_id for unit in conference.units if not unit.stays)),
+        excused=tuple(x for x in draft.excused if x not in sitting.present),
         changes=_read_changes(sitting) if HallMatter.TABLE in decided else (),
         ranking=_read_ranking(sitting) if has_scores else (),
         votes=tuple(vote for vote in sitting.votes if vote.matter in decided),

@@ -31,6 +31,8 @@ class WriteUpNotes:
     """Units were asked about it, and none answered."""
     objections: tuple[tuple[str, str], ...] = ()
     """Each objecting unit's name and reason."""
+    excused_ids: tuple[int, ...] = ()
+    """The absent units of which it says that they had a reason."""
 
 
 def find_write_up_notes(session: Session, meeting: Meeting) -> WriteUpNotes | None:
@@ -50,6 +52,7 @@ def find_write_up_notes(session: Session, meeting: Meeting) -> WriteUpNotes | No
         entered_on,
         corrected_on,
         confirmers=tuple(names[unit_id][0] for unit_id in sent.confirmed),
+        excused_ids=sent.outcome.excused,
         is_unconfirmed=bool(sent.outcome.needs) and not sent.confirmed,
         objections=tuple((names[x.unit_id][0], x.why) for x in sent.objections),
     )
