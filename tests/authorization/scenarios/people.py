@@ -79,15 +79,15 @@ def play_seats(play):
     play.stranger.start(code)
     answers = ("join.accept:2", "join.same:2", "join.new:2:1")
     play.stranger.press(answers[0], keep=False)
-    play.other_unit.start(code)
-    play.other_unit.press(answers[2], case="unit-unconfirmed", keep=False)
+    play.leader.start(code)
+    play.leader.press(answers[2], case="unit-unconfirmed", keep=False)
     with play.preparing():
-        play.other_unit.press(answers[0])
-    play.other_unit.press(*answers[1:], keep=False)
+        play.leader.press(answers[0])
+    play.leader.press(*answers[1:], keep=False)
     play.removed.press(*answers, case="no-code", keep=False)
 
     play.edit(Invitation, 2, made_by=ROLES["head"])
-    play.other_unit.press(*answers[1:], case="heads-code", keep=False)
+    play.leader.press(*answers[1:], case="heads-code", keep=False)
 
     play.stranger.type("start.answer", "Cụm 2", keep=False)
     play.stranger.press(
