@@ -19,7 +19,7 @@ from models.honours.tables import HonourProposal, HonourState
 from models.people.queries.members import map_unit_names
 from models.people.tables import Cluster, ConsentRequest, Office
 from models.scoring.queries.progress_board import load_period_criteria
-from models.scoring.tables import Period
+from models.scoring.tables import Period, PeriodCode
 from models.shared.dates import get_local_date
 from models.shared.text import lower_article
 from models.voting.queries.criteria_changes import compare_versions
@@ -29,6 +29,7 @@ from models.voting.queries.results import load_motion_results
 from models.voting.rules.motion import read_terms
 from models.voting.rules.strictness import count_fewest_in_favour
 from models.voting.rules.tally import compute_quorum
+from models.voting.rules.write_up import ELECTIONS, HallMatter
 
 _CODES_ROOM = 600
 _NAME_ROOM = 60
@@ -272,6 +273,28 @@ def _describe_ranking(context: _Context, change: Difference) -> Iterator[Markup]
         yield t("It improves the points, rank or honour of the unit that asks for it.")
 
 
+def _describe_told_vote(context: _Context, told: Difference) -> Iterator[Markup]:
+    t = context.t
+    if told["matter"] == HallMatter.TABLE:
+        yield t(
+            "Settle the score table for %(period)s without a vote, although the head's write-up "
+            "says that the hall voted on it.",
+            period=period_name(PeriodCode(told["review"]), told["year"], t),
+        )
+        return
+
+    what = told["what"]
+    if told["matter"] in ELECTIONS:
+        cluster = context.session.get_one(Cluster, context.request.cluster_id)
+        what = office_name(Office(what), cluster.kind, t)
+    yield t(
+        "%(unit)s: %(what)s. This is without a vote, although the head's write-up says that the "
+        "hall voted.",
+        unit=context.name_unit(told["unit"]),
+        what=what,
+    )
+
+
 _WORDINGS = {
     "term": _describe_term,
     "honour": _describe_honour,
@@ -279,4 +302,5 @@ _WORDINGS = {
     "period": _describe_period,
     "table": _describe_table,
     "ranking": _describe_ranking,
+    "told": _describe_told_vote,
 }

@@ -40,6 +40,7 @@ from models.shared.dates import get_local_date
 from models.shared.years import YearKind
 from models.voting.queries.corrections import list_winners
 from models.voting.queries.score_table_votes import find_approval, find_unsettled_vote
+from models.voting.queries.told_votes import ToldVote, Unvoted, list_told_votes, list_unvoted
 from models.voting.queries.void_votes import has_asked_units
 from models.voting.queries.voted_criteria import (
     contradicts_votes,
@@ -54,7 +55,7 @@ from models.voting.rules.strictness import is_weaker
 from models.voting.tables import Motion, MotionState, ReviewSession, is_set_aside
 
 Difference = dict[str, Any]
-"""Its `kind` is `term`, `honour`, `criteria`, `period`, `table` or `ranking`."""
+"""Its `kind` is `term`, `honour`, `criteria`, `period`, `table`, `ranking` or `told`."""
 SCORE_DIFFERENCES = frozenset({"period", "table", "ranking"})
 YEARS_BACK = 2
 """Votes and periods of earlier years are not read: no office can act on them any more."""
@@ -105,6 +106,8 @@ class DecidedFacts:
     """The standing proposals without any vote, in the `honour_years`."""
     honour_years: frozenset[int]
     """The years in which a vote on an honour has been opened."""
+    told_votes: Mapping[ToldVote, set[Unvoted]]
+    """What stands without a vote, in each matter that an unapplied write-up tells as voted."""
 
     def list_changed_kinds(self, later: DecidedFacts) -> set[str]:
         """List the kinds of difference about whose matter a later reading says something else."""
@@ -113,6 +116,7 @@ class DecidedFacts:
             "honour": self.honours_as_voted != later.honours_as_voted
             or self.unvoted_honours != later.unvoted_honours,
             "criteria": self.criteria != later.criteria,
+            "told": self.told_votes != later.told_votes,
             **dict.fromkeys(SCORE_DIFFERENCES, _list_versions(self) != _list_versions(later)),
         }
         return {kind for kind, has_changed in kinds.items() if has_changed}
@@ -165,6 +169,10 @@ def read_decided_facts(
         consents=frozenset(session.exec(given)),
         unvoted_honours=unvoted_honours,
         honour_years=frozenset(honour_years),
+        told_votes={
+            told: list_unvoted(session, cluster_id, told)
+            for told in list_told_votes(session, cluster_id, since)
+        },
     )
 
 
@@ -270,7 +278,22 @@ def list_differences(
         *_compare_unvoted_honours(session, before, after),
         *_compare_criteria(session, before, after, today),
         *_compare_scores(session, me, before, after, own),
+        *_compare_told_votes(before, after),
     ]
+
+
+def _compare_told_votes(before: DecidedFacts, after: DecidedFacts) -> Iterator[Difference]:
+    for told in sorted(before.told_votes.keys() & after.told_votes.keys()):
+        for unit_id, what in sorted(after.told_votes[told] - before.told_votes[told]):
+            yield {
+                "kind": "told",
+                "year": told.year,
+                "review": told.review.value,
+                "matter": told.matter.value,
+                "unit": unit_id,
+                "what": what,
+                "gaining": [unit_id] if unit_id else [],
+            }
 
 
 def _compare_terms(

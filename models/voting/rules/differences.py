@@ -23,6 +23,7 @@ _EFFECT_KEYS = {
     ),
     "period": ("period", "version"),
     "table": ("period", "version", "is_rejected", "is_undecided", "is_publishing"),
+    "told": ("year", "review", "matter", "unit", "what"),
     "ranking": (
         "period",
         "version",

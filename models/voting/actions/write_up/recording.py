@@ -11,7 +11,7 @@ from models.meetings.actions.past_meeting import (
 )
 from models.meetings.actions.rollcall import list_stays
 from models.meetings.queries.past_meeting import Occasion
-from models.meetings.tables import Meeting
+from models.meetings.tables import REVIEWED, Meeting
 from models.people.outbox import silence_letters
 from models.people.rules.consent import ConsentKind
 from models.pledges.queries.agreement import AgreementState
@@ -38,6 +38,7 @@ from models.voting.queries.conferences.programme import find_reviewed_period
 from models.voting.queries.motion import list_session_motions
 from models.voting.queries.provisional_results import list_provisional
 from models.voting.queries.signers import load_meeting_signers
+from models.voting.queries.told_votes import list_told_votes
 from models.voting.queries.write_up import (
     DOCUMENT_JSON,
     OUTCOME_JSON,
@@ -53,7 +54,7 @@ from models.voting.queries.write_up_plans import (
 )
 from models.voting.refusals import HeadInOffice, MatterDecided, VoteAwaited
 from models.voting.rules.conference import SPOKEN_STEPS, StepProgress
-from models.voting.rules.write_up import ELECTIONS, HallMatter, Way, WriteUp
+from models.voting.rules.write_up import ELECTIONS, HallMatter, WriteUp
 from models.voting.rules.write_up_outcome import (
     ChangedPoints,
     Entries,
@@ -212,9 +213,7 @@ def _ask_about_whole(sitting: Sitting, outcome: Outcome, earlier: Sequence[Write
     confirmers = sitting.confirmers
     if outcome.agreed:
         sitting.ask_witness()
-    told = (DOCUMENT_JSON.validate_python(version.document) for version in earlier)
-    once_voted = {vote.matter for document in told for vote in document.list_votes()}
-    if unvoted := {x for x in once_voted if sitting.draft.get_way(x) in (Way.AGREED, Way.LATER)}:
+    if unvoted := _list_no_longer_voted(sitting, outcome, earlier):
         confirmers.ask_second_office(outcome.list_agreed_units(unvoted))
     if earlier and earlier[0].state is WriteUpState.APPLIED:
         _ask_about_correction(sitting, OUTCOME_JSON.validate_python(earlier[0].outcome), outcome)
@@ -224,6 +223,19 @@ def _ask_about_whole(sitting: Sitting, outcome: Outcome, earlier: Sequence[Write
         # The turn of an office that confirms is guarded, and would ask for yet another one.
         giver, *_ = confirmers.ask(need).values()
         confirmers.store_consent(giver, ConsentKind.DECISION, {"meeting": sitting.meeting.id})
+
+
+def _list_no_longer_voted(
+    sitting: Sitting, outcome: Outcome, earlier: Sequence[WriteUpVersion]
+) -> set[HallMatter]:
+    """List the matters without a vote that were told as voted, here or of another meeting."""
+    cluster_id, kind, year, _ = sitting.occasion
+    documents = (DOCUMENT_JSON.validate_python(version.document) for version in earlier)
+    once_voted = {vote.matter for document in documents for vote in document.list_votes()}
+    for told in list_told_votes(sitting.recorder.session, cluster_id, year):
+        if (told.year, told.review) == (year, REVIEWED.get(kind)) and told.matter in outcome.agreed:
+            once_voted.add(told.matter)
+    return once_voted - {vote.matter for vote in sitting.draft.list_votes()}
 
 
 def _ask_about_correction(sitting: Sitting, before: Outcome, after: Outcome) -> None:

@@ -43,5 +43,7 @@ class Sitting:
         cluster_ids = [self.occasion.cluster_id]
         try:
             keep_decisions(recorder.session, recorder.me, cluster_ids, recorder.now, work)
-        except DecisionDiffers:
-            raise VotedOtherwise from None
+        except DecisionDiffers as refusal:
+            if any(difference["kind"] != "told" for difference in refusal.differences):
+                raise VotedOtherwise from None
+            work()  # a second office is asked about the whole write-up
