@@ -388,8 +388,12 @@ def split_programme(programme: str) -> list[str]:
 
 def _add_write_up(paper: Official, notes: WriteUpNotes, t: Translator) -> None:
     paper.say(describe_write_up(notes, t))
-    for unit, why in notes.objections:
-        paper.say(t("%(unit)s objects to the write-up: “%(why)s”.", unit=unit, why=why.rstrip(".")))
+    for unit, objection in notes.objections:
+        said = {"unit": unit, "why": objection.why.rstrip(".")}
+        if objection.is_earlier:
+            paper.say(t("%(unit)s objected to an earlier version: “%(why)s”.", **said))
+        else:
+            paper.say(t("%(unit)s objects to the write-up: “%(why)s”.", **said))
 
 
 def _add_ending(paper: Official, state: Minutes, later: Sequence[str], t: Translator) -> None:

@@ -31,7 +31,6 @@ from models.pledges.queries.agreement import AgreementState, load_agreement, may
 from models.record.queries import ChainHead
 from models.voting.queries.write_up import (
     SentWriteUp,
-    is_awaited,
     is_correctable,
     list_answering_units,
 )
@@ -108,16 +107,16 @@ def _name_state(turn: Turn, sent: SentWriteUp) -> Status:
 
 
 def list_objections(turn: Turn, sent: SentWriteUp) -> Markup:
-    """Quote each unit that objects to a version."""
+    """Quote each unit that objects to a version, or has objected to an earlier one."""
     names = map_unit_names(turn.session, [x.unit_id for x in sent.objections], turn.today)
-    lines = (
-        turn.t(
-            "%(unit)s says that it is not right: “%(why)s”",
-            unit=names[objection.unit_id][1],
-            why=to_plain_text(objection.why, _REASONS_ROOM // len(sent.objections)),
-        )
-        for objection in sent.objections
-    )
+    lines = []
+    for objection in sent.objections:
+        why = to_plain_text(objection.why, _REASONS_ROOM // len(sent.objections))
+        said = {"unit": names[objection.unit_id][1], "why": why}
+        if objection.is_earlier:
+            lines.append(turn.t("%(unit)s objected to an earlier version: “%(why)s”.", **said))
+        else:
+            lines.append(turn.t("%(unit)s says that it is not right: “%(why)s”", **said))
     return join_lines(*lines)
 
 
@@ -139,7 +138,8 @@ def render_notice(
     t = turn.t
     own = list_own_unit_ids(turn.me, sent.occasion.cluster_id)
     is_open = sent.state is not WriteUpState.REPLACED and is_correctable(turn.session, sent)
-    is_asked = is_open and is_awaited(turn.session, turn.me, sent, turn.now)
+    answering = list_answering_units(turn.session, turn.me, sent)
+    is_asked = is_open and not answering.isdisjoint(sent.list_asked_units(turn.now))
     has_hands = any(not vote.is_on_slips for vote in sent.outcome.votes)
     has_attended = not own.isdisjoint(sent.outcome.present)
     body = join_paragraphs(
@@ -160,7 +160,7 @@ def render_notice(
         footnote=describe_checkpoint(checkpoint, turn.today, t),
         question=t("Is that what you saw in the hall?") if is_asked else "",
     )
-    may_object = is_open and list_answering_units(turn.session, turn.me, sent)
+    may_object = is_open and answering
     shows_part = before is not None or sent.state is WriteUpState.REPLACED
     rows = make_rows(
         is_asked and button(t("That is right"), "writeup.right", sent.version_id, style="primary"),
@@ -249,7 +249,8 @@ def _explain_state(turn: Turn, sent: SentWriteUp) -> Markup:
     if sent.state is WriteUpState.APPLIED:
         return join_lines(
             t("Everything is recorded, and the minutes are ready."),
-            sent.objections and t("They print an objection until you correct what it is about."),
+            sent.objections
+            and t("They print an objection until its unit confirms a corrected version."),
         )
     if sent.state is WriteUpState.REPLACED or not is_correctable(turn.session, sent):
         return Markup()

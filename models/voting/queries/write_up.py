@@ -35,6 +35,8 @@ class Objection(NamedTuple):
 
     unit_id: int
     why: str
+    is_earlier: bool
+    """It was made to an earlier version, which said something else."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -55,7 +57,7 @@ class SentWriteUp:
     """An earlier version had been applied."""
     confirmed: tuple[int, ...]
     objections: tuple[Objection, ...]
-    """Also those to earlier versions that said the same, unless the unit has confirmed since."""
+    """Also those to earlier versions, unless the unit has confirmed since."""
 
     @property
     def answer_by(self) -> datetime:
@@ -74,6 +76,13 @@ class SentWriteUp:
             return set()
         units = (x.list_units(is_overdue=now > self.answer_by) for x in self.list_open_needs(now))
         return set[int]().union(*units).difference(self.confirmed)
+
+    def list_asked_units(self, now: datetime) -> set[int]:
+        """List the awaited units, and those that can end an earlier objection by confirming."""
+        if self.state not in (WriteUpState.WAITING, WriteUpState.APPLIED):
+            return set()
+        objectors = {objection.unit_id for objection in self.objections if objection.is_earlier}
+        return self.list_awaited_units(now) | objectors.difference(self.confirmed)
 
 
 def get_occasion(version: WriteUpVersion) -> Occasion:
@@ -134,8 +143,11 @@ def read_version(session: Session, version: WriteUpVersion) -> SentWriteUp:
     versions = list_versions(session, occasion)
     earlier = [other for other in versions if other.id < version.id]
     outcome = OUTCOME_JSON.validate_python(version.outcome)
-    alike = [other for other in earlier if OUTCOME_JSON.validate_python(other.outcome) == outcome]
-    answers = list_answers(session, [*alike, version])
+    answered = [*earlier, version]
+    if occasion.kind is not MeetingKind.THEMATIC:
+        answered += [x for x in list_cancelled_versions(session, occasion) if x.id < version.id]
+    alike_ids = {x.id for x in answered if OUTCOME_JSON.validate_python(x.outcome) == outcome}
+    answers = list_answers(session, answered)
     last_words = {answer.unit_id: answer for answer in answers}
     confirmed = (x.unit_id for x in answers if x.version_id == version.id and not x.why)
     applied = next((other for other in versions if other.state is WriteUpState.APPLIED), None)
@@ -151,7 +163,11 @@ def read_version(session: Session, version: WriteUpVersion) -> SentWriteUp:
         applied=DOCUMENT_JSON.validate_python(applied.document) if applied else None,
         is_correction=any(other.applied_at for other in earlier),
         confirmed=tuple(dict.fromkeys(confirmed)),
-        objections=tuple(Objection(x.unit_id, x.why) for x in last_words.values() if x.why),
+        objections=tuple(
+            Objection(answer.unit_id, answer.why, is_earlier=answer.version_id not in alike_ids)
+            for answer in last_words.values()
+            if answer.why
+        ),
     )
 
 

@@ -38,6 +38,7 @@ from models.voting.tables import Motion, WriteUpState, is_set_aside
 from tests.meetings.meetings import STARTS
 from tests.people.units_helpers import ADD, END, Units
 from tests.record.record_helpers import exported
+from tests.voting.write_up.invented.checks import read_minutes
 from tests.voting.write_up.write_up_helpers import ENTERED, FLAG_NAME, PAGE, PastConference
 
 TABLE, HONOURS, HEAD, DEPUTY = HallMatter
@@ -140,6 +141,35 @@ def test_a_meeting_that_decided_nothing_is_corrected_at_once_with_its_signatures
 
     assert {stay.unit_id for stay in flat.rows(Presence)} == {*past.units[:7]}
     assert {word.unit_id for word in flat.rows(AgreementWord)} == {*past.units[:7]}
+
+
+async def test_an_objection_stays_in_the_minutes_until_its_unit_confirms_a_later_version(stage):
+    objector = await stage.joins("Bảo hiểm")
+    past = PastConference(stage)
+    past.record(draft_offices(past))
+    past.object(7, "Đơn vị tôi có dự")
+
+    past.record(replace(draft_offices(past), place="Phòng họp số 1"))
+    body, _ = read_minutes(past)
+    assert "đã không nhất trí với bản ghi trước: “Đơn vị tôi có dự”" in body
+
+    past.record(replace(draft_offices(past), absent=()))
+    await objector.tap_data(f"writeup.sent:1:year_end:2026:{past.id}")
+    await objector.tap("Đúng", message_id=objector.card_id)
+    body, _ = read_minutes(past)
+    assert "Đơn vị tôi có dự" not in body
+
+
+def test_an_objection_to_an_earlier_version_does_not_use_up_the_right_to_stop_one(flat):
+    past = PastConference(flat)
+    past.send(draft_offices(past))
+    past.object()
+    past.send(draft_offices(past, deputy=4))
+
+    past.object()
+
+    assert past.sent.state is WriteUpState.OBJECTED
+    assert [objection.is_earlier for objection in past.sent.objections] == [False]
 
 
 # -- scores and honours ---------------------------------------------------------------------------

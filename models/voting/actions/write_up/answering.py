@@ -31,20 +31,21 @@ REMINDED_FOR = timedelta(days=60)
 def confirm_write_up(recorder: Recorder, version_id: int) -> None:
     """Confirm a version for the actor's unit, in every role that the unit can fill.
 
-    Who: anybody of a unit whose word it waits for. Does: applies it if that was the last word
-    needed. A second time changes nothing. Refuses: NotYourCluster, NotForYou, WriteUpReplaced,
-    CorrectionTooLate, NothingToConfirm.
+    Who: anybody of a unit whose word it waits for, or that has objected to an earlier version.
+    Does: ends that objection; applies the version if that was the last word needed. A second time
+    changes nothing. Refuses: NotYourCluster, NotForYou, WriteUpReplaced, CorrectionTooLate,
+    NothingToConfirm.
     """
     session = recorder.session
     me = recorder.me
     version, sent, own = _lock_for_answer(session, me, version_id)
     if own.intersection(sent.confirmed):
         return
-    awaited = own & sent.list_awaited_units(recorder.now)
-    if not awaited:
+    asked = own & sent.list_awaited_units(recorder.now) or own & sent.list_asked_units(recorder.now)
+    if not asked:
         raise NothingToConfirm
 
-    _add_answer(session, me, version, min(awaited), "", recorder.now)
+    _add_answer(session, me, version, min(asked), "", recorder.now)
     apply_if_confirmed(recorder, version, told=me.person_id)
 
 
@@ -60,7 +61,7 @@ def object_to_write_up(
     """
     version, sent, own = _lock_for_answer(session, me, version_id)
     reason = require_reason(why)
-    earlier = [objection.why for objection in sent.objections if objection.unit_id in own]
+    earlier = [x.why for x in sent.objections if x.unit_id in own and not x.is_earlier]
     if reason in earlier:
         return
 

@@ -114,7 +114,7 @@ def _record_as_sent(recorder: Recorder, version: WriteUpVersion, sent: SentWrite
 def _write_into_record(recorder: Recorder, sent: SentWriteUp, recording: Recording) -> None:
     session = recorder.session
     meeting = recording.meeting
-    objectors = [objection.unit_id for objection in sent.objections]
+    objectors = [objection.unit_id for objection in sent.objections if not objection.is_earlier]
     codes = map_unit_codes(session, [*sent.confirmed, *objectors])
     facts = {
         "session": recording.entries.session_id,

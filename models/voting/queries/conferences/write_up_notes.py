@@ -12,6 +12,7 @@ from models.shared.dates import get_local_date
 from models.voting.queries.write_up import (
     CORRECTED,
     WRITTEN_UP,
+    Objection,
     find_applied_version,
     list_entry_times,
     read_version,
@@ -29,8 +30,8 @@ class WriteUpNotes:
     """The units that have confirmed the version in force."""
     is_unconfirmed: bool = False
     """Units were asked about it, and none answered."""
-    objections: tuple[tuple[str, str], ...] = ()
-    """Each objecting unit's name and reason."""
+    objections: tuple[tuple[str, Objection], ...] = ()
+    """Each objection, after its unit's name."""
     excused_ids: tuple[int, ...] = ()
     """The absent units of which it says that they had a reason."""
 
@@ -54,7 +55,7 @@ def find_write_up_notes(session: Session, meeting: Meeting) -> WriteUpNotes | No
         confirmers=tuple(names[unit_id][0] for unit_id in sent.confirmed),
         excused_ids=sent.outcome.excused,
         is_unconfirmed=bool(sent.outcome.needs) and not sent.confirmed,
-        objections=tuple((names[x.unit_id][0], x.why) for x in sent.objections),
+        objections=tuple((names[x.unit_id][0], x) for x in sent.objections),
     )
 
 
