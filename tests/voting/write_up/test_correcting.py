@@ -9,7 +9,7 @@ from bot import verify
 from models.elections.tables import Handover
 from models.honours.actions.honours import forward_proposals
 from models.meetings.tables import Presence
-from models.people.tables import Office, OfficeTerm
+from models.people.tables import Office, OfficeTerm, Person
 from models.pledges.actions.agreement import record_paper_signature
 from models.pledges.tables import Agreement, AgreementWord
 from models.record.actions import append_entry
@@ -34,7 +34,7 @@ from models.voting.refusals import (
 )
 from models.voting.rules.motion import NO
 from models.voting.rules.write_up import HallMatter, PointChange, StatedHonour, Way
-from models.voting.tables import Motion, WriteUpState, is_set_aside
+from models.voting.tables import Motion, OpenVote, WriteUpState, is_set_aside
 from tests.meetings.meetings import STARTS
 from tests.people.units_helpers import ADD, END, Units
 from tests.record.record_helpers import exported
@@ -263,6 +263,24 @@ def test_after_the_terms_begin_she_corrects_the_deputy_but_no_sitting_head(flat,
         (Office.HEAD, first, last, past.units[2]),
     ]
     assert len(flat.rows(Handover)) == 1
+    verify.verify(exported(flat))
+
+
+def test_the_annex_names_the_new_head_only_for_the_hand_that_she_has_corrected(flat):
+    past = PastConference(flat)
+    ways = {TABLE: Way.HANDS, HEAD: Way.AGREED}
+    past.record(past.draft(ways={**ways, TABLE: Way.UNANIMOUS}))
+    [first] = {vote.person_id for vote in flat.rows(OpenVote)}
+    flat.clock.set(JANUARY + timedelta(days=120))
+    past.head = past.names[2]
+
+    past.record(past.draft(ways=ways, hands={TABLE: {past.units[6]: NO}}))
+
+    hands = flat.rows(OpenVote, motion_id=past.motions[0].id)
+    assert [hand.unit_id for hand in hands if hand.person_id != first] == [past.units[6]]
+    _, annex = read_minutes(past)
+    [name] = [person.name for person in flat.rows(Person, id=first)]
+    assert name in annex
     verify.verify(exported(flat))
 
 

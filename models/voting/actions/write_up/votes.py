@@ -4,6 +4,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import timedelta
 
+from sqlmodel import col, select
+
 from models.elections.queries.election import find_elected_unit
 from models.people.actions.audit_log import log_action
 from models.people.queries.members import list_member_units
@@ -30,6 +32,7 @@ from models.voting.queries.show_of_hands import WITNESSED
 from models.voting.queries.tellers import count_tellers_needed, find_teller_units
 from models.voting.queries.voted_criteria import describe_lowering
 from models.voting.queries.witnessing import load_hand_list
+from models.voting.queries.write_up import DOCUMENT_JSON, list_versions
 from models.voting.queries.write_up_plans import (
     build_hall_terms,
     check_quorum,
@@ -68,7 +71,7 @@ from models.voting.rules.usual_motions import MotionDraft
 from models.voting.rules.voting_method import Manner
 from models.voting.rules.write_up import ELECTIONS, MOTION_KINDS, HallVote, Sequel, Way
 from models.voting.rules.write_up_outcome import Need, NeedRole, VoteOutcome
-from models.voting.tables import HandCheck, Motion, MotionState
+from models.voting.tables import HandCheck, Motion, MotionState, OpenVote
 
 _OPEN_FOR = timedelta(minutes=5)
 """The votes are counted at once. A longer one would be refused if a unit is about to leave."""
@@ -151,6 +154,7 @@ def count_votes(sitting: Sitting, motions: Mapping[HallVote, Motion]) -> None:
             entitled = len(list_roll(recorder.session, motion.id))
             cast = sum(draft.slips[vote.key].values()) if is_on_slips else len(sitting.present) - 1
             raise TooFewToVote(cast, compute_quorum(read_terms(motion.terms).quorum, entitled))
+        _credit_hands(sitting, vote, motion)
     sitting.votes += [_read_outcome(sitting, vote, motion) for vote, motion in motions.items()]
 
 
@@ -220,6 +224,30 @@ def _enter_hands(sitting: Sitting, motion: Motion, hands: Mapping[int, str]) -> 
         check.witness_unit_id = unit_id
         log_action(session, witness, motion.cluster_id, f"motion:{motion.id}", WITNESSED, now)
     session.add(check)
+
+
+def _credit_hands(sitting: Sitting, vote: HallVote, motion: Motion) -> None:
+    """Let the papers name who first told each hand, since a successor may correct the write-up.
+
+    The record has been written by now, and names the unit that has entered this version.
+    """
+    session = sitting.recorder.session
+    versions = list_versions(session, sitting.occasion)
+    if all(version.by == sitting.recorder.me.person_id for version in versions):
+        return
+
+    query = select(OpenVote).filter_by(motion_id=motion.id).where(col(OpenVote.hand).is_not(None))
+    uncredited = {row.unit_id: row for row in session.exec(query)}
+    hands = sitting.draft.get_hands(vote)
+    for version in versions:
+        told = DOCUMENT_JSON.validate_python(version.document)
+        if vote not in told.list_votes() or told.get_way(vote.matter) is Way.SLIPS:
+            continue
+        if told.nominees.get(vote.matter) != sitting.draft.nominees.get(vote.matter):
+            continue
+        for unit_id in uncredited.keys() - set(told.absent or ()):
+            if told.get_hands(vote).get(unit_id, YES) == hands.get(unit_id, YES):
+                uncredited.pop(unit_id).person_id = version.by
 
 
 def _enter_slips(sitting: Sitting, motion: Motion, slips: Mapping[str, int]) -> None:
