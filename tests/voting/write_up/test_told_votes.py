@@ -52,7 +52,8 @@ async def test_naming_the_loser_of_a_told_election_takes_a_second_office(either_
     tell_lost_election(past)
     past.object()
 
-    await presses(head, f"handover.name:1:2026:{past.units[2]}")
+    await presses(head, f"handover.successor:1:2026:{past.units[2]}")
+    await head.tap("🏛 Ghi nhận")
 
     await past.wait()
     assert sees(deputy, "dù chủ trì đã ghi là cuộc họp có biểu quyết")
