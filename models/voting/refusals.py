@@ -783,7 +783,8 @@ class CorrectionTooLate(Refusal):
 class ChangedSinceWriteUp(Refusal):
     words = (
         "The scores, honours, offices or agreement have been changed since this meeting was "
-        "recorded. Telling it again would undo that, so it can no longer be corrected."
+        "recorded. Telling it again would undo that, so only its venue, hour and chair can be "
+        "corrected here."
     )
 
 

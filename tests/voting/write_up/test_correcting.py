@@ -144,6 +144,7 @@ def test_a_meeting_that_decided_nothing_is_corrected_at_once_with_its_signatures
 
 
 async def test_an_objection_stays_in_the_minutes_until_its_unit_confirms_a_later_version(stage):
+    await stage.head()
     objector = await stage.joins("Bảo hiểm")
     past = PastConference(stage)
     past.record(draft_offices(past))
@@ -154,8 +155,8 @@ async def test_an_objection_stays_in_the_minutes_until_its_unit_confirms_a_later
     assert "đã không nhất trí với bản ghi trước: “Đơn vị tôi có dự”" in body
 
     past.record(replace(draft_offices(past), absent=()))
-    await objector.tap_data(f"writeup.sent:1:year_end:2026:{past.id}")
-    await objector.tap("Đúng", message_id=objector.card_id)
+    await past.wait()
+    await objector.tap("Đúng")
     body, _ = read_minutes(past)
     assert "Đơn vị tôi có dự" not in body
 
@@ -229,6 +230,30 @@ def test_a_later_correction_of_points_is_not_undone_by_telling_the_meeting_again
 
     with pytest.raises(ChangedSinceWriteUp):
         past.send(past.draft(ways={TABLE: Way.UNANIMOUS}, absent=()))
+
+
+def test_venue_hour_and_chair_are_corrected_after_a_later_correction_of_points(flat):
+    past = PastConference(flat)
+    past.record()
+    change = cut(past, 6, "90")
+    past.by(lambda session, me, now: ask_correction(session, me, *change, now, None))
+    past.by(confirm_correction, 1, 1, who=past.names[5])
+    decided = (past.proposals, past.new_offices, past.table_stage, len(flat.rows(Motion)))
+    hour = STARTS + timedelta(hours=1)
+    draft = past.draft(held_at=hour, place="Phòng họp số 1", chair="Trần Thị Bình, Phó Giám đốc")
+
+    assert past.send(draft).state is WriteUpState.WAITING
+    past.confirm()
+
+    assert (past.row.starts_at, past.row.place) == (hour, draft.place)
+    assert (past.proposals, past.new_offices, past.table_stage, len(flat.rows(Motion))) == decided
+    assert len(flat.rows(ScoreChange)) == 1
+    body, _ = read_minutes(past)
+    assert ("Trần Thị Bình" in body, "Nguyễn Văn An" in body) == (True, False)
+    verify.verify(exported(flat))
+    for other in ({"absent": ()}, {"held_at": STARTS - timedelta(days=1)}):
+        with pytest.raises(ChangedSinceWriteUp):
+            past.rehearse(replace(draft, **other))
 
 
 def test_the_sent_dossier_ends_corrections_and_objections(flat):

@@ -4,6 +4,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC
 
+from sqlmodel import Session
+
 from models.meetings.actions.past_meeting import (
     mark_others_present,
     move_past_meeting,
@@ -11,6 +13,7 @@ from models.meetings.actions.past_meeting import (
 )
 from models.meetings.actions.rollcall import list_stays
 from models.meetings.queries.past_meeting import Occasion
+from models.meetings.rules import MeetingField, clean_meeting_text
 from models.meetings.tables import REVIEWED, Meeting
 from models.people.outbox import silence_letters
 from models.people.rules.consent import ConsentKind
@@ -41,7 +44,10 @@ from models.voting.queries.signers import load_meeting_signers
 from models.voting.queries.told_votes import list_told_votes
 from models.voting.queries.write_up import (
     DOCUMENT_JSON,
+    ENTRIES_JSON,
     OUTCOME_JSON,
+    get_occasion,
+    is_year_settled,
     list_answers,
     list_cancelled_versions,
     list_versions,
@@ -89,6 +95,8 @@ def record_meeting(
     session = recorder.session
     versions = list_versions(session, occasion)
     applied = next((x for x in versions if x.state is WriteUpState.APPLIED), None)
+    if applied and _corrects_only_details(session, applied, draft):
+        return _record_details(recorder, applied, draft, confirmers)
     if applied:
         earlier = [version for version in versions if version.id >= applied.id]
     else:  # cancelling a meeting and telling it anew must not shake off what was said of it
@@ -172,10 +180,14 @@ def _enter_attendance(
     if entries.has_taken_roll:
         mark_others_present(session, recorder.me, meeting, draft.absent or (), recorder.now)
     if draft.chair:
-        name, _, title = draft.chair.partition(",")
-        name_signer(session, recorder.me, meeting.id, name.strip(), title.strip(), recorder.now)
+        _enter_chair(recorder, meeting, draft.chair)
     stays = list_stays(session, meeting.id)
     entries.stay_ids = tuple(stay.id for stay in stays if stay.id not in before)
+
+
+def _enter_chair(recorder: Recorder, meeting: Meeting, chair: str) -> None:
+    name, _, title = map(str.strip, chair.partition(","))
+    name_signer(recorder.session, recorder.me, meeting.id, name, title, recorder.now)
 
 
 def _enter_matters(sitting: Sitting, due: Sequence[HallMatter]) -> dict[HallMatter, Refusal]:
@@ -205,6 +217,46 @@ def _enter_matter(sitting: Sitting, matter: HallMatter, due: Sequence[HallMatter
         enter_honours(sitting, period)
 
 
+# -- a version that can no longer be struck -------------------------------------------------------
+
+
+def _corrects_only_details(session: Session, applied: WriteUpVersion, draft: WriteUp) -> bool:
+    """Say whether a draft changes only the venue, hour or chair of an overtaken version."""
+    told = DOCUMENT_JSON.validate_python(applied.document)
+    days = {x.held_at and get_local_date(x.held_at) for x in (told, draft)}
+    rest = replace(
+        draft, draft_id=told.draft_id, held_at=told.held_at, place=told.place, chair=told.chair
+    )
+    if len(days) > 1 or rest != told or is_year_settled(session, applied.cluster_id, applied.year):
+        return False
+    entries = ENTRIES_JSON.validate_python(applied.entries)
+    meeting = session.get_one(Meeting, applied.meeting_id)
+    return hash_decisions(session, meeting, told, entries) != entries.decisions
+
+
+def _record_details(
+    recorder: Recorder, applied: WriteUpVersion, draft: WriteUp, confirmers: Confirmers
+) -> Recording:
+    """Correct the venue, hour and chair, and leave all decisions as they stand."""
+    session = recorder.session
+    meeting = session.get_one(Meeting, applied.meeting_id)
+    entries = ENTRIES_JSON.validate_python(applied.entries)
+    if entries.has_called_roll and draft.held_at:
+        check_day(session, get_occasion(applied), draft.held_at, recorder.now)
+        move_past_meeting(meeting, draft.held_at)
+    if draft.place:
+        meeting.place = clean_meeting_text(MeetingField.PLACE, draft.place)
+    if draft.chair:
+        _enter_chair(recorder, meeting, draft.chair)
+
+    before = OUTCOME_JSON.validate_python(applied.outcome)
+    held_at = meeting.starts_at.astimezone(UTC)
+    chair = _name_chair(session, meeting)
+    outcome = replace(before, held_at=held_at, place=meeting.place, chair=chair)
+    _ask_about_correction(confirmers, before, outcome)
+    return Recording(meeting, replace(outcome, needs=tuple(confirmers.needs)), {}, entries, ())
+
+
 # -- whose word the whole needs -------------------------------------------------------------------
 
 
@@ -216,7 +268,8 @@ def _ask_about_whole(sitting: Sitting, outcome: Outcome, earlier: Sequence[Write
     if unvoted := _list_no_longer_voted(sitting, outcome, earlier):
         confirmers.ask_second_office(outcome.list_agreed_units(unvoted))
     if earlier and earlier[0].state is WriteUpState.APPLIED:
-        _ask_about_correction(sitting, OUTCOME_JSON.validate_python(earlier[0].outcome), outcome)
+        before = OUTCOME_JSON.validate_python(earlier[0].outcome)
+        _ask_about_correction(confirmers, before, outcome)
 
     roles = (NeedRole.SECOND_OFFICE, NeedRole.CORRECTION)
     if need := next((need for need in confirmers.needs if need.role in roles), None):
@@ -238,9 +291,8 @@ def _list_no_longer_voted(
     return once_voted - {vote.matter for vote in sitting.draft.list_votes()}
 
 
-def _ask_about_correction(sitting: Sitting, before: Outcome, after: Outcome) -> None:
+def _ask_about_correction(confirmers: Confirmers, before: Outcome, after: Outcome) -> None:
     """Ask a unit that attended in both versions and gains nothing, if such a one has joined."""
-    confirmers = sitting.confirmers
     if not (before.decides_anything or after.decides_anything):
         return
     if confirmers.has_anybody_to_ask():
@@ -261,7 +313,6 @@ def _read_outcome(
     meeting = sitting.meeting
     draft = sitting.draft
     conference = load_conference(session, meeting, sitting.recorder.now)
-    signers = load_meeting_signers(session, meeting)
     decided = [matter for matter in draft.decided if matter not in obstacles]
     voted = {vote.matter for vote in sitting.votes}
     agreed = tuple(matter for matter in decided if matter not in voted)
@@ -271,7 +322,7 @@ def _read_outcome(
     return Outcome(
         held_at=meeting.starts_at.astimezone(UTC),
         place=meeting.place,
-        chair=", ".join(filter(None, (signers.chair.name, signers.chair.title))),
+        chair=_name_chair(session, meeting),
         present=sitting.present,
         absent=tuple(sorted(unit.unit_id for unit in conference.units if not unit.stays)),
         excused=tuple(x for x in draft.excused if x not in sitting.present),
@@ -284,10 +335,15 @@ def _read_outcome(
         contents=tuple(item.sentence for item in agreement.contents) if agreement else (),
         signers=tuple(sorted(on_page.intersection(signed))),
         page=draft.page.sha256 if draft.page else "",
-        secretary=signers.secretary.name,
+        secretary=load_meeting_signers(session, meeting).secretary.name,
         programme=tuple(step.kind.value for step in conference.steps if step.kind in SPOKEN_STEPS),
         needs=(),
     )
+
+
+def _name_chair(session: Session, meeting: Meeting) -> str:
+    chair = load_meeting_signers(session, meeting).chair
+    return ", ".join(filter(None, (chair.name, chair.title)))
 
 
 def _read_changes(sitting: Sitting) -> tuple[ChangedPoints, ...]:
