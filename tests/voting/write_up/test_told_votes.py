@@ -4,13 +4,17 @@ from datetime import timedelta
 
 import pytest
 
+from handlers.people.consent_differences import describe_differences
+from handlers.toolkit.i18n import translator
 from models.elections.actions.succession import name_successor
 from models.honours.actions.honour_plan import set_level
 from models.honours.actions.honours import propose_units
 from models.meetings.actions.meeting import cancel_meeting
 from models.meetings.tables import MeetingKind
-from models.people.tables import Office
+from models.people.rules.consent import ConsentKind
+from models.people.tables import ConsentRequest, Office
 from models.scoring.actions.stage_changes import close_and_open_table
+from models.scoring.tables import PeriodCode
 from models.voting.actions.corrections.comparison import keep_decisions
 from models.voting.actions.score_table_votes import lock_table
 from models.voting.refusals import DecisionDiffers
@@ -116,3 +120,12 @@ def test_another_meetings_write_up_does_not_pass_over_a_told_vote(flat):
     sent = past.send(past.draft(ways={TABLE: Way.AGREED}, contents="", page=None))
 
     assert NeedRole.SECOND_OFFICE in {need.role for need in sent.outcome.needs}
+
+
+def test_the_second_office_reads_which_table_would_go_without_a_vote():
+    told = {"kind": "told", "year": 2026, "review": PeriodCode.YEAR_END, "matter": TABLE}
+    request = ConsentRequest(kind=ConsentKind.DECISION, details={"differences": [told]})
+
+    words = describe_differences(None, request, translator("vi"))
+
+    assert "năm 2026 không qua biểu quyết" in words
