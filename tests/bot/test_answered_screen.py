@@ -221,7 +221,7 @@ async def test_putting_an_objection_off_drafts_no_answer(stage, text, is_drafted
 
     await head.send(text)
 
-    assert ("Giữ nguyên điểm" in head.card) is is_drafted
+    assert (f"Lý do · {text}" in head.card) is is_drafted
 
 
 async def test_a_date_below_a_request_for_more_time_is_read_back(stage):

@@ -372,7 +372,8 @@ async def test_in_zalo_a_plain_yes_to_the_notice_signs_nobody_out(stage, tmp_pat
     await chat.send("ok")
     assert stage.rows(Device) == before
     await chat.choose("Đăng xuất")
-    assert len(stage.rows(Device)) == len(before) - 1
+    assert sorted(device.until is None for device in before) == [False, True], "a code, a browser"
+    assert stage.rows(Device) == []
 
 
 def test_no_sign_out_waits_while_the_logins_are_read(office):
