@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from models.voting.tables import Motion
+from models.voting.tables import Motion, OpenVote
 from tests.voting.write_up.telling_helpers import (
     READ_BACK,
     RECORD,
@@ -105,3 +105,17 @@ async def test_a_sentence_opens_the_write_up_and_words_around_an_answer_are_not_
     draft = find_sent_draft(past)
     assert (draft.place, draft.chair) == ("phòng họp số 2", "Lê Quang Hải, Giám đốc")
     assert [sorted(slips.values()) for slips in draft.slips.values()] == [[1, 3, 3], [2, 5]]
+
+
+async def test_an_answer_changes_no_vote_of_hers_that_is_still_open(stage):
+    head, _, past = await begin_in_zalo(stage)
+    await head.tell("/bieuquyet Góp quỹ cụm 2 triệu?", "[Việc khác]", "MỞ")
+    await past.wait()
+    await head.tell("[Đồng ý]")
+    cast = [vote.model_dump() for vote in stage.rows(OpenVote)]
+    assert len(cast) == 1
+
+    await head.tell("menu", *TO_RANKING, "nhầm, không đồng ý")
+
+    assert "Bot chưa ghi tin này" in head.text
+    assert [vote.model_dump() for vote in stage.rows(OpenVote)] == cast
