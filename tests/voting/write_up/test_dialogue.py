@@ -330,7 +330,7 @@ async def test_a_deputy_goes_without_a_vote_only_with_a_sole_head(stage):
 
 async def test_a_question_with_choices_takes_no_other_text(stage):
     head, _ = await begin(stage, *TO_OFFICES, "Kho bạc, Ngân hàng", "17")
-    assert "chọn một" in head.device.text
+    assert "chỉ nhắn cách biểu quyết" in head.device.text
 
     await head.tell("phiếu giấy", "phiếu giấy", "4 đồng ý, 3 không")
     assert "Cuộc họp đã xử lý thế nào?" in head.text
