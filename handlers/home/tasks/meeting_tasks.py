@@ -329,11 +329,14 @@ def _list_meetings(situation: Situation, row: Row[Any] | None) -> Iterator[Task]
                 is_between_heads
                 and t("The head of %(year)s still chairs its meeting.", year=row.year),
             )
+            occasion = Occasion(row.cluster_id, row.kind, row.year, row.id)
+            offers = [offer_write_up(occasion, t)] if situation.leads(row.year) else []
+            if has_current_roll(row):  # what the live meeting asks of her must keep its place
+                yield make_task_from_button(action, *offers, body=body)
+                return
             yield make_task_from_button(action, body=body)
-            has_begun = row.starts_at <= situation.now or has_current_roll(row)
-            if has_begun and situation.leads(row.year):
-                occasion = Occasion(row.cluster_id, row.kind, row.year, row.id)
-                yield make_task_from_button(offer_write_up(occasion, t))
+            if row.starts_at <= situation.now:
+                yield from map(make_task_from_button, offers)
     elif situation.chairs and situation.calendar.planned_at:
         yield from _list_uncalled_meetings(situation)
 
