@@ -93,7 +93,7 @@ def serve_on_quick_vote(turn: Turn, place: TypingPlace) -> Reply:
 def _serve_beside_question(turn: Turn, place: TypingPlace, sentence: Sentence) -> Reply:
     """Serve a deadline or another order; return "" for a text that belongs to the question."""
     question = read_draft(turn, place.asks)
-    if place.route.startswith("quick.new") and _offers_ending_time(turn, sentence, question):
+    if _is_at_preview(place) and _offers_ending_time(turn, sentence, question):
         return ""
 
     others = sentence.drop(f"{_DENIAL}|{_BESIDE_END}|{PADDING}")
@@ -104,6 +104,10 @@ def _serve_beside_question(turn: Turn, place: TypingPlace, sentence: Sentence) -
     if is_time and sentence.find(_TIME) and (question or sentence.find(MARKS_DEADLINE)):
         return _serve_time(turn, place, sentence, question)
     return _serve_new_order(turn, place)
+
+
+def _is_at_preview(place: TypingPlace) -> bool:
+    return place.route.startswith("quick.new")
 
 
 def _offers_ending_time(turn: Turn, sentence: Sentence, question: str) -> bool:
@@ -163,7 +167,7 @@ def _takes_time_as_option(turn: Turn, draft: str) -> bool:
 
 def _serve_new_order(turn: Turn, place: TypingPlace) -> Reply:
     """Let a clear order to write to the units replace a quick vote's preview; else return ""."""
-    if not place.route.startswith("quick.new") or Sentence.read(turn.text).find(_ADDRESSES_UNITS):
+    if not _is_at_preview(place) or Sentence.read(turn.text).find(_ADDRESSES_UNITS):
         return ""
     requests = read_message(turn, turn.text, place.exchange)
     first = requests[0]
