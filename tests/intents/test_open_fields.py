@@ -85,7 +85,7 @@ def test_counted_things_are_not_offered_as_points(table):
     ("text", "value", "reason"),
     [
         ("đúng là 4 giải, trả lại 12 điểm cho họ", "12", "đúng là 4 giải"),
-        ("đúng là 4 giải, trả lại 3 điểm cho họ", "", ""),
+        ("đúng là 4 giải, trả lại 3 điểm cho họ", "", "đúng là 4 giải"),
         ("quyết định 221 chỉ có 3 đề tài, vậy cho 6 điểm", "6", "quyết định 221 chỉ có 3 đề tài"),
     ],
 )
