@@ -83,5 +83,5 @@ async def object_in_vain(stage, clerk, head):
     await wait_for_news(stage)
     await head.choose("Trả lời")
     await head.send("Minh chứng nộp sau hạn")
-    await head.choose("Gửi")
+    await head.choose("Giữ nguyên điểm", "Gửi")
     await take_task(stage, head, "Điều hành")

@@ -409,8 +409,14 @@ async def test_an_order_comes_before_a_remark_on_her_vote(installation):
         restore()
 
 
-@pytest.mark.parametrize("text", ["no, I don't agree with these scores", "I vote no"])
-async def test_dissent_below_a_call_is_told_that_it_is_no_vote(installation, text):
+@pytest.mark.parametrize(
+    ("text", "says", "offer"),
+    [
+        ("no, I don't agree with these scores", "Phiếu chưa được gửi", "Xác nhận: Không đồng ý"),
+        ("I vote no", "⚠️", "Không đồng ý"),
+    ],
+)
+async def test_dissent_below_a_call_is_told_that_it_is_no_vote(installation, text, says, offer):
     head, clerk = await open_scoring(installation, TelegramUser, TABLE)
     for person in (head, clerk):
         await person.send("/submit")
@@ -421,8 +427,8 @@ async def test_dissent_below_a_call_is_told_that_it_is_no_vote(installation, tex
 
     await clerk.send(text)
 
-    assert clerk.screen.startswith("⚠️")
-    assert clerk.is_offered("Không đồng ý")
+    assert says in clerk.screen
+    assert clerk.is_offered(offer), clerk.phone.buttons
     assert list_votes(installation.stage) == {}
 
 
