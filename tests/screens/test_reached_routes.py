@@ -20,6 +20,8 @@ COMPUTED = {
     f"{way}.{step}" for way in ("proxy", "workbook") for step in ("column", "correct", "grid")
 }
 """`handlers/scoring/sheets/importing/filled_grid.py` puts these names together."""
+STORED = {"writeup.confirm", "writeup.news", "write-up-closed", "write-up-waits"}
+"""Only the cards and waiting letters of 0.10.0 hold these, by which its write-ups are finished."""
 
 
 def is_registration(node):
@@ -68,7 +70,7 @@ def test_every_route_and_letter_is_written_outside_its_decorator_and_the_demo():
     ]
     registered = {name for table in TABLES for name in getattr(on, table)}
 
-    assert registered - list_written_names(trees) - list_names_in_data() == COMPUTED
+    assert registered - list_written_names(trees) - list_names_in_data() == COMPUTED | STORED
 
 
 def test_a_name_that_only_its_decorator_holds_is_not_written():
