@@ -25,6 +25,7 @@ from models.schema import METADATA
 from models.scoring.rules.stages import Stage
 from models.shared.dates import compute_day_end
 from models.shared.refusals import Refusal, UnknownButton
+from models.voting.actions.write_up import letters as write_up_letters
 from tests.architecture_helpers import ROOT, sources
 
 NOON = datetime(2026, 11, 9, 5, tzinfo=UTC)
@@ -234,8 +235,10 @@ def test_every_letter_that_is_owed_can_be_worded():
         and (place := kind_stands.get(getattr(node.func, "id", ""))) is not None
         and isinstance(node.args[place], ast.Constant)
     }
+    named = {MEETING_CHECKPOINT, write_up_letters.SENT, write_up_letters.NEWS}
+    left_by_last_release = {"written-up", "write-up-closed", "write-up-waits"}
 
-    assert {*owed, MEETING_CHECKPOINT} == set(on.LETTERS)
+    assert owed | named | left_by_last_release == set(on.LETTERS)
     assert {*on.LETTER_TRAITS, *on.FOLLOW_UPS} <= set(on.LETTERS)
 
 
