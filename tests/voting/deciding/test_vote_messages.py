@@ -299,9 +299,8 @@ async def test_everybody_hears_once_why_a_vote_is_cancelled(stage, chats):
     await vote.cancel("Thiếu điểm thưởng")
 
     for reader in (vote.head_reads, vote.member_reads, vote.group_reads):
-        [result] = select_texts(reader, vote.read_code("void"))
-        assert "Thiếu điểm thưởng" in result
-        assert RECORDED + vote.read_code("void") in result
+        [result] = select_texts(reader, "đã hủy cuộc biểu quyết. Lý do: Thiếu điểm thưởng")
+        assert RECORDED not in result
 
 
 @in_both_chats
