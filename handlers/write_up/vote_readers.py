@@ -105,9 +105,8 @@ def _read_named_offices(sentence: Sentence) -> dict[HallMatter, Candidates]:
     """Give each office the units after its name, or in each case those before it."""
     tokens = sentence.drop(";").tokens
     runs = [[*run] for _, run in groupby(tokens, key=lambda token: token.word == _OFFICE)]
-    names, lists = runs[::2], runs[1::2]
-    if tokens[0].word != _OFFICE:
-        names, lists = lists, names
+    names = [run for run in runs if run[0].word == _OFFICE]
+    lists = [run for run in runs if run[0].word != _OFFICE]
     offices = [token.value for name in names for token in name]
     if not len(offices) == len({*offices}) == len(names) == len(lists):
         raise NomineesNotRead
