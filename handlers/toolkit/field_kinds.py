@@ -81,6 +81,8 @@ class OwnDraft:
     """The text may come in several messages, which are joined while it waits to be saved."""
     claims: Callable[..., bool] | None = None
     """Recognises answers that are like orders, such as “vắng Ba Đình”. Called like `is_bare`."""
+    leaves_numbers: bool = False
+    """A figure alone is no answer here, so in Zalo it still picks a line of the screen's list."""
     is_content: bool = False
     """The text goes into a paper as it is typed. So a word that is meant for the bot is not taken,
     and a message that the chat may have cut waits for its rest."""

@@ -144,6 +144,43 @@ class NotTypedPoints(Refusal):
     words = "Please type the total, or a code and its points on each line, such as %(code)s=20."
 
 
+class TotalsNeeded(Refusal):
+    words = "Please type each unit's name, and then its total."
+
+
+@dataclass(eq=False)
+class OneTotalNeeded(Refusal):
+    text: str
+    words = "“%(text)s” needs exactly one total behind the name. Please send the message again."
+
+
+@dataclass(eq=False)
+class NameFitsNone(Refusal):
+    name: str
+    words = "It is not clear which unit “%(name)s” is. Please send the message again with its name."
+
+
+@dataclass(eq=False)
+class NameFitsSeveral(Refusal):
+    name: str
+    units: str
+    words = "“%(name)s” fits several units: %(units)s. Please send the message again in full."
+
+
+@dataclass(eq=False)
+class UnitNamedTwice(Refusal):
+    name: str
+    words = "“%(name)s” is named twice. Please send the message again, with one total for it."
+
+
+class OneDayNeeded(Refusal):
+    words = "Please give one day for the whole message, or one behind each total."
+
+
+class UnitHasNoSheet(Refusal):
+    words = "This review asks for no sheet from it."
+
+
 class FileNeedsWithdrawal(Refusal):
     words = (
         "The file was not kept, because the sheet has been submitted. Type “withdraw my "

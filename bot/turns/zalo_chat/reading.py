@@ -32,7 +32,7 @@ from bot.turns.zalo_chat.meaning import (
     Show,
     ZaloMeaning,
 )
-from bot.turns.zalo_chat.option_keys import MORE, Option, is_light
+from bot.turns.zalo_chat.option_keys import MORE, Option, is_light, takes_figures
 from bot.turns.zalo_chat.question_codes import find_codes, is_code
 from bot.turns.zalo_chat.replies import WORDS, is_late, uses_own_key
 from bot.turns.zalo_chat.stored_prompt import Prompt, load_prompt
@@ -282,7 +282,7 @@ def _doubt_repeated_figure(reply: _Reply) -> Say | None:
     # Whoever has no seat answers questions about her cluster, and has them all read back.
     if is_next_answer(card, was_read=reply.was_read) or (reply.was_read and not turn.is_seated):
         return None
-    if not (card.asks or is_light(reply.prompt.get_route(figure))):
+    if not (takes_figures(card.asks) or is_light(reply.prompt.get_route(figure))):
         return None
     screen = dialogs.ask_again(turn, card)
     doubt = view.doubt_repeated_figure(figure, turn.t)

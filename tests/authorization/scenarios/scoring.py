@@ -183,6 +183,7 @@ def play_batch(play):
     table = make_xlsx([("TT", "Nội dung", "Điểm chuẩn", "Tự chấm"), *rows])
     play.head.upload("batch.take:1", table, "xlsx")
     play.head.press("batch.assign:1:*:2", "batch.save:*")
+    play.head.type("batch.typed:1", "Kho bạc 95")
 
 
 def play_proxy(play):

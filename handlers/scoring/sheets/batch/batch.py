@@ -24,6 +24,7 @@ from handlers.toolkit.arguments import PageNumber
 from handlers.toolkit.screen import Screen, join_lines
 from handlers.toolkit.turn import Turn
 from handlers.toolkit.unsaved_input import UnsavedInput, Work
+from models.people.access import Right, may_in_review
 from models.people.refusals import NotForYou
 from models.scoring.queries.progress_board import find_latest_period
 from models.scoring.queries.sheets.sheet import load_sheet_status
@@ -72,7 +73,7 @@ def sort_upload(
         file.sheets = [sheet_id]
         return replace(screen, kept={**screen.kept, **view.keep_batch(period.id, [file])})
 
-    earlier = _get_files(turn, period) or [
+    earlier = get_files(turn, period) or [
         BatchFile(sha256=held["sha256"], name=held["name"])
         for held in get_held_files(turn.kept, sheet_id)
     ]
@@ -96,7 +97,8 @@ def _load_period(turn: Turn, period_id: int) -> Period:
     return period
 
 
-def _get_files(turn: Turn, period: Period) -> list[BatchFile]:
+def get_files(turn: Turn, period: Period) -> list[BatchFile]:
+    """Return the files and typed totals that wait on the card."""
     if turn.kept.get("batch") != period.id:
         return []
     return [BatchFile.model_validate_json(file) for file in turn.kept["batch_files"]]
@@ -115,35 +117,38 @@ def add_upload(turn: Turn, period_id: int) -> Screen:
     period = _load_period(turn, period_id)
     upload = turn.require_upload()
     file = read_upload(turn, period) or BatchFile(sha256=upload.sha256, name=upload.name)
-    return _add_file(turn, period, _get_files(turn, period), file)
+    return _add_file(turn, period, get_files(turn, period), file)
 
 
 def _add_file(turn: Turn, period: Period, earlier: Sequence[BatchFile], file: BatchFile) -> Screen:
     files = [*(other for other in earlier if other.key != file.key), file]
     if len(files) == 1 and file.points and len(file.sheets) != 1:
         return view.ask_unit(period.id, files, file, name_fillable_sheets(turn, period), 0, turn.t)
-    return _render_list(turn, period, files)
+    return render_list(turn, period, files)
 
 
-def _render_list(turn: Turn, period: Period, files: Sequence[BatchFile], page: int = 0) -> Screen:
+def render_list(turn: Turn, period: Period, files: Sequence[BatchFile], page: int = 0) -> Screen:
+    """Read back what saving these files and totals would do."""
     opened = open_sheet(turn, min(name_fillable_sheets(turn, period)))
     state = load_sheet_status(opened, turn.now).period
-    return view.render_list(state, files, plan_batch(turn, files), page, turn.t)
+    outcomes = plan_batch(turn, files)
+    takes_totals = may_in_review(turn.me, period, Right.PREPARE)
+    return view.render_list(state, files, outcomes, page, turn.t, takes_totals=takes_totals)
 
 
 def _describe_files(turn: Turn, period_id: int) -> UnsavedInput | None:
-    files = _get_files(turn, _load_period(turn, period_id))
+    files = get_files(turn, _load_period(turn, period_id))
     if not files:
         return None
     sheet_ids = tuple(sheet_id for file in files for sheet_id in file.sheets)
-    parts = [name_file_part(file.sha256) for file in files]
+    parts = [name_file_part(file.sha256) for file in files if not file.is_typed]
     parts += map(name_table_part, sheet_ids)
     return UnsavedInput(
-        name=turn.t.n("%(count)s file that you sent", "%(count)s files that you sent", len(files)),
+        name=view.name_batch(files, turn.t),
         parts=dict.fromkeys(parts, 0),
         work=Work.SHEET,
         work_ids=sheet_ids,
-        is_file=True,
+        is_file=not all(file.is_typed for file in files),
     )
 
 
@@ -151,15 +156,17 @@ def _describe_files(turn: Turn, period_id: int) -> UnsavedInput | None:
 def show_list(turn: Turn, period_id: int, page: PageNumber = 0) -> Screen:
     """List the waiting files, each with its unit and the total that saving would leave."""
     period = _load_period(turn, period_id)
-    return _render_list(turn, period, _get_files(turn, period), page)
+    return render_list(turn, period, get_files(turn, period), page)
 
 
 @on.show("batch.whose", holds=_describe_files)
 def ask_unit(turn: Turn, period_id: int, key: str, page: PageNumber = 0) -> Screen:
-    """Ask whose sheet a waiting file is."""
+    """Ask whose sheet a waiting file is; of a typed total, whether to leave it out."""
     period = _load_period(turn, period_id)
-    files = _get_files(turn, period)
+    files = get_files(turn, period)
     file = _find_file(files, key)
+    if file.is_typed:
+        return view.ask_about_total(period_id, files, file, turn.t)
     sheets = name_fillable_sheets(turn, period) if file.points else {}
     return view.ask_unit(period_id, files, file, sheets, page, turn.t)
 
@@ -168,20 +175,22 @@ def ask_unit(turn: Turn, period_id: int, key: str, page: PageNumber = 0) -> Scre
 def assign_file(turn: Turn, period_id: int, key: str, sheet_id: int) -> Screen:
     """Give a waiting file to a sheet; with the id 0, take it off the list."""
     period = _load_period(turn, period_id)
-    files = _get_files(turn, period)
+    files = get_files(turn, period)
     file = _find_file(files, key)
-    if sheet_id in name_fillable_sheets(turn, period):
+    if sheet_id in name_fillable_sheets(turn, period) and not file.is_typed:
         file.sheets = [sheet_id]
     else:
         files.remove(file)
-    return _render_list(turn, period, files)
+    if file.is_typed and not files:
+        return show_units(turn, period_id)
+    return render_list(turn, period, files)
 
 
 @on.act("batch.save", returns_to="vote")
 def save_batch(turn: Turn, period_id: int, checksum: str) -> Screen:
-    """Save the files that were read back with a total; the others stay on the list."""
+    """Save the lines that were read back with a total; other files stay on the list."""
     period = _load_period(turn, period_id)
-    files = _get_files(turn, period)
+    files = get_files(turn, period)
     outcomes = plan_batch(turn, files)
     if checksum != compute_checksum(files, outcomes):
         raise StaleCard
@@ -190,12 +199,12 @@ def save_batch(turn: Turn, period_id: int, checksum: str) -> Screen:
     for file, outcome in zip(files, outcomes, strict=True):
         if outcome.save:
             outcome.save()
-        else:
+        elif not file.is_typed:
             left.append(file)
 
     receipt = join_lines(view.write_receipt(outcomes, turn.t), say_entry_was_last(turn, period_id))
     if left:
-        return _render_list(turn, period, left).with_notice(receipt)
+        return render_list(turn, period, left).with_notice(receipt)
     for file in files:
         if is_own_sheet(turn, open_sheet(turn, file.sheets[0])):
             return show_checklist(turn, file.sheets[0]).with_notice(receipt)

@@ -1,8 +1,9 @@
-"""Read a file of a batch, and work out what saving it would do to its unit's sheet."""
+"""Read a file or a typed total of a batch, and work out what saving it would do to its sheet."""
 
 from collections import Counter
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
+from datetime import date
 from decimal import Decimal
 from hashlib import sha256
 
@@ -23,6 +24,7 @@ from handlers.scoring.sheets.on_behalf import proxy
 from handlers.scoring.sheets.on_behalf.proxy_draft import ProxyDraft
 from handlers.scoring.sheets.submitting.submission_view import describe_lateness
 from handlers.toolkit.turn import Turn
+from models.criteria.rules.items import read_points
 from models.people.access import Right, list_own_unit_ids, may_in_review
 from models.people.queries.members import map_unit_names
 from models.scoring import access
@@ -32,17 +34,19 @@ from models.scoring.actions.sheets.sheet import WantedEntry, apply_workbook
 from models.scoring.actions.sheets.sheet_files import attach_files
 from models.scoring.queries.progress_board import find_sheet_id, list_sheets
 from models.scoring.queries.sheets.sheet import load_sheet_table
-from models.scoring.refusals import NoSelfScores, NoWorkbookChanges, OldWorkbook
+from models.scoring.refusals import NoSelfScores, NoWorkbookChanges, OldWorkbook, ProxyChanged
 from models.scoring.rules.filled_table import FilledTable
 from models.scoring.rules.sheet_papers import ORIGINAL
+from models.scoring.rules.totals_only import WHOLE, list_scorable
 from models.scoring.tables import Period
 from models.shared.refusals import Refusal
 
 
 class BatchFile(BaseModel):
-    """A file that waits in a batch; the card stores it."""
+    """A file that waits in a batch, or a total that was typed in its place; the card stores it."""
 
     sha256: str
+    """Empty for a typed total."""
     name: str
     sheets: list[int] = []
     """The sheets that it may be. Unless there is exactly one, its sender is asked."""
@@ -50,9 +54,14 @@ class BatchFile(BaseModel):
     """None if they can be read only on the unit's own screen, or not at all."""
 
     @property
+    def is_typed(self) -> bool:
+        """Whether it is only a total, whose unit was named with it."""
+        return not self.sha256
+
+    @property
     def key(self) -> str:
         """What buttons call it. Two units may send the same content under different names."""
-        return sha256(f"{self.sha256}{self.name}".encode()).hexdigest()[:12]
+        return sha256(f"{self.sha256 or self.sheets}{self.name}".encode()).hexdigest()[:12]
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,6 +71,9 @@ class Outcome:
     unit: str = ""
     total: Decimal | None = None
     note: str = ""
+    received_on: date | None = None
+    lateness: str = ""
+    is_correction: bool = False
     doubts: Sequence[str] = ()
     """The items and rows whose points were not taken, or do not add up."""
     version: str = ""
@@ -118,6 +130,20 @@ def _read_workbook(turn: Turn, book: OpenedWorkbook) -> BatchFile:
     return file
 
 
+def make_typed_total(turn: Turn, sheet_id: int, figure: str, day: date | None) -> BatchFile:
+    """Return a total for another unit's sheet. Without a day, that of its entry stays, or today.
+
+    Raises what `load_proxy_sheet`, `read_points` and `preview_sheet` raise.
+    """
+    opened, draft = proxy.open_draft(replace(turn, kept={}), sheet_id)
+    table = load_sheet_table(turn.session, opened, draft=True).table
+    draft.clear_points()
+    draft.put(table, WHOLE, read_points(list_scorable(table)[WHOLE], figure))
+    draft.received_on = day or draft.received_on
+    proxy.preview_draft(turn, opened, draft)
+    return BatchFile(sha256="", name=opened.unit_name, sheets=[sheet_id], points=draft)
+
+
 def open_sheet(turn: Turn, sheet_id: int) -> OpenSheet:
     """Load a sheet of one of the person's clusters, to learn its unit and period."""
     return access.load_any_sheet(turn.session, turn.me, sheet_id, turn.today)
@@ -137,7 +163,7 @@ def plan_batch(turn: Turn, files: Sequence[BatchFile]) -> list[Outcome]:
 def compute_checksum(files: Sequence[BatchFile], outcomes: Sequence[Outcome]) -> str:
     """Return a digest for the save button, so that only what was read back is saved."""
     shown = [
-        (file.sha256, file.sheets, outcome.total, outcome.version)
+        (file.sha256, file.sheets, outcome.total, outcome.received_on, outcome.version)
         for file, outcome in zip(files, outcomes, strict=True)
     ]
     return sha256(repr(shown).encode()).hexdigest()[:12]
@@ -154,11 +180,12 @@ def _plan_file(turn: Turn, file: BatchFile, claims: Counter[int]) -> Outcome:
 
     opened = open_sheet(turn, file.sheets[0])
     if claims[opened.sheet.id] > 1:
-        return Outcome(opened.unit_name, note=t("Several files for this unit; keep only one."))
+        return Outcome(opened.unit_name, note=t("This unit is listed twice; keep only one line."))
     if file.points.criteria != opened.content_hash:
-        return Outcome(opened.unit_name, note=OldWorkbook().describe(t))
+        outdated = ProxyChanged() if file.is_typed else OldWorkbook()
+        return Outcome(opened.unit_name, note=outdated.describe(t))
 
-    plan = _plan_own_draft if is_own_sheet(turn, opened) else _plan_entry
+    plan = _plan_own_draft if is_own_sheet(turn, opened) and not file.is_typed else _plan_entry
     try:
         return plan(turn, opened.sheet.id, file, file.points)
     except Refusal as refusal:
@@ -195,15 +222,17 @@ def _plan_entry(turn: Turn, sheet_id: int, file: BatchFile, points: ProxyDraft) 
     opened, saved = proxy.open_draft(replace(turn, kept={}), sheet_id)
     table = load_sheet_table(turn.session, opened, draft=True).table
     draft = points.model_copy()
-    draft.received_on = saved.received_on
-    draft.files = {**saved.files, file.sha256: file.name}
+    draft.files = dict(saved.files)
+    if not file.is_typed:
+        draft.received_on = saved.received_on
+        draft.files[file.sha256] = file.name
     received = proxy.convert_draft(table, draft)
     if not received.answers:
         raise NoSelfScores
 
     preview = proxy.preview_draft(turn, opened, draft)
     mismatches = dict(describe_mismatched_totals(table, received.answers, draft.totals, t))
-    note = describe_lateness(preview.status, t)
+    note = ""
     if opened.entry:
         note = t(
             "Replaces the %(points)s points entered before.", points=t.points(opened.sheet.points)
@@ -212,6 +241,9 @@ def _plan_entry(turn: Turn, sheet_id: int, file: BatchFile, points: ProxyDraft) 
         unit=opened.unit_name,
         total=preview.points,
         note=note,
+        received_on=draft.received_on,
+        lateness=describe_lateness(preview.status, t),
+        is_correction=opened.entry is not None,
         doubts=[
             table.get_label(x) for x in (*draft.warnings, *preview.totals.missing, *mismatches)
         ],

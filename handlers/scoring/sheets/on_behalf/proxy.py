@@ -58,7 +58,15 @@ def show_units(turn: Turn, period_id: int, page: int = 0) -> Screen:
     period = access.load_period(turn.session, turn.me, period_id, Right.PREPARE)
     overview = load_board(turn.session, period, turn.me, turn.now, turn.today)
     own_unit_id = get_seat(turn.me, period.cluster_id).unit_id
-    return view.list_units(overview, page, turn.t, own_unit_id, takes_files=not turn.by_zalo)
+    sheet_id = next((row.sheet_id for row in overview.rows if row.may_enter), 0)
+    example = _suggest_total(turn, sheet_id) if sheet_id else 0
+    takes_files = not turn.by_zalo
+    return view.list_units(overview, page, turn.t, own_unit_id, example, takes_files=takes_files)
+
+
+def _suggest_total(turn: Turn, sheet_id: int) -> int:
+    opened = access.load_any_sheet(turn.session, turn.me, sheet_id, turn.today)
+    return view.suggest_total(_load_table(turn, opened))
 
 
 def open_draft(turn: Turn, sheet_id: int) -> tuple[OpenSheet, ProxyDraft]:

@@ -1,6 +1,6 @@
 """The screens on which a sheet is entered on a unit's behalf."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 
@@ -61,6 +61,7 @@ def list_units(
     page: int,
     t: Translator,
     own_unit_id: int | None,
+    example_points: int,
     *,
     takes_files: bool,
 ) -> Screen:
@@ -68,7 +69,8 @@ def list_units(
     period_id = state.period.period_id
     rows = sorted((row for row in state.rows if row.may_enter), key=lambda row: bool(row.proxy))
     current_page = select_page(rows, page, UNITS_SHOWN, "proxy.units", period_id)
-    waiting = any(row.proxy is None for row in rows)
+    missing = [row.short_name for row in rows if row.proxy is None]
+    waiting = bool(missing)
     is_complete = state.may_run and not state.owing and state.period.stage is Stage.SCORING
     own_rows = [row for row in state.owing if row.unit_id == own_unit_id]
     entered = Status(t("Entered"), "good")
@@ -93,7 +95,7 @@ def list_units(
             )
             for row in current_page.rows
         ),
-        question=t("Which unit has sent its sheet on paper or as a file?") if waiting else "",
+        question=_ask_for_totals(missing, example_points, t) if waiting else "",
         footnote=footnote,
     )
     onward = []
@@ -111,8 +113,21 @@ def list_units(
         (*main, *current_page.turning, (back,)),
         route=current_page.route,
         topic=make_board_topic(period_id),
+        asks=pack("batch.typed", period_id) if waiting else "",
         takes=pack("batch.take", period_id) if takes_files else "",
     )
+
+
+def _ask_for_totals(names: Sequence[str], points: int, t: Translator) -> Markup:
+    example = ", ".join(f"{name} {points - place}" for place, name in enumerate(names[:2]))
+    return t(
+        "Choose a unit, or type names and totals at once, such as: %(example)s", example=example
+    )
+
+
+def suggest_total(table: CriteriaTable) -> int:
+    """Return a likely total, for an example."""
+    return int(table.scale.base_max * 95 / 100)
 
 
 def _lay_out_entry(status: SheetStatus, t: Translator) -> Layout:
@@ -157,7 +172,8 @@ def render_draft(
                 count_notes(draft.notes, t),
                 say_what_is_left_out(draft.unread_columns, draft.lost_notes, t),
                 describe_lateness(status, t),
-                not is_saved and _warn_of_saving(status, draft, t),
+                not is_saved
+                and warn_of_saving(status.period.stage, t, is_correction=bool(draft.seen)),
             ),
             footnote=join_lines(
                 pages > 1
@@ -178,7 +194,7 @@ def render_draft(
             question=t(
                 "What is the unit's total? Or send the Word or Excel table that it filled in."
             ),
-            placeholder=t("For example %(points)s", points=int(table.scale.base_max * 95 / 100)),
+            placeholder=t("For example %(points)s", points=suggest_total(table)),
             details=_explain_typing(table, t),
             file_buttons="photo",
         )
@@ -224,10 +240,10 @@ def _format_example(table: CriteriaTable) -> str:
     return f"{table.items[0].label}={table.items[0].max.normalize():f}"
 
 
-def _warn_of_saving(status: SheetStatus, draft: ProxyDraft, t: Translator) -> Markup:
-    stage = status.period.stage
+def warn_of_saving(stage: Stage, t: Translator, *, is_correction: bool) -> Markup:
+    """Say what else saving an entry changes once self-scoring is closed."""
     return join_lines(
-        draft.seen
+        is_correction
         and stage is not Stage.SCORING
         and t("Changed items lose their appraised and agreed points."),
         stage is Stage.REVIEW
