@@ -12,7 +12,6 @@ from handlers.people.invitation_view import format_invitation
 from handlers.people.representatives_view import add_invitation, make_placeholder_name
 from handlers.toolkit import on
 from handlers.toolkit.arguments import PageNumber
-from handlers.toolkit.field_kinds import OwnValue
 from handlers.toolkit.screen import Button, Screen, button
 from handlers.toolkit.turn import Turn
 from models.elections.actions import handover as act
@@ -27,13 +26,10 @@ from models.elections.queries.handover import (
     load_outlook,
 )
 from models.elections.queries.succession import list_election_states
-from models.elections.refusals import HandoverDone, NoSuchHandoverLine
-from models.elections.rules.handover import parse_notes
 from models.elections.rules.terms_of_office import compute_usual_term
 from models.people import access
 from models.people.access import Right, holds_right, speaks_for
 from models.people.queries.members import list_representatives, map_unit_names
-from models.people.refusals import NotForYou
 from models.people.rules.invitation_expiry import VALID_FOR
 from models.shared.refusals import UnknownButton
 from models.voting.tables import MotionState
@@ -156,61 +152,6 @@ def _show_list(turn: Turn, handover_id: int) -> Screen:
     return view.render_handover(state, turn.t, onward, first_day, undo)
 
 
-def _load_own_list(turn: Turn, handover_id: int) -> HandoverState:
-    """Return the list if it is the reader's to fill in."""
-    state = _load_state(turn, handover_id)
-    if not state.gives:
-        raise NotForYou
-    if state.done:
-        raise HandoverDone
-    return state
-
-
-@on.act("handover.tick")
-def toggle_item_handed_over(turn: Turn, handover_id: int, place: int, given: bool) -> Screen:
-    """Mark a line as handed over, or take that back."""
-    act.mark_handed_over(turn.session, turn.me, handover_id, [place], turn.now, given=given)
-    return _show_list(turn, handover_id)
-
-
-@on.act("handover.all")
-def tick_all(turn: Turn, handover_id: int) -> Screen:
-    """Mark everything that is recorded, and has no explanation, as handed over."""
-    lines = _load_own_list(turn, handover_id).lines
-    places = [place for place, line in enumerate(lines) if not line.settled]
-    act.mark_handed_over(turn.session, turn.me, handover_id, places, turn.now, given=True)
-    return _show_list(turn, handover_id)
-
-
-@on.show("handover.note")
-def ask_why_not_handed_over(turn: Turn, handover_id: int) -> Screen:
-    """Ask why something is not handed over."""
-    return view.ask_why_not_handed_over(_load_own_list(turn, handover_id), turn.t)
-
-
-@on.text("handover.noted", kind=OwnValue())
-def save_notes(turn: Turn, handover_id: int) -> Screen:
-    """Save lines such as "6 = no reply yet"."""
-    notes = {place - 1: note for place, note in parse_notes(turn.text)}
-    if not notes:
-        raise NoSuchHandoverLine(len(_load_own_list(turn, handover_id).lines))
-    act.set_line_notes(turn.session, turn.me, handover_id, notes, turn.now)
-    return _show_list(turn, handover_id).with_notice(turn.t("✅ Recorded."))
-
-
-@on.show("handover.more")
-def ask_extra_handover_item(turn: Turn, handover_id: int) -> Screen:
-    """Ask what else is handed over."""
-    return view.ask_extra_handover_item(_load_own_list(turn, handover_id), turn.t)
-
-
-@on.text("handover.added", kind=OwnValue())
-def add_handover_item(turn: Turn, handover_id: int) -> Screen:
-    """Add the typed line."""
-    act.add_line(turn.session, turn.me, handover_id, turn.text, turn.now)
-    return _show_list(turn, handover_id).with_notice(turn.t("✅ The line has been added."))
-
-
 @on.act("handover.give")
 def confirm_handover_as_outgoing(turn: Turn, handover_id: int, version: int) -> Screen:
     """Confirm the list for the outgoing unit."""
@@ -267,7 +208,7 @@ def write_head_withdrawn_notice(turn: Turn, params: Mapping[str, Any]) -> Screen
 
 @on.letter("handover-given", daytime=True, calls=True)
 def write_given_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
-    """Ask the incoming unit to confirm, unless the list has been changed since."""
+    """Ask the incoming unit to confirm, while the handover waits for that."""
     state = _load_state(turn, params["handover"])
     valid = state.outgoing_at is not None and not state.done
     return view.render_given_letter(state, turn.t) if valid else None

@@ -17,6 +17,9 @@ from models.elections.rules.handover import HandoverLine
 from models.people.tables import Office
 from models.shared.dates import get_local_date
 
+EMPTY_ROWS = 2
+"""For what the program does not hold, such as the pennant and money."""
+
 
 def draft_handover_minutes(state: HandoverMinutes, t: Translator) -> Official:
     """Word the minutes, dated on the day of the second confirmation unless that was on paper."""
@@ -57,6 +60,7 @@ def draft_handover_minutes(state: HandoverMinutes, t: Translator) -> Official:
         [str(number), to_paper_text(name_item(line.code, line.title, t)), _describe_state(line, t)]
         for number, line in enumerate(state.lines, start=1)
     ]
+    rows += [["", "", ""] for _ in range(EMPTY_ROWS)]
     paper.table(columns, rows)
     closing = t(
         "Both parties have checked and confirmed the above. These minutes are made in two copies, "
@@ -73,5 +77,7 @@ def draft_handover_minutes(state: HandoverMinutes, t: Translator) -> Official:
 
 
 def _describe_state(line: HandoverLine, t: Translator) -> str:
+    if not line.is_stated:
+        return ""
     state = to_paper_text(t("Was handed over") if line.given else t("Was not handed over"))
     return f"{state} ({line.note})" if line.note else state

@@ -1,4 +1,4 @@
-"""The handover's list: ticked by one head, confirmed by both."""
+"""The handover on screen: what is handed over, and who has confirmed it."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -6,11 +6,12 @@ from datetime import date
 
 from markupsafe import Markup
 
+from handlers.dossier.dossier_view import name_dossier
 from handlers.elections.election_view import format_term
 from handlers.toolkit.formatting import office_name
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.layout import Entry, Layout, Status
-from handlers.toolkit.navigation import home_button, list_ways_back, make_home_row
+from handlers.toolkit.navigation import home_button, make_home_row
 from handlers.toolkit.paging import page_menu
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
@@ -41,6 +42,11 @@ def name_item(code: str, title: str, t: Translator) -> Markup:
     if title:
         return Markup("{}").format(title)
     return {
+        "criteria": t("Criteria table of the year"),
+        "agreement_text": t("Text of the emulation agreement"),
+        "self_scores": t("Submitted score sheets"),
+        "meetings": t("Minutes of the meetings recorded here"),
+        "sent_dossier": t("Dossier of proposals, as it was sent"),
         "regulation": t("Regulation, criteria and plan of the year, with comments"),
         "agreement": t("Signed agreement, registered titles and targets"),
         "sheets": t("Score sheets with evidence"),
@@ -66,13 +72,9 @@ def render_handover(
 
     `onward` leads the new head into her year; `first_day` is that of her term, while it lies ahead.
     """
-    may_tick = handover.gives and not handover.done
-    # Like its minutes and its letter, a finished list omits what the cluster never had.
-    lines = [line for line in handover.lines if line.is_stated or not handover.done]
-    footnote = (
-        t("What is unfinished of the year passes to the new head with the handover.")
-        if may_tick
-        else ""
+    footnote = join_lines(
+        t("Add the pennant and any money to the minutes by hand."),
+        _warn_of_unsent_dossier(handover, t),
     )
     layout = Layout(
         _name_handover(handover.year, t),
@@ -82,11 +84,8 @@ def render_handover(
             first_day and announce_next_head_term(first_day, handover.year + 1, t),
             join_lines(_name_sides(handover, t), _describe_confirmations(handover, t)),
         ),
-        entries=tuple(
-            _offer_tick(handover, number, line, t) if may_tick else _describe_line(number, line, t)
-            for number, line in enumerate(lines, 1)
-        ),
-        footnote=footnote,
+        entries=tuple(_describe_line(handover, line, t) for line in handover.lines),
+        footnote=footnote if handover.gives or handover.takes else "",
     )
     main = _find_main_button(handover, t) or onward
     record, home = list_record_and_home_buttons(handover, t)
@@ -116,21 +115,26 @@ def _name_sides(state: HandoverState, t: Translator) -> Markup:
     )
 
 
-def _find_status(line: HandoverLine, t: Translator) -> Status:
-    if line.given:
-        return Status(t("Handed over"), "good")
-    return Status(t("Not handed over"), "neutral" if line.settled else "waiting")
+def _warn_of_unsent_dossier(state: HandoverState, t: Translator) -> Markup:
+    if state.is_dossier_sent or state.done:
+        return Markup()
+    return t(
+        "⚠️ The dossier of %(year)s is not recorded as sent. After the handover, it is left to the "
+        "new head.",
+        year=state.year,
+    )
 
 
-def _describe_line(number: int, line: HandoverLine, t: Translator) -> Entry:
+def _describe_line(state: HandoverState, line: HandoverLine, t: Translator) -> Entry:
     name = to_plain_text(name_item(line.code, line.title, t), TEXT_LENGTH)
-    note = to_plain_text(line.note, TEXT_LENGTH)
-    return Entry(f"{number}. {name}", status=_find_status(line, t), note=note)
-
-
-def _offer_tick(state: HandoverState, number: int, line: HandoverLine, t: Translator) -> Entry:
-    to = pack("handover.tick", state.handover_id, number - 1, int(not line.given))
-    return replace(_describe_line(number, line, t), status=None, to=to, selected=line.given)
+    status = None
+    if not line.is_stated:
+        status = Status(t("To be filled in by hand"))
+    elif not line.given:
+        status = Status(t("Not handed over"))
+    elif state.outgoing_at:
+        status = Status(t("Handed over"), "good")
+    return Entry(name, status=status, note=to_plain_text(line.note, TEXT_LENGTH))
 
 
 def _describe_confirmations(state: HandoverState, t: Translator) -> Markup:
@@ -165,9 +169,7 @@ def _find_main_button(state: HandoverState, t: Translator) -> Button | None:
     if not state.is_my_turn:
         return None
     args = (state.handover_id, state.version)
-    if state.outgoing_at is None and not state.settled:
-        main = button(t("☑️ Hand over the papers kept here"), "handover.all", state.handover_id)
-    elif state.outgoing_at is None and state.stands_in and state.takes:
+    if state.outgoing_at is None and state.stands_in and state.takes:
         main = button(t("✅ The other unit has signed on paper"), "handover.give", *args)
     elif state.outgoing_at is None:
         main = button(t("✅ Confirm: handed over"), "handover.give", *args)
@@ -187,49 +189,13 @@ def _list_other_buttons(state: HandoverState, t: Translator) -> Iterator[Button]
         yield button(t("📄 Handover minutes"), "handover.minutes", state.cluster_id, state.year)
     if state.done or not state.gives:
         return
+    if not (state.is_dossier_sent or state.takes):
+        yield button(name_dossier(state.year, t), "dossier.show", state.cluster_id, state.year)
     if state.stands_in and not state.takes and state.outgoing_at is not None:
         if not state.invites:  # the first code may have been lost
             yield _offer_invitation(state, t)
         label = t("✅ The other unit has signed on paper")
         yield button(label, "handover.take", state.handover_id, state.version)
-    yield button(t("✏️ Say why not"), "handover.note", state.handover_id)
-    yield button(t("➕ Add a line"), "handover.more", state.handover_id)
-
-
-# -- typing -----------------------------------------------------------------------------------
-
-
-def ask_why_not_handed_over(handover: HandoverState, t: Translator) -> Screen:
-    """Ask why some lines are not handed over."""
-    layout = Layout(
-        _name_handover(handover.year, t),
-        entries=tuple(
-            _describe_line(number, line, t) for number, line in enumerate(handover.lines, 1)
-        ),
-        question=t("Please type the number of the line and the reason, one line each."),
-        footnote=t("For example: 6 = no reply has been received yet. A dash takes the words away."),
-        placeholder=t("Type the reason"),
-    )
-    return _compose_question(handover, layout, "handover.note", "handover.noted", t)
-
-
-def ask_extra_handover_item(handover: HandoverState, t: Translator) -> Screen:
-    """Ask what else is handed over."""
-    question = t("Please type what else is handed over, in a few words.")
-    layout = Layout(_name_handover(handover.year, t), question=question, placeholder=t("Wording"))
-    return _compose_question(handover, layout, "handover.more", "handover.added", t)
-
-
-def _compose_question(
-    state: HandoverState, layout: Layout, route: str, asks: str, t: Translator
-) -> Screen:
-    back = button(t("◀️ Back to the list"), "handover.show", state.cluster_id, state.year)
-    return compose(
-        layout,
-        (list_ways_back(back, t),),
-        route=pack(route, state.handover_id),
-        asks=pack(asks, state.handover_id),
-    )
 
 
 def _compose_letter(state: HandoverState, body: str, style: str, t: Translator) -> Screen:
@@ -410,9 +376,4 @@ def render_given_letter(handover: HandoverState, t: Translator) -> Screen:
 
 def render_done_letter(handover: HandoverState, t: Translator) -> Screen:
     """Tell a member that both units have confirmed the handover."""
-    body = t(
-        "Both units have confirmed the handover: %(given)s of %(all)s lines handed over.",
-        given=sum(line.given for line in handover.lines),
-        all=sum(line.is_stated for line in handover.lines),
-    )
-    return _compose_letter(handover, body, "", t)
+    return _compose_letter(handover, t("Both units have confirmed the handover."), "", t)

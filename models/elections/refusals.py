@@ -71,37 +71,12 @@ class HandoverChanged(Refusal):
     )
 
 
-class HandoverDone(Refusal):
-    words = "Both units have confirmed the handover, so its list no longer changes."
-
-
-@dataclass(eq=False)
-class NoSuchHandoverLine(Refusal):
-    last: int
-    words = (
-        "Please type the number of a line, from 1 to %(last)s, and the reason, for example: 6 = no "
-        "reply has been received yet."
-    )
-
-
-@dataclass(eq=False)
-class HandoverFull(Refusal):
-    count: int
-    words = (
-        "%(count)s lines of your own are on the list already. Please explain further matters in "
-        "words beside one of them."
-    )
-
-
 class HandoverUnconfirmed(Refusal):
     words = "The minutes of the handover are made once both units have confirmed it."
 
 
 class HandoverOpen(Refusal):
-    words = (
-        "Some lines of the list are neither handed over nor explained. Please complete them before "
-        "confirming."
-    )
+    words = "The unit that hands over has not confirmed yet."
 
 
 class OfficeNotVacant(Refusal):

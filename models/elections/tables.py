@@ -18,7 +18,7 @@ class Handover(Table, table=True):
     outgoing_id: int = Field(foreign_key="unit.id")
     incoming_id: int = Field(foreign_key="unit.id")
     version: int = Field(default=1)
-    """Counts changes of the list, so that people confirm exactly what they saw."""
+    """Counts the edits of the list, up to version 0.10.0. A button from before one is refused."""
     outgoing_by: int | None = Field(default=None, foreign_key="person.id")
     outgoing_at: datetime | None = Field(default=None)
     incoming_by: int | None = Field(default=None, foreign_key="person.id")
@@ -29,11 +29,11 @@ class Handover(Table, table=True):
 
 
 class HandoverItem(Table, table=True):
-    """A line of the handover list."""
+    """A line of the handover list, stored when the outgoing unit confirms it."""
 
     handover_id: int = Field(foreign_key="handover.id", primary_key=True)
     code: str = Field(max_length=40, primary_key=True)
-    """One of rules.handover.ITEMS, or `own:<n>` for what the head added."""
+    """A code of `rules.handover`, or `own:<n>` for a line added by hand, up to version 0.10.0."""
     title: str = Field(default="", max_length=200)
     """The text of an added line; the standard lines are translated when shown."""
     given: bool = Field(default=False)

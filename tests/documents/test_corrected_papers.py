@@ -234,7 +234,7 @@ async def test_the_dossier_gives_the_name_under_which_a_renamed_unit_was_voted_o
 
 
 async def test_handover_minutes_give_the_name_under_which_a_renamed_unit_was_elected(stage):
-    head, handing = await stage.head(), Handing(stage).gives_all()
+    head, handing = await stage.head(), Handing(stage)
     rename_next_day(stage, handing.sitting, "Kho bạc")
     handing.by(confirm_given, handing.row.version)
     handing.by(confirm_taken, handing.row.version, who=NAME)

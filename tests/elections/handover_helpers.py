@@ -2,8 +2,6 @@
 
 from datetime import UTC, datetime
 
-from models.elections.actions import handover as act
-from models.elections.rules.handover import find_line_position
 from models.elections.tables import Handover, HandoverItem
 from models.reminders.duties.calendar import list_duties
 from models.voting.rules.motion import MotionKind
@@ -13,6 +11,10 @@ from tests.elections.election_helpers import Elections
 from tests.year.calendar_helpers import store_issued_calendar
 
 JANUARY = datetime(2027, 1, 10, 2, tzinfo=UTC)
+CHECKLIST = (
+    *("regulation", "agreement", "sheets", "summary", "minutes"),
+    *("dossier", "contacts", "questions", "pennant", "money"),
+)
 
 
 class Handing:
@@ -45,14 +47,21 @@ class Handing:
         me = self.stage.do(lambda session: self.sitting.actor(session, who))
         return lambda session: verb(session, me, self.id, *args, self.stage.clock(), **how)
 
-    def gives_all(self, but=()):
-        self.by(
-            act.mark_handed_over, [place for place in range(10) if place not in but], given=True
-        )
+    def store_checklist(self, ticked=(), notes=None, added=()):
+        """Store the ten lines and the added ones, as version 0.10.0 left them."""
+        titles = dict.fromkeys(CHECKLIST, "") | {f"own:{n}": x for n, x in enumerate(added)}
+
+        def store(session):
+            session.get_one(Handover, self.id).version += 1
+            for code, title in titles.items():
+                state = {"given": code in ticked, "note": (notes or {}).get(code, "")}
+                session.add(HandoverItem(handover_id=self.id, code=code, title=title, **state))
+
+        self.stage.do(store)
         return self
 
-    def lines(self):
-        return sorted(self.stage.rows(HandoverItem), key=lambda line: find_line_position(line.code))
+    def list_given(self):
+        return {line.code for line in self.stage.rows(HandoverItem) if line.given}
 
     def owes(self):
         """Who owes the handover now: units' ids."""

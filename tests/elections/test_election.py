@@ -15,7 +15,7 @@ from models.elections.actions import election as electing
 from models.elections.queries.election import find_office_holder, load_election
 from models.elections.refusals import SameUnitTwice, TermDays, TermTaken, WinnerLeft
 from models.elections.rules.terms_of_office import check_term, compute_usual_term
-from models.elections.tables import Handover, HandoverItem
+from models.elections.tables import Handover
 from models.people import access
 from models.people.access import Right
 from models.people.actions.roster import take_roster
@@ -103,7 +103,7 @@ async def test_a_new_head_takes_over_by_itself_at_new_year(either_stage):
     assert "Cục Thuế Thanh Hóa bàn giao cho đơn vị trúng cử" in head.card
     await head.tap("✅ Ghi nhận")
     (handover,) = stage.rows(Handover)
-    assert (handover.year, len(stage.rows(HandoverItem))) == (2026, 10)
+    assert handover.year == 2026
     assert (handover.outgoing_id, handover.incoming_id) == (
         sitting.unit("Cục Thuế"), sitting.unit("Kho bạc"))  # fmt: skip
 

@@ -1,26 +1,20 @@
-"""The handover: ticked and explained by one head, confirmed by both, owed until it is done."""
+"""The handover: what the program holds, confirmed by both heads, and owed until it is done."""
 
 from datetime import UTC, date, datetime
 
 import pytest
+from sqlalchemy import update
 
 from models.elections.actions import handover as act
-from models.elections.queries.handover import load_handover
-from models.elections.refusals import (
-    HandoverChanged,
-    HandoverDone,
-    HandoverFull,
-    HandoverOpen,
-    NoSuchHandoverLine,
-)
-from models.elections.rules.handover import ITEMS, OWN_AT_MOST, find_line_position, parse_notes
-from models.elections.tables import Handover
+from models.elections.queries.handover import list_handover_lines, load_handover
+from models.elections.refusals import HandoverChanged, HandoverOpen
+from models.elections.tables import Handover, HandoverItem
 from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import Cluster, Mandate, Role
 from models.record.rules import serialize_canonically
 from models.record.tables import RecordEntry
 from models.shared.dates import get_local_date
-from models.shared.messaging_tables import Letter
+from models.shared.messaging_tables import Card, Letter
 from models.voting.rules.motion import MotionKind
 from models.year.tables import StepDone
 from tests.databases import CLUSTER, OTHER_CLUSTER
@@ -29,16 +23,19 @@ from tests.elections.handover_helpers import Handing
 from tests.record.record_helpers import checked
 from tests.scoring.one_moment_helpers import together
 from tests.scoring.sheets.submission_helpers import presses
+from tests.scoring.way import PeriodDriver
 from tests.voting.sessions import SessionDriver
+from tests.year.following import jump_to
+from tests.year.next_year_helpers import finish_year
+from tests.zalo.zalo_chat_helpers import join_without_page, notified
 
-
-def line(phone, words):
-    return next(row for row in phone.card.splitlines() if row.startswith(words))
+UNSENT = "Hồ sơ khen thưởng năm 2026 chưa được ghi nhận đã gửi"
 
 
 # -- the talk ---------------------------------------------------------------------------------
 
 
+@pytest.mark.by_page_too
 async def test_both_heads_confirm_the_list_after_new_year(either_stage):
     stage = either_stage
     going = await stage.head()
@@ -49,35 +46,48 @@ async def test_both_heads_confirm_the_list_after_new_year(either_stage):
     await presses(going, f"handover.show:{number}:2026")
 
     assert "Bàn giao nhiệm vụ năm 2026" in going.card
-    assert "⬜ 9. Cờ luân lưu của đơn vị trưởng" in going.card
-    assert "✅ Xác nhận đã bàn giao" not in going.buttons
-    await going.tap("⬜ 1. Quy chế")
-    assert "☑️ 1. Quy chế" in going.card
-    await going.tap("✏️ Ghi lý do")
-    await going.enter("6 = chưa có văn bản trả lời\n8 - không có")
-    assert line(going, "⬜ 6. Báo cáo").endswith(" · chưa có văn bản trả lời")
-    await going.tap("➕ Thêm nội dung")
-    await going.enter("Con dấu <cụm>")
-    assert "⬜ 11. Con dấu <cụm>" in going.card
-    await going.tap("☑️ Giao các tài liệu đã lưu")
-    ticked = [line.code for line in handing.lines() if line.given]
-    assert ticked == ["regulation", "contacts", "own:0"], "nobody has recorded the others"
-    await going.tap("⬜ 9. Cờ luân lưu")
+    assert "Bảng tiêu chí" in going.card
+    assert "Cờ luân lưu" not in going.card
+    assert UNSENT in going.card
+    assert going.data("Hồ sơ đề nghị") == f"dossier.show:{number}:2026"
     await going.tap("✅ Xác nhận đã bàn giao")
 
+    assert handing.list_given() == {"criteria", "contacts"}, "nobody has recorded the others"
     assert "Bên giao đã xác nhận" in going.card
     assert any("Mời Kho bạc Nhà nước tỉnh kiểm tra danh mục và xác nhận" in text
                for text in coming.texts)  # fmt: skip
     await coming.tap("🤝 Danh mục bàn giao")
-    assert not any("Quy chế" in label for label in coming.buttons)
+    assert UNSENT in coming.card
     await coming.tap("✅ Xác nhận đã nhận bàn giao")
 
     assert "Hoàn thành bàn giao" in coming.card
-    assert any("Hai đơn vị đã xác nhận bàn giao: đã giao 4/6 nội dung" in text
-               for text in member.texts)  # fmt: skip
-    assert (coming.card.count("Đã giao"), coming.card.count("Chưa giao")) == (4, 2)
+    assert any("Hai đơn vị đã xác nhận bàn giao" in text for text in member.texts)
+    assert coming.card.count("Đã giao") == 2
     assert "handover" in [entry.kind for entry in stage.rows(RecordEntry)]
     assert handing.is_done()
+
+
+async def test_in_zalo_the_handover_takes_three_messages_and_a_repeated_one_does_nothing(stage):
+    going, coming = await join_without_page(stage, "Cục Thuế", "Kho bạc")
+    finish_year(stage)
+    jump_to(stage, 2027, 1, 8)
+    await notified(stage)
+
+    await going.send("MENU")
+    question = await going.send("A")
+    assert "Hồ sơ khen thưởng đã gửi" in question
+    assert UNSENT not in question
+    assert "Đã mời bên nhận xác nhận" in await going.send("CHỐT")
+    await going.send("CHỐT")
+    await notified(stage)
+    await coming.choose("Danh mục bàn giao")
+    assert "Hoàn thành bàn giao" in await coming.send("CHỐT")
+    await coming.send("CHỐT")
+
+    held = {"criteria", "self_scores", "summary", "sent_dossier", "contacts"}
+    assert {line.code for line in stage.rows(HandoverItem)} == held
+    assert len(stage.rows(Letter, kind="handover-given")) == 1
+    assert [entry.kind for entry in stage.rows(RecordEntry)].count("handover") == 1
 
 
 async def test_members_read_and_cannot_press(stage):
@@ -87,12 +97,11 @@ async def test_members_read_and_cannot_press(stage):
     await presses(member, f"handover.show:{handing.sitting.cluster_id}:2026")
 
     assert "Bên giao (Cụm trưởng): Cục Thuế Thanh Hóa" in member.card
-    assert not any("Quy chế" in label for label in member.buttons)
-    for data in ("tick:{}:0:1", "all:{}", "give:{}:1", "take:{}:1", "note:{}", "more:{}"):
+    for data in ("give:{}:1", "take:{}:1"):
         await presses(member, "handover." + data.format(handing.id))
 
         assert "Việc này do Cụm trưởng (Trưởng khối) thực hiện" in member.card, data
-    assert not any(line.given for line in handing.lines())
+    assert handing.row.outgoing_at is None
 
 
 async def test_without_another_head_nothing_is_handed_over(stage):
@@ -122,69 +131,41 @@ async def test_the_outgoing_head_is_reminded_though_it_is_head_no_more(stage):
     assert any("Bàn giao" in text and "29/01" in text for text in going.texts)
 
 
-async def test_a_typed_line_that_is_none_is_refused(stage):
+@pytest.mark.parametrize(("route", "asks"), [("note", "noted"), ("more", "added")])
+async def test_an_answer_to_a_question_of_the_old_checklist_stores_nothing(stage, route, asks):
     going = await stage.head()
-    handing = Handing(stage)
-    await presses(going, f"handover.note:{handing.id}")
-    for typed in ("chưa có", "11 = x", "0 = x", "6 = x\nvà nữa"):
-        await going.send(typed)
+    handing = Handing(stage).store_checklist(ticked=["pennant"])
+    await presses(going, "handover.show:1:2026")
+    stored = {"route": f"handover.{route}:{handing.id}", "asks": f"handover.{asks}:{handing.id}"}
+    change = update(Card).filter_by(route="handover.show:1:2026").values(**stored)
+    assert stage.do(lambda session: session.execute(change).rowcount) == 1
 
-        assert "Đồng chí nhập số thứ tự từ 1 đến 10" in going.card, typed
-    await going.send("6 = " + "dài " * 100)
-    assert "300" in going.card
-    await going.enter("6 = chưa có")
+    await going.send("6 = chưa có")
 
-    assert "✅ Đã ghi nhận" in going.card
+    assert "không còn" in going.card
+    assert not any(line.note or line.title for line in stage.rows(HandoverItem))
+    await presses(going, "handover.show:1:2026")
+    await going.tap("✅ Xác nhận đã bàn giao")
+    assert handing.list_given() == {"criteria", "contacts", "pennant"}
 
 
 # -- rules of the list ------------------------------------------------------------------------
 
 
-def test_what_is_recorded_is_given_or_explained_before_the_list_is_confirmed(flat):
-    handing = Handing(flat).gives_all(but=[6, 8, 9])  # contacts, pennant, money
-    with pytest.raises(HandoverOpen):
-        handing.by(act.confirm_given, handing.row.version)
-    handing.by(act.set_line_notes, {6: "gửi sau"})
-    handing.by(act.confirm_given, handing.row.version)
-    handing.by(act.confirm_given, handing.row.version)
-
-    assert handing.row.outgoing_at is not None
-    assert len(flat.rows(Letter, kind="handover-given")) == 1
-
-
-def test_the_incoming_head_confirms_last_and_only_what_was_on_screen(flat):
-    handing = Handing(flat).gives_all()
+def test_the_incoming_head_confirms_last_and_each_confirmation_counts_once(flat):
+    handing = Handing(flat).store_checklist(ticked=["pennant"])
     version = handing.row.version
     with pytest.raises(HandoverOpen):
         handing.by(act.confirm_taken, version, who="Kho bạc")
-    handing.by(act.confirm_given, version)
-    handing.by(act.set_line_notes, {9: "12.000.000 đồng"})  # takes the confirmation back
-    assert handing.row.outgoing_at is None
     for verb, who in ((act.confirm_given, "Cục Thuế"), (act.confirm_taken, "Kho bạc")):
         with pytest.raises(HandoverChanged):
-            handing.by(verb, version, who=who)
-    handing.by(act.confirm_given, handing.row.version)
-    handing.by(act.confirm_taken, handing.row.version, who="Kho bạc")
-    handing.by(act.confirm_taken, handing.row.version, who="Kho bạc")
+            handing.by(verb, version - 1, who=who)
+        handing.by(verb, version, who=who)
+        handing.by(verb, version, who=who)
 
-    assert [entry.kind for entry in flat.rows(RecordEntry)].count("handover") == 1
+    (body,) = (entry.body for entry in flat.rows(RecordEntry, kind="handover"))
+    assert len(flat.rows(Letter, kind="handover-given")) == 1
     assert len(flat.rows(StepDone)) == 1
-
-
-def test_a_handover_confirmed_by_both_cannot_be_changed(flat):
-    handing = Handing(flat).gives_all()
-    handing.by(act.confirm_given, handing.row.version)
-    handing.by(act.confirm_taken, handing.row.version, who="Kho bạc")
-    for verb, args, how in (
-        (act.mark_handed_over, ([0],), {"given": False}),
-        (act.set_line_notes, ({0: "mất"},), {}),
-        (act.add_line, ("Con dấu",), {}),
-    ):
-        with pytest.raises(HandoverDone):
-            handing.by(verb, *args, **how)
-    handing.by(act.confirm_given, handing.row.version)  # again: nothing
-
-    body = next(entry.body for entry in flat.rows(RecordEntry) if entry.kind == "handover")
     assert "nhật ký" in checked(flat).lower()
     assert '"incoming":"thanh-hoa-kho-bac' in body
     assert (
@@ -192,43 +173,32 @@ def test_a_handover_confirmed_by_both_cannot_be_changed(flat):
     )
 
 
-def test_repeating_a_handover_edit_changes_nothing(flat):
-    handing = Handing(flat).gives_all()
-    version = handing.row.version
-    handing.gives_all()
-    handing.by(act.set_line_notes, {0: "-"})
-    handing.by(act.add_line, "Con dấu")
-    handing.by(act.add_line, "Con dấu")
+def test_a_paper_that_is_made_after_her_confirmation_does_not_enter_the_list(flat):
+    handing = Handing(flat)
+    handing.by(act.confirm_given, handing.row.version)
+    PeriodDriver(flat).submit_all()
 
-    assert handing.row.version == version + 1
-    assert [line.title for line in handing.lines()[10:]] == ["Con dấu"]
+    lines = flat.do(lambda s: list_handover_lines(s, s.get_one(Handover, handing.id)))
+
+    assert [line.code for line in lines] == ["criteria", "contacts"]
 
 
 def test_each_unit_confirms_for_itself_only(flat):
-    handing = Handing(flat).gives_all()
+    handing = Handing(flat)
     version = handing.row.version
     for who in ("Kho bạc", "Bảo hiểm"):
-        for verb, args, how in (
-            (act.mark_handed_over, ([0],), {"given": False}),
-            (act.set_line_notes, ({0: "mất"},), {}),
-            (act.add_line, ("Con dấu",), {}),
-            (act.confirm_given, (version,), {}),
-        ):
-            with pytest.raises(NotForYou):
-                handing.by(verb, *args, who=who, **how)
+        with pytest.raises(NotForYou):
+            handing.by(act.confirm_given, version, who=who)
     for who in ("Cục Thuế", "Bảo hiểm"):
         with pytest.raises(NotForYou):
             handing.by(act.confirm_taken, version, who=who)
     other = SessionDriver(flat, cluster=OTHER_CLUSTER, head="Liên minh")
     with pytest.raises(NotYourCluster):
-        flat.do(lambda s: act.mark_handed_over(
-            s, other.actor(s, "Liên minh"), handing.id, [0], flat.clock(), given=True))  # fmt: skip
-    with pytest.raises(NotYourCluster):
         flat.do(lambda s: load_handover(s, other.actor(s, "Liên minh"), handing.id))
 
 
 def test_a_person_who_speaks_for_both_units_gives_and_takes(flat):
-    handing = Handing(flat).gives_all()
+    handing = Handing(flat)
 
     terms = {"cluster_id": handing.row.cluster_id, "unit_id": handing.row.incoming_id}
     terms |= {"role": Role.OFFICER, "from_on": get_local_date(flat.clock())}
@@ -244,67 +214,32 @@ def test_a_person_who_speaks_for_both_units_gives_and_takes(flat):
     assert handing.row.incoming_at is not None
 
 
-def test_lines_that_are_none(flat):
-    handing = Handing(flat)
-    for places in ([10], [-1], [99]):
-        with pytest.raises(NoSuchHandoverLine):
-            handing.by(act.mark_handed_over, places, given=True)
-    for number in range(OWN_AT_MOST):
-        handing.by(act.add_line, f"Nội dung {number}")
-    with pytest.raises(HandoverFull):
-        handing.by(act.add_line, "Thêm nữa")
-    assert [find_line_position(line.code) for line in handing.lines()] == list(range(20))
+def test_two_confirmations_at_one_moment_store_one_list(pg_flat):
+    handing = Handing(pg_flat)
+    give = handing.doing(act.confirm_given, handing.row.version)
 
-
-def test_confirming_and_changing_at_one_moment(pg_flat):
-    handing = Handing(pg_flat).gives_all()
-    handing.by(act.confirm_given, handing.row.version)
-    take = handing.doing(act.confirm_taken, handing.row.version, who="Kho bạc")
-    change = handing.doing(act.set_line_notes, {0: "còn thiếu"})
-
-    assert isinstance(together(pg_flat, change, take), HandoverChanged)
-    assert handing.row.incoming_at is None
+    assert together(pg_flat, give, give) is None
+    assert len(pg_flat.rows(HandoverItem)) == 2
 
 
 def test_the_handover_is_a_duty_of_the_unit_whose_turn_it_is(flat):
     handing = Handing(flat).new_year()
     tax, treasury = handing.row.outgoing_id, handing.row.incoming_id
     assert handing.owes() == {tax}
-    handing.gives_all().by(act.confirm_given, handing.row.version)
-    assert handing.owes() == {treasury}
-    handing.by(act.mark_handed_over, [3], given=False)
-    assert handing.owes() == {tax}
-    handing.by(act.mark_handed_over, [3], given=True)
     handing.by(act.confirm_given, handing.row.version)
+    assert handing.owes() == {treasury}
     handing.by(act.confirm_taken, handing.row.version, who="Kho bạc")
     assert handing.owes() == set()
     assert handing.is_done()
 
 
 def test_a_second_election_does_not_begin_the_list_anew(flat):
-    handing = Handing(flat).gives_all()
+    handing = Handing(flat)
+    handing.by(act.confirm_given, handing.row.version)
     motion = handing.sitting.elected(MotionKind.HEAD, "Ngân hàng")
     days = (date(2027, 6, 1), date(2027, 12, 31))
     handing.sitting.records(motion, days, shorten=True)
 
     assert len(flat.rows(Handover)) == 1
-    assert all(line.given for line in handing.lines())
+    assert handing.list_given() == {"criteria", "contacts"}
     assert days > USUAL
-
-
-@pytest.mark.parametrize(("text", "found"), [
-    ("6 = chưa có", ((6, "chưa có"),)),
-    ("6: chưa có\n\n10. không", ((6, "chưa có"), (10, "không"))),
-    ("6 -", ((6, "-"),)),
-    ("6 = -", ((6, "-"),)),
-    ("6", ()),
-    ("sáu = x", ()),
-    ("6 = x\nhai", ()),
-    ("", ()),
-])  # fmt: skip
-def test_reading_notes(text, found):
-    assert parse_notes(text) == found
-
-
-def test_the_usual_lines_are_the_ten_of_the_checklist():
-    assert len(ITEMS) == len(set(ITEMS)) == 10

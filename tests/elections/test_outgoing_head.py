@@ -1,13 +1,11 @@
 """The outgoing head finishes the year that she led, and has no right over the next."""
 
 from datetime import date, timedelta
-from functools import partial
 
 import pytest
 
 from models.dossier.tables import Dossier
 from models.elections.actions import handover
-from models.elections.rules.handover import ITEMS
 from models.elections.tables import Handover
 from models.honours.actions import honours
 from models.honours.tables import HonourProposal, HonourState
@@ -147,11 +145,10 @@ def test_a_term_that_ran_into_january_gives_no_right_over_that_year(stage):
 def test_the_handover_ends_her_rights(either_stage):
     handing = Handing(either_stage).new_year()
     sitting, (row,) = handing.sitting, either_stage.rows(Handover)
-    sitting.by(partial(handover.mark_handed_over, given=True), row.id, range(len(ITEMS)))
-    sitting.by(handover.confirm_given, row.id, row.version + 1)
+    sitting.by(handover.confirm_given, row.id, row.version)
     sitting.by(set_theme, sitting.cluster_id, 2026, "Đoàn kết")
 
-    sitting.by(handover.confirm_taken, row.id, row.version + 1, who="Kho bạc")
+    sitting.by(handover.confirm_taken, row.id, row.version, who="Kho bạc")
 
     with pytest.raises(NotForYou):
         sitting.by(set_theme, sitting.cluster_id, 2026, "Đổi mới")

@@ -4,7 +4,6 @@ from dataclasses import replace
 from datetime import timedelta
 
 from models.elections.actions import handover
-from models.elections.rules.handover import ITEMS
 from models.elections.tables import Handover
 from models.honours.actions import honours as act
 from models.honours.tables import HonourState
@@ -78,11 +77,8 @@ def hand_over(year):
     motion = year.elected(MotionKind.HEAD, HEIR, "Cục Hải quan")
     assert year.records(motion)
     (row,) = year.stage.rows(Handover)
-    year.by(lambda session, me, now: handover.mark_handed_over(
-        session, me, row.id, list(range(len(ITEMS))), now, given=True))  # fmt: skip
-    version = year.stage.rows(Handover)[0].version
-    year.by(handover.confirm_given, row.id, version)
-    year.by(handover.confirm_taken, row.id, version, who=HEIR)
+    year.by(handover.confirm_given, row.id, row.version)
+    year.by(handover.confirm_taken, row.id, row.version, who=HEIR)
 
 
 async def test_a_whole_year_is_good_and_names_nobody(either_stage):

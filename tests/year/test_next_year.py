@@ -38,7 +38,7 @@ async def test_the_main_button_leads_both_heads_into_the_next_year(either_stage)
     finish_year(stage)
     jump_to(stage, 2027, 1, 8)
 
-    assert await follow_main(stage, old, 3) == ["handover.show", "handover.all", "handover.give"]
+    assert await follow_main(stage, old, 2) == ["handover.show", "handover.give"]
     assert await follow_main(stage, new, 3) == ["handover.show", "handover.take", "calendar.show"]
     assert "dự kiến thứ Ba 23/11" in new.card
 
@@ -57,7 +57,7 @@ async def test_before_his_term_the_next_head_reads_when_it_begins_and_has_no_rig
     old, new, member = await stage.head(), await stage.joins(NEW), await stage.joins(MEMBER)
     finish_year(stage)
     jump_to(stage, 2026, 12, 26)
-    await follow_main(stage, old, 3)
+    await follow_main(stage, old, 2)
     await follow_main(stage, new, 2)
 
     for route in ("home.show", "handover.show:1:2026"):
@@ -82,7 +82,7 @@ async def test_the_outgoing_head_invites_a_successor_that_has_not_joined(stage):
     pass_office_to(stage, NEW)
     jump_to(stage, 2027, 1, 8)
 
-    assert (await follow_main(stage, old, 4))[-1] == "handover.invite"
+    assert (await follow_main(stage, old, 3))[-1] == "handover.invite"
     assert "handover" not in find_main(stage, old)
 
     new = stage.stranger()
@@ -97,7 +97,7 @@ async def test_the_new_head_notes_the_signature_of_a_unit_that_has_not_joined(st
     pass_office_to(stage, NEW)
     jump_to(stage, 2027, 1, 8)
 
-    assert (await follow_main(stage, new, 4))[2:] == ["handover.give", "handover.take"]
+    assert (await follow_main(stage, new, 3))[1:] == ["handover.give", "handover.take"]
     assert "ký trên giấy" in new.card
     [row] = stage.rows(Handover)
     assert row.outgoing_by is None
@@ -107,7 +107,7 @@ async def test_the_new_head_notes_the_signature_of_a_unit_that_has_not_joined(st
     assert len(new.files) == 2
 
 
-@pytest.mark.parametrize(("unit", "then"), [(OLD, "calendar.show"), (NEW, "handover.all")])
+@pytest.mark.parametrize(("unit", "then"), [(OLD, "calendar.show"), (NEW, "handover.give")])
 async def test_without_an_election_the_head_records_who_follows(stage, unit, then):
     head, member = await stage.head(), await stage.joins(MEMBER)
     finish_year(stage, elected=None)
@@ -145,7 +145,7 @@ async def test_a_successor_from_the_roster_gets_a_list_too(stage):
     days = {"from_on": date(2027, 1, 1), "to_on": date(2027, 12, 31)}
     stage.do(lambda s: s.add(OfficeTerm(cluster_id=1, unit_id=unit_id, office=Office.HEAD, **days)))
 
-    assert await follow_main(stage, old, 3) == ["handover.show", "handover.begin", "handover.all"]
+    assert await follow_main(stage, old, 3) == ["handover.show", "handover.begin", "handover.give"]
 
 
 # -- the agreement and the dossier at the turn of the year ----------------------------------------

@@ -5,7 +5,6 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 
 from markupsafe import Markup
-from sqlmodel import Session
 
 from handlers.honours.honour_plan_view import abbreviate_code
 from handlers.honours.honour_words import format_honour_name
@@ -14,8 +13,7 @@ from handlers.toolkit.turn import Turn
 from handlers.voting.wording.motion_words import make_motion_wording
 from models.criteria.rules.settings import Honour
 from models.elections.queries.election import OFFICE_OF, find_term_of_vote
-from models.elections.queries.handover import find_handover, list_handover_rows
-from models.elections.tables import Handover
+from models.elections.queries.handover import find_handover
 from models.honours.queries.doubtful_honours import find_present_rank
 from models.honours.queries.honour_plan import HonourPlan, PlanRow, Stand, load_plan
 from models.honours.rules.honour_plan import INSTEAD_OF, UNNAMED
@@ -250,12 +248,5 @@ def _list_term_consequences(vote: EarlierVote) -> Iterator[Markup]:
         return
     yield t("The recorded term passes to the unit that is elected")
     handover = find_handover(session, result.cluster_id, result.year)
-    if term.office is Office.HEAD and handover and _has_begun(session, handover):
+    if term.office is Office.HEAD and handover and handover.outgoing_at:
         yield t("With another head, the handover begins anew")
-
-
-def _has_begun(session: Session, handover: Handover) -> bool:
-    """Tell whether anybody has worked on the list, which is made along with the term."""
-    if handover.outgoing_at or handover.incoming_at:
-        return True
-    return any(item.given or item.note for item in list_handover_rows(session, handover.id))

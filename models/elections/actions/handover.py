@@ -1,28 +1,20 @@
-"""Edit the handover list (*bàn giao*), and have both heads confirm it.
+"""Begin the handover (*bàn giao*), and have both heads confirm it.
 
 If nobody of one unit has joined, the other also does its part, from minutes that both signed.
 """
 
-from collections.abc import Mapping, Sequence
+from dataclasses import asdict
 from datetime import datetime
 
-from sqlmodel import Session, col, delete, select
+from sqlmodel import Session, col, delete
 
 from models.elections.queries.handover import (
     find_absent_side,
     find_handover,
     list_handover_lines,
-    list_handover_rows,
     load_handover,
 )
-from models.elections.refusals import (
-    HandoverChanged,
-    HandoverDone,
-    HandoverFull,
-    HandoverOpen,
-    NoSuchHandoverLine,
-)
-from models.elections.rules.handover import ITEMS, OWN, OWN_AT_MOST, check_settled
+from models.elections.refusals import HandoverChanged, HandoverOpen
 from models.elections.tables import Handover, HandoverItem
 from models.people.access import Actor, speaks_for
 from models.people.actions.audit_log import log_action
@@ -35,20 +27,16 @@ from models.people.queries.members import list_joined_people, list_other_people,
 from models.people.refusals import NotForYou
 from models.record.actions import append_entry
 from models.shared.dates import get_local_date
-from models.shared.tables import insert_all_new, insert_new
-from models.shared.text import clean_line
+from models.shared.tables import insert_new
 from models.shared.topic_names import make_cluster_topic
 from models.year.rules.steps import YearStep
 from models.year.tables import StepDone
-
-TITLE_AT_MOST = 200
-NOTE_AT_MOST = 300
 
 
 def begin_handover(
     session: Session, me: Actor, key: tuple[int, int], outgoing: int, incoming: int, now: datetime
 ) -> None:
-    """Create the list that both heads confirm, once per cluster and year.
+    """Create the handover that both heads confirm, once per cluster and year.
 
     A unit that stays head has nothing to hand over, so the calendar's step is done at once. The
     caller checks the right.
@@ -71,18 +59,9 @@ def begin_handover(
         incoming_at=None,
         made_at=now,
     )
-    if not made:
-        return
-    # The step was done while the unit was to stay head, or an earlier version let it be ticked.
-    _reopen_step(session, cluster_id, year)
-    handover_id = session.exec(
-        select(Handover.id).where(Handover.cluster_id == cluster_id, Handover.year == year)
-    ).one()
-    rows = [
-        {"handover_id": handover_id, "code": code, "title": "", "given": False, "note": ""}
-        for code in ITEMS
-    ]
-    insert_all_new(session, HandoverItem, rows)
+    if made:
+        # The step was done while the unit was to stay head, or an earlier version let it be ticked.
+        _reopen_step(session, cluster_id, year)
 
 
 def drop_handover(session: Session, me: Actor, cluster_id: int, year: int) -> None:
@@ -103,62 +82,6 @@ def _reopen_step(session: Session, cluster_id: int, year: int) -> None:
     session.execute(delete(StepDone).where(*here, col(StepDone.code) == YearStep.HANDOVER.value))
 
 
-def mark_handed_over(
-    session: Session, me: Actor, handover_id: int, places: Sequence[int], now: datetime, *,
-    given: bool,
-) -> None:  # fmt: skip
-    """Mark lines of the list as handed over, or as not handed over.
-
-    Who: anybody who speaks for the outgoing unit, whatever office it holds by now. When: before
-    both units have confirmed. Does: a change withdraws the outgoing unit's confirmation; the same
-    value again changes nothing. Refuses: NotForYou, NotYourCluster, HandoverDone,
-    NoSuchHandoverLine.
-    """
-    row, items = _lock_own_handover(session, me, handover_id, now)
-    lines = [_get_item(items, place) for place in places]
-    wrong = [line for line in lines if line.given != given]
-    for line in wrong:
-        line.given = given
-    if wrong:
-        _mark_changed(session, me, row, now)
-
-
-def set_line_notes(
-    session: Session, me: Actor, handover_id: int, notes: Mapping[int, str], now: datetime
-) -> None:
-    """Set the notes of lines, such as why an item is not handed over; a dash clears a note.
-
-    Who: anybody who speaks for the outgoing unit. When: before both units have confirmed. Refuses:
-    NotForYou, NotYourCluster, HandoverDone, NoSuchHandoverLine, TextTooLong, HiddenCharacters,
-    NothingTyped.
-    """
-    row, items = _lock_own_handover(session, me, handover_id, now)
-    clean_notes = {place: clean_line(words, NOTE_AT_MOST) for place, words in notes.items()}
-    before = [line.note for line in items]
-    for place, words in clean_notes.items():
-        _get_item(items, place).note = "" if words in {"-", "–"} else words
-    if [line.note for line in items] != before:
-        _mark_changed(session, me, row, now)
-
-
-def add_line(session: Session, me: Actor, handover_id: int, title: str, now: datetime) -> None:
-    """Append a custom line to the handover list; the same title again changes nothing.
-
-    Who: anybody who speaks for the outgoing unit. When: before both units have confirmed. Refuses:
-    NotForYou, NotYourCluster, HandoverDone, HandoverFull, TextTooLong, HiddenCharacters,
-    NothingTyped.
-    """
-    row, items = _lock_own_handover(session, me, handover_id, now)
-    words = clean_line(title, TITLE_AT_MOST)
-    own = [line for line in items if line.code.startswith(OWN)]
-    if words in {line.title for line in own}:
-        return
-    if len(own) >= OWN_AT_MOST:
-        raise HandoverFull(OWN_AT_MOST)
-    session.add(HandoverItem(handover_id=row.id, code=f"{OWN}{len(own)}", title=words))
-    _mark_changed(session, me, row, now)
-
-
 def _require_side(
     session: Session, me: Actor, row: Handover, unit_id: int, now: datetime
 ) -> int | None:
@@ -170,43 +93,16 @@ def _require_side(
     return None
 
 
-def _lock_own_handover(
-    session: Session, me: Actor, handover_id: int, now: datetime
-) -> tuple[Handover, list[HandoverItem]]:
-    row = load_handover(session, me, handover_id, lock=True)
-    _require_side(session, me, row, row.outgoing_id, now)
-    if row.incoming_at is not None:
-        raise HandoverDone
-    return row, list_handover_rows(session, row.id)
-
-
-def _get_item(items: Sequence[HandoverItem], place: int) -> HandoverItem:
-    if not 0 <= place < len(items):
-        raise NoSuchHandoverLine(len(items))
-    return items[place]
-
-
-def _mark_changed(session: Session, me: Actor, row: Handover, now: datetime) -> None:
-    """Raise the list's version, and withdraw the outgoing unit's confirmation."""
-    row.version += 1
-    if row.outgoing_at is not None:
-        row.outgoing_by = row.outgoing_at = None
-        _log_handover_change(session, me, row, "handover-taken-back", now)
-        recheck_reminders(session, row.cluster_id, now)
-    _refresh_screens(session, me, row)
-
-
 # -- confirmations -----------------------------------------------------------------------------
 
 
 def confirm_given(
     session: Session, me: Actor, handover_id: int, version: int, now: datetime
 ) -> None:
-    """Confirm the list for the outgoing unit, and ask the incoming unit to confirm it.
+    """Hand over what the program holds of the year, and ask the incoming unit to confirm it.
 
-    Who: anybody who speaks for the outgoing unit. When: each recorded thing is handed over or
-    explained. A second time changes nothing. Refuses: NotForYou, NotYourCluster, HandoverChanged,
-    HandoverOpen.
+    Who: anybody who speaks for the outgoing unit. Does: stores the list, which no longer changes. A
+    second time changes nothing. Refuses: NotForYou, NotYourCluster, HandoverChanged.
     """
     row = load_handover(session, me, handover_id, lock=True)
     signer = _require_side(session, me, row, row.outgoing_id, now)
@@ -214,7 +110,8 @@ def confirm_given(
         raise HandoverChanged
     if row.outgoing_at is not None:
         return
-    check_settled(list_handover_lines(session, row))
+    for line in list_handover_lines(session, row):
+        session.merge(HandoverItem(handover_id=row.id, **asdict(line)))
     row.outgoing_by = signer
     row.outgoing_at = now
     _log_handover_change(session, me, row, "handed-over", now)
@@ -235,8 +132,8 @@ def confirm_taken(
     """Confirm receipt for the incoming unit, which completes the handover.
 
     Who: anybody who speaks for the incoming unit. When: the outgoing unit has confirmed. Does:
-    freezes the list, writes the record, tells everybody and completes the calendar's step. A second
-    time changes nothing. Refuses: NotForYou, NotYourCluster, HandoverChanged, HandoverOpen.
+    writes the record, tells everybody and completes the calendar's step. A second time changes
+    nothing. Refuses: NotForYou, NotYourCluster, HandoverChanged, HandoverOpen.
     """
     row = load_handover(session, me, handover_id, lock=True)
     signer = _require_side(session, me, row, row.incoming_id, now)
@@ -257,10 +154,7 @@ def _finish_handover(session: Session, me: Actor, row: Handover, now: datetime) 
     facts = {
         "outgoing": codes[row.outgoing_id],
         "incoming": codes[row.incoming_id],
-        "items": [
-            {"code": line.code, "title": line.title, "given": line.given, "note": line.note}
-            for line in list_handover_lines(session, row)
-        ],
+        "items": [asdict(line) for line in list_handover_lines(session, row)],
     }
     append_entry(session, row.cluster_id, row.year, "handover", facts, now, me)
     _end_step(session, me, row.cluster_id, row.year, row.outgoing_id, now)

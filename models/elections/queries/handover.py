@@ -6,17 +6,19 @@ from datetime import date, datetime
 
 from sqlmodel import Session, col, select
 
-from models.elections.rules.handover import HandoverLine, find_line_position
+from models.elections.rules.handover import HandoverLine, merge_lines
 from models.elections.tables import Handover, HandoverItem
 from models.people import access
 from models.people.access import Actor, list_own_unit_ids, speaks_for
 from models.people.queries.logins import Unrepresented, list_unrepresented_units
 from models.people.queries.members import map_unit_names
 from models.people.tables import Cluster, ClusterKind
+from models.scoring.tables import Sheet, SheetState
 from models.shared.dates import compute_day_end, get_local_date
 from models.shared.tables import copy_fields
 from models.voting.queries.agenda import is_year_end_in_session
 from models.year.queries.calendar_rows import YearRecords, load_records
+from models.year.queries.half_years import find_dossier_sent_day
 from models.year.queries.progress import Succession, find_succession
 from models.year.queries.working_years import is_year_over
 
@@ -49,16 +51,12 @@ class HandoverState:
     """The reader hands over to a unit that has neither joined nor been invited."""
     given_on_paper: bool
     taken_on_paper: bool
+    is_dossier_sent: bool
 
     @property
     def done(self) -> bool:
-        """Whether both heads have confirmed, which freezes the list."""
+        """Whether both heads have confirmed."""
         return self.outgoing_at is not None and self.incoming_at is not None
-
-    @property
-    def settled(self) -> bool:
-        """Whether everything that is recorded is handed over or explained."""
-        return all(line.settled for line in self.lines)
 
     @property
     def is_my_turn(self) -> bool:
@@ -79,28 +77,30 @@ def load_handover(session: Session, me: Actor, handover_id: int, *, lock: bool =
     return access.load_row(session, me, Handover, handover_id, lock=lock)
 
 
-def list_handover_rows(session: Session, handover_id: int) -> list[HandoverItem]:
-    """List the rows of a handover's lines, in order."""
-    query = select(HandoverItem).where(col(HandoverItem.handover_id) == handover_id)
-    return sorted(session.exec(query).all(), key=lambda item: find_line_position(item.code))
-
-
 def list_handover_lines(session: Session, row: Handover) -> tuple[HandoverLine, ...]:
-    """List a handover's lines as frozen values, in order."""
+    """List what the outgoing unit has confirmed, or would confirm now."""
+    items = session.exec(select(HandoverItem).filter_by(handover_id=row.id))
+    stored = [HandoverLine(item.code, item.title, item.given, item.note) for item in items]
+    return merge_lines(stored, _list_held(session, row) if row.outgoing_at is None else ())
+
+
+def _list_held(session: Session, row: Handover) -> list[str]:
+    """List the codes of the year's papers that the program holds."""
     year = load_records(session, [row.cluster_id], [row.year], get_local_date(row.made_at))
+    submitted = select(Sheet.id).where(
+        col(Sheet.period_id).in_([period.id for period in year.periods]),
+        Sheet.state == SheetState.SUBMITTED,
+    )
     records = {
-        "regulation": year.criteria,
-        "agreement": year.agreements,
-        "sheets": year.periods,
+        "criteria": year.criteria,
+        "agreement_text": year.agreements,
+        "self_scores": session.exec(submitted.limit(1)).all(),
         "summary": [period for period in year.periods if period.stage.is_fixed],
-        "minutes": [meeting for meeting in year.meetings if meeting.closed_at],
-        "dossier": year.dossiers,
+        "meetings": [meeting for meeting in year.meetings if meeting.closed_at],
+        "sent_dossier": year.dossiers,
         "contacts": year.members,
     }
-    return tuple(
-        HandoverLine(x.code, x.title, x.given, x.note, bool(x.title or records.get(x.code)))
-        for x in list_handover_rows(session, row.id)
-    )
+    return [code for code, rows in records.items() if rows]
 
 
 def find_absent_side(
@@ -136,6 +136,7 @@ def build_handover_state(session: Session, me: Actor, row: Handover, today: date
         invites=gives and absent is not None and not absent.invited,
         given_on_paper=row.outgoing_at is not None and row.outgoing_by is None,
         taken_on_paper=row.incoming_at is not None and row.incoming_by is None,
+        is_dossier_sent=find_dossier_sent_day(session, row.cluster_id, row.year) is not None,
     )
 
 

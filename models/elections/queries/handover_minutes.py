@@ -53,7 +53,7 @@ def load_handover_minutes(
         completed_at=max(row.outgoing_at, row.incoming_at),
         giver=_load_party(session, cluster_id, row.outgoing_id, row.outgoing_by, given_on),
         taker=taker,
-        lines=tuple(line for line in list_handover_lines(session, row) if line.is_stated),
+        lines=list_handover_lines(session, row),
         elected_name=find_elected_name(session, term, taker.unit) if term else "",
         is_taken_on_paper=row.incoming_by is None,
     )

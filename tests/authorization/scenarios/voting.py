@@ -427,11 +427,7 @@ def play_election(play):
     cast_votes(play, 1)
     head.press("voting.end:1")
     head.type("election.typed:1", "01/01/2027 - 31/12/2027")
-    head.press("election.record:*", "handover.tick:1:0:1")
-    play.attempt("handover.note:1", "handover.more:1")
-    head.type("handover.noted:1", "2: Gửi sau hội nghị")
-    head.type("handover.added:1")
-    head.press("handover.all:1", "handover.give:*")
+    head.press("election.record:*", "handover.show:1:2026", "handover.give:*")
     play.leader.press("handover.show:1:2026", "handover.take:*")
     head.press("handover.minutes:1:2026")
 
