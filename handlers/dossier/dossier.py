@@ -59,7 +59,7 @@ def show_dossier(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Show the papers, what they lack, and the next step."""
     dossier = _read_dossier(turn, cluster_id, year)
     if dossier.may_run and not dossier.sent_on:
-        return view.render_draft(_check_progress(turn, dossier), turn.t)
+        return _render_editable_papers(turn, dossier)
     handover = _offer_handover(turn, dossier)
     differences = list_differences(turn.session, cluster_id, year) if dossier.sent_on else ()
     return view.render_dossier(dossier, turn.t, handover, differences=differences)
@@ -244,10 +244,14 @@ def undo_sending(turn: Turn, cluster_id: int, year: int) -> Screen:
 
 def show_editable_papers(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Show the papers that can still change: those of the dossier, or of its correction."""
-    progress = _check_progress(turn, load_dossier(turn, cluster_id, year))
-    if progress.dossier.sent_on:
-        return view.render_correction(progress, turn.t)
-    return view.render_draft(progress, turn.t)
+    return _render_editable_papers(turn, load_dossier(turn, cluster_id, year))
+
+
+def _render_editable_papers(turn: Turn, dossier: DossierState) -> Screen:
+    render = view.render_correction if dossier.sent_on else view.render_draft
+    # Zalo carries no files, so she has to go to the page anyway.
+    refers_to_form = turn.by_zalo and bool(turn.page or turn.local_page)
+    return render(_check_progress(turn, dossier), turn.t, refers_to_form=refers_to_form)
 
 
 @on.show("dossier.correct")

@@ -117,8 +117,11 @@ def _offer_back(dossier: DossierState, t: Translator, route: str = "dossier.show
 # -- before it is sent ----------------------------------------------------------------------------
 
 
-def render_draft(progress: DossierProgress, t: Translator) -> Screen:
-    """Draw the unsent dossier for its head: each paper's state, and the next step."""
+def render_draft(progress: DossierProgress, t: Translator, *, refers_to_form: bool) -> Screen:
+    """Draw the unsent dossier for its head: each paper's state, and the next step.
+
+    `refers_to_form`: lacking details are asked for on the page rather than in this chat.
+    """
     dossier = progress.dossier
     key = (dossier.cluster_id, dossier.year)
     main = steps.offer_next_step(progress, t)
@@ -138,7 +141,30 @@ def render_draft(progress: DossierProgress, t: Translator) -> Screen:
         footnote=t("Sign and send the papers, then record it here. The handover follows."),
     )
     rows = _arrange_buttons(main, links, home_button(t))
+    if refers_to_form and main == steps.offer_details(progress, t):
+        layout, rows = _refer_to_form(progress, layout, rows, t)
     return _compose_papers(progress, layout, rows, t, route=pack("dossier.show", *key))
+
+
+def _refer_to_form(
+    progress: DossierProgress, layout: Layout, rows: Rows, t: Translator
+) -> tuple[Layout, Rows]:
+    """Make the page the next step, and the questions, which are the first row, the second choice.
+
+    The download becomes the main button, which a chat without files turns into the way to the page.
+    """
+    key = (progress.dossier.cluster_id, progress.dossier.year)
+    advice = t.n(
+        "Fill in the %(count)s lacking detail on a computer, and download the dossier there.",
+        "Fill in the %(count)s lacking details in one form on a computer, and download the dossier "
+        "there.",
+        len(progress.details.unasked),
+    )
+    page = button(t("Fill in and download"), "dossier.download", *key, style="primary")
+    questions = button(t("✏️ Answer one by one here"), "dossier.details", *key)
+    others = (tuple(other for other in row if other.to != page.to) for row in rows[1:])
+    footnote = join_lines(progress.dossier.sent_on and layout.footnote, advice)
+    return replace(layout, footnote=footnote), ((page,), (questions,), *filter(None, others))
 
 
 def _offer_editing(progress: DossierProgress, main: Button, t: Translator) -> Button | None:
@@ -476,8 +502,8 @@ def _list_buttons_after_sending(
     return [correct, *onward, *files] if is_outdated else [*onward, correct, *files]
 
 
-def render_correction(progress: DossierProgress, t: Translator) -> Screen:
-    """Draw the papers that a correction would hold."""
+def render_correction(progress: DossierProgress, t: Translator, *, refers_to_form: bool) -> Screen:
+    """Draw the papers that a correction would hold; `refers_to_form` is as in `render_draft`."""
     dossier = progress.dossier
     key = (dossier.cluster_id, dossier.year)
     layout = Layout(
@@ -508,6 +534,8 @@ def render_correction(progress: DossierProgress, t: Translator) -> Screen:
         leave,
     )
     rows = _arrange_buttons(main, links, _offer_back(dossier, t))
+    if refers_to_form and main == steps.offer_details(progress, t):
+        layout, rows = _refer_to_form(progress, layout, rows, t)
     return _compose_papers(progress, layout, rows, t, route=pack("dossier.correct", *key))
 
 
