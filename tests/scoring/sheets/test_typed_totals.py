@@ -5,9 +5,16 @@ from decimal import Decimal
 
 import pytest
 
+from bot.files.import_export import import_cluster, read_cluster
+from handlers.toolkit.i18n import translator
 from models.scoring.tables import PeriodCode, ProxySheet, Sheet, SheetFile
+from tests.bot.unsaved_input_helpers import join
+from tests.databases import CLUSTER, SAMPLES
 from tests.scoring.way import PeriodDriver
+from tests.voting.deciding.deciding_helpers import RemoteReview, order_vote
 from tests.zalo.zalo_chat_helpers import join_without_page
+
+OPEN = "Mở biểu quyết"
 
 MISSING = {"Thống kê": 1, "Kho bạc": 2, "Bảo hiểm": 7}
 """The places of the sheets that nobody has submitted."""
@@ -195,3 +202,66 @@ async def test_an_order_is_still_served_beside_the_field(stage):
     await head.send("gia hạn cho Kho bạc 3 ngày")
 
     assert head.card.startswith("Gia hạn cho 1 đơn vị?")
+
+
+def add_wards(stage, count):
+    roster = read_cluster(SAMPLES / "clusters" / f"{CLUSTER}.yaml", translator("vi"))
+    roster["units"] += [
+        {
+            "code": f"phuong-{number}",
+            "name": f"Ủy ban nhân dân phường {number}",
+            "short_name": f"Phường {number}",
+            "from": date(2020, 1, 1),
+        }
+        for number in range(1, count + 1)
+    ]
+    stage.do(lambda session: import_cluster(session, roster, stage.clock()))
+
+
+@pytest.mark.parametrize("channel", ["zalo", "telegram"])
+async def test_thirty_totals_are_read_back_together(stage, channel):
+    add_wards(stage, 30)
+    head = await join(stage, channel, "Cục Thuế")
+    period = PeriodDriver(stage)
+    await stage.later(days=15)
+    await stage.later(seconds=30)
+    await head.open(f"proxy.units:{period.period_id}")
+    numbers = range(1, 31)
+    await head.send("\n".join(f"Phường {number} {900 + number}" for number in numbers))
+
+    assert all(f"phường {number}: {900 + number} →" in head.text for number in numbers)
+
+    await head.send("nhận 20/11")
+    await head.choose("Lưu 30 bảng")
+
+    assert [sheet.points for sheet in stage.rows(Sheet) if sheet.points] == [*range(901, 931)]
+
+
+async def test_an_excused_unit_gets_no_total(stage):
+    period, head = await open_list(stage)
+    sheet_id = period.sheet_of("Thống kê")
+
+    def excuse(session):
+        session.get_one(Sheet, sheet_id).excused_at = stage.clock()
+
+    stage.do(excuse)
+    await head.send("Thống kê 920, Kho bạc 915")
+
+    assert "Cục Thống kê: Đợt này đơn vị không phải nộp bảng" in head.card
+
+    await head.tap("Lưu 1 bảng")
+
+    assert [row.sheet_id for row in stage.rows(ProxySheet)] == [period.sheet_of("Kho bạc")]
+
+
+async def test_typed_totals_lead_back_to_the_vote_that_waits_for_them(stage):
+    head = await stage.head()
+    await stage.joins("Thống kê")
+    await stage.joins("Kho bạc")
+    RemoteReview(stage, but=(1, 2))
+    await order_vote(head, "Thông qua", "Nhập thay")
+    await head.send("Thống kê 900")
+    await head.send("Kho bạc 915")
+    await head.tap("Lưu 2 bảng")
+
+    assert OPEN in head.buttons
