@@ -26,7 +26,7 @@ from models.meetings.queries.meeting import InvitedUnit, MeetingFile, MeetingSta
 from models.meetings.rules import MeetingField
 from models.meetings.tables import MeetingKind, Reply
 from models.people.tables import Office
-from models.reminders.duties.meetings import make_invitation_duty
+from models.reminders.duties.meetings import make_reply_key
 from models.shared.dates import get_local_date, is_working, name_holiday
 
 # -- meeting words --------------------------------------------------------------------------------
@@ -297,21 +297,14 @@ def _render_letter(
     state: MeetingState, invitee: InvitedUnit, layout: Layout, t: Translator
 ) -> Screen:
     """Render a letter with the answer buttons. It is updated once the unit has answered."""
-    duty = make_invitation_duty(
-        state.cluster_id,
-        state.meeting_id,
-        invitee.unit_id,
-        state.title,
-        state.starts_at,
-        state.answer_by,
-    )
+    key = make_reply_key(state.cluster_id, state.meeting_id, invitee.unit_id)
     label = unescape_markup(t("Reply to the invitation: %(title)s", title=state.title))
     rows = (*make_answer_rows(state, invitee, t), *make_paper_rows(state, t))
     action = (
         t("Open the meeting") if invitee.stands else t("Please answer the invitation to a meeting")
     )
     link = button(action, "invited.show", state.meeting_id, 0, invitee.unit_id, style="primary")
-    return compose(layout, rows, link=link, tells=() if invitee.stands else ((duty.key, label),))
+    return compose(layout, rows, link=link, tells=() if invitee.stands else ((key, label),))
 
 
 def _make_open_row(t: Translator, *args: int) -> tuple[Button, ...]:

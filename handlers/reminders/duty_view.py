@@ -70,7 +70,6 @@ def name_duty(duty: Duty, names: Names, t: Translator) -> Markup:
         DutyKind.APPRAISAL: _name_appraisal,
         DutyKind.ANSWER: _name_answer,
         DutyKind.CROSS: _name_cross_scoring,
-        DutyKind.INVITATION: _name_invitation,
         DutyKind.MEETING: _name_meeting,
         DutyKind.DOCUMENT: _name_year_step,
         DutyKind.MOVEMENT: _name_movement,
@@ -171,10 +170,6 @@ def _name_cross_scoring(duty: Duty, names: Names, t: Translator) -> Markup:
     return t("Cross-scoring of %(unit)s, %(period)s", unit=unit, period=_name_period(duty, t))
 
 
-def _name_invitation(duty: Duty, _names: Names, t: Translator) -> Markup:
-    return t("Reply to the invitation: %(title)s", title=duty.about["title"])
-
-
 def _name_meeting(duty: Duty, _names: Names, t: Translator) -> Markup:
     if duty.is_expected:
         name = name_calendar_step(duty.about["conference"], t)
@@ -262,14 +257,6 @@ def lay_out_duty(duty: Duty, names: Names, now: datetime, t: Translator) -> Layo
         due="" if has_lapsed or duty.is_inquiry else describe_time_left(duty.due_at, now, t),
         body=join_lines(when, describe_cutoff(duty, now, t)),
     )
-    if duty.kind is DutyKind.INVITATION and duty.is_overdue(now):  # now the meeting's day binds
-        return replace(
-            layout,
-            body=join_lines(
-                describe_cutoff(duty, now, t),
-                t("A reply was due by %(when)s.", when=t.moment(duty.due_at)),
-            ),
-        )
     if not duty.has_progress:
         return layout
     done = duty.about["done"]
@@ -293,7 +280,7 @@ def warn_of_unsubmitted_sheet(duty: Duty, t: Translator) -> str:
 
 
 def describe_cutoff(duty: Duty, now: datetime, t: Translator) -> Markup | str:
-    """Say what ends a duty: the meeting or, from its due day on, the last moment for a sheet.
+    """Say what ends a duty, such as the last moment for a sheet from its due day on.
 
     One reminder may join several duties, so each sentence names what it is about.
     """
@@ -303,8 +290,6 @@ def describe_cutoff(duty: Duty, now: datetime, t: Translator) -> Markup | str:
         return t("The meeting's date is provisional; the invitation will confirm it.")
     if duty.is_expected and not duty.is_hosting:
         return t("If you have no invitation, ask the head for the venue.")
-    if duty.kind is DutyKind.INVITATION and duty.until:
-        return t("The meeting begins at %(when)s.", when=t.moment(duty.until))
     if (
         duty.kind is not DutyKind.SHEET
         or duty.until is None
@@ -382,12 +367,17 @@ def _label_action(duty: Duty, names: Names, t: Translator) -> Markup:
         DutyKind.APPRAISAL: lambda: t("Appraise the sheets (%(count)s)", count=duty.about["count"]),
         DutyKind.ANSWER: lambda: _name_answer(duty, names, t),
         DutyKind.CROSS: lambda: t("Score %(unit)s", unit=names.units.get(duty.about["unit"], "")),
-        DutyKind.INVITATION: lambda: t("Invitation: %(title)s", title=duty.about["title"]),
-        DutyKind.MEETING: lambda: t("Attend “%(title)s”", title=duty.about["title"]),
+        DutyKind.MEETING: lambda: _label_meeting(duty, t),
         DutyKind.DOCUMENT: lambda: _name_year_step(duty, names, t),
         DutyKind.MOVEMENT: lambda: t("Movement: %(name)s", name=duty.about["name"]),
         DutyKind.BALLOT: lambda: t("Vote"),
     }[duty.kind]()
+
+
+def _label_meeting(duty: Duty, t: Translator) -> Markup:
+    if duty.missing_reply:  # “Attend” would be taken for the reply itself
+        return t("Invitation: %(title)s", title=duty.about["title"])
+    return t("Attend “%(title)s”", title=duty.about["title"])
 
 
 def _label_scoring(duty: Duty, t: Translator) -> Markup:
@@ -416,7 +406,7 @@ def find_duty_route(duty: Duty) -> tuple[str, ...]:
         return ("report.show", str(duty.cluster_id), *duty.ref.split(":"), str(duty.unit_id))
     if duty.kind is DutyKind.DOCUMENT or duty.is_expected:
         return _find_step_route(duty)
-    if duty.kind in (DutyKind.INVITATION, DutyKind.MEETING):
+    if duty.kind is DutyKind.MEETING:
         return ("invited.show", duty.ref, "0", str(duty.unit_id))  # at any version, for that unit
     motion = duty.about.get("motion") if duty.kind is DutyKind.BALLOT else None
     return ("ballot.show", str(motion)) if motion else (_ROUTES[duty.kind], duty.ref)

@@ -50,6 +50,12 @@ def describe_public_duties(public: PublicDuties, now: datetime, t: Translator) -
 def _describe_task(
     duties: Sequence[Duty], public: PublicDuties, room: int, now: datetime, t: Translator
 ) -> Markup:
+    title = bold(Markup("🔔 {}").format(name_shared_duty(duties[0], t)))
+    deadline = format_duty_deadline(duties[0], now, t)
+    if duties[0].has_start_time:  # a meeting waits for no unit
+        place = duties[0].about["place"]
+        return join_lines(title, deadline, place and Markup("{}: {}").format(t("Venue"), place))
+
     owing = {duty.unit_id for duty in duties}
     names = [name for unit_id, name in public.units.items() if unit_id in owing]
     if len(names) == len(public.units):
@@ -61,7 +67,6 @@ def _describe_task(
             len(names),
             units=", ".join(shorten_names(names, room)),
         )
-    title = bold(Markup("🔔 {}").format(name_shared_duty(duties[0], t)))
     done, units = public.submitted.get(duties[0].thing, (0, 0))
     progress = done and t.n(
         "%(count)s of %(all)s units has submitted.",
@@ -69,12 +74,12 @@ def _describe_task(
         done,
         all=units,
     )
-    return join_lines(title, format_duty_deadline(duties[0], now, t), progress, missing)
+    return join_lines(title, deadline, progress, missing)
 
 
 def _find_shared_route(duty: Duty) -> str:
     """Return the route that opens a duty for any unit; empty if each unit has its own."""
-    if duty.kind is DutyKind.INVITATION:
+    if duty.has_start_time:
         return pack("invited.show", duty.ref)
     return pack("ballot.list", duty.ref) if duty.kind is DutyKind.BALLOT else ""
 

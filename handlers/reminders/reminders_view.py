@@ -196,15 +196,14 @@ def _lay_out_own(duty: Duty, names: Names, now: datetime, t: Translator) -> Layo
             period=period_name(duty.about["code"], duty.about["year"], t),
         )
     is_meeting = duty.kind is DutyKind.MEETING  # its start does not say how many days are left
-    if not (duty.kind is DutyKind.INVITATION and duty.is_overdue(now)):
-        card = replace(
-            card,
-            status=None,
-            due=join_parts(format_duty_deadline(duty, now, t), card.due if is_meeting else ""),
-            figure=card.figure if duty.about.get("done") else None,
-            progress=card.progress if duty.about.get("done") else None,
-            body=join_lines(warn_of_unsubmitted_sheet(duty, t), describe_cutoff(duty, now, t)),
-        )
+    card = replace(
+        card,
+        status=None,
+        due=join_parts(format_duty_deadline(duty, now, t), card.due if is_meeting else ""),
+        figure=card.figure if duty.about.get("done") else None,
+        progress=card.progress if duty.about.get("done") else None,
+        body=join_lines(warn_of_unsubmitted_sheet(duty, t), describe_cutoff(duty, now, t)),
+    )
     body = join_lines(card.body, _warn_of_left_out(duty, names, t), _explain_duty(duty, t))
     return replace(card, title=t("Reminder: %(what)s", what=what), body=body)
 

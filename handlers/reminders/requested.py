@@ -160,7 +160,12 @@ def _name_owed_matter(turn: Turn, matter: Matter) -> Markup:
 def _name_duties(turn: Turn, cluster_id: int, things: Sequence[str]) -> Markup:
     duties = list_all_duties(turn.session, [cluster_id], turn.now)
     owed = (name_shared_duty(duty, turn.t) for duty in duties if duty.thing in things)
-    return Markup("; ").join(dict.fromkeys(owed))
+    replies = (
+        turn.t("Reply to the invitation: %(title)s", title=duty.about["title"])
+        for duty in duties
+        if duty.missing_reply in things
+    )
+    return Markup("; ").join(dict.fromkeys((*owed, *replies)))
 
 
 def describe_outcome(
@@ -197,7 +202,7 @@ def warn_of_delivery(turn: Turn, addressees: Addressees, at: datetime) -> Markup
     members = list_member_units(turn.session, cluster_id, turn.today)
     units = set(addressees.units or (unit.unit_id for unit in members))
     if addressees.things:
-        owing = {duty.unit_id for duty in book.duties if duty.thing in addressees.things}
+        owing = {duty.unit_id for duty in book.duties if duty.is_among(addressees.things)}
         units = owing.intersection(addressees.units or owing)
     people = [person for person in book.people if person.unit_id in units]
     unreached = units - {person.unit_id for person in people if person.has_notifications}

@@ -43,7 +43,6 @@ def format_duty_kind(kind: DutyKind, t: Translator) -> Markup:
         DutyKind.APPRAISAL: t("Appraisal"),
         DutyKind.ANSWER: t("Questions, explanations"),
         DutyKind.CROSS: t("Cross-scoring"),
-        DutyKind.INVITATION: t("Replies to invitations"),
         DutyKind.MEETING: t("Attending meetings"),
         DutyKind.DOCUMENT: t("Calendar steps"),
         DutyKind.MOVEMENT: t("Movements"),

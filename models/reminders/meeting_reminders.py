@@ -10,7 +10,7 @@ from sqlmodel import Session
 from models.reminders.duties.conferences import make_conference_duty, read_conference_subject
 from models.reminders.duties.meetings import list_invited_units
 from models.reminders.rules.plan import ReminderSnapshot
-from models.shared.duties import Duty, DutyKind
+from models.shared.duties import Duty
 from models.year.queries.calendar import load_year_calendar
 
 
@@ -45,8 +45,7 @@ def find_next_called_meeting(session: Session, cluster_id: int, now: datetime) -
 
 def find_people_reminded_at(book: ReminderSnapshot, meeting: Duty, at: datetime) -> set[int]:
     """Return the ids of the people whom their schedule reminds of that meeting at that moment."""
-    kinds = (DutyKind.MEETING, DutyKind.INVITATION)
-    duties = (duty for duty in book.duties if duty.kind in kinds and duty.ref == meeting.ref)
+    duties = (duty for duty in book.duties if duty.thing == meeting.thing)
     return {
         person.person_id
         for duty in duties

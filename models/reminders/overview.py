@@ -234,7 +234,7 @@ def _will_reach(
     things: Sequence[str] = addressees.things
     if addressees.matter:
         things = select_owed_things(open_then, addressees.matter, at)
-    owing = {duty.unit_id for duty in open_then if duty.thing in things}
+    owing = {duty.unit_id for duty in open_then if duty.is_among(things)}
     return bool(owing & wanted if wanted else owing)
 
 
@@ -258,12 +258,12 @@ def _is_sheet_of(duty: Duty, review: Review) -> bool:
 
 
 def _is_meeting_of(duty: Duty, review: Review) -> bool:
-    """Say whether a duty is to attend a review's meeting, or to answer the invitation to it."""
+    """Say whether a duty is to attend a review's meeting."""
     conference = review.conference
     if duty.is_expected:
         named = duty.about["year"], duty.about["conference"]
         return named == (review.calendar.year, conference.step)
-    is_of_meeting = duty.kind in (DutyKind.MEETING, DutyKind.INVITATION)
+    is_of_meeting = duty.kind is DutyKind.MEETING
     return is_of_meeting and conference.link is not None and duty.ref == str(conference.link.ref)
 
 

@@ -169,9 +169,15 @@ def select_owed_things(open_duties: Iterable[Duty], matter: Matter, now: datetim
     # People also call the sheet a report.
     fallbacks = {Matter.ANY: [Matter.SHEET, *Matter], Matter.REPORT: [matter, Matter.SHEET]}
     for wanted in fallbacks.get(matter, [matter]):
-        if things := {duty.thing for duty in duties if _is_about(duty, wanted)}:
+        if things := _select_things(duties, wanted):
             return sorted(things)
     return []
+
+
+def _select_things(duties: Iterable[Duty], matter: Matter) -> set[str]:
+    if matter == Matter.INVITATION:
+        return {duty.missing_reply for duty in duties if duty.missing_reply}
+    return {duty.thing for duty in duties if _is_about(duty, matter)}
 
 
 def _is_about(duty: Duty, matter: Matter) -> bool:

@@ -1,6 +1,6 @@
 """Duties: what a unit has to do, such as a sheet, an answer or a paper. Derived, never stored."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from enum import StrEnum
@@ -20,8 +20,6 @@ class DutyKind(StrEnum):
     """A question, an explanation or an objection without an answer."""
     CROSS = "cross"
     """A peer's sheet to be cross-scored."""
-    INVITATION = "invitation"
-    """An invitation to a meeting without an answer."""
     MEETING = "meeting"
     """A meeting to go to."""
     DOCUMENT = "document"
@@ -65,6 +63,11 @@ class Duty:
     """The only days on which it is reminded; None if it follows its kind's schedule."""
     accepted_at: datetime | None = None
     """When the unit said that it would attend the meeting."""
+    missing_reply: str = ""
+    """Names the reply to the meeting's invitation, as a `thing` would, until the unit gives it.
+
+    It has no schedule: only an office can remind of it.
+    """
     is_hosting: bool = False
     """Whether the unit is the one that holds the meeting."""
 
@@ -72,6 +75,10 @@ class Duty:
         """Say whether its deadline has passed, and still matters. A suggested date is none."""
         is_binding = not (self.is_suggested or self.is_left_over)
         return is_binding and now > self.due_at
+
+    def is_among(self, things: Collection[str]) -> bool:
+        """Say whether one of these `thing`s names the duty, or the reply that it still lacks."""
+        return self.thing in things or self.missing_reply in things
 
     def is_late_advice(self, now: datetime) -> bool:
         """Say whether it is advice on the way to the vote, and its day has passed."""

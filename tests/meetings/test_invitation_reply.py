@@ -263,10 +263,9 @@ async def test_an_answer_after_the_meeting_is_refused_wherever_it_is_pressed(sta
 async def test_the_letter_says_itself_that_the_unit_has_answered(stage):
     phone, meeting = await invited_phone(stage)
     letter = stage.rows(Letter, kind="invitation")[0]
-    due = stage.do(lambda s: list_duties(s, [meeting.cluster_id], stage.clock()))
     unit = meeting.unit("Kho bạc")
 
-    assert [key for key, _ in letter.tells] == [d.key for d in due if d.unit_id == unit]
+    assert [key for key, _ in letter.tells] == [f"1/invite:{meeting.id}/{meeting.id}/{unit}"]
 
     meeting.answer("Kho bạc", role=Role.OFFICER)
     await stage.later(minutes=1)
@@ -509,7 +508,7 @@ def test_a_unit_that_has_left_the_cluster_is_asked_and_counted_no_more(flat):
     cluster_id = meeting.cluster_id
     unit = meeting.leaves("Kho bạc", get_local_date(flat.clock()))
 
-    assert ("invitation", unit) in meeting.owed(), "on its last day it still belongs"
+    assert ("meeting", unit) in meeting.owed(), "on its last day it still belongs"
 
     flat.clock.advance(timedelta(days=1))
 
@@ -523,14 +522,14 @@ def test_a_unit_that_has_left_the_cluster_is_asked_and_counted_no_more(flat):
             listed[0].invited,
         )
 
-    assert ("invitation", unit) not in meeting.owed()
+    assert ("meeting", unit) not in meeting.owed()
     assert flat.do(seen) == (7, 7, 7)
 
 
 # -- what is owed -----------------------------------------------------------------------------
 
 
-def test_an_invited_unit_has_the_duty_to_answer_and_then_to_attend(flat):
+def test_an_invited_unit_is_to_attend_unless_it_has_asked_to_be_excused(flat):
     meeting = Gathering(flat, called=False)
     units = [meeting.unit(name) for name in ("Kho bạc", "Cục Hải quan", "Bảo hiểm")]
     meeting.by(calling.set_invited_units, meeting.id, units)
@@ -540,7 +539,7 @@ def test_an_invited_unit_has_the_duty_to_answer_and_then_to_attend(flat):
     meeting.by(calling.call_meeting, meeting.id)
     treasury, customs, insurance = units
 
-    assert meeting.owed() == {("invitation", unit) for unit in units}
+    assert meeting.owed() == {("meeting", unit) for unit in units}
 
     meeting.answer("Kho bạc")
     meeting.answer("Cục Hải quan", SUBSTITUTE)
@@ -554,11 +553,11 @@ def test_an_invited_unit_has_the_duty_to_answer_and_then_to_attend(flat):
 
     meeting.change({MeetingField.STARTS: STARTS + timedelta(days=1)})
 
-    assert {("invitation", unit) for unit in units} < meeting.owed()
+    assert meeting.owed() == {("meeting", unit) for unit in units}
 
     meeting.answer("Bảo hiểm", EXCUSED)
 
-    assert ("invitation", insurance) not in meeting.owed(), "the same answer, for the new time"
+    assert ("meeting", insurance) not in meeting.owed(), "the same answer, for the new time"
 
     flat.clock.advance(STARTS + timedelta(days=1) - flat.clock())
 
@@ -567,25 +566,25 @@ def test_an_invited_unit_has_the_duty_to_answer_and_then_to_attend(flat):
 
 async def test_a_person_who_has_just_been_invited_is_not_reminded_the_same_morning(stage):
     officer = await stage.joins("Kho bạc", Role.OFFICER)
-    Gathering(stage, starts_at=datetime(2026, 11, 18, 1, tzinfo=UTC))
+    Gathering(stage, starts_at=datetime(2026, 11, 16, 1, tzinfo=UTC))
     await stage.settle()
     told = len(officer.texts)
     await stage.later(minutes=40)
 
-    assert len(officer.texts) == told, "nine o'clock, a week before the deadline"
+    assert len(officer.texts) == told
 
     await stage.later(days=4)
 
-    assert "Trả lời giấy mời" in officer.text
+    assert "Kính nhắc: Dự họp" in officer.text
 
 
 def test_duties_name_the_deadline_the_meeting_and_what_opens_it(flat):
     meeting = Gathering(flat)
     duty = flat.do(lambda s: list_duties(s, [meeting.cluster_id], flat.clock()))[0]
 
-    assert (duty.thing, duty.ref) == (f"invite:{meeting.id}", str(meeting.id))
-    assert (duty.due_at, duty.until) == (meeting.row.answer_by, STARTS)
-    assert duty.about == {"title": meeting.row.title, "starts": STARTS.isoformat()}
+    assert (duty.thing, duty.ref) == (f"meeting:{meeting.id}", str(meeting.id))
+    assert (duty.due_at, duty.until) == (STARTS, STARTS)
+    assert duty.about == {"title": meeting.row.title, "starts": STARTS.isoformat(), "place": ""}
 
 
 def test_many_clusters_are_looked_at_in_one_statement(flat):
@@ -636,12 +635,17 @@ def test_a_meeting_on_the_second_day_of_tet_is_warned_of():
 
 def test_checking_in_answers_the_invitation_unless_the_meeting_is_postponed(flat):
     meeting = Gathering(flat)
-    asked = ("invitation", meeting.unit("Kho bạc"))
+    unit = meeting.unit("Kho bạc")
+
+    def list_unanswered():
+        duties = flat.do(lambda s: list_duties(s, [meeting.cluster_id], flat.clock()))
+        return [duty.unit_id for duty in duties if duty.missing_reply]
+
     flat.clock.advance(STARTS - timedelta(minutes=30) - flat.clock())
     meeting.by(rollcall.open_roll, meeting.id, None)
-    meeting.by(rollcall.check_in, meeting.id, asked[1], 0, who="Kho bạc")
-    assert asked not in meeting.owed()
+    meeting.by(rollcall.check_in, meeting.id, unit, 0, who="Kho bạc")
+    assert unit not in list_unanswered()
 
     meeting.change({MeetingField.STARTS: STARTS + timedelta(days=7)})
 
-    assert asked in meeting.owed()
+    assert unit in list_unanswered()

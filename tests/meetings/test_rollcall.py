@@ -26,9 +26,7 @@ from models.meetings.rules import MeetingField
 from models.meetings.tables import Invitee, Meeting, MeetingKind, Reply
 from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import Mandate, Office, OfficeTerm, Role
-from models.reminders.queries import list_all_duties
 from models.shared.audit import Audit
-from models.shared.duties import DutyKind
 from models.shared.messaging_tables import Alarm, Card, Letter
 from models.shared.refusals import DateInPast
 from tests.databases import CLUSTER, OTHER_CLUSTER
@@ -212,16 +210,9 @@ async def test_a_person_who_is_at_the_roll_call_is_not_asked_whether_they_come(s
     meeting = CalledMeeting(stage)
     go(stage, -20)
 
-    def owes():
-        open_duties = stage.do(lambda s: list_all_duties(s, [meeting.cluster(s)], at(-15)))
-        unit = stage.do(lambda s: meeting.unit(s, "Kho bạc"))
-        return [duty.kind for duty in open_duties if duty.unit_id == unit]
-
-    assert DutyKind.INVITATION in owes()
     await here.tap_data(f"invited.show:{meeting.id}")
     assert "✅ Dự họp" in "".join(buttons(here))
     meeting.opened().comes("Kho bạc", -15)
-    assert DutyKind.INVITATION not in owes()
     go(stage, -10)
     await here.tap_data(f"invited.show:{meeting.id}")
     assert "✅ Đơn vị đang có mặt" in card(here)

@@ -226,7 +226,7 @@ def test_a_new_unit_is_overdue_for_nothing_and_an_ended_one_owes_nothing(flat):
     flat.clock.advance(STARTS - timedelta(days=1) - flat.clock())
     owed = units.list_duties(units.change(MERGE, "Hải quan", "Dự trữ", name=NEW).unit_id)
 
-    assert {duty.kind for duty in owed} == {"sheet", "invitation"}
+    assert {duty.kind for duty in owed} == {"sheet", "meeting"}
     assert all(duty.due_at > flat.clock() for duty in owed)
     assert not units.list_duties(units.find("Hải quan"))
 

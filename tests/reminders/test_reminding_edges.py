@@ -57,10 +57,10 @@ async def test_put_off_until_the_very_moment_of_a_step_it_comes_once(either_stag
 async def test_a_manual_reminder_is_not_lost_among_others(stage):
     officer = await stage.joins("Kho bạc", Role.OFFICER)
     stage.open_period(3)
-    meeting = Gathering(stage)  # no step of its invitation has come yet
+    meeting = Gathering(stage)  # no step of its reminders has come yet
     await stage.later(hours=2)
     person, now = person_of(stage, officer), stage.clock()
-    asked = {"asked": [[meeting.cluster_id, f"invite:{meeting.id}"]]}
+    asked = {"asked": [[meeting.cluster_id, f"meeting:{meeting.id}"]]}
     stage.do(lambda s: enqueue_letter_at(s, now, now, "remind", "one", person, when(now)))
     before = when(now - timedelta(hours=1)) | asked
     stage.do(lambda s: enqueue_letter_at(s, now, now, "remind", "other", person, before))

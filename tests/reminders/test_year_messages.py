@@ -127,7 +127,7 @@ def test_a_right_that_ends_first_leads_a_mail_whose_link_also_opens_the_required
 
     assert "Kính nhắc: Xem bảng điểm và nêu ý kiến" in mail.text
     assert "Bảng điểm được biểu quyết thông qua thì thôi nhận ý kiến." in mail.text
-    assert "• Trả lời giấy mời “Hội nghị sơ kết”" in mail.text
+    assert "• Dự họp “Hội nghị sơ kết”" in mail.text
     assert mail.text.endswith("/s/reminders.mine")
 
 

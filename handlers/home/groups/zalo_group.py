@@ -118,9 +118,7 @@ def warn_of_unreached_units(situation: Situation) -> tuple[Entry, ...]:
 
 
 def _is_worth_a_reminder(duty: Duty, now: datetime) -> bool:
-    """Say whether its deadline is near, and it is not about to be settled in the hall."""
-    if duty.is_expected or duty.kind is DutyKind.BALLOT:
-        return False
-    if duty.kind is DutyKind.INVITATION and duty.until and not count_days_between(now, duty.until):
+    """Say whether it is work whose deadline is near."""
+    if duty.kind in (DutyKind.MEETING, DutyKind.BALLOT):
         return False
     return now <= duty.due_at and count_days_between(now, duty.due_at) <= WARNED_DAYS

@@ -26,6 +26,7 @@ from models.people.outbox import enqueue_group_news, invalidate_screens, list_cl
 from models.people.tables import Cluster, Mandate
 from models.reminders.actions.notifications import list_office_recipients
 from models.reminders.actions.standing import follow_reviews
+from models.reminders.duties.meetings import make_reply_key
 from models.reminders.queries import is_due, load_snapshots
 from models.reminders.rules.group_reminders import plan_posts
 from models.reminders.rules.plan import (
@@ -274,7 +275,13 @@ def _select_finished(
     session: Session, snapshots: Mapping[int, ReminderSnapshot], keys: Iterable[str]
 ) -> set[str]:
     """Keep the keys of these clusters' duties that are no longer open."""
-    open_keys = {duty.key for snapshot in snapshots.values() for duty in snapshot.duties}
+    duties = [duty for snapshot in snapshots.values() for duty in snapshot.duties]
+    open_keys = {duty.key for duty in duties}
+    open_keys |= {
+        make_reply_key(duty.cluster_id, int(duty.ref), duty.unit_id)
+        for duty in duties
+        if duty.missing_reply
+    }
     open_keys |= find_missing_confirmations(session, list(snapshots))
     return {key for key in keys if int(key.partition("/")[0]) in snapshots} - open_keys
 

@@ -1,7 +1,7 @@
 """Schedule, cancel and carry out the reminders that people ask for."""
 
 import json
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import datetime
 from hashlib import sha256
@@ -28,6 +28,7 @@ from models.reminders.requested import (
     list_pending_reminders,
     read_addressees,
 )
+from models.reminders.rules.plan import Recipient, ReminderSnapshot
 from models.reminders.rules.timing import ReviewOffset, Timing, serialize_timing
 from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Letter, LetterState
@@ -233,17 +234,42 @@ def remind_units(
     units = members.intersection(addressees.units or members)
     if addressees.things or addressees.matter:
         book = load_snapshot(session, cluster_id, now)
-        owing = {duty.unit_id for duty in book.duties if duty.thing in addressees.things}
+        owing = {duty.unit_id for duty in book.duties if duty.is_among(addressees.things)}
         # A unit that has left may still owe a sheet, but gets no announcements.
         units = owing & units if text else owing.intersection(addressees.units or owing)
-        by = _find_office(me, cluster_id)
-        for person in book.people:
-            if person.unit_id in units and not text:  # her words replace the standard ones
-                enqueue_manual_reminder(
-                    session, person, cluster_id, addressees.things, stamp, now, by
-                )
+        if not text:  # her words replace the standard ones
+            by = _find_office(me, cluster_id)
+            for person in book.people:
+                if person.unit_id in units:
+                    _remind_person(session, book, person, addressees.things, stamp, now, by)
     _log_reminder(session, me, cluster_id, units, now)
     if units and text:
         draft = NewAnnouncement(stamp, text, units=frozenset(units))
         send_announcement(session, me, cluster_id, draft, now)
     return sorted(units)
+
+
+def _remind_person(
+    session: Session,
+    book: ReminderSnapshot,
+    person: Recipient,
+    things: Sequence[str],
+    stamp: str,
+    now: datetime,
+    by: Office,
+) -> None:
+    """Remind a person of these things; of a missing reply by the letter that has the answers."""
+    unit_id = person.unit_id
+    unanswered = [x for x in book.duties if x.unit_id == unit_id and x.missing_reply in things]
+    if not unanswered:
+        enqueue_manual_reminder(session, person, book.cluster_id, things, stamp, now, by)
+    for duty in unanswered:
+        enqueue_daytime_letters(
+            session,
+            now,
+            "invitation-reminder",
+            f"{stamp}:{duty.ref}:{unit_id}",
+            [person.person_id],
+            meeting=int(duty.ref),
+            unit=unit_id,
+        )

@@ -1,7 +1,6 @@
-"""Derive the units' duties to answer invitations and to attend meetings."""
+"""Derive the units' duties to attend the meetings that they are invited to."""
 
 from collections.abc import Sequence
-from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
@@ -13,7 +12,7 @@ from models.meetings.tables import Invitee, Meeting, Presence, Reply
 from models.people.tables import Membership, is_valid_on
 from models.reminders.duties.active_subjects import Survey
 from models.shared.dates import get_local_date
-from models.shared.duties import Duty, DutyKind
+from models.shared.duties import Duty, DutyKind, make_duty_key
 from models.shared.tables import CLUSTERS, TODAY, fetch_prepared, select_columns
 
 _INVITED = (
@@ -23,14 +22,12 @@ _INVITED = (
         Meeting.title,
         Meeting.place,
         Meeting.starts_at,
-        Meeting.answer_by,
         Meeting.called_at,
         Meeting.time_version,
         Invitee.unit_id,
         Invitee.reply,
         Invitee.replied_at,
         Invitee.seen_version,
-        Membership.from_on,
     )
     .join(Invitee, col(Invitee.meeting_id) == Meeting.id)
     .join(Membership, col(Membership.unit_id) == Invitee.unit_id)
@@ -58,16 +55,15 @@ _INVITED = (
 def list_duties(
     session: Session, cluster_ids: Sequence[int], now: datetime, survey: Survey | None = None
 ) -> list[Duty]:
-    """List the duties to answer an invitation, and to attend a meeting that a unit accepted.
+    """List the duty to attend of each invited unit that has not asked to be excused.
 
-    An answer for an earlier start time does not count. Checking in at the roll call does, unless
-    the meeting was postponed beyond that roll call.
+    An excuse for an earlier start time does not count.
     """
     if survey and not survey.has.meeting:
         return []
     today = get_local_date(now)
     rows = fetch_prepared(session, _INVITED, clusters=list(cluster_ids), now=now, today=today)
-    return [duty for row in rows for duty in _list_duties_of_meeting(row)]
+    return [_build_meeting_duty(row) for row in rows if not _is_excused(row)]
 
 
 def list_invited_units(session: Session, cluster_id: int, now: datetime) -> list[Duty]:
@@ -78,40 +74,23 @@ def list_invited_units(session: Session, cluster_id: int, now: datetime) -> list
     return [_build_meeting_duty(row) for row in rows]
 
 
-def _list_duties_of_meeting(row: Row[Any]) -> list[Duty]:
-    duties = []
+def make_reply_key(cluster_id: int, meeting_id: int, unit_id: int) -> str:
+    """Build the key by which a letter that asks for a unit's reply is updated once it is given."""
+    return make_duty_key(cluster_id, _name_reply(meeting_id), meeting_id, unit_id)
+
+
+def _name_reply(meeting_id: int) -> str:
+    return f"invite:{meeting_id}"
+
+
+def _is_excused(row: Row[Any]) -> bool:
+    return bool(row.reply == Reply.EXCUSED and row.seen_version >= row.time_version)
+
+
+def _has_replied(row: Row[Any]) -> bool:
+    """Say whether a unit has replied for the present start time, or has come to the roll call."""
     has_come = row.came_at is not None and is_roll_current(row.came_at, row.starts_at)
-    if not has_come and (row.reply is None or row.seen_version < row.time_version):
-        newcomer = row.from_on > get_local_date(row.answer_by)
-        due_at = row.starts_at if newcomer else row.answer_by
-        asked = make_invitation_duty(
-            row.cluster_id, row.id, row.unit_id, row.title, row.starts_at, due_at
-        )
-        duties.append(replace(asked, since=row.called_at))  # the invitation itself has just come
-    if row.reply in (Reply.COMES, Reply.SUBSTITUTE):
-        duties.append(_build_meeting_duty(row))
-    return duties
-
-
-def make_invitation_duty(
-    cluster_id: int,
-    meeting_id: int,
-    unit_id: int,
-    title: str,
-    starts_at: datetime,
-    answer_by: datetime,
-) -> Duty:
-    """Build a unit's duty to answer the invitation to a meeting."""
-    return Duty(
-        kind=DutyKind.INVITATION,
-        thing=f"invite:{meeting_id}",
-        ref=str(meeting_id),
-        cluster_id=cluster_id,
-        unit_id=unit_id,
-        due_at=answer_by,
-        until=starts_at,
-        about=_describe_meeting(title, starts_at),
-    )
+    return has_come or (row.reply is not None and row.seen_version >= row.time_version)
 
 
 def _build_meeting_duty(row: Row[Any]) -> Duty:
@@ -123,11 +102,8 @@ def _build_meeting_duty(row: Row[Any]) -> Duty:
         unit_id=row.unit_id,
         due_at=row.starts_at,
         until=row.starts_at,
-        about=_describe_meeting(row.title, row.starts_at) | {"place": row.place},
+        about={"title": row.title, "starts": row.starts_at.isoformat(), "place": row.place},
         since=row.called_at,
-        accepted_at=row.replied_at,
+        accepted_at=None if row.reply == Reply.EXCUSED else row.replied_at,
+        missing_reply="" if _has_replied(row) else _name_reply(row.id),
     )
-
-
-def _describe_meeting(title: str, starts_at: datetime) -> dict[str, str]:
-    return {"title": title, "starts": starts_at.isoformat()}

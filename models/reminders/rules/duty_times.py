@@ -73,12 +73,6 @@ def _list_scheduled_times(duty: Duty, schedules: Schedules, zone: str) -> tuple[
     if duty.until and duty.kind is DutyKind.SHEET and schedule.after_days:
         last_call = list_last_call(duty.until, zone, schedule.steps[-1].hour)
         return _add_late_steps(duty, steps, last_call)
-    if duty.until and duty.kind is DutyKind.INVITATION:  # it lasts until the meeting begins
-        meeting = schedules.get(DutyKind.MEETING, USUAL[DutyKind.MEETING])
-        before_meeting = list_reminder_times(meeting, duty.until, zone)
-        steps = _add_late_steps(duty, steps, before_meeting)
-        if steps and before_meeting and count_days_between(before_meeting[0].at, steps[0].at) > 0:
-            return (before_meeting[0], *steps)
     return steps
 
 

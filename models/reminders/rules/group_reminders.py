@@ -22,15 +22,12 @@ class PlannedPost(NamedTuple):
 
 def is_public(duty: Duty) -> bool:
     """Say whether every member may know that a unit owes this. An appraiser's question is not."""
-    if duty.is_expected:  # a called meeting has posts of its own
-        return True
-    return duty.is_members and duty.kind not in (DutyKind.ANSWER, DutyKind.MEETING)
+    return duty.is_members and duty.kind is not DutyKind.ANSWER
 
 
 def find_topic(duty: Duty) -> PostTopic:
     """Return the kind of post that reminds of a duty."""
     topics = {
-        DutyKind.INVITATION: PostTopic.MEETINGS,
         DutyKind.MEETING: PostTopic.MEETINGS,
         DutyKind.BALLOT: PostTopic.VOTES,
     }
@@ -47,13 +44,14 @@ def _plan_for_duty(
     book: ReminderSnapshot, duty: Duty, since: datetime, now: datetime
 ) -> Iterator[PlannedPost]:
     zone = min(book.zones)
-    if duty.kind in (DutyKind.INVITATION, DutyKind.MEETING) and not duty.is_expected:
+    if duty.kind is DutyKind.MEETING and not duty.is_expected:
         starts = datetime.fromisoformat(duty.about["starts"])
         schedule = book.schedules.get(DutyKind.MEETING, USUAL[DutyKind.MEETING])
         for eve in list_reminder_times(schedule, starts, zone)[-1:]:
             if eve.at > now + JUST_TOLD:
                 params = {"meeting": int(duty.ref), "starts": duty.about["starts"]}
                 yield PlannedPost("meeting-eve", f"{duty.ref}:{starts:%F %R}", eve.at, params)
+        return
     if not is_public(duty):
         return
     if is_announced(duty) and now < duty.due_at:
@@ -75,7 +73,7 @@ def is_announced(duty: Duty) -> bool:
 def _choose_steps(duty: Duty, steps: tuple[ReminderTime, ...]) -> list[ReminderTime]:
     """Keep the first audible step and the last one in time; for a sheet, the first late one too."""
     ahead = [step for step in steps if step.days >= 0 and step.tone is not Tone.CALM]
-    if duty.kind in (DutyKind.INVITATION, DutyKind.BALLOT):  # it has just had a post of its own
+    if duty.kind is DutyKind.BALLOT:  # it has just had a post of its own
         return ahead[-1:]
     late = [step for step in steps if step.days < 0 and duty.kind is DutyKind.SHEET]
     return [*ahead[:1], *ahead[-1:], *late[:1]]

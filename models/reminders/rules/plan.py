@@ -161,9 +161,10 @@ def list_reminder_items(
     for book in books:
         zones = {person.zone for person in book.people if person.person_id == person_id}
         is_at_desk = book.is_at_desk(person_id)
+        things = {thing for cluster_id, thing in asked if cluster_id == book.cluster_id}
         for duty in book.duties if zones else ():
             slot = book.find_current_slot(duty, min(zones), now)
-            if (book.cluster_id, duty.thing) in asked:
+            if duty.is_among(things):
                 slot = _make_manual_slot(slot, now)
             later = book.list_later_today(duty, min(zones), now) if is_at_desk else []
             for step in filter(None, (slot, *later)):

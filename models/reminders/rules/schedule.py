@@ -143,7 +143,6 @@ USUAL: Mapping[DutyKind, ReminderSchedule] = {
     DutyKind.APPRAISAL: ReminderSchedule(_FROM_THREE_DAYS, 10),
     DutyKind.ANSWER: ReminderSchedule(_FROM_ONE_DAY, 5),
     DutyKind.CROSS: ReminderSchedule(_FROM_THREE_DAYS, 5),
-    DutyKind.INVITATION: ReminderSchedule(_FROM_THREE_DAYS, 3),
     DutyKind.MEETING: ReminderSchedule(
         _make_steps((7, Tone.PLAIN, UNIT), (1, Tone.PLAIN, UNIT)), 0
     ),

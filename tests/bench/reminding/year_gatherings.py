@@ -25,20 +25,18 @@ class Gatherings:
         rows = [{"meeting_id": row["id"], "unit_id": unit.id} for unit in cluster.units]
         session.execute(insert(Invitee), rows)
         self._begun(now, cluster, "mid_review")
-        meeting = {"id": row["id"], "starts": starts, "version": 1}
+        meeting = {"id": row["id"], "starts": starts, "version": 1, "replied": set()}
         for unit in cluster.units:
-            self._meeting("invite", meeting, unit).born(now, answer, just_before(starts))
+            self._meeting(meeting, unit).born(now, starts, just_before(starts))
             self._later(self._reply, cluster, now, answer, meeting, unit)
         if self.rng.random() < 0.2:
             self.at(self._hour(day - timedelta(days=5)), self._postpone, cluster, meeting)
 
-    def _meeting(self, what, meeting, unit):
-        kind = {"invite": "invitation", "meeting": "meeting"}[what]
-        return self.country.debt(kind, f"{what}:{meeting['id']}", str(meeting["id"]), unit)
+    def _meeting(self, meeting, unit):
+        return self.country.debt("meeting", f"meeting:{meeting['id']}", str(meeting["id"]), unit)
 
     def _reply(self, session, now, _cluster, meeting, unit):
-        debt = self._meeting("invite", meeting, unit)
-        if not debt.at(now):
+        if unit.id in meeting["replied"] or now >= meeting["starts"]:
             return
         reply = self.rng.choice((Reply.COMES, Reply.COMES, Reply.SUBSTITUTE, Reply.EXCUSED))
         session.execute(
@@ -46,25 +44,23 @@ class Gatherings:
             .where(Invitee.meeting_id == meeting["id"], Invitee.unit_id == unit.id)
             .values(reply=reply, replied_at=now, seen_version=meeting["version"])
         )
-        debt.done(now)
-        coming = self._meeting("meeting", meeting, unit)
+        meeting["replied"].add(unit.id)
+        coming = self._meeting(meeting, unit)
         coming.done(now)
         if reply != Reply.EXCUSED:
             coming.acceptances.append(now)
             coming.owe(now, meeting["starts"], just_before(meeting["starts"]))
 
     def _postpone(self, session, now, cluster, meeting):
-        """To be answered again; who said that they come still does, until they say otherwise."""
+        """To be answered again; an excuse for the earlier time does not count."""
         starts = meeting["starts"] = meeting["starts"] + timedelta(days=self.rng.randint(3, 6))
         answer = day_end((starts - timedelta(days=4)).date())
         meeting["version"] = 2
+        meeting["replied"].clear()
         values = {"starts_at": starts, "answer_by": answer, "version": 2, "time_version": 2}
         session.execute(update(Meeting).where(Meeting.id == meeting["id"]).values(**values))
         for unit in cluster.units:
-            self._meeting("invite", meeting, unit).owe(now, answer, just_before(starts))
-            coming = self._meeting("meeting", meeting, unit)
-            if coming.at(now):
-                coming.owe(now, starts, just_before(starts))
+            self._meeting(meeting, unit).owe(now, starts, just_before(starts))
             self._later(self._reply, cluster, now, answer, meeting, unit)
 
     # -- movements ----------------------------------------------------------------------------

@@ -27,7 +27,6 @@ LADDERS = {
     "sheet": (_LONG, 10),
     "appraisal": (_SHORT, 10),
     "cross": (_SHORT, 5),
-    "invitation": (_SHORT, 3),
     "meeting": (((7, 9, "ol"), (1, 9, "ol")), 0),
     "document": (_PAPER, 5),
     "movement": (_PAPER, 3),
@@ -113,17 +112,13 @@ def steps_of(debt, span, person):
         debt_steps = sorted({in_time[0], in_time[-1], debt_steps[-1]})
         if is_advice(debt):
             debt_steps = in_time[-1:]
-    if debt.kind in ("sheet", "invitation") and until:
-        is_own = debt.kind == "sheet" and debt.unit.cluster.own_ladder
+    if debt.kind == "sheet" and until:
+        is_own = debt.unit.cluster.own_ladder
         call = last_call(debt.kind, until, person.zone, OWN_LADDER[-1][1] if is_own else 9)
         days = {step[0].astimezone(VIETNAM).date() for step in debt_steps}
         if call > due and call.astimezone(VIETNAM).date() not in days:
             debt_steps = sorted([*debt_steps, (call, False, "ol")])
-    if debt.kind == "invitation" and until:
-        week_before = steps("meeting", False, until, person.zone)[0]
-        if week_before[0] < debt_steps[0][0]:
-            debt_steps = [week_before, *debt_steps]
-    if debt.kind == "meeting":
+    if debt.kind == "meeting" and any(at <= since for at in debt.acceptances):
         accepted_at = max(at for at in debt.acceptances if at <= since)
         gap = debt_steps[0][0].astimezone(VIETNAM).date() - accepted_at.astimezone(VIETNAM).date()
         return debt_steps if gap.days > 3 else debt_steps[-1:]

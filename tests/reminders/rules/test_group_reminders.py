@@ -58,10 +58,9 @@ def test_a_group_is_reminded_at_few_steps_and_only_of_public_duties(kind, about,
     assert [post.at for post in posts if post.key != "task:new"] == [at(day, 9) for day in days]
 
 
-@pytest.mark.parametrize("kind", [DutyKind.INVITATION, DutyKind.MEETING])
-def test_a_meeting_is_posted_on_its_eve_unless_it_was_just_called(kind):
+def test_a_meeting_is_posted_on_its_eve_unless_it_was_just_called():
     starts = at(13, 8).isoformat()
-    duty = Duty(kind, "meeting:5", "5", 1, UNIT, at(13, 8), about={"starts": starts})
+    duty = Duty(DutyKind.MEETING, "meeting:5", "5", 1, UNIT, at(13, 8), about={"starts": starts})
     params = {"meeting": 5, "starts": starts}
     eve = PlannedPost("meeting-eve", "5:2026-11-13 01:00", at(12, 9), params)
 

@@ -36,12 +36,6 @@ def test_a_late_sheet_gets_a_last_call_unless_the_head_wants_no_late_reminders()
     assert list_days(duty, change_overdue_days(USUAL[duty.kind], 0))[-1] == 13
 
 
-def test_an_unanswered_invitation_is_reminded_a_week_before_and_on_the_meetings_eve():
-    duty = replace(sheet(UNIT), kind=DutyKind.INVITATION, until=at(27, 8))
-
-    assert list_days(duty) == [10, 12, 13, 16, 18, 20, 26]
-
-
 def test_the_heads_steps_are_fewer_unless_she_has_set_them():
     assert list_days(HEADS_STEP) == [6, 13, 20]
     assert list_days(HEADS_STEP, change_hour(USUAL[DutyKind.DOCUMENT], 8)) == [6, 12, 13, 16, 20]
