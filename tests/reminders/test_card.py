@@ -466,7 +466,18 @@ READ_BACKS = {
     "remind of meetings 7 and 1 days before, at 14:00": "trước ngày họp 7 và 1 ngày, lúc 14:00?",
     "change the reminder schedule to 7 and 3 days before at 3": "hạn 7 và 3 ngày, lúc 15:00?",
     "90 days before": "⚠️ Đồng chí nhập",
-    "trước 1 tuần": "⚠️ Đồng chí nhập",
+    "trước 1 tuần": "nộp bảng trước hạn 7 ngày, lúc 09:00?",
+    "nhắc trước hai tuần và 3 ngày, lúc 8h": "trước hạn 14 và 3 ngày, lúc 08:00?",
+    "2 and 1 weeks before the meeting": "trước ngày họp 14 và 7 ngày, lúc 09:00?",
+    "1 week before and on the day": "trước hạn 7 ngày và vào đúng ngày đó",
+    "nhắc ngày 11 và 14/12": "nộp bảng trước hạn 10 và 7 ngày, lúc 09:00?",
+    "11 and 18 Dec, at 14:00": "trước hạn 10 và 3 ngày, lúc 14:00?",
+    "nhắc họp ngày 30/12 và 6/1": "trước ngày họp 14 và 7 ngày, lúc 09:00?",
+    "nhắc ngày 14 và 22/12": "⚠️ Đồng chí nhập",
+    "nhắc ngày 31/11": "⚠️ Đồng chí nhập",
+    "nhắc tôi ngày 14/12 xin chữ ký": "09:00 thứ Hai 14/12",
+    "nhắc cả cụm 1 tuần trước hội nghị tổng kết": "Nhắc tất cả các đơn vị dự họp",
+    "ngày 25 hằng tháng nhắc tôi nộp báo cáo": "25/11",
     "14:30": "từ 7:00 đến 20:00",
     "trước 3 ngày, lúc 22h": "từ 7:00 đến 20:00",
     "nhắc tôi lúc 14h xin chữ ký": "14:00 thứ Hai 09/11",
@@ -509,6 +520,13 @@ async def test_a_change_is_also_read_back_beside_the_card(stage, head, route, te
 
     assert read_back in head.card
     assert not stage.rows(ScheduleSetting)
+
+
+@pytest.mark.parametrize("text", ["đổi ngày họp 20/12", "hạn nộp 14/12", "nhắc cả cụm ngày 14/12"])
+async def test_the_date_of_an_event_or_of_one_more_reminder_is_no_schedule(head, text):
+    await head.send(text)
+
+    assert "Lưu" not in head.buttons
 
 
 async def test_the_question_for_the_hour_saves_no_part_of_the_day(stage, head):

@@ -1,6 +1,6 @@
 """Read new days or a new hour for a schedule, which the head types at the card of her reminders.
 
-For example “10 and 2 days before, at 14:00”, “nhắc trước 10 và 2 ngày” or “8h sáng”.
+For example “10 and 2 days before, at 14:00”, “trước 2 và 1 tuần”, “ngày 11 và 14/11” or “8h sáng”.
 """
 
 import re
@@ -8,6 +8,11 @@ from dataclasses import replace
 from datetime import time
 
 from handlers.intents.current_screen import TypingPlace
+from handlers.intents.readers.reminders.schedule_days import (
+    count_dates,
+    read_schedule_days,
+    write_weeks_in_days,
+)
 from handlers.reminders.overview import get_selected_cluster
 from handlers.reminders.schedule_change import PROPOSAL_ROUTE, ScheduleChange, propose_change
 from handlers.toolkit.deadlines import read_part_of_day, read_time_of_day
@@ -53,7 +58,7 @@ def serve_schedule_change(turn: Turn, place: TypingPlace) -> Screen | None:
     cluster_id = int(args[0]) if is_at_reminders and args else get_selected_cluster(turn)
     if not access.holds_right(turn.me, cluster_id, Right.RUN):
         return None
-    parts = _read_days_and_time(turn.text)
+    parts = _read_days_and_time(write_weeks_in_days(turn.text))
     if parts is None:
         return None
 
@@ -67,7 +72,7 @@ def serve_schedule_change(turn: Turn, place: TypingPlace) -> Screen | None:
 
     days, at = parts
     if days:
-        change = replace(change, days=read_days(days))
+        change = replace(change, days=read_schedule_days(turn, cluster_id, change.kind, days))
     if at:
         change = replace(change, hour=require_reminder_hour(at))
     _, packed_days, hour = change.args
@@ -85,10 +90,15 @@ def _read_days_and_time(text: str) -> tuple[str, time | None] | None:
     """Find the days and the time in a text that may begin with an order, and name a meeting."""
     words = Sentence.read(text).drop(_ORDER)
     parts = _split_days_and_time(_MEETING.sub(" ", words.drop(_UNITS).typed))
-    if parts and words.find(_UNITS):
+    if parts is None:
+        return None
+    dates = count_dates(parts[0])
+    if dates and _MEETING.search(text) and not Sentence.read(text).find("nhắc|remind|reminders?"):
+        return None  # “họp 20/12” is the meeting's own day
+    if words.find(_UNITS):
         # “Remind the units 10 days before the deadline” asks for one more reminder.
-        has_several_days = len(re.findall("[0-9]+", write_days_in_figures(parts[0]))) > 1
-        return parts if has_several_days else None
+        count = dates or len(re.findall("[0-9]+", write_days_in_figures(parts[0])))
+        return parts if count > 1 else None
     return parts
 
 
@@ -109,6 +119,8 @@ def _split_days_and_time(text: str) -> tuple[str, time | None] | None:
 
 def _is_list_of_days(text: str) -> bool:
     """Say whether a text is meant as a list of days, even if `read_days` refuses its numbers."""
+    if count_dates(text):
+        return True
     try:
         read_days(_NUMBER_OR_WEEKS.sub("1", text))
     except Refusal:
