@@ -24,6 +24,7 @@ from handlers.home.tasks.dossier_tasks import (
 from handlers.home.tasks.handover_tasks import list_handover_tasks
 from handlers.home.tasks.head_tasks import (
     find_upcoming_review,
+    is_after_own_work,
     list_head_tasks,
     list_inquiry_tasks,
     warn_of_contradicted_rules,
@@ -211,11 +212,15 @@ def _list_tasks(
     yield from list_consent_requests(situation)
     yield from list_write_up_tasks(situation)
     yield from decisions
+    head_tasks: list[Task] = []
     if situation.is_head or (situation.seat.finishes and situation.leads(situation.calendar.year)):
         yield from list_undated_reviews(situation)
-        yield from list_head_tasks(situation)
+        head_tasks += list_head_tasks(situation)
+    later = [task for task in head_tasks if is_after_own_work(situation, task)]
+    yield from (task for task in head_tasks if task not in later)
     yield from list_report_tasks(situation)
     yield from list_unit_tasks(situation)
+    yield from later
     yield from corrections.awaited
     yield from list_agreement_tasks(situation)
     yield from list_review_wrap_up_tasks(situation)

@@ -1,10 +1,11 @@
 """Before the conference, the head's main button leads on and cuts nothing short."""
 
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta
 
 from models.meetings.tables import Invitee, Meeting, Reply
 from models.scoring.tables import Sheet
 from models.shared.messaging_tables import Card
+from tests.autopilot.calendar_helpers import change_cluster, set_conference
 from tests.meetings.meetings import Gathering, living
 from tests.remembered import remembered_conversation
 from tests.scoring.way import PeriodDriver
@@ -75,6 +76,25 @@ async def test_a_conference_gives_way_to_missing_sheets_but_not_to_finished_work
     assert read_main(head) == ["Bảng theo dõi tiến độ"]
     assert any(button["label"].startswith("Dự họp") for button in list_buttons(head))
     assert read_main(member)[0].startswith("Dự họp")
+
+
+async def test_calling_the_meeting_waits_for_her_own_sheet_and_for_the_appraisal(stage):
+    head = await stage.head()
+    await stage.joins("Kho bạc")
+    change_cluster(stage, features="")
+    set_conference(stage, date(2026, 11, 27))
+    period = PeriodDriver(stage, days=3)
+    await head.send("/start")
+    assert read_main(head) == ["Bắt đầu tự chấm điểm"]
+    assert "Mời họp: Hội nghị tổng kết" in [button["label"] for button in list_buttons(head)]
+
+    period.submit_all({})
+    await head.tap_data(f"agreeing.close:{period.period_id}")
+    await head.tap(*read_main(head))
+    await head.send("/start")
+
+    assert read_main(head)[0].startswith("Thẩm định")
+    assert "Mời họp: Hội nghị tổng kết" in [button["label"] for button in list_buttons(head)]
 
 
 async def test_missing_sheets_are_entered_before_self_scoring_is_closed(stage):

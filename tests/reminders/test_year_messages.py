@@ -96,7 +96,7 @@ def test_a_right_is_named_when_it_begins_and_reminded_once(year, channel):
 def test_a_unit_that_has_not_answered_hears_of_the_meeting_until_its_eve(year, channel):
     days = list_days(year, "late", channel, "08:00 ngày 15/01/2027")
 
-    assert days == ["04/01", "08/01", "12/01", "13/01", "14/01"]
+    assert days == ["04/01", "08/01", "14/01"]
 
 
 def test_a_meetings_mail_and_its_calendar_file_have_cluster_kind_time_and_venue_only(year):

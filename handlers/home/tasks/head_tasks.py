@@ -30,7 +30,7 @@ from models.reminders.duties.rights import list_running_rights
 from models.scoring.rules.periods import is_time_to_remind
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
-from models.shared.duties import Duty
+from models.shared.duties import Duty, DutyKind
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.review_deadlines import Milestone, Schedule, propose_deadlines
 
@@ -59,12 +59,47 @@ def list_head_tasks(here: Situation) -> Iterator[Task]:
         if here.is_for_cluster(duty) and (here.is_soon(duty) or duty.to_begin in _STAGES)
         if not (duty.is_inquiry or _awaits_explanations(here, duty) or _awaits_vote(here, duty))
     ]
+    calls = [duty for duty in ready if _follows_scoring(here, duty)]
+    ready = [duty for duty in ready if duty not in calls]
     if review := find_upcoming_review(here):
         yield from _list_review_tasks(here, *review, ready)
     else:
         if not any(_closes_latest_period(here, duty) for duty in ready):
             yield from _list_reminding(here)
         yield from (_make_head_task(here, duty) for duty in ready)
+    yield from (make_duty_task(here, duty) for duty in calls)
+
+
+def _follows_scoring(here: Situation, duty: Duty) -> bool:
+    """Say whether the duty is to call a meeting before which sheets are due or to be appraised.
+
+    The day for the invitation is only advice, since it may have gone on paper.
+    """
+    if duty.to_begin != StageToBegin.MEETING or duty.until is None:
+        return False
+    return any(
+        other.kind in (DutyKind.SHEET, DutyKind.APPRAISAL) and other.due_at < duty.until
+        for other in here.all_duties
+        if other.cluster_id == duty.cluster_id and not other.is_left_over
+    )
+
+
+def is_after_own_work(here: Situation, task: Task) -> bool:
+    """Say whether the head's own unit has work that is due before this task of hers."""
+    if task.duty is None:
+        return False
+    own = [duty for duty in here.duties if here.is_soon(duty) and not here.is_for_cluster(duty)]
+    return any(_comes_before(duty, task.duty, here.now) for duty in own)
+
+
+def _comes_before(own: Duty, as_head: Duty, now: datetime) -> bool:
+    if own.kind is DutyKind.SHEET:
+        meeting_at = as_head.until if as_head.to_begin == StageToBegin.MEETING else None
+        return own.due_at < (meeting_at or as_head.due_at)
+    # A report gives way to the review's work, and so does whatever has missed its day already.
+    if own.kind is DutyKind.MEETING or (own.is_report and as_head.kind is not DutyKind.DOCUMENT):
+        return False
+    return now <= own.due_at < as_head.due_at
 
 
 def list_inquiry_tasks(here: Situation) -> Iterator[Task]:

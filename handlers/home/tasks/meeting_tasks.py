@@ -36,7 +36,12 @@ from models.voting.queries.conferences.scoring_session import is_in_scoring_sess
 from models.voting.queries.corrections import find_waiting_revote
 from models.voting.queries.latecomers import list_latecomers
 from models.voting.queries.motion import may_in_vote
-from models.voting.queries.open_votes import list_finished_votes, list_open_vote_progress
+from models.voting.queries.open_votes import (
+    VoteProgress,
+    list_finished_votes,
+    list_open_vote_progress,
+    load_vote_board,
+)
 from models.voting.queries.provisional_results import list_provisional
 from models.voting.queries.show_of_hands import list_own_hands
 from models.voting.queries.tellers import load_paper_counts
@@ -283,11 +288,19 @@ def _list_votes_to_follow(situation: Situation) -> Iterator[Task]:
             )
         else:
             label = t("🗳 Votes: %(done)s/%(all)s", done=vote.voted, all=len(vote.roll))
-            if list_finished_votes(situation.turn.session, [vote], situation.now):
-                label = t("Count the votes now")
             action = button(label, "voting.show", vote.motion_id)
+            if _is_ready_to_count(situation.turn, vote):
+                action = button(t("Count the votes now"), "voting.count", vote.motion_id)
             progress = ProgressBar(vote.voted, len(vote.roll))
             yield make_task_from_button(action, body=vote.title, progress=progress)
+
+
+def _is_ready_to_count(turn: Turn, vote: VoteProgress) -> bool:
+    """Say whether everybody has voted, and the reader can count without deciding anything else."""
+    if not list_finished_votes(turn.session, [vote], turn.now):
+        return False
+    board = load_vote_board(turn.session, turn.me, vote.motion_id, turn.now)
+    return board.may_run and board.can_end and not board.awaits_witness
 
 
 def _find_todays_meeting(situation: Situation) -> Row[Any] | None:

@@ -152,7 +152,8 @@ async def test_home_and_the_dossier_lead_to_an_open_new_vote_and_its_count(eithe
     assert head.data("Kết thúc biểu quyết đang mở") == f"voting.show:{motion}"
     assert not [label for label in head.buttons if "Biểu quyết lại" in label]
     assert await go_home(head) == "Kiểm phiếu"
-    assert head.data("Kiểm phiếu") == f"voting.show:{motion}"
+    await head.tap("Kiểm phiếu")
+    assert not stage.rows(Motion, state=MotionState.OPEN)
 
 
 async def test_the_list_of_proposals_has_the_rank_that_a_correction_gives(stage):
