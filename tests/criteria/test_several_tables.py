@@ -127,6 +127,51 @@ def test_a_tab_of_bonuses_joins_as_bonuses(main, tab, title):
     ]
 
 
+EXTRAS = "1 | Có sáng kiến | 3\n2 | Có mô hình mới | 2"
+BONUS_PART = f"III | Điểm thưởng | 5\n{EXTRAS}"
+
+
+@pytest.mark.parametrize("main", [PARTS, f"\n{SHORT}"], ids=["parts", "flat"])
+@pytest.mark.parametrize("tab", ["Điểm thưởng", "Sheet2"])
+@pytest.mark.parametrize("headings", [HEADINGS, ""])
+def test_a_tab_that_begins_with_its_part_of_bonuses_is_offered(main, tab, headings):
+    table = convert_all(
+        {"Tiêu chí": f"{HEADINGS}{main}\n{TOTAL}", tab: f"{headings}\n{BONUS_PART}"}
+    )
+
+    assert (table.scale.base_max, table.bonus.max) == (100, 5)
+    assert [(item.name_vi, item.max) for item in table.bonus.items] == [
+        ("Có sáng kiến", 3),
+        ("Có mô hình mới", 2),
+    ]
+
+
+def test_a_tab_of_deductions_is_offered():
+    losses = "III | Điểm trừ | 5\n1 | Nộp chậm | 3\n2 | Vắng họp | 2"
+    table = convert_all({"Tiêu chí": f"{HEADINGS}{PARTS}{TOTAL}", "Sheet2": losses})
+
+    assert [item.name_vi for item in table.deductions.items] == ["Nộp chậm", "Vắng họp"]
+
+
+def test_a_tab_with_a_single_bonus_is_offered():
+    bonus = f"{HEADINGS}\n1 | Có sáng kiến | 3"
+    table = convert_all({"Tiêu chí": f"{HEADINGS}{PARTS}{TOTAL}", "Điểm thưởng": bonus})
+
+    assert [(item.name_vi, item.max) for item in table.bonus.items] == [("Có sáng kiến", 3)]
+
+
+async def test_the_head_is_asked_about_a_tab_of_bonuses(stage):
+    tabs = {"Tiêu chí": f"{HEADINGS}{PARTS}{TOTAL}", "Thưởng": f"{HEADINGS}\n{BONUS_PART}"}
+    head = await send_as_head(stage, write_workbook(tabs))
+
+    assert QUESTION in head.card
+
+    await head.tap(ALL)
+    await head.tap(CONFIRM)
+
+    assert read_table_document(stage.rows(CriteriaSet)[-1])["bonus"]["max"] == 5
+
+
 def test_a_joined_part_is_named_by_its_title_or_else_by_its_tab():
     first = f"CÔNG TÁC NGHIỆP VỤ\n{HEADINGS}\n1 | Thu thuế | 40\n2 | Quyết toán | 20\n| Tổng | 60"
     second = f"{HEADINGS}\n1 | Chi bộ | 25\n2 | Chi đoàn | 15\n| Tổng | 40"

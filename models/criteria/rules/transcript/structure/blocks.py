@@ -97,6 +97,10 @@ def join_tables(blocks: Sequence[Block], names: Sequence[str], rows: Sequence[Fi
             entry.column < 0 and is_bonus_or_deduction(entry.line.name)
             for entry in joined.entries[-1:]
         )
+        is_headed |= any(
+            is_bonus_or_deduction(entry.line.name) and not entry.line.number.isdecimal()
+            for entry in block.entries[:1]
+        )
         if (are_parts or is_bonus_or_deduction(name)) and not is_headed:
             heading = _make_part_heading(block, name, rows)
             joined.entries.append(heading)

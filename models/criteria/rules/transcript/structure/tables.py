@@ -41,6 +41,7 @@ from models.criteria.rules.transcript.structure.totals import TableBody, read_bo
 from models.criteria.rules.transcript.wording import (
     MOST_POINTS,
     clean_text,
+    is_bonus_or_deduction,
     is_each,
     list_point_mentions,
     parse_cell_points,
@@ -124,19 +125,29 @@ def tidy_cell(cell: str) -> str:
 
 
 def find_tables(rows: Sequence[FileRow]) -> list[tuple[Block, TableBody]]:
-    """Return the grids of criteria, or else criteria in prose, or else lists of faults."""
+    """Return the grids of criteria, or else criteria in prose, or else lists of faults.
+
+    A grid of bonuses or deductions has no standard points, so it counts only beside another.
+    """
     tables = []
     faults = []
+    extras = []
     for block, body in (choose_columns(block, rows) for block in find_blocks(rows)):
         above = rows[max(block.start - _ROWS_ABOVE, 0) : block.start]
         is_announced = block.headed or any(
             "điểm" in row.text.lower() for row in (*above, rows[block.start])
         )
-        if is_announced and (completed := add_starting_points(body, above)):
-            faults.append((block, completed))
-        elif _holds_criteria(block, body):
+        completed = add_starting_points(body, above) if is_announced else None
+        if not completed and _holds_criteria(block, body):
             tables.append((block, body))
-    if not tables:
+            continue
+        if completed:
+            faults.append((block, completed))
+        if _holds_extras(block, rows):
+            extras.append((block, body))
+    if tables:
+        tables += extras
+    else:
         block = read_prose(rows)
         body = read_body(block.entries)
         tables = [(block, body)] if _holds_criteria(block, body) else faults
@@ -264,6 +275,12 @@ def _holds_criteria(block: Block, body: TableBody) -> bool:
     is_dense = 2 * len(scored) > len(reading.lines)
     is_usual = (body.total or reading.worth) in USUAL_SCALES
     return (adds_up or is_dense) and (in_words or is_usual)
+
+
+def _holds_extras(block: Block, rows: Sequence[FileRow]) -> bool:
+    """Tell whether a grid's tab, first row or columns name bonuses or deductions."""
+    names = (rows[block.start].sheet, *(entry.line.name for entry in block.entries[:1]))
+    return bool(block.beside) or any(map(is_bonus_or_deduction, names))
 
 
 def transcribe_table(
