@@ -34,7 +34,7 @@ _OTHER_FIGURES = re.compile(
 )
 """What the criteria state: “điểm chuẩn”, “chỉ tiêu”."""
 _OWN_HEADING = re.compile(
-    r"(diem (do |cua )?(don vi |co quan |co so |dia phuong |(?!cum |khoi )\S+ )?)?"
+    r"(diem (do |cua )?(don vi |co quan |co so |dia phuong |(?!cum |khoi |cham |dat )\S+ )?)?"
     r"\btu (cham|danh gia|cho|nhan)\b( diem(?=$| (ghi chu|ly do|giai trinh|minh chung|tai lieu)))?",
     re.MULTILINE,
 )
@@ -46,6 +46,8 @@ _ABOUT_SCORING = re.compile(
 )
 """Headings that speak of points, above a column without whole scores: “cách chấm điểm”."""
 _POINTS = re.compile(r"\b(diem|cham)\b")
+_GIVEN_POINTS = re.compile(r"(?<!tong )\bdiem (cham|dat|thuc hien)\b")
+"""Scores, wherever they stand: these words never head the maxima."""
 _RESULTS = re.compile(r"^(ket qua|thuc hien|t[yi] le|so luong|results?)\b")
 _LAST_YEAR = re.compile(r"\b(nam|ky) (truoc|ngoai)\b|\b(last|previous) (year|period)\b")
 _YEAR = re.compile(r"(?:^|(?<!cham )\bdiem )(?:nam )?(20[0-9]{2})\b(?! ?[-–/] ?[0-9])")
@@ -85,7 +87,9 @@ def _may_be_heading(line: str) -> bool:
 
 
 def _names_second_score_column(headings: str) -> bool:
-    """Return whether the headings after the maxima name her points and others, by any name."""
+    """Return whether headings name her points and others; after the maxima, by any name."""
+    if _OWN_HEADING.search(headings) and _GIVEN_POINTS.search(headings):
+        return True
     start = max((match.end() for match in _OTHER_FIGURES.finditer(headings)), default=len(headings))
     others, own_count = _OWN_HEADING.subn("|", headings[start:])
     others = _ABOUT_SCORING.sub("|", others)

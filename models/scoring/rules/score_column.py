@@ -18,6 +18,7 @@ from models.criteria.rules.transcript.vocabulary import (
     EXTRA_SCORE_COLUMN,
     NOT_OWN_COLUMN,
     NOT_POINTS_COLUMN,
+    OWN_SCORE_COLUMN,
     SELF_SCORE_COLUMN,
 )
 from models.criteria.rules.transcript.wording import parse_cell_points
@@ -130,12 +131,17 @@ def _names_self_scores(heading: str) -> bool:
 
 
 def list_columns(rows: Sequence[FileRow]) -> list[ScoreColumn]:
-    """List the columns headed as self-scores, and those of numbers headed as nothing else."""
+    """List the columns headed as self-scores, and those of numbers headed as nothing else.
+
+    Where a table has a column for the unit's own scores, even an empty one, no other is listed.
+    """
     columns: dict[tuple[int, bool, int], ScoreColumn] = {}
     for table in _split_tables(rows):
         headed = [at for at, heading in enumerate(table.headings) if _names_self_scores(heading)]
         body = [rows[at].cells for at in table.body]
-        for at in range(max(map(len, (table.headings, *body)))):
+        own = [at for at in headed if _is_for_own_scores(table.headings[at], body, at)]
+        headed = own or headed
+        for at in own or range(max(map(len, (table.headings, *body)))):
             heading = get_cell(table.headings, at)
             is_other = any(x.search(fold_text(heading)) for x in _OTHER_COLUMNS)
             is_open = (at or heading) and may_hold_scores(heading) and not is_other
@@ -146,6 +152,13 @@ def list_columns(rows: Sequence[FileRow]) -> list[ScoreColumn]:
                 column = columns.setdefault(key, ScoreColumn(heading, at in headed, []))
                 column.choice.append((f"role.{table.start}.{at}", SCORE))
     return list(columns.values())
+
+
+def _is_for_own_scores(heading: str, body: Sequence[Sequence[str]], column: int) -> bool:
+    """Tell whether a column is the unit's own, and is not filled with words such as “Tốt”."""
+    cells = (get_cell(row, column) for row in body)
+    worded = sum(_has_words(cell) and not parse_cell_points(cell) for cell in cells)
+    return bool(OWN_SCORE_COLUMN.search(fold_text(heading))) and 2 * worded <= len(body)
 
 
 def has_self_scores(rows: Sequence[FileRow]) -> bool:

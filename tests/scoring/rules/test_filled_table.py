@@ -337,7 +337,7 @@ def lay_out(headings, *columns, **place):
             lay_out([(*SCALE, "Cục Thuế", "Đơn vị B", "Hải quan")], FULL, LOWER, OWN),
             ["Cục Thuế", "Đơn vị B", "Hải quan"],
         ),
-        (lay_out([(*SCALE, "Tự chấm", "Chính thức")], LOWER, OWN), ["Tự chấm", "Chính thức"]),
+        (lay_out([(*SCALE, "Điểm đạt", "Chính thức")], LOWER, OWN), ["Điểm đạt", "Chính thức"]),
         (lay_out([(*SCALE, "2026", "2027")], LOWER, OWN), ["Năm 2026", "Năm 2027"]),
         (lay_out([], LOWER, OWN), ["D", "E"]),
         (

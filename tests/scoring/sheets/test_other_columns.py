@@ -4,7 +4,9 @@ import pytest
 
 from handlers.scoring.sheets.importing.pasting.column import read_pasted_column
 from models.criteria.rules.table import read_table
-from models.scoring.refusals import NotOwnColumn
+from models.criteria.rules.transcript.structure.tables import FileRow
+from models.scoring.refusals import NoSelfScores, NotOwnColumn
+from models.scoring.rules.filled_table import read_self_scores
 from tests.criteria.rules.transcript.grid_helpers import Owner
 from tests.scoring.sheets.pasting_helpers import (
     SEPARATORS,
@@ -27,6 +29,7 @@ APPRAISALS = (
     *("Ban TĐKT chấm", "Điểm chấm của Khối trưởng", "Thường trực chấm", "Điểm được duyệt"),
 )
 OTHERS_POINTS = ("Điểm cụm", "Điểm bình xét", "Phòng Nội vụ chấm", "Huyện chấm", "Điểm công nhận")
+ANYBODYS_POINTS = ("Điểm chấm", "Điểm đạt được", "Điểm đạt", "Điểm thực hiện")
 MISSED = ("Điểm chưa đạt", "Số điểm không đạt", "Điểm còn thiếu")
 COLUMN = "36\n27\n10\n8\n9"
 
@@ -42,6 +45,32 @@ def paste_two_columns(headings, filled, way):
 def test_an_appraisal_beside_her_empty_column_gives_no_points(appraisal, way):
     assert paste_two_columns((appraisal, OWN), appraisal, way).filled.answers == {}
     assert paste_two_columns((OWN, appraisal), appraisal, way).filled.answers == {}
+
+
+@pytest.mark.parametrize("other", ANYBODYS_POINTS)
+@pytest.mark.parametrize("own", [OWN, "Tự chấm"])
+@pytest.mark.parametrize("way", SEPARATORS)
+def test_beside_her_own_column_no_other_is_hers(other, own, way):
+    assert paste_two_columns((other, own), other, way).filled.answers == {}
+    assert paste_two_columns((own, other), other, way).filled.answers == {}
+
+
+def read_file(headings, fill):
+    """Read a file whose last cells `fill` makes of each row's maximum and points."""
+    rows = [(*CRITERIA_HEADINGS, *headings), *((*row[:3], *fill(*row[2:])) for row in ROWS)]
+    return read_self_scores([FileRow(cells) for cells in rows], TABLE)
+
+
+@pytest.mark.parametrize("other", ANYBODYS_POINTS)
+def test_a_file_gives_another_column_only_if_it_has_none_for_her_scores(other):
+    with pytest.raises(NoSelfScores):
+        read_file((other, OWN), lambda _, points: (points, ""))
+
+    both = read_file((other, OWN), lambda most, points: (most, points))
+    alone = read_file((other,), lambda _, points: (points,))
+    beside_words = read_file((other, "Tự đánh giá"), lambda _, points: (points, "Hoàn thành"))
+
+    assert list_points(both) == list_points(alone) == list_points(beside_words) == SHORT_POINTS
 
 
 @pytest.mark.parametrize(
@@ -70,7 +99,9 @@ def test_a_request_to_appraise_heads_no_column(own, way):
     assert list_points(pasted.filled) == SHORT_POINTS
 
 
-@pytest.mark.parametrize("above", [*MISSED, *APPRAISALS, f"Điểm thẩm định\t{OWN}"])
+@pytest.mark.parametrize(
+    "above", [*MISSED, *APPRAISALS, f"Điểm thẩm định\t{OWN}", f"Điểm chấm\t{OWN}"]
+)
 def test_a_lone_column_of_other_points_is_refused(above):
     with pytest.raises(NotOwnColumn):
         read_pasted_column(f"{above}\n4\n3\n0\n2\n1", TABLE)

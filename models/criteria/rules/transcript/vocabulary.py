@@ -138,12 +138,16 @@ DEDUCTION_COLUMN = Term(
 
 _REACHED = "(?:earned|awarded|obtained|achieved|scored|received|given|claimed|actual)"
 
-SELF_SCORE_COLUMN = Term(
-    vi=r"\btu (cham|danh gia|cho diem|nhan)\b"
-    r"|^(so )?diem (dat|thuc hien|don vi|cham$)|^don vi cham$",
-    en=r"self.?(scor|assess|evaluat|rat(ed|ing))"
-    rf"|^({_REACHED}|own|our|your|unit('s)?) {_SCORE}$|^{_SCORE} {_REACHED}$",
+OWN_SCORE_COLUMN = Term(
+    vi=r"\btu (cham|danh gia|cho diem|nhan)\b|^(so )?diem don vi|^don vi cham$",
+    en=rf"self.?(scor|assess|evaluat|rat(ed|ing))|^(own|our|your|unit('s)?) {_SCORE}$",
 )
+"""Points of which the heading says that the unit gives them."""
+SELF_SCORE_COLUMN = Term(
+    vi=rf"{OWN_SCORE_COLUMN.vi}|^(so )?diem (dat|thuc hien|cham$)",
+    en=rf"{OWN_SCORE_COLUMN.en}|^{_REACHED} {_SCORE}$|^{_SCORE} {_REACHED}$",
+)
+"""These, and points that are given by nobody in particular."""
 LATER_COLUMN = Term(
     vi=r"tu cham|tu danh gia|tham dinh|dat duoc|diem dat|thuc te|ket qua|thong nhat|phuc tra"
     r"|hoi dong|thuong truc|don vi|(cum|khoi|to|doan|ban|so|cap tren|duoc)( \S+)? cham|cham cheo",
