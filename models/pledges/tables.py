@@ -95,16 +95,3 @@ class GoalReport(Table, table=True):
     at: datetime
     is_under_way: bool = Field(default=False, sa_column_kwargs={"server_default": false()})
     """Whether the unit says that it has not reached it. A mere remark says neither."""
-
-
-class GoalItem(Table, table=True):
-    """A link from a criteria item to the target or practices with which units may answer it."""
-
-    cluster_id: int = Field(foreign_key="cluster.id", primary_key=True)
-    year: int = Field(primary_key=True)
-    code: str = Field(max_length=20, primary_key=True)
-    """The code of the criteria item."""
-    goal: str = Field(max_length=12)
-    """A target's key, or `CONTENTS`, `PRACTICES` or `COMMENDED` of `rules.goal_items`."""
-    by: int = Field(foreign_key="person.id")
-    at: datetime

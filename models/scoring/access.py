@@ -255,7 +255,7 @@ def _load_unchecked_sheet(
     if sheet.excused_at:
         raise UnitLeft
     if period.targets is None:
-        targets = load_targets(session, period.cluster_id, period.year, sheet.unit_id)
+        targets = load_targets(session, period.criteria_set_id, sheet.unit_id)
     else:
         targets = period.read_targets(sheet.unit_id)
     entry = _find_entry(session, sheet)

@@ -9,6 +9,7 @@ from sqlalchemy import BindParameter, Row, Select, bindparam
 from sqlmodel import Session, col
 
 from models.criteria.queries import get_cached_table
+from models.criteria.rules.assignments import get_charged_codes
 from models.criteria.rules.parts import collect_item_codes
 from models.criteria.rules.settings import Layer
 from models.criteria.tables import CriteriaSet
@@ -157,7 +158,7 @@ _NAMED = select_columns(Appointment.unit_id).where(
     col(Appointment.period_id) == bindparam("period_id"), col(Appointment.unit_id).in_(_UNITS)
 )
 _CHARGED = (
-    select_columns(Charge.codes, CriteriaSet.content_hash)
+    select_columns(Charge.unit_id, Charge.codes, CriteriaSet.content_hash, CriteriaSet.kept)
     .join(CriteriaSet, col(CriteriaSet.cluster_id) == Charge.cluster_id)
     .where(
         col(CriteriaSet.id) == bindparam("set_id"),
@@ -186,7 +187,8 @@ def list_outside_body_items(session: Session, me: Actor, period: Period) -> froz
     if not rows:
         return frozenset()
     table = get_cached_table(session, period.criteria_set_id, rows[0].content_hash).table
-    return collect_item_codes(table, {code for row in rows for code in row.codes})
+    codes = {code for row in rows for code in get_charged_codes(row.kept, row.unit_id, row.codes)}
+    return collect_item_codes(table, codes)
 
 
 def _fetch_for_units(

@@ -31,7 +31,6 @@ OBJECTION_VOTED = "answered-by-vote"
 # Criteria and the score table
 CRITERIA_DRAFTED = "drafted"
 CRITERIA_SWAPPED = "table-swapped"
-ASSIGNMENTS_MOVED = "assignments-moved"
 TABLE_OPENED = "opened-table"
 POINTS_AGREED = "agreed-points"
 GROUND_RECORDED = "blocked"

@@ -11,6 +11,7 @@ from handlers.toolkit.i18n import translator
 from models.criteria.rules.items import parse_answer
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.table import read_table
+from models.criteria.tables import GoalItem
 from models.pledges.rules.agreement import AgreementItem
 from models.pledges.rules.goal_items import (
     COMMENDED,
@@ -21,7 +22,6 @@ from models.pledges.rules.goal_items import (
     guess_practice_source,
     share_answer,
 )
-from models.pledges.tables import GoalItem
 from models.scoring.tables import Entry, Evidence
 from tests.documents.sample_files import picture
 from tests.pledges.agreement_helpers import put_up

@@ -9,6 +9,7 @@ from handlers.documents.paper.letterhead import Letterhead
 from handlers.documents.paper_content import render_docx
 from handlers.dossier.cluster_report import build_cluster_report_paper
 from handlers.reports.report_view import format_goal_results
+from models.criteria.tables import CriteriaSet, GoalItem
 from models.dossier.queries.cluster_report import load_cluster_report
 from models.pledges.actions.agreement import publish_agreement
 from models.pledges.actions.goal import attach_progress_file, report_progress, set_target_reached
@@ -16,7 +17,7 @@ from models.pledges.queries.goal import count_unreported_targets, load_goals
 from models.pledges.queries.goal_items import find_item_offer
 from models.pledges.rules.agreement import read_contents
 from models.pledges.rules.goal import make_target_key
-from models.pledges.tables import GoalItem, GoalReport
+from models.pledges.tables import GoalReport
 from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.tables import EvidenceKind, PeriodCode
 from models.year.queries.half_years import HalfYear
@@ -219,7 +220,9 @@ async def test_the_sheet_asks_again_only_for_a_shortfall(stage, figure, typed):
     stage.clock.advance(timedelta(days=35))
     set_conference(stage)
 
-    offer = target.people.by(find_item_offer, (1, 2026, target.people.unit(HEAD)), item, None)
+    place = (1, 2026, target.people.unit(HEAD))
+    set_id = stage.rows(CriteriaSet, cluster_id=1, year=2026)[-1].id
+    offer = target.people.by(find_item_offer, place, set_id, item, None)
     assert offer.typed == typed
 
 

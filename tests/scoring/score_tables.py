@@ -95,6 +95,7 @@ def score_table(
             cluster_name="Cụm thi đua số 10",
             year=2026,
             code=PeriodCode.YEAR_END,
+            criteria_set_id=1,
             due_at=DUE,
             closes_at=DUE + timedelta(days=5),
             grace_days=5,

@@ -4,10 +4,10 @@ from decimal import Decimal
 
 import pytest
 
+from models.criteria.rules.item_matching import find_rewordings, match_items
 from models.criteria.rules.table import read_table
 from models.scoring.actions.sheets.proxy import move_entry
 from models.scoring.refusals import ProxyChanged, ProxyForOwnUnit
-from models.scoring.rules.item_matching import find_rewordings, match_items
 from models.scoring.tables import Entry, ProxySheet, Sheet, SheetState
 from tests.criteria.rules.criteria_tables import sample_document
 from tests.scoring.score_table.correcting_helpers import Counted, show

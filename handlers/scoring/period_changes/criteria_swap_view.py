@@ -8,6 +8,7 @@ from datetime import datetime
 
 from markupsafe import Markup
 
+from handlers.criteria.unmatched_view import warn_of_unmatched
 from handlers.scoring.layouts import lay_out_news, lay_out_period, list_warnings, name_item
 from handlers.toolkit.correction_preview import Correction, preview_correction
 from handlers.toolkit.formatting import (
@@ -23,7 +24,6 @@ from handlers.toolkit.navigation import make_back_row
 from handlers.toolkit.paging import select_page
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import Button, Rows, Screen, button, compose, join_lines, to_plain_text
-from models.criteria.rules.table import Item
 from models.scoring.queries.criteria_swap import SwapPlan
 from models.scoring.queries.period import PeriodState
 from models.scoring.queries.sheets.sheet import SheetStatus
@@ -33,7 +33,6 @@ from models.shared.refusals import UnknownButton
 PER_PAGE = 12
 REWORDINGS_PER_PAGE = 4
 NAME_SHOWN = 300
-ITEMS_NAMED = 3
 UNASKED = "-"
 """In place of the answers about reworded items, before the head has given any."""
 
@@ -64,7 +63,7 @@ class ShownSwap:
     def loses_by_rewording(self) -> bool:
         """Whether anything was entered or assigned for an item that may only have been reworded."""
         lost = {code for sheet in self.plan.sheets.values() for code in sheet.lost}
-        lost.update(self.plan.assignments.lost_codes)
+        lost.update(self.plan.unmatched.codes)
         return any(old in lost for old, _ in self.plan.rewordings)
 
 
@@ -241,8 +240,6 @@ def _list_new_maxima(plan: SwapPlan, t: Translator) -> list[Entry]:
 
 def _warn_of_losses(plan: SwapPlan, due_at: datetime, t: Translator) -> tuple[Entry, ...]:
     going_back = sum(sheet.goes_back for sheet in plan.sheets.values())
-    lost_targets = _name_items(plan.assignments.lost_targets, t)
-    lost_charges = _name_items(plan.assignments.lost_charges, t)
     return list_warnings(
         going_back
         and t.n(
@@ -257,23 +254,8 @@ def _warn_of_losses(plan: SwapPlan, due_at: datetime, t: Translator) -> tuple[En
             "⚠️ %(count)s appraised scores are dropped, with their explanations.",
             plan.lost_appraisals,
         ),
-        lost_targets
-        and t(
-            "⚠️ These items have no match, so their targets are dropped: %(items)s.",
-            items=lost_targets,
-        ),
-        lost_charges
-        and t(
-            "⚠️ These items have no match, so their outside bodies no longer score them: %(items)s.",
-            items=lost_charges,
-        ),
+        *warn_of_unmatched(plan.unmatched, t),
     )
-
-
-def _name_items(items: Sequence[Item], t: Translator) -> str:
-    """Name a few items; of many, give only the codes."""
-    names = (x.label if len(items) > ITEMS_NAMED else name_item(x, t) for x in items)
-    return to_plain_text("; ".join(names), NAME_SHOWN)
 
 
 def _format_counts(kept: int, lost: int, t: Translator) -> Markup:

@@ -68,7 +68,8 @@ def find_goal_offer(turn: Turn, sheet: SheetDetails, code: str) -> GoalOffer | N
     if not status.editable or state.not_assigned:
         return None
     key = (status.period.cluster_id, status.period.year, status.unit_id)
-    return find_item_offer(turn.session, turn.me, key, state.item, state.target, turn.now)
+    set_id = status.period.criteria_set_id
+    return find_item_offer(turn.session, turn.me, key, set_id, state.item, state.target, turn.now)
 
 
 def find_known_target_of(turn: Turn, sheet: SheetDetails, state: ItemState) -> KnownTarget | None:

@@ -5,11 +5,11 @@ from datetime import datetime
 
 from sqlmodel import Session
 
+from models.criteria.tables import GoalItem
 from models.people import access
 from models.people.access import Actor, Right
 from models.pledges.queries.goal import load_goals
 from models.pledges.queries.goal_items import GoalOffer, get_linkable_item, list_linkable_items
-from models.pledges.tables import GoalItem
 from models.scoring.actions.sheets import evidence, sheet
 from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.actions.sheets.sheet import SavedAnswer

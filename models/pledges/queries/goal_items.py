@@ -5,10 +5,9 @@ from dataclasses import dataclass
 from datetime import datetime
 from decimal import Decimal
 
-from sqlalchemy import bindparam
-from sqlmodel import Session, col
+from sqlmodel import Session
 
-from models.criteria.queries import find_current, get_cached_table
+from models.criteria.queries import find_current, get_cached_table, map_links
 from models.criteria.rules.answers import NOTE_LIMIT
 from models.criteria.rules.table import Item
 from models.people.access import Actor
@@ -28,11 +27,9 @@ from models.pledges.rules.goal_items import (
     share_answer,
     takes_target,
 )
-from models.pledges.tables import GoalItem
 from models.practices.queries import list_unit_practices
 from models.practices.tables import Practice
 from models.shared.refusals import UnknownButton
-from models.shared.tables import fetch_prepared, select_columns
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,16 +75,9 @@ class BoundItem:
     """All possible links, the suggested ones first."""
 
 
-def map_item_links(session: Session, cluster_id: int, year: int) -> dict[str, str]:
+def _map_item_links(session: Session, criteria_set_id: int) -> dict[str, str]:
     """Map each linked item's code to the key that the head has linked it to."""
-    return {
-        row.code: row.goal for row in fetch_prepared(session, _BOUND, cluster=cluster_id, year=year)
-    }
-
-
-_BOUND = select_columns(GoalItem.code, GoalItem.goal).where(
-    col(GoalItem.cluster_id) == bindparam("cluster"), col(GoalItem.year) == bindparam("year")
-)
+    return {code: key for code, (key, _) in map_links(session, criteria_set_id).items()}
 
 
 def collect_planned_goals(goals: GoalsState) -> dict[str, Goal]:
@@ -103,7 +93,7 @@ def list_linkable_items(session: Session, state: GoalsState) -> tuple[BoundItem,
     if row is None:
         return ()
     items = get_cached_table(session, row.id, row.content_hash).table.items
-    bound = map_item_links(session, state.cluster_id, state.year)
+    bound = _map_item_links(session, row.id)
     goals = collect_planned_goals(state)
     return tuple(
         _bind_item(item, bound.get(item.code, ""), goals.values(), state)
@@ -143,6 +133,7 @@ def find_item_offer(
     session: Session,
     me: Actor,
     place: tuple[int, int, int],
+    criteria_set_id: int,
     item: Item,
     assigned: Decimal | None,
     now: datetime,
@@ -152,7 +143,7 @@ def find_item_offer(
     `place` is (cluster id, year, unit id). `assigned` is the target that the head gave the unit.
     """
     cluster_id, year, unit_id = place
-    key = map_item_links(session, cluster_id, year).get(item.code)
+    key = _map_item_links(session, criteria_set_id).get(item.code)
     feature = Feature.PRACTICES if key in (PRACTICES, COMMENDED) else Feature.REGISTRATION
     if key is None or feature not in load_features(session, cluster_id):
         return None

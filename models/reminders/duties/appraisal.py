@@ -9,6 +9,7 @@ from sqlalchemy import Row, func
 from sqlmodel import Session, col
 
 from models.criteria.queries import get_cached_table
+from models.criteria.rules.assignments import get_charged_codes
 from models.criteria.rules.parts import collect_item_codes
 from models.criteria.tables import CriteriaSet
 from models.people.queries.members import list_joined_people
@@ -84,6 +85,7 @@ _CHARGES = (
         Charge.unit_id,
         Charge.codes,
         CriteriaSet.content_hash,
+        CriteriaSet.kept,
     )
     .join(
         Period,
@@ -171,15 +173,18 @@ class _Bodies:
             if survey.has.charge
             else ()
         )
-        self.known = {(row.period_id, row.unit_id) for row in charges if row.codes}
+        self.known: set[tuple[int, int]] = set()
         self._items: dict[int, dict[int, frozenset[str]]] = defaultdict(dict)
         """Period -> body -> the items that it scores."""
         self._all: dict[int, frozenset[str]] = {}
         sets = {row.id: row.criteria_set_id for row in untold}
         for row in charges:
+            codes = get_charged_codes(row.kept, row.unit_id, row.codes)
+            if codes:
+                self.known.add((row.period_id, row.unit_id))
             if row.period_id in sets:
                 table = get_cached_table(session, sets[row.period_id], row.content_hash).table
-                self._items[row.period_id][row.unit_id] = collect_item_codes(table, row.codes)
+                self._items[row.period_id][row.unit_id] = collect_item_codes(table, codes)
                 self._all[row.period_id] = frozenset(table.codes)
         self._done = map_appraised_codes(session, sorted(self._items)) if self._items else {}
 

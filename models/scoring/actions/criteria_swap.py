@@ -6,12 +6,12 @@ from typing import Any
 
 from sqlmodel import Session, col, select
 
+from models.criteria.actions import store_assignments
 from models.criteria.rules.answers import deserialize_answer, serialize_answer
 from models.criteria.tables import SetState
 from models.people.access import Actor, Right, require_right
 from models.people.outbox import enqueue_letters
 from models.scoring import access
-from models.scoring.actions.moved_assignments import move_assignments
 from models.scoring.actions.period import get_late_terms
 from models.scoring.actions.period_helpers import (
     list_recipients,
@@ -57,11 +57,11 @@ def swap_table(
     """Score a period by the table in force, keeping what units entered for matching items.
 
     Who: the cluster's head. When: before cross-scoring and before the score table is open; the
-    `fingerprint` is that of the plan she saw. Does: moves answers, notes, evidence, appraisals,
-    targets and outside bodies to the new codes; the rest stays in the audit log. A handed-in sheet
-    that would differ from its receipt is returned with `why`, until `due_at` at least. Each unit is
-    told. Repeating it changes nothing. Refuses: NotForYou, NotYourCluster, SwapChanged, DateInPast,
-    what `plan_swap` refuses.
+    `fingerprint` is that of the plan she saw. Does: moves answers, notes, evidence and appraisals
+    to the new codes, and the assignments that adoption could not place; the rest stays in the audit
+    log. A handed-in sheet that would differ from its receipt is returned with `why`, until `due_at`
+    at least. Each unit is told. Repeating it changes nothing. Refuses: NotForYou, NotYourCluster,
+    SwapChanged, DateInPast, what `plan_swap` refuses.
 
     `same` is as in `plan_swap`.
     """
@@ -95,7 +95,7 @@ def swap_table(
         del entries[sheet_id]
     period.criteria_set_id = plan.criteria.id
     period.targets = None
-    move_assignments(session, me, plan.criteria, plan.assignments, now)
+    store_assignments(session, me, plan.criteria, plan.assignments, now)
     period.late_per_day, period.late_cap = get_late_terms(session, period.cluster_id, period.year)
     for sheet in sheets:
         _move_sheet(session, me, period, sheet, plan, entries.get(sheet.id), now)
@@ -141,7 +141,7 @@ def _move_sheet(
     drop_outdated_appraisals(session, sheet, {})  # the log of its edits has the old codes
     swap = plan.swap
     old_targets = plan.old_targets.get(sheet.unit_id, {})
-    targets = plan.assignments.get_targets(sheet.unit_id)
+    targets = plan.assignments.targets.get(sheet.unit_id, {})
     lost = _move_entries(session, sheet, swap, targets)
     sheet.extras_declared = False  # the new table may have other bonuses and penalties
     matches = swap.matches

@@ -330,9 +330,7 @@ def load_appraisal_details(
     part = reader.find_part(open_sheet.sheet)
     period = open_sheet.period
     sheet = load_sheet_details(session, open_sheet, now, part=part)
-    bodies = list_outside_bodies(
-        session, period.cluster_id, period.year, sheet.loaded, get_local_date(now)
-    )
+    bodies = list_outside_bodies(session, period, sheet.loaded, get_local_date(now))
     scorers = map_scoring_bodies(bodies)
     sheet_id = sheet.status.sheet_id
     told = open_sheet.sheet.appraised_at

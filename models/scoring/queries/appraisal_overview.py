@@ -218,7 +218,7 @@ class _Progress:
         self.part = next((part for sheet in sheets if (part := reader.find_part(sheet))), None)
         self.whole = frozenset(loaded.items) if self.part is None else self.part
         self.counted = self.whole & loaded.table.standard_codes or self.whole
-        self.bodies = list_outside_bodies(session, period.cluster_id, period.year, loaded, today)
+        self.bodies = list_outside_bodies(session, period, loaded, today)
         codes_by_sheet = map_appraised_codes(session, [period.id])
         self.done = defaultdict(
             frozenset[str], {at: codes & self.whole for at, codes in codes_by_sheet.items()}

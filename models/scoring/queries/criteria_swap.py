@@ -15,8 +15,15 @@ from models.criteria.queries import (
     load_current_criteria,
 )
 from models.criteria.rules.answers import Answer
+from models.criteria.rules.assignments import Assignments, Unmatched
+from models.criteria.rules.item_matching import (
+    carry_answer,
+    find_rewordings,
+    match_items,
+    scores_alike,
+)
 from models.criteria.tables import CriteriaSet, SetState
-from models.scoring.queries.moved_assignments import MovedAssignments, plan_assignments
+from models.scoring.queries.moved_assignments import plan_assignments
 from models.scoring.queries.period import is_of_periods, is_self_scored
 from models.scoring.queries.progress_board import (
     PeriodSheets,
@@ -27,12 +34,6 @@ from models.scoring.queries.progress_board import (
 from models.scoring.queries.sheets.proxy import adapt_table
 from models.scoring.queries.sheets.sheet import add_up_answers
 from models.scoring.refusals import ComesOfPeriods, CrossScoredAlready, PeriodNotInTable, WrongStage
-from models.scoring.rules.item_matching import (
-    carry_answer,
-    find_rewordings,
-    match_items,
-    scores_alike,
-)
 from models.scoring.rules.proxy import ProxyEntry
 from models.scoring.tables import Appraisal, CrossRound, Entry, Evidence, Period, Sheet, SheetState
 from models.shared.tables import select_columns
@@ -103,7 +104,9 @@ class SwapPlan:
     lost_appraisals: int
     old_targets: Mapping[int, Targets]
     """The targets by which the period has been scored, by unit id."""
-    assignments: MovedAssignments
+    assignments: Assignments
+    """Those of the new table, after the swap."""
+    unmatched: Unmatched
     rewordings: tuple[tuple[str, str], ...]
     """(Old code, new code) of items that may be the same criterion in other words."""
 
@@ -114,7 +117,7 @@ class SwapPlan:
             (key, sheet.lost, sheet.goes_back, sheet.drops_entry)
             for key, sheet in self.sheets.items()
         ]
-        shown = (self.criteria.id, costs, self.lost_appraisals, self.assignments.lost_codes)
+        shown = (self.criteria.id, costs, self.lost_appraisals, self.unmatched.codes)
         return sha256(repr(shown).encode()).hexdigest()[:8]
 
 
@@ -178,8 +181,9 @@ def plan_swap(
     )
     matches |= dict(pair for position, pair in enumerate(rewordings) if position in same)
     swap = Swap(all_sheets.loaded, new, matches)
-    assignments = plan_assignments(session, period, criteria, matches)
-    targets = {sheet.id: assignments.get_targets(sheet.unit_id) for sheet in all_sheets.sheets}
+    replaced = session.get_one(CriteriaSet, period.criteria_set_id)
+    assignments, unmatched = plan_assignments(session, replaced, criteria, matches)
+    targets = {sheet.id: assignments.targets.get(sheet.unit_id, {}) for sheet in all_sheets.sheets}
     noted = _list_codes(session, period, Entry, col(Entry.note) != "")
     proven = _list_codes(session, period, Evidence, col(Evidence.removed_at).is_(None))
     appraised = _list_codes(session, period, Appraisal)
@@ -208,6 +212,7 @@ def plan_swap(
         lost_appraisals=lost_appraisals,
         old_targets=all_sheets.targets,
         assignments=assignments,
+        unmatched=unmatched,
         rewordings=rewordings,
     )
 

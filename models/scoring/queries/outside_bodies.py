@@ -9,7 +9,9 @@ from sqlalchemy import bindparam
 from sqlmodel import Session, col
 
 from models.criteria.queries import LoadedCriteria, find_current, get_cached_table
+from models.criteria.rules.assignments import get_charged_codes
 from models.criteria.rules.parts import collect_item_codes
+from models.criteria.tables import CriteriaSet
 from models.people.access import Actor, Right, load_cluster
 from models.people.queries.logins import map_unused_code_expiries
 from models.people.queries.members import (
@@ -46,22 +48,31 @@ _CHARGES = (
 )
 
 
+_TABLE_CHARGES = _CHARGES.add_columns(col(CriteriaSet.kept)).join(
+    CriteriaSet,
+    (col(CriteriaSet.cluster_id) == Charge.cluster_id)
+    & (col(CriteriaSet.id) == bindparam("set_id")),
+)
+
+
 def list_outside_bodies(
-    session: Session, cluster_id: int, year: int, loaded: LoadedCriteria, today: date
+    session: Session, period: Period, loaded: LoadedCriteria, today: date
 ) -> tuple[OutsideBody, ...]:
-    """Return the outside bodies that score at least one item of a year's table."""
-    rows = fetch_prepared(session, _CHARGES, cluster_id=cluster_id, year=year)
+    """Return the outside bodies that score at least one item of a period's table."""
+    rows = fetch_prepared(
+        session,
+        _TABLE_CHARGES,
+        cluster_id=period.cluster_id,
+        year=period.year,
+        set_id=period.criteria_set_id,
+    )
     if not rows:
         return ()
-    names = map_unit_names(session, [row.unit_id for row in rows], today)
+    charges = {row.unit_id: get_charged_codes(row.kept, row.unit_id, row.codes) for row in rows}
+    names = map_unit_names(session, list(charges), today)
     bodies = (
-        OutsideBody(
-            row.unit_id,
-            *names[row.unit_id],
-            tuple(row.codes),
-            collect_item_codes(loaded.table, row.codes),
-        )
-        for row in rows
+        OutsideBody(unit_id, *names[unit_id], tuple(codes), collect_item_codes(loaded.table, codes))
+        for unit_id, codes in charges.items()
     )
     return tuple(body for body in bodies if body.items)
 

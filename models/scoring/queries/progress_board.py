@@ -10,7 +10,7 @@ from typing import Any
 from sqlalchemy import bindparam
 from sqlmodel import Session, col, select
 
-from models.criteria.queries import LoadedCriteria, get_cached_table
+from models.criteria.queries import LoadedCriteria, get_cached_table, map_targets
 from models.criteria.rules.answers import Answer, parse_stored_answer
 from models.criteria.rules.points import Totals, compute_late_points
 from models.criteria.rules.settings import Layer
@@ -24,7 +24,6 @@ from models.people.tables import (
     Cluster,
     EmulationYear,
     Mandate,
-    Target,
     can_be_notified,
     has_account,
     speaks_in_review,
@@ -472,10 +471,4 @@ def _map_answers(session: Session, period: Period) -> dict[int, dict[str, Answer
 def _map_targets(session: Session, period: Period) -> dict[int, dict[str, Decimal | None]]:
     if period.targets is not None:
         return {unit_id: period.read_targets(unit_id) for unit_id in map(int, period.targets)}
-    targets: dict[int, dict[str, Decimal | None]] = {}
-    query = select_columns(Target.unit_id, Target.code, Target.value).where(
-        col(Target.cluster_id) == period.cluster_id, col(Target.year) == period.year
-    )
-    for unit_id, code, value in session.execute(query).all():
-        targets.setdefault(unit_id, {})[code] = value
-    return targets
+    return map_targets(session, period.criteria_set_id)

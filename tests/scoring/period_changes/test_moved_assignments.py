@@ -1,4 +1,4 @@
-"""When a period's criteria table is replaced, targets and outside bodies follow their items."""
+"""When a criteria table is replaced, targets, outside bodies and links follow their items."""
 
 from decimal import Decimal
 from functools import partial
@@ -6,8 +6,11 @@ from functools import partial
 import pytest
 
 from bot.files.import_export import import_criteria
+from models.criteria.queries import map_links
 from models.criteria.rules.answers import Answer
+from models.criteria.rules.item_matching import match_items, move_codes
 from models.criteria.rules.table import read_table
+from models.criteria.tables import GoalItem
 from models.people.actions.outside_bodies import name_body
 from models.people.actions.roster import assign_target
 from models.people.tables import Charge, Target
@@ -15,8 +18,8 @@ from models.scoring.actions.criteria_swap import swap_table
 from models.scoring.actions.outside_bodies import assign_items
 from models.scoring.actions.score_table.versions import freeze_targets
 from models.scoring.queries.criteria_swap import plan_swap
-from models.scoring.queries.progress_board import load_period_sheets
-from models.scoring.rules.item_matching import match_items, move_codes
+from models.scoring.queries.outside_bodies import list_outside_bodies, map_scoring_bodies
+from models.scoring.queries.progress_board import load_period_criteria, load_period_sheets
 from models.scoring.tables import Period, PeriodCode, SheetState
 from tests.criteria.rules.criteria_tables import document_of
 from tests.databases import CLUSTER
@@ -144,11 +147,88 @@ def test_two_periods_move_them_once_and_each_has_those_of_its_own_table(stage):
     assert read_assignments(stage) == ({"I.2": 200, "I.1": 50}, ["I.2"])
 
 
+def link_taxes(way):
+    by = as_head(way, lambda _session, me, _now: me.person_id)
+    cluster_id = way.stage.period().cluster_id
+    link = GoalItem(
+        cluster_id=cluster_id, year=YEAR, code="I.1", goal="contents", by=by, at=november(1, 8)
+    )
+    way.stage.do(lambda session: session.add(link))
+
+
+def read_period_items(way):
+    """Return the codes that outside bodies score in a period, and those with a link."""
+
+    def read(session):
+        period = session.get(Period, way.period_id)
+        loaded = load_period_criteria(session, period)
+        bodies = list_outside_bodies(session, period, loaded, november(1, 8).date())
+        return list(map_scoring_bodies(bodies)), list(map_links(session, period.criteria_set_id))
+
+    return way.stage.do(read)
+
+
+@pytest.mark.in_ci
+def test_a_later_period_has_them_by_its_codes_and_an_earlier_one_by_its_own(either_stage):
+    way = open_with_assignments(either_stage)
+    link_taxes(way)
+    adopt(either_stage, ROTATED)
+    later = PeriodDriver(either_stage, code=PeriodCode.MID_YEAR)
+
+    assert read_period_targets(later) == {"II.2": 200, "II.1": 50}
+    assert read_period_items(later) == (["II.2"], ["II.2"])
+    assert read_period_targets(way) == {"I.1": 200, "I.2": 50}
+    assert read_period_items(way) == (["I.1"], ["I.1"])
+
+
+@pytest.mark.in_ci
+def test_a_target_that_is_imported_before_the_swap_is_not_moved_again(stage):
+    way = open_with_assignments(stage)
+    adopt(stage, {"Kinh tế": [JOBS, TAXES], "Hành chính": [REPORTS]})
+    where = stage.period().cluster_id, YEAR, read_sheet(way).unit_id
+    stage.do(lambda session: assign_target(session, *where, "I.2", Decimal(300)))
+
+    assert read_period_targets(way) == {"I.1": 200, "I.2": 50}
+
+    swap(way)
+
+    assert read_period_targets(way) == {"I.1": 50, "I.2": 300}
+
+
+def test_the_swap_recovers_what_a_mistaken_table_lacked(stage):
+    way = open_with_assignments(stage)
+    link_taxes(way)
+    adopt(stage, {"Kinh tế": [SPORTS, JOBS], "Hành chính": [REPORTS]})
+    adopt(stage, ROTATED)
+
+    swap(way)
+
+    assert read_period_targets(way) == {"II.2": 200, "II.1": 50}
+    assert read_period_items(way) == (["II.2"], ["II.2"])
+
+
+async def test_the_question_before_an_adoption_names_what_has_no_match(stage):
+    head = await stage.head()
+    link_taxes(open_with_assignments(stage))
+    document = write_table({"Kinh tế": [JOBS, SPORTS], "Hành chính": [REPORTS]})
+    draft = stage.do(
+        lambda s: import_criteria(s, CLUSTER, document, stage.clock(), adopted=False).id
+    )
+    await stage.settle()
+    await head.tap_data(f"criteria.adopting:{draft}")
+
+    assert f"chỉ tiêu đã giao: I.1 {TAXES}." in head.card
+    assert f"không chấm nữa: I.1 {TAXES}." in head.card
+    assert f"kết quả đã báo cáo: I.1 {TAXES}." in head.card
+
+
 def test_a_body_that_got_its_items_by_the_new_table_keeps_them(stage):
     way = open_with_assignments(stage)
     adopt(stage, ROTATED)
     (charge,) = stage.rows(Charge)
     as_head(way, assign_items, charge.cluster_id, YEAR, charge.unit_id, ["II.1"])
+
+    assert read_period_items(way) == (["I.2"], [])
 
     swap(way)
 

@@ -8,9 +8,9 @@ from random import Random
 import pytest
 
 from models.criteria.rules.answers import Answer
+from models.criteria.rules.item_matching import carry_answer, find_rewordings, match_items
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.table import Group
-from models.scoring.rules.item_matching import carry_answer, find_rewordings, match_items
 from tests.criteria.rules.criteria_tables import sample_table
 
 SAMPLE = sample_table()

@@ -75,6 +75,7 @@ def view_of(
         cluster_name="Cụm thi đua số 10",
         year=2026,
         code=code,
+        criteria_set_id=1,
         due_at=due,
         closes_at=due,
         grace_days=0,

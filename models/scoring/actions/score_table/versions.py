@@ -2,12 +2,12 @@
 
 from datetime import datetime
 
-from sqlmodel import Session, select
+from sqlmodel import Session
 
+from models.criteria.queries import map_targets
+from models.criteria.rules.assignments import serialize_targets
 from models.people.outbox import enqueue_letters
 from models.people.queries.members import list_review_people
-from models.people.tables import Target
-from models.scoring.queries.moved_assignments import find_moved_table
 from models.scoring.tables import Period
 from models.shared.dates import get_local_date
 
@@ -25,19 +25,12 @@ def begin_version(session: Session, period: Period, now: datetime) -> None:
 
 
 def freeze_targets(session: Session, period: Period) -> None:
-    """Copy the year's targets into the period, so that a later roster changes none of its points.
+    """Copy its table's targets into the period, so that a later roster changes none of its points.
 
-    Called when the table is opened or put to the vote. Replaces an earlier copy, unless the year's
-    targets have since moved to another criteria table.
+    Called when the table is opened or put to the vote. Replaces an earlier copy.
     """
-    if period.targets is not None and find_moved_table(session, period):
-        return
-    targets: dict[str, dict[str, str | None]] = {}
-    query = select(Target).filter_by(cluster_id=period.cluster_id, year=period.year)
-    for row in session.exec(query):
-        value = None if row.value is None else str(row.value)
-        targets.setdefault(str(row.unit_id), {})[row.code] = value
-    period.targets = targets
+    targets = map_targets(session, period.criteria_set_id)
+    period.targets = {str(unit_id): serialize_targets(own) for unit_id, own in targets.items()}
 
 
 def bind_version(session: Session, period_id: int) -> int:

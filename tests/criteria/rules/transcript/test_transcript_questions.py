@@ -8,10 +8,10 @@ import pytest
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.editing.lines import read_lines
 from models.criteria.rules.editing.rows import ITEM_RULES, RowEdit, edit_row
+from models.criteria.rules.item_matching import carry_answer, match_items, scores_alike
 from models.criteria.rules.items import compute_item_points
 from models.criteria.rules.table import read_table
 from models.criteria.rules.transcript.issues import IssueCause, list_undecided_items
-from models.scoring.rules.item_matching import carry_answer, match_items, scores_alike
 from tests.criteria.rules.own_rows import HEADINGS, PARTS, TOTAL
 from tests.criteria.rules.transcript.grid_helpers import Owner, list_rules, read_rule, score
 
