@@ -121,7 +121,7 @@ CI = {
         "scoring/periods": "last_sheet",
         "reminders": "reminding_edges",
         "shared": "calendar past_days working_days years",
-        "year": "current_review expected_dates",
+        "year": "current_review expected_dates typed_dates",
         "year/rules": "review_deadlines year_steps",
     },
     "a main journey breaks; the first use runs in a browser": {

@@ -76,7 +76,7 @@ def _states_date(turn: Turn) -> bool:
 
 
 def _gives_day_among_words(turn: Turn) -> bool:
-    """Say whether a text names a day and orders nothing; the field then asks for the date alone.
+    """Say whether a text names a day and orders nothing.
 
     The classifier takes any day with a venue for a new meeting, but she must ask for that.
     """

@@ -1,7 +1,10 @@
 """Lead a head who speaks of a mistake to its repair. The words are found by rule."""
 
+from dataclasses import replace
+
 from handlers.home.recent_decisions import offer_latest_write_up, offer_repairs
 from handlers.intents.commands import confirmation
+from handlers.intents.commands.command import Verb
 from handlers.intents.commands.free_text import find_meeting_kind
 from handlers.intents.conference_days import link_conference_day
 from handlers.intents.facts import Facts
@@ -14,9 +17,10 @@ from handlers.intents.replies import ScreenOpening
 from handlers.intents.request import LONGEST, extract_meaningful_words
 from handlers.toolkit.grammar.examples import ITEM, UNIT
 from handlers.toolkit.grammar.sentence import Sentence
-from handlers.toolkit.screen import Button, button
+from handlers.toolkit.screen import Screen, button
 from handlers.toolkit.turn import Turn
-from handlers.year.review_dates import link_both_dates
+from handlers.year.review_dates import take_review_dates
+from handlers.year.typed_dates import names_both_dates
 from models.shared.leftovers import refuse_leftovers
 from models.year.queries.named_reviews import (
     find_conference_to_cancel,
@@ -47,29 +51,33 @@ _NO_MISTAKE = (
 )
 _REOPENING = "^(?:\\S+ ){0,3}mở lại (?:hội nghị|cuộc họp|buổi họp)"
 _CALLING_OFF = "hủy|hoãn|không họp|không tổ chức|bỏ|cancel|call off|postpone"
+_DATING = (Verb.MOVE_DEADLINE, Verb.EXTEND, Verb.CALL_MEETING, Verb.MOVE_MEETING)
 _SHORTEST_MESSAGE = 4
 """A command's text of fewer words is the complaint itself: “thông báo sai rồi”."""
 _COMMAND_REGRETTED = r"(?:trả|trả lại|gia hạn|nhắc|giục) nhầm|^(?:\S+ )?lỡ"
 """These report a command that was given, and must not prepare it once more."""
 
 
-def _link_planned_dates(facts: Facts, request: Request) -> Button | None:
-    """Return the button that reads back a review's new deadline, its new day, or both."""
-    if link := link_both_dates(facts.turn, facts.cluster):
-        return link
-    if request.command and (link := link_conference_day(facts, request.command)):
+def _read_planned_dates(facts: Facts, request: Request) -> ScreenOpening | Screen | None:
+    """Read back a review's new deadline, its new day, or both."""
+    command = request.command
+    is_about_dates = command is None or command.verb in _DATING
+    if is_about_dates and names_both_dates(facts.turn.text):
+        return take_review_dates(replace(facts.turn, kept={}), facts.cluster)
+    if command and (link := link_conference_day(facts, command)):
         refuse_leftovers((), request.unused)
-    return link
+        return ScreenOpening(link)
+    return None
 
 
-def find_repair(turn: Turn, request: Request) -> ScreenOpening | None:
+def find_repair(turn: Turn, request: Request) -> ScreenOpening | Screen | None:
     """Return the screen that mends what a head's text is about; None for any other text."""
     facts = Facts(turn)
     is_head = facts.look_up("run")
     if len(turn.text) > LONGEST or not (is_head or _has_just_handed_over(facts)):
         return None
-    if is_head and (link := _link_planned_dates(facts, request)):
-        return ScreenOpening(link)
+    if is_head and (dates := _read_planned_dates(facts, request)):
+        return dates
     words = Sentence.read(turn.text)
     if is_head and words.find(_REOPENING) and (meeting_id := facts.held or facts.meeting):
         return ScreenOpening(button(turn.t("Reopen the meeting"), "chair.reopening", meeting_id))

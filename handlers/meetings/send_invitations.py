@@ -3,9 +3,9 @@
 from markupsafe import Markup
 
 from handlers.meetings.meeting import preview_invitation
-from handlers.meetings.venues import resembles_venue
 from handlers.toolkit import on
 from handlers.toolkit.field_kinds import OwnDraft
+from handlers.toolkit.grammar.venues import resembles_venue
 from handlers.toolkit.screen import NO_WORDS, Screen
 from handlers.toolkit.turn import Turn
 from models.meetings.actions import meeting as act

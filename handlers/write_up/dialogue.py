@@ -5,9 +5,9 @@ from dataclasses import replace
 from markupsafe import Markup
 
 from handlers.intents.request import extract_meaningful_words
-from handlers.meetings.venues import resembles_venue
 from handlers.toolkit import on
 from handlers.toolkit.field_kinds import OwnDraft, is_name
+from handlers.toolkit.grammar.venues import resembles_venue
 from handlers.toolkit.reply_words import Word
 from handlers.toolkit.screen import NO_WORDS, Screen
 from handlers.toolkit.turn import Turn

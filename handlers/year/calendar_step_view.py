@@ -37,6 +37,8 @@ from handlers.year.calendar_words import (
     warn_of_days_off,
 )
 from handlers.year.calling_off_view import offer_calling_off
+from handlers.year.planned_venue import PlannedVenue
+from handlers.year.review_deadlines_view import word_dates_question
 from models.people.rules.features import Feature
 from models.scoring.tables import PeriodCode
 from models.year.queries.calendar_state import (
@@ -46,6 +48,7 @@ from models.year.queries.calendar_state import (
     StepState,
     YearCalendar,
 )
+from models.year.queries.open_conferences import DATED_IN_WORDS, MAIN_CONFERENCES
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.steps import MoveMode, StepMove, YearStep
 
@@ -108,7 +111,19 @@ def render_step(
     )
     route = pack("calendar.step", *_get_step_key(calendar, state))
     screen = compose(layout, rows, route=route, topic=make_topic(calendar))
-    return replace(screen, asks=move, expects="date") if may_move else screen
+    return _ask_for_date(screen, calendar, state) if may_move else screen
+
+
+def _ask_for_date(
+    screen: Screen, calendar: YearCalendar, state: StepState, *shown_at: datetime
+) -> Screen:
+    """Let a screen take a step's date; for a conference or its sheets, in a whole sentence."""
+    key = _get_step_key(calendar, state)
+    if state.step in MAIN_CONFERENCES:
+        return replace(screen, asks=pack("calendar.dates", *key, *shown_at))
+    if state.step in DATED_IN_WORDS:
+        return replace(screen, asks=pack("calendar.dates", *key, *shown_at), expects="date")
+    return replace(screen, asks=pack("calendar.move", *key), expects="date")
 
 
 def _format_date(calendar: YearCalendar, state: StepState, t: Translator) -> str:
@@ -225,7 +240,9 @@ def ask_date(
     layout = Layout(
         t("Move: %(step)s", step=name_calendar_step(state.step, t)),
         entries=(Entry(t("Current date"), _format_date(calendar, state, t)),),
-        question=t("Choose a date, or type one: 15/11, 15/11 17:00, next Friday."),
+        question=word_dates_question(state.step, t)
+        if state.step in MAIN_CONFERENCES
+        else t("Choose a date, or type one: 15/11, 15/11 17:00, next Friday."),
         placeholder="15/11",
     )
     dates = [
@@ -238,26 +255,28 @@ def ask_date(
         *split_into_rows(dates, 2),
         make_back_row(t, "calendar.step", *key),
     )
-    route = pack("calendar.move", *key)
-    return compose(layout, rows, route=route, asks=route, expects="date")
+    screen = compose(layout, rows, route=pack("calendar.move", *key))
+    return _ask_for_date(screen, calendar, state)
 
 
 def confirm_step_rescheduling(
     calendar: YearCalendar,
     state: StepState,
     ways: Mapping[MoveMode, Sequence[StepMove]],
+    new: datetime,
     better: datetime | None,
+    venue: PlannedVenue | None,
     t: Translator,
-    warnings: Iterable[str] = (),
+    warnings: Iterable[str],
 ) -> Screen:
     """Show the old and the new date, what else would move, and warnings about days off.
 
     `ways` maps each way of moving the step to its changes; see `list_move_modes` for those that are
-    missing. `better` is a working day near a date that is a day off.
+    missing. `better` is a working day near a date that is a day off. A conference has a `venue`.
     """
     key = _get_step_key(calendar, state)
+    conference = calendar.get_conference(state.step)
     changes = next(iter(ways.values()))
-    new = next(change.new for change in changes if change.step is state.step)
     along = [change for change in ways.get(MoveMode.ALONG, ()) if change.step is not state.step]
     day_off = warn_of_days_off([(state.step, new)], t)
     repair = (
@@ -273,28 +292,32 @@ def confirm_step_rescheduling(
     layout = Layout(
         t("Move: %(step)s", step=name_calendar_step(state.step, t)),
         entries=(
-            Entry(t("Current date"), _format_date(calendar, state, t)),
+            Entry(t("Current date"), _format_date(calendar, conference, t)),
             Entry(t("New date"), format_step_date(new, t)),
+            *(venue.list_entries(t) if venue else ()),
             *list_warnings(day_off, *repair),
             *list_warnings(warnings, t("Another date"), pack("calendar.move", *key)),
             *_list_dependent_moves(along, t),
         ),
-        question=order_warning,
+        question=join_lines(
+            order_warning,
+            conference.link is not None
+            and conference.link.kind is LinkKind.MEETING
+            and conference.at != new
+            and t("The meeting already scheduled will move to this time."),
+            venue is not None and venue.describe_invitation(state.step, t),
+        ),
         footnote=_describe_effects(calendar, changes, t),
     )
     rows = make_rows(
-        *_list_confirm_buttons(key, ways, new, t),
+        *_list_confirm_buttons(key, ways, new, t, invites=venue is not None and venue.invites),
         button(t("Another date"), "calendar.move", *key, role="link"),
         make_back_row(t, "calendar.step", *key),
     )
-    return compose(
-        layout,
-        rows,
-        route=pack("calendar.sure", *key, new),
-        asks=pack("calendar.move", *key),
-        expects="date",
-        kept={way.value: serialize_changes(way_changes) for way, way_changes in ways.items()},
-    )
+    kept = {way.value: serialize_changes(way_changes) for way, way_changes in ways.items()}
+    route = pack("calendar.sure", *key, new)
+    screen = compose(layout, rows, route=route, kept={**kept, **(venue.kept if venue else {})})
+    return _ask_for_date(screen, calendar, state, new)
 
 
 def _list_dependent_moves(along: Sequence[StepMove], t: Translator) -> tuple[Entry, ...]:
@@ -339,12 +362,19 @@ def _describe_effects(calendar: YearCalendar, changes: Sequence[StepMove], t: Tr
 
 
 def _list_confirm_buttons(
-    key: tuple[int, int, str], ways: Collection[MoveMode], new: datetime, t: Translator
+    key: tuple[int, int, str],
+    ways: Collection[MoveMode],
+    new: datetime,
+    t: Translator,
+    *,
+    invites: bool,
 ) -> Iterator[Button]:
     labels = {
         MoveMode.ALONG: t("✅ Move these too"),
         MoveMode.ALONE: t("Only this one") if MoveMode.ALONG in ways else t("✅ Move the date"),
     }
+    if invites:
+        labels[next(iter(ways))] = t("✅ Confirm the dates and invite")
     for place, way in enumerate(ways):
         style = "" if place else "primary"
         yield button(labels[way], "calendar.moved", *key, new, way.value, style=style)

@@ -11,6 +11,7 @@ from handlers.toolkit.route import pack
 from handlers.toolkit.screen import Screen
 from handlers.toolkit.turn import Turn
 from handlers.year import review_deadlines_view as view
+from handlers.year.planned_venue import VENUE, PlannedVenue, load_planned_venue
 from models.meetings.actions.review_deadlines import propose_schedule
 from models.people import access
 from models.people.access import Right
@@ -40,17 +41,32 @@ def parse_review_code(code: str) -> PeriodCode:
 
 @on.show("schedule.day", takes_reply="date")
 def ask_conference_day(turn: Turn, cluster_id: int, code: str = "", year: int = 0) -> Screen:
-    """Ask the head for the two dates of the review that is named, or of any."""
+    """Ask the head for the two dates of the review that is named, or of the next meeting."""
     require_head(turn, cluster_id)
     if not code:
-        return view.ask_conference_day(cluster_id, turn.t)
+        conference = find_next_conference(turn, cluster_id)
+        name = view.name_with_year(conference, turn.t)
+        return view.ask_conference_day(cluster_id, conference.step, name, turn.t)
 
     review = parse_review_code(code)
     conference = YearConference(year, REVIEW_OF[review].conference)
     name = view.name_with_year(conference, turn.t) if year else conference.step.describe(turn.t)
-    screen = view.ask_conference_day(cluster_id, turn.t, name)
+    screen = view.ask_conference_day(cluster_id, conference.step, name, turn.t)
     route = pack("schedule.day", cluster_id, review.value, year)
     return replace(screen, route=route, asks=route)
+
+
+def find_next_conference(turn: Turn, cluster_id: int) -> YearConference:
+    """Return the first conference to come that has no invitation, or else the current review's."""
+    _, year, code = find_current_review(turn.session, cluster_id, turn.today)
+    calendar = load_year_calendar(turn.session, cluster_id, year, turn.now)
+    current = REVIEW_OF[code].conference
+    for step in (YearStep.SIGNING, current, YearStep.YEAR_REVIEW):
+        state = calendar.get_conference(step)
+        is_over = step is YearStep.SIGNING and (state.is_past(turn.now) or not state.movable)
+        if not (state.link or state.done or is_over):
+            return YearConference(year, step)
+    return YearConference(year, current)
 
 
 def require_head(turn: Turn, cluster_id: int) -> None:
@@ -93,7 +109,8 @@ def ask_which_conference(
         return show_proposed_deadlines(turn, cluster_id, first.code, at, first.year, due_at=due_at)
 
     is_new = can_correct_beginning(turn.session, cluster_id, turn.today)
-    return view.ask_which_conference(cluster_id, conferences, at, due_at, turn.t, is_new=is_new)
+    screen = view.ask_which_conference(cluster_id, conferences, at, due_at, turn.t, is_new=is_new)
+    return replace(screen, kept=PlannedVenue(turn.kept_text(VENUE), None).kept)
 
 
 def list_reviews(turn: Turn, cluster_id: int, day: date) -> list[YearConference]:
@@ -136,8 +153,17 @@ def show_proposed_deadlines(
             cluster_id, review, starts_at, refusal.describe(turn.t), turn.t
         )
     is_derived = _is_derived(turn, cluster_id, proposal.year, review)
+    calendar = load_year_calendar(turn.session, cluster_id, proposal.year, turn.now)
+    venue = load_planned_venue(turn, calendar, REVIEW_OF[review].conference)
     return view.render_proposed_deadlines(
-        cluster_id, review, proposal, due_at, turn.t, is_changed=is_changed, is_derived=is_derived
+        cluster_id,
+        review,
+        proposal,
+        due_at,
+        venue,
+        turn.t,
+        is_changed=is_changed,
+        is_derived=is_derived,
     )
 
 

@@ -14,6 +14,7 @@ from handlers.toolkit.navigation import home_button
 from handlers.toolkit.route import encode_moment, pack
 from handlers.toolkit.screen import Button, Rows, Screen, button, compose, join_lines
 from handlers.year.calendar_words import format_step_date, warn_of_days_off
+from handlers.year.planned_venue import PlannedVenue
 from models.scoring.tables import PeriodCode
 from models.shared.dates import get_local_date
 from models.year.queries.open_conferences import YearConference
@@ -22,18 +23,22 @@ from models.year.rules.review_deadlines import Milestone, Schedule, ScheduleProp
 from models.year.rules.steps import YearStep
 
 
-def ask_conference_day(cluster_id: int, t: Translator, name: str = "") -> Screen:
-    """Ask the head for a review's two dates; its conference has a name if she has chosen one."""
-    layout = Layout(
-        t("Deadline and meeting date"),
-        context=name,
-        question=t(
-            "When are the sheets due, and when is the meeting? For example: deadline 30/6, "
-            "meeting 9/7. A date alone is the meeting's."
-        ),
-    )
+def ask_conference_day(cluster_id: int, step: YearStep, name: str, t: Translator) -> Screen:
+    """Ask the head for the dates and the venue of a conference."""
+    title = t("Meeting date") if step is YearStep.SIGNING else t("Deadline and meeting date")
+    layout = Layout(title, context=name, question=word_dates_question(step, t))
     return _ask_for_day(
         layout, ((home_button(t),),), cluster_id, route=pack("schedule.day", cluster_id)
+    )
+
+
+def word_dates_question(step: YearStep, t: Translator) -> Markup:
+    """Ask for all that one sentence can say of a conference. The launch has no sheets."""
+    if step is YearStep.SIGNING:
+        return t("When and where is the meeting? For example: 22/1 8:00 at the main hall.")
+    return t(
+        "When are the sheets due, and when and where is the meeting? For example: deadline 30/6, "
+        "meeting 9/7 8:00 at the main hall. A date alone is the meeting's."
     )
 
 
@@ -98,6 +103,7 @@ def render_proposed_deadlines(
     code: PeriodCode,
     proposal: ScheduleProposal,
     due_at: datetime | None,
+    venue: PlannedVenue,
     t: Translator,
     *,
     is_changed: bool,
@@ -111,7 +117,11 @@ def render_proposed_deadlines(
     )
     layout = replace(
         layout,
-        entries=(*layout.entries, *list_warnings(_warn_of_proposal(code, proposal, t))),
+        entries=(
+            *layout.entries,
+            *venue.list_entries(t),
+            *list_warnings(_warn_of_proposal(code, proposal, t)),
+        ),
         question=join_lines(
             warn_of_replacement(proposal.replaces, t),
             proposal.moves_meeting and t("The meeting already scheduled will move to this time."),
@@ -120,6 +130,7 @@ def render_proposed_deadlines(
                 "These deadlines will apply to the open period, including units with a longer "
                 "extension."
             ),
+            venue.describe_invitation(REVIEW_OF[code].conference, t),
         ),
         footnote=t(
             "The units will be notified. To change a date, type for example: deadline 30/6, or "
@@ -133,8 +144,9 @@ def render_proposed_deadlines(
     change = t("Change to: %(period)s", period=period_name(other, year, t))
     other_args = (cluster_id, other.value, at, year, int(not is_changed), *typed)
     adopting = (cluster_id, code.value, at, proposal.fingerprint, year, int(is_changed))
+    label = t("✅ Confirm the dates and invite") if venue.invites else t("✅ Use these deadlines")
     rows = make_rows(
-        button(t("✅ Use these deadlines"), "schedule.adopt", *adopting, style="primary"),
+        button(label, "schedule.adopt", *adopting, style="primary"),
         (recounted := proposal.recounted_due_at) is not None
         and not is_derived
         and button(
@@ -144,13 +156,15 @@ def render_proposed_deadlines(
             recounted,
         ),
         t.year_kind.get_year(get_local_date(at)) == year
+        and venue.called is None  # an invitation cannot become the other review's
         and button(change, "schedule.propose", *other_args, role="link"),
         home_button(t),
     )
     screen = _ask_for_day(layout, rows, cluster_id, route=pack("schedule.propose", *args, *typed))
     asks = pack("schedule.day", cluster_id, code.value, year, int(is_changed), at, *typed)
     # The adopting button has no room for a second moment.
-    return replace(screen, asks=asks, kept={"due": encode_moment(due_at)} if due_at else {})
+    kept = {"due": encode_moment(due_at)} if due_at else {}
+    return replace(screen, asks=asks, kept=kept | venue.kept)
 
 
 def _warn_of_proposal(

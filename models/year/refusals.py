@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from datetime import date, datetime
 
 from models.shared.language import Language
-from models.shared.refusals import Refusal
+from models.shared.refusals import NotADate, Refusal
 from models.year.rules.steps import YearStep
 
 
@@ -95,6 +95,13 @@ class DueAfterMeeting(Refusal):
     words = (
         "The sheets must be due before the meeting (%(at)s). To move both, type for example: "
         "deadline 30/6, meeting 9/7."
+    )
+
+
+class UnclearDates(NotADate):
+    words = (
+        "The dates are not clear. Please type for example: deadline 30/6, meeting 9/7 8:00 at the "
+        "main hall."
     )
 
 

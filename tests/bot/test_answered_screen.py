@@ -341,15 +341,13 @@ async def test_a_stray_yes_or_no_brings_the_awaited_ballot_in_zalo(stage, text):
     assert stage.rows(OpenVote) == []
 
 
-async def test_a_date_among_other_words_below_the_request_brings_its_question(stage):
+async def test_a_date_among_other_words_below_the_request_is_read_back(stage):
     head = await stage.head()
     await run_on(stage, 2026, 11, 10)
     await head.send("ngày 12/1 nhé, 8h sáng ở Sở Nội vụ")
-    assert head.card.startswith("⚠️")
 
-    await head.send("8h 12/1")
     assert "08:00 thứ Ba 12/01/2027" in head.card
-    assert head.find_caption(DATED)
+    assert "Địa điểm: Sở Nội vụ" in head.card
 
 
 async def test_an_order_to_invite_below_the_request_for_a_date_stays_one(stage):

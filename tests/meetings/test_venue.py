@@ -2,7 +2,7 @@
 
 import pytest
 
-from handlers.meetings.venues import resembles_venue
+from handlers.toolkit.grammar.venues import resembles_venue
 from models.meetings.tables import Meeting
 from tests.zalo.zalo_chat_helpers import join_without_page
 

@@ -114,7 +114,7 @@ class Mind:
             (r"^Cụm phó \(nếu có\)", lambda _: plan.units[1]),
             ("^Tệp bảng tiêu chí", lambda _: ("bang-diem.docx", word_file(TABLE))),
             ("^Ngày, kèm giờ", lambda _: plan.conference),
-            ("ngày họp là khi nào", lambda _: MID_YEAR_DAY),  # the set-up has dated the year-end
+            ("Họp khi nào, ở đâu", lambda _: MID_YEAR_DAY),  # the set-up has dated the year-end
             ("họ và tên của đồng chí", lambda _: self.name),
             ("nhập địa điểm|^Địa điểm", lambda _: "Hội trường tầng 3"),
             ("gửi ảnh hoặc bản chụp", lambda _: ("ban-ky.png", picture())),

@@ -410,7 +410,7 @@ async def test_cross_scoring_moves_with_its_step_and_is_done_when_it_is_closed(s
 
 
 @pytest.mark.by_page_too
-async def test_a_meetings_date_is_changed_on_the_meetings_own_card(stage):
+async def test_a_called_meeting_moves_only_with_its_invitation(stage):
     year, head = Year(stage), await stage.head()
     starts_at = datetime(2027, 7, 15, 1, 0, tzinfo=UTC)
 
@@ -440,7 +440,7 @@ async def test_a_meetings_date_is_changed_on_the_meetings_own_card(stage):
 
     await head.tap_data(f"calendar.move:{year.at('mid_review')}")
 
-    assert "đổi thời gian trên thẻ cuộc họp" in head.card
+    assert "Họp khi nào, ở đâu?" in head.card
     with pytest.raises(StepHasMeeting):
         year.moves(YearStep.MID_REVIEW, starts_at + timedelta(days=1))
 

@@ -35,7 +35,7 @@ def test_closing_the_scoring_in_the_hall_keeps_next_years_conference(flat):
     period.close()
 
     assert read_step(flat, YearStep.YEAR_REVIEW) == (date(2027, 11, 26), DateSource.LAST_YEAR)
-    assert read_step(flat, YearStep.YEAR_REPORT) == (date(2027, 11, 23), DateSource.LAST_YEAR)
+    assert read_step(flat, YearStep.YEAR_REPORT) == (date(2027, 11, 3), DateSource.DERIVED)
 
 
 def test_the_hurry_of_a_late_start_is_not_inherited(flat):
@@ -79,6 +79,18 @@ def test_an_inherited_date_is_a_working_day_of_its_year(last, inherited):
     dates = carry_dates_over({YearStep.SIGNING: make_moment_at_hour(last)}, 2029, YearKind.CALENDAR)
 
     assert dates == {YearStep.SIGNING: make_moment_at_hour(inherited)}
+
+
+@pytest.mark.parametrize(("day", "expected"), [(21, date(2027, 11, 30)), (15, date(2027, 12, 15))])
+def test_an_inherited_deadline_leaves_time_for_the_appraisal(day, expected):
+    inherited = {
+        YearStep.YEAR_REPORT: compute_day_end(date(2027, 12, day)),
+        YearStep.YEAR_REVIEW: make_moment_at_hour(date(2027, 12, 22)),
+    }
+    plan = build_usual_plan(2027, YearKind.CALENDAR) | inherited
+    dates = plan | derive_dates(GivenDates(2027, YearKind.CALENDAR, plan, inherited=inherited))
+
+    assert get_local_date(dates[YearStep.YEAR_REPORT]) == expected
 
 
 def test_the_sheets_deadline_follows_the_conference_unless_it_was_chosen():

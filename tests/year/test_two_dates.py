@@ -1,10 +1,7 @@
 """The head plans a review by the sheets' deadline and the meeting's day; the rest follows."""
 
-import random
-
 import pytest
 
-from handlers.year.typed_dates import split_dates
 from models.scoring.queries.sheet_deadlines import compute_late_limit
 from models.scoring.tables import PeriodCode
 from models.shared.dates import convert_to_local
@@ -53,37 +50,6 @@ def read_days(stage):
     stages = (Milestone.SCORING, Milestone.LATE, Milestone.OBJECTIONS)
     moments = (*(schedule.deadlines[milestone] for milestone in stages), schedule.conference_at)
     return " ".join(f"{convert_to_local(moment):%d/%m}" for moment in moments)
-
-
-@pytest.mark.parametrize(
-    ("text", "due", "meeting"),
-    [
-        ("9/7", None, "9/7"),
-        ("họp 9/7 14:00", None, "9/7 14:00"),
-        ("hạn nộp 30/6", "30/6", None),
-        ("han nop 17h 30/6", "17h 30/6", None),
-        ("30/6, 9/7", "30/6", "9/7"),
-        ("30/6 nộp, 9/7 họp", "30/6", "9/7"),
-        ("hạn nộp 30/6, 9/7", "30/6", "9/7"),
-        ("9/7, hạn nộp 30/6", "30/6", "9/7"),
-        ("deadline 30/6, meeting 9/7", "30/6", "9/7"),
-    ],
-)
-def test_each_date_goes_by_its_name(text, due, meeting):
-    assert split_dates(text) == (due, meeting)
-
-
-def test_named_dates_are_never_swapped():
-    rng = random.Random(3)  # noqa: S311 - the same cases each time
-    for _ in range(200):
-        due, meeting = (f"{rng.randint(1, 28)}/{rng.randint(1, 12)}" for _ in range(2))
-        parts = [
-            f"{rng.choice(['nộp', 'Hạn nộp:', 'hạn nộp bảng là', 'deadline'])} {due}",
-            f"{rng.choice(['họp', 'Ngày họp', 'hội nghị sơ kết', 'meeting on'])} {meeting}",
-        ]
-        rng.shuffle(parts)
-
-        assert split_dates(rng.choice([", ", " và ", "\n", " "]).join(parts)) == (due, meeting)
 
 
 @pytest.mark.by_page_too
@@ -276,9 +242,9 @@ async def test_a_member_plans_nothing(stage):
     assert read_days(stage) == "08/12 10/12 23/12 25/12"
 
 
-@pytest.mark.parametrize("state", ["read back", "planned", "called"])
+@pytest.mark.parametrize("state", ["planned", "called"])
 async def test_a_deadline_beside_a_venue_never_moves_the_meeting(stage, state):
-    head = await (type_dates if state == "read back" else plan)(stage, BOTH)
+    head = await plan(stage, BOTH)
     if state == "called":
         Gathering(stage, starts_at=at("25/12 08:00"))
         await stage.later(minutes=1)

@@ -148,15 +148,18 @@ def read_moment(
         return None
     if list_other_days(sentence) or (not days and sentence.list_values(VAGUE)):
         raise NotADate(", ".join(sentence.list_typed(*TIMES)))
-    # In “dời từ 8h sang 14h” the last hour counts, and in “từ 8h đến 11h” the first.
-    typed_hours = (
-        typed_hours[-1:]
-        if sentence.find(rf"{HOUR}(?: \S+){{0,2}} (?:sang|thành|xuống|qua)(?: \S+)? {HOUR}")
-        else typed_hours
-    )
-    hour = typed_hours[0].convert_to_time(part) if typed_hours else hours.get(part, hours.get(""))
     wording = days[-1] if days else f"{day or get_local_date(now):%d/%m/%Y}"
-    return _read_day_at(wording, hour, now)
+    return _read_day_at(wording, find_hour(sentence, hours), now)
+
+
+def find_hour(sentence: Sentence, hours: dict[str, time]) -> time | None:
+    """Return the hour that a sentence names, or the one in `hours` for its part of the day."""
+    typed_hours: list[Hour] = sentence.list_values(HOUR)
+    part = _find_part_of_day(sentence)
+    # In “dời từ 8h sang 14h” the last hour counts, and in “từ 8h đến 11h” the first.
+    if sentence.find(rf"{HOUR}(?: \S+){{0,2}} (?:sang|thành|xuống|qua)(?: \S+)? {HOUR}"):
+        typed_hours = typed_hours[-1:]
+    return typed_hours[0].convert_to_time(part) if typed_hours else hours.get(part, hours.get(""))
 
 
 def _find_part_of_day(sentence: Sentence) -> str:

@@ -19,7 +19,7 @@ from models.meetings.queries.meeting import (
     lock_movable_meeting,
 )
 from models.meetings.queries.meeting_year import choose_meeting_year
-from models.meetings.rules import MeetingField, is_soon
+from models.meetings.rules import MeetingField, Value, is_soon
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.outbox import enqueue_daytime_letters, enqueue_letters, recheck_reminders
@@ -304,13 +304,14 @@ def adopt_schedule(
     year: int | None,
     instead_of: YearStep | None = None,
     due_at: datetime | None = None,
+    venue: str = "",
 ) -> None:
     """Adopt the proposed deadlines whose fingerprint was `shown`.
 
     Who: the cluster's head. When: it is still what `propose_schedule` gives. Does: writes the dates
-    into the year's calendar; moves a called conference and the limits of a
-    running period; tells everybody. A second time changes nothing. Refuses: ScheduleOutdated, and
-    what `propose_schedule` refuses.
+    into the year's calendar; moves a called conference, also to a new `venue`, and the limits of
+    a running period; tells everybody. A second time changes nothing. Refuses: ScheduleOutdated,
+    and what `propose_schedule` refuses.
     """
     review = REVIEW_OF[code]
     propose = partial(propose_schedule, session, me, cluster_id, code, conference_at, now)
@@ -333,10 +334,7 @@ def adopt_schedule(
     if period and proposal.moves_period:
         _move_limits(session, me, period, proposal.deadlines, now)
     if link := calendar.get_state(review.conference).link:
-        version = lock_movable_meeting(session, me, link.ref, now).version
-        meeting.change_meeting(
-            session, me, link.ref, {MeetingField.STARTS: conference_at}, version, now
-        )
+        move_called_meeting(session, me, link.ref, conference_at, venue, now)
     is_new = _store_dates(session, me, calendar, _list_dates(calendar, code, proposal), now)
     if due_at:
         sheets = review.steps[Milestone.SCORING]
@@ -350,6 +348,17 @@ def adopt_schedule(
     _tell_members(session, me, calendar, code, proposal, now)
     invalidate_year_screens(session, me, cluster_id)
     recheck_reminders(session, cluster_id, now)
+
+
+def move_called_meeting(
+    session: Session, me: Actor, meeting_id: int, starts_at: datetime, venue: str, now: datetime
+) -> None:
+    """Give a meeting a start and, unless it is empty, a venue. The units get one letter of both."""
+    changes: dict[MeetingField, Value] = {MeetingField.STARTS: starts_at}
+    if venue:
+        changes[MeetingField.PLACE] = venue
+    version = lock_movable_meeting(session, me, meeting_id, now).version
+    meeting.change_meeting(session, me, meeting_id, changes, version, now)
 
 
 def move_review_deadline(

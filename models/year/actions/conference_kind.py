@@ -6,14 +6,12 @@ from sqlmodel import Session, col, delete
 
 from models.shared.dates import get_local_date
 from models.year.queries.calendar_state import STEP_OF, YearCalendar
-from models.year.queries.open_conferences import YearConference
+from models.year.queries.open_conferences import MAIN_CONFERENCES, YearConference
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.refusals import ReviewUnderWay
 from models.year.rules.review_deadlines import Milestone
 from models.year.rules.steps import LATER, YearStep
 from models.year.tables import CalendarStep
-
-_CONFERENCES = (YearStep.SIGNING, YearStep.MID_REVIEW, YearStep.YEAR_REVIEW)
 
 
 def find_replaced_conference(
@@ -27,9 +25,9 @@ def find_replaced_conference(
 
     Raises ReviewUnderWay if the units are invited to it, or score for it.
     """
-    if step not in _CONFERENCES:
+    if step not in MAIN_CONFERENCES:
         return None
-    for other in _CONFERENCES:
+    for other in MAIN_CONFERENCES:
         state = calendar.get_state(other)
         is_meant = other is instead_of or get_local_date(state.at) == get_local_date(at)
         is_coming = calendar.is_dated(state) and state.at > now and not state.done

@@ -14,6 +14,10 @@ from models.year.queries.current_review import find_closing_year, find_current_r
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.steps import YearStep, compute_allowed_days
 
+MAIN_CONFERENCES = (YearStep.SIGNING, YearStep.MID_REVIEW, YearStep.YEAR_REVIEW)
+DATED_IN_WORDS = (*MAIN_CONFERENCES, YearStep.MID_REPORT, YearStep.YEAR_REPORT)
+"""The steps at which one sentence may give the deadline, the meeting's start and its venue."""
+
 
 class YearConference(NamedTuple):
     """A year's launch, or the conference of one of its reviews."""

@@ -12,7 +12,7 @@ from models.shared.dates import (
     get_local_date,
 )
 from models.shared.years import YearKind
-from models.year.rules.review_deadlines import Milestone, Schedule, propose_deadlines
+from models.year.rules.review_deadlines import USUAL_DAYS, Milestone, Schedule, propose_deadlines
 from models.year.rules.steps import (
     DAYS_TO_APPRAISE,
     Plan,
@@ -97,10 +97,13 @@ def derive_dates(given: GivenDates) -> dict[YearStep, datetime]:
 def _derive_sheets_due(
     given: GivenDates, sheets: YearStep, meeting: YearStep
 ) -> dict[YearStep, datetime]:
-    """Count the sheets' deadline back from the meeting that agrees their scores."""
-    if not given.has_date(meeting) or given.keeps_date(
-        sheets, fits=given.precedes(sheets, meeting)
-    ):
+    """Count the sheets' deadline back from the meeting that agrees their scores.
+
+    Last year's deadline stays only if it leaves the usual days for the appraisal.
+    """
+    appraised_by = compute_working_day_end(given.plan[sheets], USUAL_DAYS[Milestone.APPRAISAL])
+    leaves_time = count_days_between(appraised_by, given.plan[meeting]) >= 0
+    if not given.has_date(meeting) or given.keeps_date(sheets, fits=leaves_time):
         return {}
 
     starts_at = compute_meeting_start(given.plan[meeting])

@@ -20,7 +20,7 @@ def play_calendar(play):
     head.type("basis.show:1:2026")
     head.press("basis.usual:1:2026", "calendar.done:1:2026:guidance:1")
     head.press("autopilot.held:1:2026:SK6:1")
-    head.type("calendar.move:1:2026:year_review", "28/12/2026")
+    head.type("calendar.dates:1:2026:year_review", "28/12/2026")
     head.press("calendar.moved:*")
     head.type("schedule.day:1", "18/12/2026 8:00")
     head.press("schedule.adopt:*")
@@ -176,7 +176,7 @@ def play_reports(play):
     with play.preparing():
         head.type("agreement.typed:1:2026", TARGETS)
         head.press("agreement.sending:1:2026", "agreement.put:*")
-        head.type("calendar.move:1:2026:year_review", "28/12/2026")
+        head.type("calendar.dates:1:2026:year_review", "28/12/2026")
         head.press("calendar.moved:*")
     head.press("goal.remind:1:2026", "report.remind:1:2026:TK")
     leader.press("goal.list:1:2026:2")
