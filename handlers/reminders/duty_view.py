@@ -208,7 +208,6 @@ def _name_year_step(duty: Duty, _names: Names, t: Translator) -> Markup:
         StageToBegin.AGREE: t(
             "Agree on the score table for %(period)s", period=_name_period(duty, t)
         ),
-        StageToBegin.APPRAISE: t("Begin the appraisal: %(period)s", period=_name_period(duty, t)),
     }[StageToBegin(begin)]
 
 
@@ -437,7 +436,7 @@ def _find_beginning_route(duty: Duty, begin: str) -> tuple[str, ...]:
         return ("period.due", cluster, str(duty.about["year"]), _find_period_to_open(duty).value)
     if begin == StageToBegin.MEETING:
         return ("meeting.new", cluster, CONFERENCE_OF[YearStep(duty.about["code"])].value)
-    if begin in (StageToBegin.CLOSE, StageToBegin.APPRAISE):
+    if begin == StageToBegin.CLOSE:
         return ("agreeing.close", duty.ref)
     if duty.about.get("must_close"):
         return ("agreeing.close", duty.ref, "1")  # and then on to the table

@@ -253,8 +253,6 @@ def _explain_beginning(duty: Duty, t: Translator) -> str:
         return t("The appraisal comes next. To vote on the scores without one, send /vote.")
     if duty.to_begin == StageToBegin.OPEN and duty.is_done_by_vote:
         return t("The units see the table once you open it, or put it to the vote.")
-    if duty.to_begin == StageToBegin.APPRAISE:
-        return t("The sheets have not been appraised. A cluster may do without an appraisal.")
     if duty.to_begin == StageToBegin.MEETING and duty.until:
         return t(
             "The meeting is planned for %(day)s. Invitations that you have sent another way need "

@@ -136,17 +136,13 @@ _LEFT_STAGES: Mapping[str, tuple[Stage, ...]] = {
     StageToBegin.CLOSE: (Stage.SCORING,),
     StageToBegin.OPEN: (Stage.SCORING, Stage.APPRAISAL),
     StageToBegin.AGREE: (Stage.SCORING, Stage.APPRAISAL, Stage.REVIEW),
+    "appraise": (Stage.SCORING,),  # only in stored reminders, up to release 0.10.0
 }
 """The stages that a period has left once the head has begun the next one."""
 
 
 def _has_begun(duty: _Ended) -> bool:
     session = duty.session
-    if duty.detail == StageToBegin.APPRAISE:
-        is_appraised = duty.has(Sheet, col(Sheet.appraised_at).is_not(None), period_id=duty.subject)
-        return is_appraised or duty.has(
-            Period, NOT_CANCELLED, id=duty.subject, stage=Stage.APPRAISAL
-        )
     if duty.detail in _LEFT_STAGES:
         has_left = col(Period.stage).not_in(_LEFT_STAGES[duty.detail])
         return duty.has(Period, has_left, NOT_CANCELLED, id=duty.subject)

@@ -17,7 +17,7 @@ THINGS = (
     "ballot:1:1 invite:1 meeting:1 step:2026:signing step:2026:registration begin:1:close "
     "begin:2026:mid_review begin:2026:Q1 prepare:2026:mid_report expect:2026:year_report "
     "agreement:1 unit-report:2026:SK6 consultation:1 consultation-end:1 join:1 "
-    "report:1:2026-11-10"
+    "report:1:2026-11-10 begin:1:appraise"
 )
 
 

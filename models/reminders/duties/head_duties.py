@@ -75,8 +75,6 @@ class StageToBegin(StrEnum):
     """All sheets are appraised: the units are shown the score table."""
     AGREE = "agree"
     """The time for objections is over: the table is agreed."""
-    APPRAISE = "appraise"
-    """What a second reminder names, if she has neither closed the scoring nor opened the vote."""
 
 
 _HANDED_IN = col(Sheet.state) == SheetState.SUBMITTED
@@ -338,10 +336,11 @@ def _iterate_period_duties(survey: Survey, row: Row[Any]) -> Iterator[Duty]:
         "has_sheets": row.submitted_at is not None,
     }
     reminder_days = None
+    last_day = due_at
     if is_done_by_vote and what is StageToBegin.OPEN:
         reminder_days = _list_days_to_open_table(row, schedule, due_at)
     elif is_done_by_vote and row.to_appraise:
-        about["appraise_by"] = _find_appraisal_day(schedule, due_at)
+        last_day = _find_appraisal_day(schedule, due_at) or due_at
 
     for unit_id, _ in survey.list_heads(row.cluster_id, row.year):
         yield Duty(
@@ -351,7 +350,7 @@ def _iterate_period_duties(survey: Survey, row: Row[Any]) -> Iterator[Duty]:
             cluster_id=row.cluster_id,
             unit_id=unit_id,
             due_at=due_at,
-            until=(about.get("appraise_by") or due_at) + ASKED_AFTER,
+            until=last_day + ASKED_AFTER,
             about=about,
             is_suggested=is_done_by_vote,
             is_done_by_vote=is_done_by_vote,
@@ -389,31 +388,6 @@ def _find_appraisal_day(schedule: Schedule, closed_at: datetime) -> datetime | N
         return None
     usual = compute_appraisal_deadline(closed_at, schedule.appraisal_at)
     return schedule.propose_deadline(Milestone.APPRAISAL, usual, closed_at)
-
-
-def add_advice_to_appraise(duties: Iterable[Duty]) -> Iterator[Duty]:
-    """Yield duties as they are reminded: closing a review's self-scoring has a second reminder."""
-    for duty in duties:
-        yield duty
-        yield from _advise_appraising(duty)
-
-
-def _advise_appraising(closing: Duty) -> Iterator[Duty]:
-    """Yield the advice to appraise, for the eve of its day, but after the advice to close."""
-    due_at = closing.about.get("appraise_by")
-    if due_at is None:
-        return
-    eve = find_working_day_by(get_local_date(due_at) - timedelta(days=1))
-    day = max(eve, add_working_days(get_local_date(closing.due_at), 1))
-    if day <= get_local_date(due_at):
-        yield replace(
-            closing,
-            thing=f"begin:{closing.ref}:{StageToBegin.APPRAISE.value}",
-            due_at=due_at,
-            quiet_after=min(due_at, closing.quiet_after or due_at),
-            about={**closing.about, "begin": StageToBegin.APPRAISE.value},
-            reminder_days=(day,),
-        )
 
 
 def _find_latest(what: StageToBegin, row: Row[Any], conference_at: datetime) -> datetime | None:

@@ -178,9 +178,8 @@ class Year(Gatherings):
         if not period["open"]:
             return
         waiting = [u for u in cluster.units if period["state"].get(u) != SheetState.SUBMITTED]
-        closing, appraising = (self._begin(x, cluster, period["id"]) for x in ("close", "appraise"))
+        closing = self._begin("close", cluster, period["id"])
         closing.done(now)
-        appraising.done(now)
         since = now
         last = max(period["due"], now)
         if waiting:
@@ -192,7 +191,6 @@ class Year(Gatherings):
         if period["code"] == PeriodCode.YEAR_END and due < USUAL_APPRAISAL:
             appraise_by = USUAL_APPRAISAL
         closing.owe(since, due, appraise_by + timedelta(days=30))
-        appraising.owe(due, appraise_by, appraise_by)
 
     def _showable(self, now, cluster, period):
         """The table can be shown once all that was handed in is appraised."""
@@ -314,8 +312,7 @@ class Year(Gatherings):
 
     def _close(self, session, now, cluster, period):
         period["open"] = False
-        for step in ("close", "appraise"):
-            self._begin(step, cluster, period["id"]).done(now)
+        self._begin("close", cluster, period["id"]).done(now)
         values = {"stage": Stage.APPRAISAL, "closed_at": now}
         session.execute(update(Period).where(Period.id == period["id"]).values(**values))
         handed = [u for u, state in period["state"].items() if state == SheetState.SUBMITTED]

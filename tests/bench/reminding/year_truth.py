@@ -100,10 +100,6 @@ def steps_of(debt, span, person):
     since, due, until = span
     if ":open/" in debt.key:
         return list_table_steps(since, due, person.zone)
-    if ":appraise/" in debt.key:
-        eve = last_call("appraisal", due, person.zone)
-        earliest = datetime.combine(working_days_after(since, 1), time(9), ZoneInfo(person.zone))
-        return [(max(eve, earliest.astimezone(UTC)), True, "ol")]
     debt_steps = steps(debt.kind, debt.unit.cluster.own_ladder, due, person.zone)
     if debt.kind == "document" and not any(
         word in debt.key for word in ("registration", "/report:")
