@@ -105,7 +105,7 @@ CI = {
         "documents": "text_files",
         "page/scoring": "grid_paste",
         "scoring": "one_moment",
-        "scoring/appraising": "answer_outcomes resubmitted_sheets",
+        "scoring/appraising": "accepting_all answer_outcomes resubmitted_sheets",
         "scoring/attachments": "file_targets received_files",
         "scoring/period_changes": "early_end lapsed_returns",
         "scoring/rules": "cross_aggregate",

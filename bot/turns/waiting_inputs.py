@@ -19,7 +19,7 @@ from handlers.routing_tables import on
 from handlers.toolkit.route import get_route_name, is_home, unpack
 from handlers.toolkit.screen import Screen
 from handlers.toolkit.turn import Turn
-from handlers.toolkit.unsaved_input import FILE_PART, UnsavedInput, describe_text
+from handlers.toolkit.unsaved_input import FILE_PART, UnsavedInput, Work, describe_text
 from handlers.voting.chair_screen.back_to_chair import RETURN_KEYS
 from models.shared.messaging_tables import Card
 from models.shared.refusals import Refusal
@@ -62,7 +62,10 @@ class WaitingInput:
 
     def blocks(self, route: str) -> bool:
         """Say whether a route would conclude the work to which this input belongs."""
-        if on.get_traits(route).concludes != self.work:
+        concluded = on.get_traits(route).concludes
+        if concluded is Work.ALL_APPRAISALS:
+            return self.work == Work.APPRAISAL
+        if concluded != self.work:
             return False
         return any(unpack(route)[1][:1] == (str(work_id),) for work_id in self.work_ids)
 

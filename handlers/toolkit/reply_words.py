@@ -28,6 +28,7 @@ class Word(StrEnum):
     SCORE = "score"
     SAVE = "save"
     ACCEPT = "accept"
+    ACCEPT_ALL = "accept all"
     REMIND = "remind"
     ROLL_CALL = "roll call"
     ALL_HERE = "all here"
@@ -54,6 +55,7 @@ _TYPED = {
     Word.SCORE: "cham|score",
     Word.SAVE: "luu|save",
     Word.ACCEPT: "duyet|accept",
+    Word.ACCEPT_ALL: "duyet het|duyet tat ca|accept all",
     Word.REMIND: "nhac|remind",
     Word.ROLL_CALL: "diem danh|roll call",
     Word.ALL_HERE: "co du|all here",
@@ -90,6 +92,7 @@ def name_order(word: Word, number: int, t: Translator) -> str:
         Word.ALL_MET: t("ALL MET"),
         Word.SAVE: t("SAVE"),
         Word.ACCEPT: t("ACCEPT"),
+        Word.ACCEPT_ALL: t("ACCEPT ALL"),
         Word.REMIND: t("REMIND"),
         Word.ROLL_CALL: t("ROLL CALL"),
         Word.ALL_HERE: t("ALL HERE"),

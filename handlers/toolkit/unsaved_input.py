@@ -22,6 +22,8 @@ class Work(StrEnum):
 
     SHEET = "sheet"
     APPRAISAL = "appraisal"
+    ALL_APPRAISALS = "all_appraisals"
+    """Several sheets at once. Its route names none, so the input for any appraisal holds it up."""
     CROSS_SCORES = "cross_scores"
 
 

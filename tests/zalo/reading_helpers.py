@@ -3,7 +3,10 @@
 import re
 
 KEY = r"[A-Z]+\d*|\d+"
-VERB = "(?:NỘP|MỞ|GỬI|CHỐT|LƯU|DUYỆT|NHẮC|ĐIỂM DANH|CÓ ĐỦ|ĐỒNG Ý HẾT|GHI|TRÌNH|BẾ MẠC)(?: [0-9]+)?"
+VERB = (
+    "(?:NỘP|MỞ|GỬI|CHỐT|LƯU|DUYỆT HẾT|DUYỆT|NHẮC|ĐIỂM DANH|CÓ ĐỦ|ĐỒNG Ý HẾT|GHI|TRÌNH|BẾ MẠC)"
+    "(?: [0-9]+)?"
+)
 
 
 def find_verb(message):

@@ -11,7 +11,12 @@ from handlers.scoring.appraising import appraisal_view as view
 from handlers.scoring.appraising import appraised_item_view as item_view
 from handlers.scoring.appraising import explanations_view
 from handlers.scoring.appraising.answer_drafts import read_answer_back, weigh_answer
-from handlers.scoring.appraising.appraisal_overview import read_overview, show_overview
+from handlers.scoring.appraising.appraisal_overview import (
+    choose_time_to_explain,
+    read_overview,
+    show_overview,
+)
+from handlers.scoring.appraising.appraisal_overview_view import find_waiting_page
 from handlers.scoring.appraising.typed_results import read_back_value
 from handlers.scoring.appraising.uncounted_words import warn_of_uncounted
 from handlers.scoring.layouts import keep_to_notice
@@ -37,13 +42,12 @@ from handlers.scoring.rulings.typed_points_view import (
     say_saved,
     say_unchanged,
 )
-from handlers.scoring.schedule import fit_deadline_to_schedule
 from handlers.toolkit import on
 from handlers.toolkit.arguments import PageNumber
 from handlers.toolkit.field_kinds import ForOthers
 from handlers.toolkit.formatting import cite_item
 from handlers.toolkit.i18n import Translator
-from handlers.toolkit.reply_words import Word
+from handlers.toolkit.reply_words import Word, parse_control_word
 from handlers.toolkit.route import get_route_name, pack
 from handlers.toolkit.screen import Screen, join_lines, to_plain_text
 from handlers.toolkit.turn import Turn
@@ -61,6 +65,7 @@ from models.scoring.queries.appraisal import (
     load_appraisal,
     load_exchange_with_item,
 )
+from models.scoring.queries.appraisal_overview import AppraisalOverview
 from models.scoring.queries.appraised_total import map_computed_points, sum_appraised
 from models.scoring.queries.earlier_points import list_earlier_points
 from models.scoring.queries.sheets.evidence import find_cross_duplicates, list_evidence_pieces
@@ -76,10 +81,8 @@ from models.scoring.rules.appraiser_replies import (
 from models.scoring.rules.clauses import drop_agreement_with_rest
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_points, find_just_saved
 from models.scoring.tables import ExchangeKind
-from models.shared.dates import compute_working_day_end
 from models.shared.points import convert_to_hundredths
 from models.shared.refusals import Refusal, UnknownButton
-from models.year.rules.review_deadlines import Milestone
 
 RETURN_ROUTE = "return_route"
 """Kept with points that were typed at a sheet, which is shown again after saving."""
@@ -106,26 +109,27 @@ def _render_sheet(turn: Turn, appraisal: AppraisalDetails) -> Screen:
     period = appraisal.sheet.status.period
     # An outside body sees only its own items, which add up to no total.
     is_changed = appraisal.differing and not appraisal.from_outside
+    state = read_overview(turn, period.period_id)
     return view.render_sheet(
         appraisal,
         may_run=may_in_review(turn.me, period, Right.RUN),
         t=turn.t,
-        others=_list_other_sheets(turn, period.period_id, status.sheet_id),
+        others=_list_other_sheets(state, status.sheet_id),
+        list_page=find_waiting_page(state, status.sheet_id),
         total=sum_appraised(turn.session, appraisal).total if is_changed else None,
-        number=_number_sheet(turn, period.period_id, status.sheet_id) if turn.by_zalo else 0,
+        number=_number_sheet(state, status.sheet_id) if turn.by_zalo else 0,
     )
 
 
-def _number_sheet(turn: Turn, period_id: int, sheet_id: int) -> int:
+def _number_sheet(state: AppraisalOverview, sheet_id: int) -> int:
     """Return a sheet's place among those that the reader appraises; 0 if it is not among them."""
-    rows = read_overview(turn, period_id).rows
-    sheets = [row.sheet_id for row in rows if row.mine and row.submitted]
+    sheets = [row.sheet_id for row in state.rows if row.mine and row.submitted]
     return sheets.index(sheet_id) + 1 if sheet_id in sheets else 0
 
 
-def _list_other_sheets(turn: Turn, period_id: int, sheet_id: int) -> list[int]:
+def _list_other_sheets(state: AppraisalOverview, sheet_id: int) -> list[int]:
     """Return the ids of the other sheets that wait for the reader, beginning after this one."""
-    waiting = {row.sheet_id for row in read_overview(turn, period_id).to_accept} - {sheet_id}
+    waiting = {row.sheet_id for row in state.to_accept} - {sheet_id}
     return sorted(waiting, key=lambda other: (other < sheet_id, other))
 
 
@@ -182,7 +186,11 @@ def read_typed_points(
     appraisal = _load_appraisal(turn, sheet_id)
     if not number:
         turn = replace(turn, kept={**turn.kept, RETURN_ROUTE: "appraisal.sheet"})
-    if not load_ruling(turn).may_change and parse_appraisal_command(turn.text):
+    has_proposal = load_ruling(turn).may_change
+    if not has_proposal and parse_control_word(turn.text) is Word.ACCEPT_ALL:
+        sheets = show_overview(turn, appraisal.sheet.status.period.period_id)
+        return point_to_main_button(sheets, turn.t)
+    if not has_proposal and parse_appraisal_command(turn.text):
         return point_to_main_button(check_sheet(turn, sheet_id), turn.t)
     pending = load_rulings(turn, number, version)
     text = drop_agreement_with_rest(turn.text)
@@ -449,34 +457,24 @@ def accept_sheet(turn: Turn, sheet_id: int, item_count: int, hundredths: int) ->
     """
     appraisal = _load_appraisal(turn, sheet_id)
     if not appraisal.is_sent or appraisal.list_agreeable():
-        current = len(appraisal.list_agreeable()), convert_to_hundredths(appraisal.sheet.points)
+        desk = act.open_appraisal(turn.session, turn.me, sheet_id, turn.now)
+        current = len(desk.view.list_agreeable()), convert_to_hundredths(desk.view.sheet.points)
         if current != (item_count, hundredths):
             return _say_sheet_changed(turn, appraisal)
-        act.agree_rest(turn.session, turn.me, sheet_id, "", turn.now)
-        if not appraisal.awaited and not appraisal.from_outside:
-            send_result(turn, sheet_id)
+        act.accept_sheet(desk, choose_time_to_explain(turn, desk.found.period))
     period_id = appraisal.sheet.status.period.period_id
     notice = view.describe_acceptance(appraisal, turn.t)
-    if others := _list_other_sheets(turn, period_id, sheet_id):
+    if others := _list_other_sheets(read_overview(turn, period_id), sheet_id):
         return replace(show_sheet(turn, others[0]).with_notice(notice), unasked=True)
     return show_overview(turn, period_id).with_notice(notice)
-
-
-def send_result(turn: Turn, sheet_id: int) -> bool:
-    """Tell a unit its appraisal, with time to explain until the published day, if there is one.
-
-    Returns False if the unit has been sent this result already.
-    """
-    period = require_sheet_to_judge(turn.session, turn.me, sheet_id, turn.today).period
-    usual = compute_working_day_end(turn.now, act.DAYS_TO_EXPLAIN)
-    until = fit_deadline_to_schedule(turn, period, Milestone.EXPLANATIONS, usual)
-    return act.send_appraisal(turn.session, turn.me, sheet_id, turn.now, until)
 
 
 @on.act("appraisal.tell", concludes=Work.APPRAISAL)
 def notify_unit(turn: Turn, sheet_id: int) -> Screen:
     """Send the result of the appraisal to the unit, and say whether it goes out."""
-    is_new = send_result(turn, sheet_id)
+    period = require_sheet_to_judge(turn.session, turn.me, sheet_id, turn.today).period
+    until = choose_time_to_explain(turn, period)
+    is_new = act.send_appraisal(turn.session, turn.me, sheet_id, turn.now, until)
     appraisal = _load_appraisal(turn, sheet_id)
     screen = _render_sheet(turn, appraisal)
     if appraisal.unreachable:
@@ -539,7 +537,7 @@ def write_reply_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
 def write_explained_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell the appraiser of a unit's explanations, while any of them waits."""
     appraisal = _load_appraisal(turn, params["sheet"])
-    waiting = len(appraisal.list_waiting(ExchangeKind.EXPLANATION))
+    waiting = appraisal.list_waiting(ExchangeKind.EXPLANATION)
     return (
         explanations_view.render_explained_letter(appraisal, waiting, turn.t) if waiting else None
     )

@@ -1,23 +1,33 @@
-"""A period's appraisal: how far each unit is, who appraises, which explanations wait."""
+"""A period's appraisal: the list of its sheets, who appraises, which explanations wait."""
 
 from collections.abc import Mapping
 from dataclasses import replace
+from datetime import datetime
 from typing import Any
 
 from handlers.scoring.appraising import appraisal_overview_view as view
 from handlers.scoring.appraising import explanations_view
+from handlers.scoring.schedule import fit_deadline_to_schedule
 from handlers.toolkit import on
 from handlers.toolkit.arguments import PageNumber
+from handlers.toolkit.reply_words import Word
 from handlers.toolkit.screen import Screen
 from handlers.toolkit.turn import Turn
+from handlers.toolkit.unsaved_input import Work
 from models.people.queries.members import list_member_units
 from models.people.refusals import NotForYou
 from models.people.tables import Office
 from models.scoring import access
 from models.scoring.actions import appraisal as act
 from models.scoring.actions.stage_changes import close_scoring
+from models.scoring.queries.appraisal import load_appraisal
 from models.scoring.queries.appraisal_overview import AppraisalOverview, load_appraisal_overview
+from models.scoring.queries.period import PeriodState
+from models.scoring.queries.waiting_sheets import compute_list_checksum, summarize_waiting_sheet
+from models.scoring.tables import Period
 from models.scoring.visibility import build_reader
+from models.shared.dates import compute_working_day_end
+from models.year.rules.review_deadlines import Milestone
 
 
 def read_overview(turn: Turn, period_id: int) -> AppraisalOverview:
@@ -30,12 +40,53 @@ def read_overview(turn: Turn, period_id: int) -> AppraisalOverview:
     return state
 
 
+def choose_time_to_explain(turn: Turn, period: Period | PeriodState) -> datetime:
+    """Return until when a unit that is told now may explain: the published day, if there is one."""
+    usual = compute_working_day_end(turn.now, act.DAYS_TO_EXPLAIN)
+    return fit_deadline_to_schedule(turn, period, Milestone.EXPLANATIONS, usual)
+
+
 @on.show("appraisal.show")
-def show_overview(turn: Turn, period_id: int, page: PageNumber = 0) -> Screen:
-    """Show how far the appraisal of each unit is."""
+def show_overview(turn: Turn, period_id: int, page: PageNumber | None = None) -> Screen:
+    """List the sheets with what is doubtful in them; by default from the first one that waits."""
     state = read_overview(turn, period_id)
-    screen = view.render_overview(state, page, turn.t)
-    return replace(screen, table=view.tabulate_appraisal(state, turn.t)) if turn.by_page else screen
+    page = view.find_waiting_page(state) if page is None else page
+    appraisals = {
+        row.sheet_id: load_appraisal(turn.session, turn.me, row.sheet_id, turn.now)
+        for row in view.list_acceptable(state, page)
+    }
+    waiting = {key: summarize_waiting_sheet(turn.session, x) for key, x in appraisals.items()}
+    checksum = compute_list_checksum(appraisals.values())
+    screen = view.render_overview(state, page, waiting, checksum, turn.t)
+    # A table of all units would show more sheets than the page's button accepts.
+    if turn.by_page and not waiting:
+        return replace(screen, table=view.tabulate_appraisal(state, turn.t))
+    return screen
+
+
+@on.act("appraisal.all", word=Word.ACCEPT_ALL, concludes=Work.ALL_APPRAISALS)
+def accept_listed_sheets(turn: Turn, period_id: int, page: PageNumber, checksum: int) -> Screen:
+    """Accept the waiting sheets of the page on screen, tell their units, and show the next page.
+
+    If one of them has changed since it was listed, none is accepted, and the page is shown again.
+    """
+    state = read_overview(turn, period_id)
+    rows = view.list_acceptable(state, page)
+    if not rows:
+        notice = turn.t("No sheet on that page is waiting for you any more.")
+        return replace(show_overview(turn, period_id).with_notice(notice), unasked=True)
+
+    desks = [act.open_appraisal(turn.session, turn.me, row.sheet_id, turn.now) for row in rows]
+    if compute_list_checksum(desk.view for desk in desks) != checksum:
+        notice = turn.t("⚠️ A sheet has just changed, so none was accepted. Please check again.")
+        return replace(show_overview(turn, period_id, page).with_notice(notice), unasked=True)
+
+    until = choose_time_to_explain(turn, state.period)
+    for desk in desks:
+        act.accept_sheet(desk, until)
+    held_back = {desk.sheet_id for desk in desks if desk.view.awaited}
+    notice = view.describe_accepted_sheets(rows, held_back, turn.t)
+    return replace(show_overview(turn, period_id).with_notice(notice), unasked=True)
 
 
 @on.act("appraisal.begin")

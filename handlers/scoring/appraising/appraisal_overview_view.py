@@ -1,8 +1,13 @@
-"""The screens of a period's appraisal: each unit's progress, explanations, appraisers."""
+"""The screens of a period's appraisal: the list of its sheets, explanations, appraisers."""
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
 
 from markupsafe import Markup
 
-from handlers.scoring.buttons import lead_with_primary
+from handlers.scoring.buttons import lead_with_primary, set_button_role
+from handlers.scoring.layouts import join_with_dots
+from handlers.scoring.rulings.typed_points_view import write_fewer_points
 from handlers.toolkit.formatting import (
     cite_item,
     period_of,
@@ -10,9 +15,10 @@ from handlers.toolkit.formatting import (
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.layout import Details, Entry, Figure, Layout, ProgressBar, Status, Tone
 from handlers.toolkit.navigation import make_back_row, make_home_row
-from handlers.toolkit.paging import page_menu, select_page
+from handlers.toolkit.paging import Page, find_page_number, page_menu, select_page
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
+    Button,
     Rows,
     Screen,
     WideRow,
@@ -23,25 +29,182 @@ from handlers.toolkit.screen import (
     to_plain_text,
 )
 from models.people.queries.members import MemberUnit
+from models.scoring.queries.appraisal import get_declared_points
 from models.scoring.queries.appraisal_overview import AppraisalOverview, BodyProgress, UnitAppraisal
+from models.scoring.queries.waiting_sheets import WaitingSheet
 from models.scoring.rules.stages import Stage
 
 PER_PAGE = 12
+_ITEMS_NAMED = 3
+"""Of a sheet's changes or bonuses, more than this many are only counted."""
 
 
-def render_overview(state: AppraisalOverview, page: int, t: Translator) -> Screen:
-    """Show how far each sheet's appraisal is; the reader can open those they appraise."""
-    listed = select_page(state.rows, page, PER_PAGE, "appraisal.show", state.period.period_id)
+def _select_units(state: AppraisalOverview, page: int) -> Page[UnitAppraisal]:
+    return select_page(state.rows, page, PER_PAGE, "appraisal.show", state.period.period_id)
+
+
+def list_acceptable(state: AppraisalOverview, page: int) -> list[UnitAppraisal]:
+    """List the sheets of a page that one act accepts. An outside body scores sheet by sheet."""
+    if state.period.stage is not Stage.APPRAISAL or state.from_outside:
+        return []
+    return [row for row in _select_units(state, page).rows if row in state.to_accept]
+
+
+def find_waiting_page(state: AppraisalOverview, sheet_id: int = 0) -> int:
+    """Return the page of this sheet if it waits for the reader, or else of the first that does."""
+    rows = [row for row in state.to_accept if row.sheet_id == sheet_id] or state.to_accept
+    return find_page_number(rows[0], state.rows, PER_PAGE) if rows else 0
+
+
+def render_overview(
+    state: AppraisalOverview,
+    page: int,
+    waiting: Mapping[int, WaitingSheet],
+    checksum: int,
+    t: Translator,
+) -> Screen:
+    """List a page of the sheets, above the button that accepts those that are `waiting`."""
+    listed = _select_units(state, page)
+    entries = (
+        _list_waiting_sheet(row, waiting[row.sheet_id], t)
+        if row.sheet_id in waiting
+        else _list_unit(state, row, t)
+        for row in listed.rows
+    )
     layout = Layout(
         t("Appraisal · %(period)s", period=period_of(state.period, t)),
         figure=_show_progress(state, t),
         progress=ProgressBar(_count_done(state), state.submitted),
-        entries=tuple(_list_unit(state, row, t) for row in listed.rows),
+        entries=tuple(entries),
         footnote=_describe_appraisers(state, t),
         section=t("Appraising"),
     )
-    actions = lead_with_primary((*offer_waiting_sheets(state, t), *_list_period_actions(state, t)))
-    return compose(layout, (*listed.turning, *actions, make_home_row(t)), route=listed.route)
+    one_by_one = offer_waiting_sheets(state, t)
+    others = _list_period_actions(state, t)
+    if not waiting:
+        actions = lead_with_primary((*one_by_one, *others))
+        return compose(layout, (*listed.turning, *actions, make_home_row(t)), route=listed.route)
+
+    question = join_lines(
+        _explain_changing(listed.rows, waiting, t),
+        t("Choose a sheet to open it. Accepting keeps your changes, and each unit may explain."),
+    )
+    rows = (
+        (_offer_accepting(state, listed.number, len(waiting), checksum, t),),
+        *listed.turning,
+        *set_button_role("", one_by_one),
+        *set_button_role("menu", others),
+        make_home_row(t),
+    )
+    layout = replace(layout, question=question, confirms_list=True)
+    return compose(layout, rows, route=listed.route)
+
+
+def _explain_changing(
+    rows: Sequence[UnitAppraisal], waiting: Mapping[int, WaitingSheet], t: Translator
+) -> Markup:
+    """Say how to change points, with an item of the first sheet that has one as the example."""
+    for row in rows:
+        sheet = waiting.get(row.sheet_id)
+        if sheet and sheet.example and not sheet.totals_only:
+            item = sheet.example
+            return t(
+                "To change points, write something like: %(unit)s item %(code)s to %(points)s "
+                "because …",
+                unit=row.name,
+                code=item.label,
+                points=write_fewer_points(item.state.item, item.declared, t),
+            )
+    return Markup()
+
+
+def _offer_accepting(
+    state: AppraisalOverview, page: int, count: int, checksum: int, t: Translator
+) -> Button:
+    if count < len(state.to_accept):
+        label = t.n(
+            "✅ Accept %(count)s sheet on this page",
+            "✅ Accept %(count)s sheets on this page",
+            count,
+        )
+    else:
+        label = t.n("✅ Accept %(count)s waiting sheet", "✅ Accept all %(count)s sheets", count)
+    return button(label, "appraisal.all", state.period.period_id, page, checksum, style="primary")
+
+
+def _list_waiting_sheet(row: UnitAppraisal, sheet: WaitingSheet, t: Translator) -> Entry:
+    total = t.points(sheet.declared)
+    if sheet.appraised != sheet.declared:
+        total = f"{total} → {t.points(sheet.appraised)}"
+    return Entry(
+        row.short_name,
+        total,
+        note=join_with_dots(*_list_doubts(sheet, t), *_list_exchanges_and_waits(row, t)),
+        to=pack("appraisal.sheet", row.sheet_id),
+    )
+
+
+def _list_doubts(sheet: WaitingSheet, t: Translator) -> list[Markup]:
+    doubts = []
+    if sheet.changed:
+        labels = [item.label for item in sheet.changed]
+        doubts.append(t("changed: %(items)s", items=_name_items(labels, t)))
+    if sheet.bonuses:
+        claims = [f"{item.label} +{t.points(get_declared_points(item))}" for item in sheet.bonuses]
+        doubts.append(t("bonus: %(items)s", items=_name_items(claims, t)))
+    if sheet.unproven:
+        doubts.append(
+            t.n("%(count)s item lacks evidence", "%(count)s items lack evidence", sheet.unproven)
+        )
+    if sheet.amended:
+        doubts.append(
+            t.n(
+                "%(count)s item edited by the unit",
+                "%(count)s items edited by the unit",
+                sheet.amended,
+            )
+        )
+    if sheet.totals_only:
+        doubts.append(t("totals only"))
+    if sheet.needs_resending:
+        doubts.append(t("to be sent again"))
+    return doubts
+
+
+def _name_items(names: Sequence[str], t: Translator) -> str:
+    if len(names) > _ITEMS_NAMED:
+        return t.n("%(count)s item", "%(count)s items", len(names))
+    return ", ".join(names)
+
+
+def describe_accepted_sheets(
+    rows: Sequence[UnitAppraisal], held_back: Collection[int], t: Translator
+) -> Markup:
+    """Say how many sheets are accepted, and which units no message tells their result.
+
+    `held_back` has the ids of the sheets that still wait for an outside body.
+    """
+    sent = [row for row in rows if row.sheet_id not in held_back]
+    unreached = [row.short_name for row in sent if row.unreachable]
+    notified = len(sent) - len(unreached)
+    return join_lines(
+        t.n("✅ Accepted: %(count)s sheet.", "✅ Accepted: %(count)s sheets.", len(rows)),
+        notified
+        and t.n(
+            "%(count)s unit is being notified.", "%(count)s units are being notified.", notified
+        ),
+        unreached
+        and t(
+            "No message reaches %(units)s. Please tell them the result yourself.",
+            units=t.joined(unreached),
+        ),
+        len(held_back)
+        and t.n(
+            "%(count)s result can be sent once the outside bodies have scored their parts.",
+            "%(count)s results can be sent once the outside bodies have scored their parts.",
+            len(held_back),
+        ),
+    )
 
 
 def tabulate_appraisal(state: AppraisalOverview, t: Translator) -> WideTable:
@@ -96,7 +259,11 @@ def _list_remarks(row: UnitAppraisal, t: Translator) -> list[Markup]:
         # A unit is not even told how far others have come with it.
         remark = t("nobody can appraise it") if row.nobody else t("appraised by another unit")
         return [remark]
-    remarks = [_describe_progress(row, t)]
+    return [_describe_progress(row, t), *_list_exchanges_and_waits(row, t)]
+
+
+def _list_exchanges_and_waits(row: UnitAppraisal, t: Translator) -> list[Markup]:
+    remarks = []
     if row.accepted:
         remarks.append(t("the unit agrees"))
     if row.explanations:

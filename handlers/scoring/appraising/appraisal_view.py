@@ -59,13 +59,15 @@ def render_sheet(
     may_run: bool,
     t: Translator,
     others: Sequence[int],
+    list_page: int,
     total: Decimal | None,
     number: int,
 ) -> Screen:
     """List a sheet's changed and doubtful items above the button that accepts it.
 
-    `others`: the ids of the other sheets that wait, the next one first. `total`: the appraised
-    total, if any item was changed. `number`: the sheet's place among those that the reader judges.
+    `others`: the ids of the other sheets that wait, the next one first. `list_page`: the page of
+    their list to go back to. `total`: the appraised total, if any item was changed. `number`: the
+    sheet's place among those that the reader judges.
     """
     sheet = view.sheet
     status = view.sheet.status
@@ -92,10 +94,14 @@ def render_sheet(
         entries=_list_notable_items(view, t),
         footnote=explain_typing(view.items.values(), t) if can_appraise(view) else "",
     )
+    remaining = button(
+        t("📋 Remaining sheets"), "appraisal.show", status.period.period_id, list_page
+    )
     return compose(
         layout,
         (
             *([(step,)] if (step := _offer_next_step(view, others, number, t)) else []),
+            *([(remaining,)] if others and can_appraise(view) and not view.from_outside else []),
             *_list_part_buttons(view, t),
             *_list_links(view, may_run=may_run, t=t),
         ),

@@ -1,5 +1,6 @@
 """An appraisal as the appraised unit sees it, and the letters between unit and appraiser."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 
@@ -8,6 +9,7 @@ from markupsafe import Markup
 from handlers.scoring.appraising.appraisal_view import (
     LISTED,
     format_declared_points,
+    format_points,
     format_recognised_points,
     list_appraised_item,
     make_item_route_args,
@@ -420,19 +422,30 @@ def render_reply_letter(
     return compose(layout, ((look,),))
 
 
-def render_explained_letter(view: AppraisalDetails, waiting: int, t: Translator) -> Screen:
-    """Tell the appraiser how many of a unit's explanations wait."""
+def render_explained_letter(
+    view: AppraisalDetails, waiting: Sequence[ItemExchange], t: Translator
+) -> Screen:
+    """Tell the appraiser how many of a unit's explanations wait; a single one is quoted."""
     status = view.sheet.status
     title = t.n(
         "%(unit)s has explained %(count)s item",
         "%(unit)s has explained %(count)s items",
-        waiting,
+        len(waiting),
         unit=status.unit_name,
     )
+    layout = lay_out_period(title, status.period, t)
     answer = button(t("💬 Answer"), "appraisal.answers", status.period.period_id, style="primary")
-    return compose(
-        lay_out_period(title, status.period, t), ((answer,),), duty=f"explanation:{status.sheet_id}"
-    )
+    if len(waiting) == 1:
+        (only,) = waiting
+        item = view.items[only.code]
+        points = join_with_dots(format_with_code(item.state.item, t), format_points(item, t))
+        layout = replace(
+            layout,
+            body=join_lines(points, quote(to_plain_text(only.said, 1000))),
+            question=t("Type new points and a reason, or keep the appraised points."),
+        )
+        answer = replace(answer, to=pack("appraisal.exchange", only.exchange_id))
+    return compose(layout, ((answer,),), duty=f"explanation:{status.sheet_id}")
 
 
 def render_answer_letter(

@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from handlers.scoring.sheets.loading import find_meant_item
 from handlers.toolkit.field_kinds import ForOthers
+from handlers.toolkit.reply_words import Word, parse_control_word
 from handlers.toolkit.turn import Turn
 from models.criteria.queries import LoadedCriteria
 from models.criteria.rules.item_names import list_rival_items
@@ -69,9 +70,8 @@ def _steers_scoring(text: str) -> bool:
     opens_item = (address.code or address.corrects_last) and not address.rest
     rest = drop_agreement_with_rest(text)
     confirms_all = rest != text and is_confirmation(rest)
-    return bool(opens_item or confirms_all or parse_appraisal_command(text)) or _decides_points(
-        text
-    )
+    is_order = parse_appraisal_command(text) or parse_control_word(text) is Word.ACCEPT_ALL
+    return bool(opens_item or confirms_all or is_order) or _decides_points(text)
 
 
 ANSWER_FIELD = ForOthers(draft="why", claims=_decides_points)

@@ -224,6 +224,8 @@ def play_appraisal(play):
     play.attempt("appraisal.appoint:1:9", case="foreign-unit")
     play.attempt("appraisal.show:1")
     play.attempt("appraisal.accept:2:1:9950")
+    head.press("appraisal.show:1")
+    head.press("appraisal.all:*", keep=False)
     play.attempt("evidence.of:2:2")
     head.type("appraisal.asked:2:2")
     leader.upload("explaining.enclose:1", picture(size=(61, 40)))

@@ -292,6 +292,7 @@ async def test_members_observers_and_strangers_neither_see_nor_appraise(stage):
             f"appraisal.history:{sheet}:1",
             f"appraisal.agree:{sheet}:1:{version}",
             f"appraisal.rest:{sheet}:0:41",
+            f"appraisal.all:{way.period_id}:0:1",
             f"appraisal.tell:{sheet}",
             f"explaining.show:{sheet}",
             f"explaining.item:{sheet}:1",
