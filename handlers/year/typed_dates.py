@@ -25,6 +25,7 @@ from handlers.toolkit.grammar.dates_and_times import (
     mark_times,
 )
 from handlers.toolkit.grammar.sentence import Sentence, compile_pattern
+from handlers.toolkit.grammar.venues import resembles_venue
 from handlers.year.typed_venue import cut_out_venue
 from models.meetings.rules import PLACE_LIMIT
 from models.year.refusals import UnclearDates
@@ -272,11 +273,13 @@ def names_both_dates(text: str) -> bool:
 
 
 def answers_for_dates(text: str) -> bool:
-    """Say whether a text is only a time, or else gives a venue or a time by its name."""
+    """Say whether a text is only a time or a place, or gives a time with its name or a venue."""
     try:
         typed = read_dates(text)
     except UnclearDates:
         return False
     sentence = _mark_words(text)
-    has_named_time = sentence.find(f"{DUE}|{MEETING}") and sentence.find(f"{DAY}|{HOUR}")
-    return bool(typed.venue or has_named_time) or is_only_time(text)
+    if not sentence.find(f"{DAY}|{HOUR}") and typed.venue:
+        return resembles_venue(text)
+    is_named = typed.venue or sentence.find(f"{DUE}|{MEETING}")
+    return bool(is_named and sentence.find(f"{DAY}|{HOUR}")) or is_only_time(text)

@@ -9,9 +9,13 @@ from models.shared.vocabulary import CLOSING, THANKS
 from models.year.refusals import UnclearDates
 
 _LEAD_IN = (
-    r"(?:(?:địa điểm|nơi họp|venue|place)(?: họp)?(?: (?::|là|is|tại|ở|sang|thành))*|tại|ở|at|in)"
-    rf"(?= )(?! {DAY}| {HOUR}| the (?:morning|afternoon|evening))"
+    r"(?:(?:địa điểm|nơi họp|venue|place)(?: họp)?(?: (?::|là|is|tại|ở|sang|thành))*|tại|ở|at)"
+    rf"(?= )(?! {DAY}| {HOUR})"
 )
+_BEFORE_PLACE = (*BREAKS, DAY, HOUR, "sang", "in")
+"""After these, a venue needs no word that leads to it, if it looks like one."""
+_NO_PLACE = "^(?:(?:chỗ|nơi|như) cũ|đâu|chưa|the same)|(?:báo|tính|chốt) sau|chủ trì"
+"""These stand where a venue would, and name none."""
 _TIME_LEAD = "vào|lúc|hồi|từ|ngày|buổi|sáng|chiều|on|at|from"
 _STREET = "đường|phố|số|ngõ|hẻm|kiệt|phòng|quảng trường|công viên"
 _NEXT_CLAUSE = "và|còn|thì|sẽ|dự kiến|(?:các )?đơn vị|and|the"
@@ -42,7 +46,8 @@ def cut_out_venue(sentence: Sentence, due: str, meeting: str) -> tuple[Sentence,
         elif not has_day or rest.find(rf"^(?:[^,; ]+ )*(?:{due}|{meeting})"):
             raise UnclearDates(sentence.text)
     after = sentence.tokens[start + len(venue.tokens) :]
-    return replace(sentence, tokens=(*before.tokens, *after)), venue.typed
+    typed = "" if venue.find(_NO_PLACE) else venue.typed
+    return replace(sentence, tokens=(*before.tokens, *after)), typed
 
 
 def _find_loose_date(venue: Sentence) -> int | None:
@@ -59,7 +64,7 @@ def _find_start(sentence: Sentence, names: tuple[str, ...]) -> tuple[int, int] |
     lead_in = sentence.find(_LEAD_IN)
     span = sentence.locate(lead_in) if lead_in else None
     for index, token in enumerate(sentence.tokens[: span[0] if span else None]):
-        may_begin = index == 0 or sentence.tokens[index - 1].word in (*BREAKS, *names, DAY, HOUR)
+        may_begin = index == 0 or sentence.tokens[index - 1].word in (*_BEFORE_PLACE, *names)
         if not may_begin or token.value is not None or token.word in BREAKS:
             continue
         words = _cut_at_end(sentence.cut(index), names)

@@ -6,7 +6,7 @@ from datetime import date
 
 import pytest
 
-from handlers.year.typed_dates import read_dates
+from handlers.year.typed_dates import answers_for_dates, read_dates
 from models.shared.dates import parse_day
 from models.shared.text import fold_text
 from models.year.refusals import UnclearDates
@@ -59,6 +59,11 @@ READINGS = {
     "họp 28/12 ở phòng 3.12 nhé": "|28/12|phòng 3.12",
     "họp 28/12 ở Sở Văn hóa, Thể thao và Du lịch": "|28/12|Sở Văn hóa, Thể thao và Du lịch",
     "họp 28/12 tại hội trường A ạ": "|28/12|hội trường A",
+    "đổi giờ họp thành 9h, vẫn ở chỗ cũ": "|09:00|",
+    "họp 28/12, địa điểm báo sau": "|28/12|",
+    "họp 28/12, Sở Nội vụ chủ trì": "|28/12|",
+    "họp 28/12 ở trụ sở UBND huyện cũ": "|28/12|trụ sở UBND huyện cũ",
+    "chuyển sang hội trường B": "||hội trường B",
     "hop 28/12 nha": "|28/12|",
     "han nop lui sang 15/12": "15/12||",
 }
@@ -140,6 +145,20 @@ def test_a_sentence_that_could_mean_something_else_is_refused(text):
 )
 def test_a_meeting_is_known_by_its_name(text, conference):
     assert read_dates(text).conference is conference
+
+
+@pytest.mark.parametrize(
+    ("text", "is_answer"),
+    [
+        ("họp 15h", True),
+        ("tại hội trường B", True),
+        ("in giấy mời", False),
+        ("xem kết quả ở cụm", False),
+        ("nhắc tôi nộp báo cáo 10/12", False),
+    ],
+)
+def test_a_request_is_not_taken_for_the_answer(text, is_answer):
+    assert answers_for_dates(text) is is_answer
 
 
 def invent_sentence(rng):
