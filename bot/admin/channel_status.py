@@ -4,8 +4,8 @@ import secrets
 from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
+from typing import TYPE_CHECKING
 
-from bot.admin.admin_request import Services
 from bot.config import Config
 from bot.sending.channel import Notification
 from bot.wiring.notifiers import create_notifiers
@@ -19,6 +19,9 @@ from handlers.toolkit.i18n import N_, Translator
 from models.people.actions.signing_in.invitation_codes import hash_code
 from models.people.tables import AddressKind
 from models.shared.channel_status import Receiving, TrafficProof, confirm_trial, record_trial
+
+if TYPE_CHECKING:
+    from bot.admin.admin_request import Services
 
 _STEPS = {
     "mail": N_("Under Connections → Email, send a test email and enter its code."),

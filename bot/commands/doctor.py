@@ -12,11 +12,9 @@ from sqlalchemy.exc import SQLAlchemyError
 from sqlmodel import Session
 
 from bot.admin.channel_status import describe_proof
-from bot.admin.connection_checks import advise_on_connection, find_zalo_url
 from bot.backups.nightly import find_newest_backup
 from bot.backups.schedule import OVERDUE_AFTER
 from bot.commands.key_checks import list_key_faults
-from bot.commands.multi_process_checks import check_folders, check_pooling
 from bot.commands.startup_checks import require_free_port
 from bot.commands.status import describe_backup
 from bot.commands.terminal import (
@@ -30,7 +28,6 @@ from bot.database import NEWEST, Database
 from bot.key_places.choice import judge_state_folder, needs_place, read_choice
 from bot.network.outbound_proxy import is_socks, load_proxy_settings
 from bot.notifications.channel_traffic import UPDATE, CallLog
-from bot.page.public_address import describe_untrusted_certificate, find_proxy_fault
 from bot.sending.channel import (
     CertificateUntrusted,
     ChannelError,
@@ -45,14 +42,10 @@ from bot.settings.installation_folder import (
 )
 from bot.storage.disk_space import LOW_BELOW, measure_database_and_disk
 from bot.system.refusals import NewerDatabase, PortTaken, RelocationUnfinished
-from bot.telegram.channel import make_bot, translate_errors
 from bot.telegram.interface import TokenUnknownError, WebhookState
-from bot.telegram.service import fetch_webhook_state, initialise_bot
 from bot.timing.service_clock import ServiceClock
-from bot.wiring.notifiers import create_notifiers
+from bot.wiring.notifiers import create_notifiers, map_zalo_clients
 from bot.zalo.quota import Quota, count_sent
-from bot.zalo.service import map_zalo_clients
-from bot.zalo.zalo_bot import WEBHOOK_OK, ZaloBot
 from handlers.home.silent_channel_view import describe_usage
 from handlers.toolkit.i18n import N_
 from models.people.queries.members import has_any_cluster
@@ -216,6 +209,8 @@ def _database(config: Config) -> Finding:
         with closing(Database(config.database_url)) as database:
             revision = database.revision()
             if revision == NEWEST and not database.is_sqlite:
+                from bot.commands.multi_process_checks import check_folders, check_pooling
+
                 check_pooling(database.engine)
                 database.read(partial(check_folders, config=config))
             elif revision < NEWEST:
@@ -286,8 +281,11 @@ async def _page(config: Config) -> list[Finding]:
         message += "; " + t("not encrypted: secret ballots can be read on the network")
     if not _is_listening(config):
         message += "; " + t("not tried, as thidua run is not running here")
-    elif fault := await find_proxy_fault(url, get_translator()):
-        return [Finding(t("page"), good=False, said=f"{url}: {fault[0]}", mend=fault[1])]
+    else:
+        from bot.page.public_address import find_proxy_fault
+
+        if fault := await find_proxy_fault(url, get_translator()):
+            return [Finding(t("page"), good=False, said=f"{url}: {fault[0]}", mend=fault[1])]
     return [Finding(t("page"), good=True, said=message)]
 
 
@@ -318,6 +316,9 @@ async def _telegram(config: Config, clock: ServiceClock) -> list[Finding]:
     if config.telegram_token is None:
         mend = t("get one from @BotFather (/newbot) and put it into .env")
         return [fault(said=t("TELEGRAM_TOKEN is not set"), mend=mend)]
+    from bot.telegram.channel import make_bot, translate_errors
+    from bot.telegram.service import fetch_webhook_state, initialise_bot
+
     calls = CallLog(clock=clock)
     bot = make_bot(config.telegram_token.get_secret_value(), config.telegram_api_url, calls)
     try:
@@ -330,6 +331,8 @@ async def _telegram(config: Config, clock: ServiceClock) -> list[Finding]:
     except CertificateUntrusted as error:
         return [_describe_certificate("Telegram", error)]
     except (ChannelError, TimeoutError) as error:
+        from bot.admin.connection_checks import advise_on_connection
+
         failure = error if isinstance(error, ChannelError) else convert_network_error(error)
         said = t("the connection failed (%(why)s)", why=failure.code)
         mend = advise_on_connection(config.telegram_api_url, get_translator()).unescape()
@@ -361,6 +364,8 @@ def _describe_outbound_proxy() -> list[Finding]:
 
 
 def _describe_certificate(what: str, error: CertificateUntrusted) -> Finding:
+    from bot.page.public_address import describe_untrusted_certificate
+
     said, mend = describe_untrusted_certificate(get_translator())
     return Finding(what, good=False, said=f"{said} ({error.code})", mend=mend)
 
@@ -428,6 +433,8 @@ async def check_notifiers(notifiers: Mapping[AddressKind, Notifier]) -> list[Fin
             findings.append(_describe_certificate(what, error))
             continue
         except ChannelError as error:
+            from bot.admin.connection_checks import advise_on_connection, find_zalo_url
+
             good = False
             message = t("the connection failed (%(why)s)", why=error.code)
             mend = t("check that it can be reached from here")
@@ -445,6 +452,11 @@ async def check_notifiers(notifiers: Mapping[AddressKind, Notifier]) -> list[Fin
 async def examine_zalo_webhook(notifiers: Mapping[AddressKind, Notifier]) -> list[Finding]:
     """Have Zalo call the bot's webhook, if it has one and the day's tests are not used up."""
     bot = notifiers.get(AddressKind.ZALO_BOT)
+    if bot is None:
+        return []
+
+    from bot.zalo.zalo_bot import WEBHOOK_OK, ZaloBot
+
     outcome = ""
     with suppress(ChannelError):  # the check of the bot itself reports that
         outcome = await bot.test_webhook() if isinstance(bot, ZaloBot) else ""

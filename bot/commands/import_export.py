@@ -298,7 +298,7 @@ def criteria_copy(
     config = load_config_or_exit()
     now = read_time()
     with exit_on_error(), open_migrated_database(config) as database:
-        from bot.files.import_export import cluster_by_code
+        from bot.files.cluster_lookup import cluster_by_code
         from models.criteria.actions import copy_year
 
         row = database.do(

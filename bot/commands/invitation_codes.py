@@ -12,7 +12,7 @@ from sqlmodel import Session, select
 from bot.commands.terminal import get_translator, print_line, print_warning, read_time
 from bot.config import Config
 from bot.database import Database
-from bot.files.import_export import cluster_by_code
+from bot.files.cluster_lookup import cluster_by_code
 from bot.telegram.bot_name import read_bot_name
 from handlers.people.invitation_view import list_invitation_links
 from handlers.people.representatives_view import name_unnamed_leader

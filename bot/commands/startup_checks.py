@@ -10,7 +10,6 @@ from urllib.parse import urlsplit
 from filelock import FileLock, Timeout
 
 from bot.config import TELEGRAM
-from bot.network.web_server import bind_socket
 from bot.system.refusals import AlreadyServed, OlderVersionRunning, PortTaken, WebhookUnusable
 
 if TYPE_CHECKING:
@@ -22,6 +21,8 @@ WEBHOOK_PORTS = {80, 88, 443, 8443}
 
 def require_free_port(place: str, setting: str) -> None:
     """Check that host:port can be bound. Raises PortTaken, OSError."""
+    from bot.network.web_server import bind_socket
+
     try:
         bind_socket(place).close()
     except OSError as error:

@@ -12,6 +12,7 @@ from typing import Any
 import yaml
 from sqlmodel import Session, col, select
 
+from bot.files.cluster_lookup import cluster_by_code
 from bot.files.criteria_conversion import Ask, ClosingYear, convert_own_table
 from bot.files.inspection import TEXT_SUFFIXES, inspect_upload
 from bot.files.roster_year import apply_beginning, find_present_year
@@ -327,15 +328,6 @@ def adopt_newest(session: Session, code: str, year: int, now: datetime) -> Crite
         raise NoCriteria(year)
     adopt_version(session, newest, now)
     return newest
-
-
-def cluster_by_code(session: Session, code: str) -> Cluster:
-    """Return the cluster with this code. Raises LookupError, which lists the known codes."""
-    cluster = session.exec(select(Cluster).where(Cluster.code == code)).first()
-    if cluster is None:
-        known = session.exec(select(Cluster.code).order_by(col(Cluster.code)).limit(20)).all()
-        raise LookupError(f"no cluster {code!r}; there are: {', '.join(known) or 'none yet'}")
-    return cluster
 
 
 def export_roster_data(session: Session, code: str, year: int) -> dict[str, Any]:

@@ -45,14 +45,13 @@ from bot.timing.clock import system_clock
 from bot.timing.scheduler import repeat_every
 from bot.timing.service_clock import ServiceClock, forget_service_time
 from bot.wiring.app import App
-from bot.wiring.notifiers import create_notifiers
+from bot.wiring.notifiers import create_notifiers, map_zalo_clients
 from bot.zalo.channel import ZaloChats
 from bot.zalo.incoming import Doorway
 from bot.zalo.quota import Quota
 from bot.zalo.service import (
     add_webhooks,
     choose_zalo_webhook,
-    map_zalo_clients,
     receive_zalo_messages,
     select_webhook_channels,
 )

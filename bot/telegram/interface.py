@@ -4,12 +4,14 @@ import socket
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
-from bot.jobs.receiver_lease import ReceiverLease
 from bot.jobs.webhook_watch import Report
 from bot.sending.channel import Channel
 from bot.timing.clock import Clock
+
+if TYPE_CHECKING:
+    from bot.jobs.receiver_lease import ReceiverLease
 
 Accept = Callable[[list[Mapping[str, Any]]], Awaitable[None]]
 

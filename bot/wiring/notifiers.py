@@ -3,13 +3,19 @@
 Each is imported only if it is configured: its libraries cost memory and start-up time.
 """
 
+from collections.abc import Mapping
 from functools import partial
+from typing import TYPE_CHECKING, cast
 
 from bot.config import Config
 from bot.database import Database
 from bot.sending.channel import Notifier
 from bot.timing.clock import Clock
 from models.people.tables import AddressKind
+
+if TYPE_CHECKING:
+    from bot.zalo.official_account import OfficialAccount
+    from bot.zalo.zalo_bot import ZaloBot
 
 
 def create_notifiers(
@@ -30,6 +36,17 @@ def create_notifiers(
     if config.zalo_oa_app_id:
         notifiers[AddressKind.ZALO_OA] = _make_official_account(config, database, clock)
     return notifiers
+
+
+def map_zalo_clients(
+    notifiers: Mapping[AddressKind, Notifier],
+) -> dict[str, ZaloBot | OfficialAccount]:
+    """Map each of Zalo's configured channels to its client."""
+    return {
+        kind.value: cast("ZaloBot | OfficialAccount", notifiers[kind])
+        for kind in (AddressKind.ZALO_BOT, AddressKind.ZALO_OA)
+        if kind in notifiers
+    }
 
 
 def _make_mail(config: Config, clock: Clock) -> Notifier:

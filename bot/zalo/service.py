@@ -78,17 +78,6 @@ def add_webhooks(
     return page
 
 
-def map_zalo_clients(
-    notifiers: Mapping[AddressKind, Notifier],
-) -> dict[str, ZaloBot | OfficialAccount]:
-    """Map each of Zalo's configured channels to its client."""
-    return {
-        kind.value: cast("ZaloBot | OfficialAccount", notifiers[kind])
-        for kind in (AddressKind.ZALO_BOT, AddressKind.ZALO_OA)
-        if kind in notifiers
-    }
-
-
 async def _receive(bot: ZaloBot, door: Doorway, webhook: str) -> None:
     """Keep the bot receiving, by the URL `webhook` whenever there is one and it works."""
     from bot.zalo.webhook_check import ZaloSource
