@@ -6,6 +6,7 @@ from handlers.toolkit.i18n import Translator
 from handlers.toolkit.screen import (
     to_plain_text,
 )
+from handlers.voting.wording.majority_words import describe_votes_of
 from models.criteria.rules.settings import Honour
 from models.honours.queries.honours import HonourCard, ProposedHonour, UnproposedUnit, Vote
 from models.honours.rules.honours import HonourObstacle, strip_honour_prefix
@@ -40,7 +41,7 @@ def format_vote_count(vote: Vote | None, t: Translator) -> Markup:
         return Markup()
     if vote.votes is None:
         return t("vote passed") if vote.passed else t("vote not passed")
-    return t("%(votes)s of %(base)s votes", votes=vote.votes, base=vote.base)
+    return describe_votes_of(vote.votes, vote.base, vote.named_base, t)
 
 
 def cite_vote(vote: Vote | None, t: Translator) -> str:

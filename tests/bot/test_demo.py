@@ -273,7 +273,7 @@ async def the_provinces_end_a_vote(stage):
     await deadline.click()
     await expect(deadline).to_contain_text("12/11")
     for column in (member, head):
-        await expect(column).to_contain_text("Chọn Hải Phòng: 7/9 phiếu")
+        await expect(column).to_contain_text("Chọn Hải Phòng: 7/9 đơn vị")
         await expect(column).to_contain_text("Không thông qua: 6/9 đồng ý")
     await press(head, "Xem kết quả")
     await expect(card(head)).to_contain_text("4.1. Bầu Cụm trưởng năm 2027 · Hải Phòng")

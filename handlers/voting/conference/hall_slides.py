@@ -372,7 +372,7 @@ def _summarize_result(result: Result, t: Translator) -> Entry:
         return entry
     votes = [(result.names[key].short_name, count.votes.get(key, 0)) for key in result.elected]
     note = Markup("; ").join(
-        t("%(verdict)s, %(votes)s of %(size)s votes", verdict=name, votes=number, size=size)
+        Markup("{}, {}").format(name, results_words.describe_share(result, number, t))
         for name, number in votes
     )
     note = join_with_dots(note, results_words.describe_tie_break(result, t))

@@ -20,7 +20,7 @@ from handlers.voting.wording.voters_view import describe_voter_exceptions
 from models.record.rules import SHORT
 from models.voting.queries.minutes import Checkpoint
 from models.voting.queries.results import NamedVote, Result
-from models.voting.rules.motion import ABSTAIN, NO, YES, Method, MotionKind, VotingForm
+from models.voting.rules.motion import ABSTAIN, NO, YES, Base, Method, MotionKind, VotingForm
 
 NamedVotes = Mapping[int, Sequence[NamedVote]]
 """Who voted how, by motion; a secret ballot has no entry."""
@@ -253,8 +253,8 @@ def _measure_votes(result: Result, key: str, t: Translator) -> dict[str, object]
     size = results_words.get_base_size(result)
     share = results_words.format_percentage(votes, size, t)
     # “6/7 phiếu” would claim a ballot that nobody cast.
-    if count and result.form is not VotingForm.OPEN and size > count.sizes.cast:
-        base = results_words.name_threshold_base(count.needs[0].base, t)
+    if count and result.form is not VotingForm.OPEN and count.named_base is not Base.VALID:
+        base = results_words.name_threshold_base(count.named_base, t)
         of_base = t("%(share)s of all %(size)s %(base)s", share=share, size=size, base=base)
         return {"votes": format_votes(result, votes, t), "share": of_base}
     return {"votes": format_votes(result, f"{votes}/{size}", t), "share": share}

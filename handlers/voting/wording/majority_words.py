@@ -276,3 +276,14 @@ def describe_current_quorum(progress: VoteProgress, present: int, t: Translator)
     if is_quorum_met(terms.quorum, entitled, progress.voted):
         return t("Quorum reached (at least %(share)s = %(needed)s units)", **params)
     return t("No quorum yet (at least %(share)s = %(needed)s units)", **params)
+
+
+def describe_votes_of(votes: int, size: int, base: Base, t: Translator) -> Markup:
+    """Say of what some votes are a part: “6/7 phiếu” would claim seven ballots."""
+    if base is Base.ENTITLED:
+        return t("%(votes)s of all %(size)s units", votes=votes, size=size)
+    if base is Base.PRESENT:
+        return t("%(count)s of the %(present)s units present", count=votes, present=size)
+    if base is Base.CAST:
+        return t("%(count)s of the %(cast)s units that voted", count=votes, cast=size)
+    return t("%(votes)s of %(base)s votes", votes=votes, base=size)

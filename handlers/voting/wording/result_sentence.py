@@ -128,14 +128,13 @@ def _list_options(result: Result, count: Count, t: Translator) -> list[Markup]:
     keys = sorted(results_words.sort_option_keys(result), key=lambda key: key not in result.elected)
     shown = keys[:_OPTIONS_SHOWN]
     names = shorten_names([result.names[key].short_name for key in shown], _NAMES_LENGTH)
-    size = results_words.get_base_size(result)
     figures = []
     for key, name in zip(shown, names, strict=True):
         votes = count.votes.get(key, 0)
         figure = (
             t("%(points)s points", points=votes)
             if result.method is Method.RANK
-            else t("%(votes)s of %(base)s votes", votes=votes, base=size)
+            else results_words.describe_share(result, votes, t)
         )
         is_sole_winner = result.elected == (key,) and not count.further
         figures.append(

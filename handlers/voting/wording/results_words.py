@@ -8,7 +8,7 @@ from markupsafe import Markup
 from handlers.toolkit.formatting import office_name
 from handlers.toolkit.i18n import Translator
 from handlers.voting.wording.correction_words import name_standing_correction
-from handlers.voting.wording.majority_words import format_share, name_plurality
+from handlers.voting.wording.majority_words import describe_votes_of, format_share, name_plurality
 from handlers.voting.wording.motion_words import (
     explain_missing_ballots,
     join_short_names,
@@ -69,6 +69,12 @@ def get_base_size(result: Result) -> int:
     if result.count is None:
         return 0
     return result.count.needs[0].size if result.count.needs else result.count.valid
+
+
+def describe_share(result: Result, votes: int, t: Translator) -> Markup:
+    """Give some of a result's votes as a part of its base."""
+    base = result.count.named_base if result.count else Base.VALID
+    return describe_votes_of(votes, get_base_size(result), base, t)
 
 
 def name_missed_majority(result: Result, t: Translator) -> Markup:
@@ -522,10 +528,9 @@ def _abbreviate_choice(result: Result, count: Count, t: Translator) -> Markup:
     if needed := name_missed_majority(result, t):
         others = (votes for key, votes in count.votes.items() if key not in result.elected)
         return t(
-            "%(outcome)s (highest: %(votes)s of %(size)s votes, %(needed)s)",
+            "%(outcome)s (highest: %(share)s, %(needed)s)",
             outcome=outcome,
-            votes=max(others, default=0),
-            size=get_base_size(result),
+            share=describe_share(result, max(others, default=0), t),
             needed=needed,
         )
     return outcome
@@ -560,10 +565,5 @@ def _abbreviate_approval(result: Result, count: Count, t: Translator) -> Markup:
     verdict = _name_verdict(result, t)
     if result.few:
         return verdict
-    verdict = t(
-        "%(verdict)s, %(votes)s of %(size)s votes",
-        verdict=verdict,
-        votes=count.votes.get(YES, 0),
-        size=get_base_size(result),
-    )
-    return Markup(", ").join(filter(None, (verdict, name_missed_majority(result, t))))
+    share = describe_share(result, count.votes.get(YES, 0), t)
+    return Markup(", ").join(filter(None, (verdict, share, name_missed_majority(result, t))))

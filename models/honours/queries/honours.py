@@ -44,6 +44,7 @@ from models.voting.rules.corrections import (
 from models.voting.rules.motion import (
     SHOWN_FROM,
     YES,
+    Base,
     Method,
     VotingForm,
     choose_method,
@@ -68,6 +69,7 @@ class Vote:
     passed: bool
     votes: int | None
     base: int
+    named_base: Base
     needed: int = 0
     waits: bool = False
     is_base_of_units: bool
@@ -217,6 +219,7 @@ def _build_vote(motion: Motion, count: Count, key: str, base: int, *, shown: boo
         passed=has_passed,
         votes=votes,
         base=base,
+        named_base=count.named_base if count.needs else Base.ENTITLED,
         needed=needed,
         waits=waits,
         is_base_of_units=motion.form is VotingForm.OPEN or base > count.sizes.cast,

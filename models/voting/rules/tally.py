@@ -102,6 +102,12 @@ class Count:
         """Whether anything was adopted or anybody elected."""
         return bool(self.elected)
 
+    @property
+    def named_base(self) -> Base:
+        """What a share is said to be of. It names units if not all of them cast a ballot."""
+        has_silent_units = self.needs and self.needs[0].size > self.sizes.cast
+        return self.needs[0].base if has_silent_units else Base.VALID
+
     def serialize(self) -> dict[str, Any]:
         """Return the count as JSON data for the database and the record."""
         return {

@@ -96,4 +96,4 @@ def check_result(results, count):
     elif not question.is_choice:
         assert bool(re.search("không (đạt|trúng)", verdict)) != count.has_passed
         if not count.hides_figures:
-            assert f"{count.in_favour}/{count.rules.size} phiếu" in verdict
+            assert re.search(f"{count.in_favour}/{count.rules.size} (phiếu|đơn vị)", verdict)

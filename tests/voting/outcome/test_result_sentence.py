@@ -20,9 +20,12 @@ CASES = {
     ),
     "Không thông qua (4/8 đơn vị tham gia bỏ phiếu).": ({"terms": HALF}, ["yes"] * 4),
     "Thông qua: 5/8 đồng ý.": ({"terms": HALF}, ["yes"] * 5),
-    "Chọn <Vinh>: 5/8 phiếu, Huế được 1/8 phiếu.": (CHOICE, "abbbbb"),
-    "Vòng này chưa ngã ngũ: Huế được 3/8 phiếu, <Vinh> được 3/8 phiếu, cần 5.": (CHOICE, "aaabbb"),
-    "Chọn Huế và <Vinh>: Huế được 5/8 phiếu, <Vinh> được 5/8 phiếu, Hà Nội được 0/8 phiếu.": (
+    "Chọn <Vinh>: 5/8 đơn vị, Huế được 1/8 đơn vị.": (CHOICE, "abbbbb"),
+    "Vòng này chưa ngã ngũ: Huế được 3/8 đơn vị, <Vinh> được 3/8 đơn vị, cần 5.": (
+        CHOICE,
+        "aaabbb",
+    ),
+    "Chọn Huế và <Vinh>: Huế được 5/8 đơn vị, <Vinh> được 5/8 đơn vị, Hà Nội được 0/8 đơn vị.": (
         CHOICE | {"options": PLACES, "terms": replace(HALF, seats=2)},
         [("a", "b")] * 5,
     ),
@@ -45,8 +48,8 @@ async def test_a_result_has_its_figures_unless_few_secret_ballots_were_cast(stag
 
     assert [state_result(result, translator("vi")).striptags() for result in results] == [*CASES]
     assert [str(abbreviate_outcome(results[n], translator("vi"))) for n in (0, 1, 2, 4)] == [
-        "không đạt, 2/8 phiếu, cần 5",
+        "không đạt, 2/8 đơn vị, cần 5",
         "không đạt",
-        "đạt, 5/8 phiếu",
-        "cần vòng tiếp theo (cao nhất 3/8 phiếu, cần 5)",
+        "đạt, 5/8 đơn vị",
+        "cần vòng tiếp theo (cao nhất 3/8 đơn vị, cần 5)",
     ]

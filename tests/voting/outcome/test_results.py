@@ -300,7 +300,7 @@ async def test_few_valid_ballots_tell_the_outcome_only(stage, cast):
     drawn = stage.do(lambda s: load_results_of_session(s, sitting.actor(s, "Cục Thuế"), sitting.id))
     assert bool(build_vote_picture_data(drawn, VI, stage.clock())["results"][0]["votes"]) is not few
     listed = words.abbreviate_outcome(result, VI)
-    assert listed == ("đạt" if few else "đạt, 4/8 phiếu")
+    assert listed == ("đạt" if few else "đạt, 4/8 đơn vị")
 
 
 @pytest.mark.parametrize("base", [Base.VALID, Base.YES_NO])
