@@ -149,6 +149,8 @@ class Layout:
     """A text for another messenger. The page offers to copy and to share it."""
     leads_with_question: bool = False
     """The page puts the question above the body, which could push it off a small screen."""
+    pins_choices: bool = False
+    """The page keeps the question and all buttons in view, while a long body scrolls."""
     confirms_list: bool = False
     """The main action answers for all entries, so it stands below them and is not pinned."""
     keeps_list: bool = False
