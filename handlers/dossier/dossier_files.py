@@ -28,6 +28,7 @@ from handlers.dossier.report_draft import draft_report, list_annexes
 from handlers.dossier.signer_name import find_naming_route
 from handlers.scoring.papers.correction_words import describe_corrections
 from handlers.scoring.score_table.ranking import find_agreed_table, make_table_file
+from handlers.toolkit.route import pack
 from handlers.toolkit.screen import File, to_plain_text
 from handlers.toolkit.turn import Turn
 from handlers.voting.conference.meeting_minutes_download import (
@@ -71,6 +72,7 @@ from models.voting.queries.corrections import find_open_revote
 from models.voting.queries.minutes import Issuing, load_issuer
 from models.voting.queries.provisional_results import require_final_year
 from models.voting.queries.score_table_votes import find_open_table_vote
+from models.voting.queries.write_up import list_waiting_corrections
 from models.year.queries.current_review import find_closing_year
 from models.year.queries.legal_basis import load_basis
 from models.year.rules.legal_basis import list_without_subject
@@ -191,6 +193,7 @@ def check_dossier(turn: Turn, snapshot: DossierSnapshot) -> DossierProgress:
     if period and _needs_new_vote(snapshot):
         revote = find_open_table_vote(turn.session, period) or revote
     closing_year = find_closing_year(turn.session, dossier.cluster_id, turn.today)
+    waiting = list_waiting_corrections(turn.session, dossier.cluster_id, dossier.year)
     return DossierProgress(
         dossier=dossier,
         checks=tuple(_check_paper(turn, snapshot, paper) for paper in dossier.papers),
@@ -205,6 +208,7 @@ def check_dossier(turn: Turn, snapshot: DossierSnapshot) -> DossierProgress:
         bare_decrees=tuple(list_without_subject(_list_basis(turn, snapshot))),
         differences=snapshot.differences,
         open_revote=revote,
+        write_up_route=pack("writeup.sent", *waiting[0].occasion) if waiting else "",
         naming_route=find_naming_route(turn.me, dossier.cluster_id, snapshot.issuer.head),
     )
 

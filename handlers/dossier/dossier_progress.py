@@ -72,6 +72,8 @@ class DossierProgress:
     doubtful_honours: Sequence[DoubtfulHonour] = ()
     open_revote: int | None
     """A vote that is being held again, on the score table or on another result of the year."""
+    write_up_route: str
+    """The screen of a write-up's correction that is not confirmed yet; empty for none."""
     naming_route: str
     """The screen on which the signer's name is given, while it is only a placeholder."""
 

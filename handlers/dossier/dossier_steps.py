@@ -27,7 +27,7 @@ def offer_next_step(progress: DossierProgress, t: Translator) -> Button:
         return preparation
     if not progress.is_downloaded:
         return button(t("📦 Download the dossier to sign"), "dossier.download", *key)
-    if progress.unfinished or progress.late_units:
+    if progress.unfinished or progress.late_units or progress.write_up_route:
         return button(t("📨 Record as sent"), "honours.sending", *key)
     return button(t("📨 Record as sent today"), "honours.sent", *key)
 

@@ -204,6 +204,7 @@ def _compose_papers(
             layout,
             entries=(
                 *_warn_of_doubtful_honours(progress, t),
+                *_warn_of_waiting_correction(progress, t),
                 *warn_of_unnamed_signer(progress.naming_route, t),
                 *entries,
             ),
@@ -214,6 +215,15 @@ def _compose_papers(
         topic=make_cluster_topic(key[0]),
         **fields,
     )
+
+
+def _warn_of_waiting_correction(progress: DossierProgress, t: Translator) -> tuple[Entry, ...]:
+    warning = t(
+        "Your correction of the meeting's write-up is not confirmed yet, so the papers lack it. It "
+        "lapses once the dossier is recorded as sent."
+    )
+    route = progress.write_up_route
+    return list_warnings([warning] if route else [], t("See the write-up"), route)
 
 
 def _warn_of_doubtful_honours(progress: DossierProgress, t: Translator) -> tuple[Entry, ...]:
@@ -373,6 +383,7 @@ def confirm_sending(
         late,
     )
     entries = (
+        *_warn_of_waiting_correction(progress, t),
         *list_warnings(
             [warning], t("View"), pack("honours.show", dossier.cluster_id, dossier.year)
         ),

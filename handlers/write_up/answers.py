@@ -21,6 +21,7 @@ from handlers.write_up.ranking import (
     change_points,
     list_known_honours,
     load_ranking,
+    name_changed_item,
 )
 from models.honours.rules.honour_plan import LEVELS
 from models.honours.rules.honours import strip_honour_prefix
@@ -81,6 +82,7 @@ def is_applicable(meeting: PastMeeting, question: Question) -> bool:
     is_hers = {
         Topic.DAY: not meeting.is_day_settled,
         Topic.ABSENT: not meeting.is_roll_settled,
+        Topic.ITEM: bool(meeting.progress.change_without_item),
     }
     return is_hers.get(topic, True)
 
@@ -146,8 +148,8 @@ def apply_text(meeting: PastMeeting, question: Question, text: str) -> PastMeeti
 def _is_left_for_later(topic: Topic, text: str) -> bool:
     if topic is Topic.CONTENTS:
         return readers.read_whether_signed(text) is False
-    can_wait = topic not in (Topic.DAY, Topic.PLACE, Topic.CHAIR, Topic.ABSENT, Topic.SEQUEL)
-    return can_wait and readers.says_not_yet(text)
+    needed = (Topic.DAY, Topic.PLACE, Topic.CHAIR, Topic.ABSENT, Topic.ITEM, Topic.SEQUEL)
+    return topic not in needed and readers.says_not_yet(text)
 
 
 def _get_vote(meeting: PastMeeting, subject: str) -> HallVote:
@@ -174,9 +176,8 @@ def _enter_detail(meeting: PastMeeting, topic: Topic, text: str) -> PastMeeting:
             absent = readers.read_absent_units(text, draft.absent or (), *units)
             excused = readers.read_excused_units(text, draft.excused, *units)
             return vote_answers.change_attendance(meeting, absent, excused)
-        case Topic.CONTENTS:
-            return _enter_contents(meeting, text)
-    return _enter_signatures(meeting, text)
+    readers_by_topic = {Topic.ITEM: name_changed_item, Topic.CONTENTS: _enter_contents}
+    return readers_by_topic.get(topic, _enter_signatures)(meeting, text)
 
 
 def _enter_contents(meeting: PastMeeting, text: str) -> PastMeeting:
@@ -327,7 +328,9 @@ def _apply_choice_on_detail(meeting: PastMeeting, question: Question, choice: st
     if topic is Topic.CONTENTS and choice == SUGGESTED:
         return apply_text(meeting, question, suggest_contents(meeting))
     if topic is Topic.ABSENT and choice == NOBODY:
-        return vote_answers.change_attendance(meeting, ())
+        return vote_answers.change_attendance(meeting, (), {})
+    if topic is Topic.ITEM and choice == NOBODY:
+        return meeting.note(change_without_item="")
     if topic is Topic.LEVEL and choice in LEVELS:
         return meeting.amend(level=choice)
     raise UnknownButton

@@ -17,6 +17,7 @@ from handlers.voting.wording.write_up_words import name_line
 from handlers.write_up import answers, readers
 from handlers.write_up.draft import KEY, PastMeeting
 from handlers.write_up.loading import load_past_meeting
+from handlers.write_up.old_form import fill_old_form
 from handlers.write_up.questions import Question, Topic, find_next_question, list_lines
 from handlers.write_up.questions_view import ask_question, introduce, render_obstacle
 from handlers.write_up.read_back import render_read_back
@@ -28,12 +29,18 @@ from models.shared.name_parsing import has_title_in_name
 from models.shared.refusals import Refusal, UnknownButton
 from models.shared.text import fold_text
 from models.voting.actions.write_up.sending import send_write_up
+from models.voting.actions.write_up.striking import refuse_overtaken_lines
 from models.voting.queries.decision_obstacles import Obstacle, find_obstacle
 from models.voting.queries.due_decisions import ReviewState
 from models.voting.queries.write_up import is_correctable
 from models.voting.queries.write_up_plans import DECISIONS
-from models.voting.refusals import LineNotRead, LineNumberNeeded, OutcomeChanged
-from models.voting.rules.write_up import ELECTIONS, HallMatter, SignedPage
+from models.voting.refusals import (
+    ChangedSinceWriteUp,
+    LineNotRead,
+    LineNumberNeeded,
+    OutcomeChanged,
+)
+from models.voting.rules.write_up import AGREEMENT, ELECTIONS, HallMatter, SignedPage
 from models.voting.tables import WriteUpState
 
 _SETTLED_BY_WRITE_UP = (None, Obstacle.LOCK, Obstacle.TABLE)
@@ -66,6 +73,8 @@ def _go_on(past: PastMeeting) -> Screen:
     """Ask the next question; when none is left, read the write-up back."""
     if screen := _show_other_screen(past):
         return screen
+    if past.sent and past.sent.applied:
+        refuse_overtaken_lines(past.final_draft, past.sent.applied, past.overtaken)
     question = find_next_question(past)
     return ask_question(past, question) if question else render_read_back(past)
 
@@ -223,6 +232,15 @@ def take_signed_page(
     return _go_on(past.note(is_signing_left=False))
 
 
+@on.form("writeup.filled")
+def take_old_form(
+    turn: Turn, cluster_id: int, kind: MeetingKind, year: int, meeting_id: int
+) -> Screen:
+    """Put the form of version 0.10.0 into the draft, and ask the rest."""
+    past = load_past_meeting(turn, Occasion(cluster_id, kind, year, meeting_id))
+    return _show_other_screen(past) or _go_on(fill_old_form(past, turn.filled))
+
+
 # -- the read-back --------------------------------------------------------------------------------
 
 
@@ -230,6 +248,9 @@ def _open_line(past: PastMeeting, line: Question) -> tuple[PastMeeting, Question
     """Return the question that corrects a line, and the draft in which it can be asked."""
     if line not in list_lines(past).values():
         raise UnknownButton
+    part = AGREEMENT if line.topic in (Topic.CONTENTS, Topic.SIGNING) else line.subject
+    if part in past.overtaken:
+        raise ChangedSinceWriteUp
     if line.topic is not Topic.WAY:
         return past, line
     matter = HallMatter(line.subject)

@@ -1,6 +1,6 @@
 """A write-up's draft on the head's card, with what is known of its meeting and what is due."""
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Any
@@ -40,6 +40,8 @@ class Progress:
     """Those of an authority that the bot does not know."""
     honours: Mapping[int, tuple[str, ...]] = field(default_factory=dict)
     """What she has typed for some units, until she has confirmed the whole list."""
+    change_without_item: str = ""
+    """A change of points as she has typed it, until she has named its item."""
     asked_apart: tuple[HallMatter, ...] = ()
     """The matters that do not share a question on their manner."""
     figures: Mapping[str, Mapping[str, int]] = field(default_factory=dict)
@@ -66,6 +68,8 @@ class PastMeeting:
     """The version that she has sent last, which the draft corrects."""
     due: tuple[HallMatter, ...]
     """The matters that nothing but a write-up of this meeting has decided."""
+    overtaken: Collection[str]
+    """The parts of the version in force that have been changed by other means."""
     draft: WriteUp
     progress: Progress
 
@@ -170,7 +174,7 @@ class PastMeeting:
         return [matter for matter in self.due if matter not in left]
 
     @property
-    def overtaken(self) -> list[HallMatter]:
+    def decided_elsewhere(self) -> list[HallMatter]:
         """The matters that she has told, and that something else has decided since."""
         told = {*self.draft.decided, *(self.sent.draft.decided if self.sent else ())}
         return [matter for matter in HallMatter if matter in told and matter not in self.due]

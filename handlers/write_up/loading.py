@@ -20,7 +20,8 @@ from models.meetings.queries.past_meeting import (
     find_planned_start,
 )
 from models.meetings.tables import is_written_up
-from models.voting.queries.write_up import find_write_up
+from models.voting.actions.write_up.striking import list_overtaken_parts
+from models.voting.queries.write_up import find_applied_version, find_write_up
 from models.voting.queries.write_up_plans import DECISIONS, list_due_matters
 from models.voting.rules.write_up import HallMatter, HallVote, Way, WriteUp
 
@@ -28,16 +29,27 @@ from models.voting.rules.write_up import HallMatter, HallVote, Way, WriteUp
 def load_past_meeting(turn: Turn, occasion: Occasion) -> PastMeeting:
     """Load a meeting with the head's answers. Raises as `find_meeting_to_write_up`."""
     session = turn.session
+    applied = find_applied_version(session, occasion)
     meeting = PastMeeting(
         turn=turn,
         occasion=occasion,
         stored=find_meeting_to_write_up(session, turn.me, occasion),
         sent=find_write_up(session, occasion),
         due=list_due_matters(session, turn.me, occasion, turn.now),
+        overtaken=list_overtaken_parts(session, applied) if applied else (),
         draft=WriteUp(turn.draft_id),
         progress=Progress(),
     )
-    if KEY not in turn.kept or turn.kept.get("occasion") != list(occasion):
+    meeting = _load_draft(meeting)
+    if meeting.sent and meeting.sent.applied:  # the draft may be older than the later change
+        draft = meeting.draft.restore_parts(meeting.sent.applied, meeting.overtaken)
+        return replace(meeting, draft=draft)
+    return meeting
+
+
+def _load_draft(meeting: PastMeeting) -> PastMeeting:
+    turn = meeting.turn
+    if KEY not in turn.kept or turn.kept.get("occasion") != list(meeting.occasion):
         return _begin_draft(meeting)
     progress = PROGRESS_JSON.validate_python(turn.kept.get(PROGRESS_KEY, {}))
     # Her other chat has sent a version since, which this draft would silently undo.

@@ -26,6 +26,8 @@ class Topic(StrEnum):
     """The authority whose honours are proposed."""
     RANKING = "ranking"
     """Changes to the points and honours, and then their manner."""
+    ITEM = "item"
+    """The item that a change of points has not named."""
     OFFICES = "offices"
     WAY = "way"
     COUNT = "count"
@@ -66,6 +68,8 @@ def _list_open_questions(meeting: PastMeeting) -> Iterator[Question]:
     if not meeting.is_roll_settled and (draft.absent is None or find_missed_quorum(meeting)):
         yield Question(Topic.ABSENT)
 
+    if meeting.progress.change_without_item:
+        yield Question(Topic.ITEM)
     scored = [matter for matter in meeting.decided if matter in SCORED]
     if _shares_question(meeting, _list_unanswered(meeting, scored)) or _lacks_honours(meeting):
         yield Question(Topic.RANKING)

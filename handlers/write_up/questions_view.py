@@ -217,7 +217,14 @@ def _ask_ranking(meeting: PastMeeting, question: Question, ranking: Ranking) -> 
         return replace(layout, question=request), [later]
 
     layout = replace(layout, question=t("If this is right, how did the meeting approve it?"))
-    return layout, _offer_ways(meeting, question)
+    return replace(layout, pins_choices=True), _offer_ways(meeting, question)
+
+
+def _ask_item(meeting: PastMeeting, question: Question) -> Wording:
+    t = meeting.turn.t
+    title = t("In which item? Send its number or name.")
+    layout = Layout(title, context=to_plain_text(meeting.progress.change_without_item, 200))
+    return layout, [_offer(meeting, question, t("Leave these points unchanged"), answers.NOBODY)]
 
 
 def _list_ranking(meeting: PastMeeting, ranking: Ranking) -> list[str]:
@@ -474,6 +481,7 @@ _WRITERS = {
     Topic.PLACE: _ask_place,
     Topic.CHAIR: _ask_chair,
     Topic.ABSENT: _ask_absent,
+    Topic.ITEM: _ask_item,
     Topic.OFFICES: _ask_offices,
     Topic.WAY: _ask_way,
     Topic.CONTENTS: _ask_contents,

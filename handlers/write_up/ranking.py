@@ -1,5 +1,6 @@
 """The scores and honours as a write-up's draft would leave them, and her changes to either."""
 
+import re
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
@@ -16,6 +17,7 @@ from models.honours.queries.honour_plan import HonourPlan, Stand
 from models.honours.rules.honour_plan import LEVELS
 from models.honours.rules.honours import strip_honour_prefix
 from models.scoring.queries.score_table.scores import ScoreTable
+from models.scoring.rules.appraiser_replies import BECAUSE, names_points
 from models.shared.points import ZERO
 from models.shared.refusals import WordsLeftOver
 from models.shared.text import require_reason
@@ -31,6 +33,9 @@ from models.voting.refusals import (
     PointsNotRead,
 )
 from models.voting.rules.write_up import HallMatter, PointChange, StatedHonour
+
+_PASSIVE = re.compile(r"\b(?:b[ịi] (?=tr[ừu]\b)|[đd][ưu][ợo]c (?=c[ộo]ng\b))", re.IGNORECASE)
+"""Elsewhere “bị trừ 1 điểm” complains of a cut. Here it tells what the meeting did."""
 
 
 class Ranking(NamedTuple):
@@ -151,9 +156,18 @@ def change_points(meeting: PastMeeting, text: str) -> PastMeeting:
     unchanged = replace(meeting.final_draft, changes=())
     with rehearse_table(meeting.recorder, meeting.occasion, unchanged) as period:
         for line in filter(str.strip, text.splitlines()):
-            sentence = read_score_sentence(Facts(meeting.turn), line, period.id)
+            what, why = _split_off_reason(line)
+            active = _PASSIVE.sub("", what) + why
+            sentence = read_score_sentence(Facts(meeting.turn), active, period.id)
             if sentence is None:
                 raise PointsNotRead
+            if (
+                why
+                and line == text
+                and sentence.clause.item is None
+                and names_points(sentence.clause.words)
+            ):
+                return meeting.note(change_without_item=line)
             change = _read_change(meeting.turn, sentence)
             sentence.refuse_further_changes()
 
@@ -166,7 +180,24 @@ def change_points(meeting: PastMeeting, text: str) -> PastMeeting:
             else:
                 reason = change.ruling.reason or (changes[key].why if key in changes else "")
                 changes[key] = PointChange(*key, change.ruling.value, require_reason(reason))
-    return meeting.amend(changes=tuple(changes.values()))
+    return meeting.amend(changes=tuple(changes.values())).note(change_without_item="")
+
+
+def _split_off_reason(line: str) -> tuple[str, str]:
+    because = BECAUSE.search(line)
+    return (line[: because.start()], line[because.start() :]) if because else (line, "")
+
+
+def name_changed_item(meeting: PastMeeting, text: str) -> PastMeeting:
+    """Complete the change that lacks its item with “mục 3” or a bare “I.3”, or take a whole one."""
+    if BECAUSE.search(text):
+        return change_points(meeting, text)
+    what, why = _split_off_reason(meeting.progress.change_without_item)
+    item = f"mục {text}" if " " not in text.strip() else text
+    completed = change_points(meeting, f"{what}{item} {why}")
+    if completed.progress.change_without_item:
+        raise PointsNotRead
+    return completed
 
 
 def _read_change(turn: Turn, sentence: ScoreSentence) -> ItemChange:

@@ -5,6 +5,7 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
+from handlers.scoring.score_table.doubtful_honours import word_doubt
 from handlers.toolkit.layout import Entry, Layout
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import Button, Screen, button, join_lines
@@ -41,10 +42,12 @@ def render_read_back(meeting: PastMeeting) -> Screen:
         return _compose(meeting, replace(layout, body=_WARNING + refusal.describe(t)), None)
 
     lines = describe_lines(turn, meeting.occasion, rehearsal.outcome)
-    for matter in meeting.overtaken:
+    for matter in meeting.decided_elsewhere:
         lines[matter] = MatterDecided().describe(t)
     for matter, obstacle in rehearsal.obstacles.items():
         lines[matter] = _WARNING + obstacle.describe(t)
+    if warnings := [_WARNING + word_doubt(doubt, t) for doubt in rehearsal.doubts]:
+        lines[HallMatter.HONOURS] = join_lines(lines.get(HallMatter.HONOURS), *warnings)
     layout = _lay_out(meeting, lines)
     if rehearsal.obstacles:
         advice = t("Please correct the marked line, or leave its matter undecided.")

@@ -1,9 +1,10 @@
 """Read what the head types about a past meeting. A text is read whole, or not at all."""
 
 import re
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime, time
 
+from handlers.intents.parsing.names import mark_units
 from handlers.intents.parsing.unit_lists import (
     ABSENT,
     ATTENDANCE,
@@ -15,6 +16,7 @@ from handlers.intents.parsing.unit_lists import (
     parse_unit_list,
 )
 from handlers.toolkit.grammar.dates_and_times import MEETING_HOURS
+from handlers.toolkit.grammar.examples import UNIT
 from handlers.toolkit.grammar.sentence import Sentence
 from handlers.toolkit.steering import require_name
 from models.meetings.rules import NAME_LIMIT, PLACE_LIMIT
@@ -49,8 +51,13 @@ _ABSENCES = Vocabulary(
     ATTENDANCE.states,
     f"{ATTENDANCE.no_exception}|{NAMES_ONLY.no_exception}",
 )
+_HAS_EXCUSE = r"\b(?:c[óo]|(?P<no>kh[ôo]ng)(?: c[óo])?) (?:l[ýyíi] do|ph[ée]p)\b"
+_BECAUSE = r"\b(?:(?:b[ởo]i )?v[ìi]|(?:l[ýyíi] )?do|because(?: of)?) "
+_WHY = r"(?P<why>(?:(?!\bv[ắa]ng\b)[^,;\n()#])+)(?=[,;\n)]|$)"
+"""A reason runs to the end of its clause, and has no other absence and no unit, masked by #."""
 _EXCUSE = re.compile(
-    r"\(?\b(?:c[óo]|(kh[ôo]ng)(?: c[óo])?) (?:l[ýyíi] do|ph[ée]p)\b\)?", re.IGNORECASE
+    rf"\(?(?:{_HAS_EXCUSE})?(?: ?\(?{_BECAUSE}{_WHY})?\)?",
+    re.IGNORECASE,
 )
 _EXCUSED = "excused"
 _EXCUSES = Vocabulary(
@@ -168,29 +175,48 @@ def read_absent_units(
 
     Raises UnitsNotRead, also for a list of those who were present.
     """
-    named = read_unit_list(_EXCUSE.sub("", text), _ABSENCES, members, invited)
+    named = read_unit_list(_strip_excuses(text, members), _ABSENCES, members, invited)
     return _amend_exceptions(earlier, named)
 
 
-def read_excused_units(
-    text: str, earlier: Collection[int], members: Members, invited: Listed
-) -> set[int]:
-    """Read who was absent “có lý do”. Units that are not named keep the `earlier` answer.
+def _find_excuses(text: str, members: Members) -> tuple[str, list[re.Match[str]]]:
+    """Return the normalized text and its excuses. The “Vì” of “Ba Vì” begins none."""
+    sentence = mark_units(Sentence.read(text), members)
+    masked = sentence.text
+    for token in (token for token in sentence.tokens if token.word == UNIT):
+        masked = masked[: token.start] + "#" * (token.end - token.start) + masked[token.end :]
+    return sentence.text, [match for match in _EXCUSE.finditer(masked) if match[0].strip("()")]
 
-    Raises UnitsNotRead, also if it is unclear whom an excuse is for.
+
+def _strip_excuses(text: str, members: Members) -> str:
+    text, excuses = _find_excuses(text, members)
+    for excuse in reversed(excuses):
+        text = text[: excuse.start()] + text[excuse.end() :]
+    return text
+
+
+def read_excused_units(
+    text: str, earlier: Mapping[int, str], members: Members, invited: Listed
+) -> dict[int, str]:
+    """Read who was absent “có lý do” or “do đi công tác”, with any such words.
+
+    Units that are not named keep the `earlier` answer. Raises UnitsNotRead, also if it is unclear
+    whom an excuse is for.
     """
-    named = read_unit_list(_EXCUSE.sub("", text), _ABSENCES, members, invited)
-    excused = {*earlier}.difference(named.states)
+    named = read_unit_list(_strip_excuses(text, members), _ABSENCES, members, invited)
+    excused = {unit_id: why for unit_id, why in earlier.items() if unit_id not in named.states}
+    text, excuses = _find_excuses(text, members)
     start = 0
-    for excuse in _EXCUSE.finditer(text):
+    for excuse in excuses:
         names = _LEADING_ABSENCE.sub("", text[start : excuse.start()])
         start = excuse.end()
-        if excuse[1]:  # “không phép”
+        if excuse["no"]:  # “không phép”
             continue
         # “Vắng có phép: Y tế” names its units afterwards.
         phrase = f"{names} có lý do" if names.strip() else f"có lý do {text[start:]}"
         states = read_unit_list(phrase, _EXCUSES, members, invited).states
-        excused.update(unit_id for unit_id, state in states.items() if state == _EXCUSED)
+        why = clean_line(excuse["why"].rstrip(". "), NAME_LIMIT) if excuse["why"] else ""
+        excused |= {unit_id: why for unit_id, state in states.items() if state == _EXCUSED}
     return excused
 
 

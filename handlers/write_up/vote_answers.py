@@ -246,13 +246,13 @@ def enter_sequel(meeting: PastMeeting, vote: HallVote, sequel: Sequel) -> PastMe
 
 
 def change_attendance(
-    meeting: PastMeeting, absent: tuple[int, ...], excused: Collection[int] = ()
+    meeting: PastMeeting, absent: tuple[int, ...], excused: Mapping[int, str]
 ) -> PastMeeting:
     """Return the write-up with these absentees. Figures that no longer fit are asked again."""
     before = meeting
     meeting = meeting.amend(
         absent=absent,
-        excused=tuple(x for x in absent if x in excused),
+        excused={x: excused[x] for x in absent if x in excused},
         unsigned=tuple(x for x in meeting.draft.unsigned if x not in absent),
     )
     if meeting.present_ids == before.present_ids:

@@ -782,9 +782,16 @@ class CorrectionTooLate(Refusal):
 
 class ChangedSinceWriteUp(Refusal):
     words = (
-        "The scores, honours, offices or agreement have been changed since this meeting was "
-        "recorded. Telling it again would undo that, so only its venue, hour and chair can be "
-        "corrected here."
+        "This line stays, because its matter has been changed since the meeting was recorded. "
+        "Points are now corrected in the score table, honours and offices by a new vote under "
+        "“Fix a mistake”, and the agreement on its own screen."
+    )
+
+
+class AttendanceOvertaken(Refusal):
+    words = (
+        "The attendance stays, because a later change rests on a vote of these units. A unit that "
+        "is listed wrongly can object to the write-up, and the minutes print that."
     )
 
 

@@ -124,6 +124,11 @@ class PagePhone(Phone):
         begins, self._field = self._field or begins, ""
         return await self._send_form(form, {begins: text})
 
+    async def send_form(self):
+        """Submit the card's form with the values that it shows."""
+        (form,) = self.tree.xpath("//form[@class='asked']")
+        await self._do(lambda: self._send_form(form, {}))
+
     async def _send_form(self, form, answers):
         there = {field.name: field.value or "" for field in form.xpath(".//*[@id][@name]")}
         fields = _hidden(form) | there | answers

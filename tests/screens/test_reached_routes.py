@@ -20,7 +20,7 @@ COMPUTED = {
     f"{way}.{step}" for way in ("proxy", "workbook") for step in ("column", "correct", "grid")
 }
 """`handlers/scoring/sheets/importing/filled_grid.py` puts these names together."""
-STORED = {"writeup.confirm", "writeup.news", "write-up-closed", "write-up-waits"}
+STORED = {"writeup.confirm", "writeup.filled", "writeup.news", "write-up-closed", "write-up-waits"}
 """Only the cards and waiting letters of 0.10.0 hold these, by which its write-ups are finished."""
 
 

@@ -54,11 +54,12 @@ def describe_doubtful_honours(
             action = t("View")
             to = pack("honours.show", *key)
         short = f"{to_plain_text(action)}: {doubt.unit_name or doubt.successor_name}"
-        warnings.append(Entry(_word_doubt(doubt, t), to=to, action=action, short=short, warns=True))
+        warnings.append(Entry(word_doubt(doubt, t), to=to, action=action, short=short, warns=True))
     return tuple(warnings)
 
 
-def _word_doubt(doubt: DoubtfulHonour, t: Translator) -> Markup:
+def word_doubt(doubt: DoubtfulHonour, t: Translator) -> Markup:
+    """Say how a proposal differs from the corrected table."""
     unit = doubt.unit_name
     if doubt.is_barred or doubt.honour is None:
         return t("%(unit)s is proposed for an honour, but no longer qualifies.", unit=unit)

@@ -201,12 +201,13 @@ def _describe_break(
 
 def _describe_absence(unit: RollUnit, write_up: WriteUpNotes | None, t: Translator) -> str:
     """Name an absent unit. A write-up asks for no reason, so it cannot say that none was given."""
-    if unit.reply is Reply.EXCUSED:
-        why = unit.why.rstrip(".")
+    told = dict(write_up.excused if write_up else ()).get(unit.unit_id)
+    if told or unit.reply is Reply.EXCUSED:
+        why = told or unit.why.rstrip(".")
         return to_paper_text(t("%(unit)s (excused: %(why)s)", unit=unit.name, why=why))
     if write_up is None:
         return to_paper_text(t("%(unit)s (no reason given)", unit=unit.name))
-    if unit.unit_id in write_up.excused_ids:
+    if told is not None:
         return to_paper_text(t("%(unit)s (excused)", unit=unit.name))
     return unit.name
 

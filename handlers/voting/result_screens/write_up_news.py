@@ -38,6 +38,7 @@ from models.voting.queries.write_up import (
     OUTCOME_JSON,
     SentWriteUp,
     find_write_up,
+    has_lapsed,
     is_awaited,
     list_answering_units,
     read_version,
@@ -162,7 +163,7 @@ def find_earlier_outcome(turn: Turn, params: Params) -> Outcome | None:
 def write_notice(turn: Turn, params: Params) -> Screen | None:
     """Tell a unit what the head has told of a meeting, and ask whether that is right."""
     sent = _load_version(turn, params["version"])
-    if sent.state is WriteUpState.REPLACED:
+    if sent.state is WriteUpState.REPLACED or has_lapsed(turn.session, sent):
         return None
     if params.get("is_reminder") and not is_awaited(turn.session, turn.me, sent, turn.now):
         return None

@@ -31,6 +31,7 @@ from models.pledges.queries.agreement import AgreementState, load_agreement, may
 from models.record.queries import ChainHead
 from models.voting.queries.write_up import (
     SentWriteUp,
+    has_lapsed,
     is_correctable,
     list_answering_units,
 )
@@ -104,6 +105,15 @@ def _name_state(turn: Turn, sent: SentWriteUp) -> Status:
     if sent.state is WriteUpState.WAITING:
         return Status(t("Waiting for confirmation"), "waiting")
     return Status(t("Waiting for the head to send it again"), "waiting")
+
+
+def _explain_lapse(turn: Turn, sent: SentWriteUp) -> Markup:
+    if not (sent.applied and has_lapsed(turn.session, sent)):
+        return Markup()
+    return turn.t(
+        "The dossier was sent, or an award recorded, before this correction was confirmed. The "
+        "earlier write-up stands, and nobody has to answer."
+    )
 
 
 def list_objections(turn: Turn, sent: SentWriteUp) -> Markup:
@@ -184,6 +194,7 @@ def render_receipt(turn: Turn, sent: SentWriteUp, checkpoint: ChainHead | None) 
     layout = Layout(
         sent.title,
         status=_name_state(turn, sent),
+        body=_explain_lapse(turn, sent),
         footnote=describe_checkpoint(checkpoint, turn.today, t),
     )
     whole = button(t("See the write-up"), "writeup.sent", *sent.occasion, role="link")
@@ -252,8 +263,8 @@ def _explain_state(turn: Turn, sent: SentWriteUp) -> Markup:
             sent.objections
             and t("They print an objection until its unit confirms a corrected version."),
         )
-    if sent.state is WriteUpState.REPLACED or not is_correctable(turn.session, sent):
-        return Markup()
+    if sent.state is WriteUpState.REPLACED or has_lapsed(turn.session, sent):
+        return _explain_lapse(turn, sent)
     if sent.state is WriteUpState.OBJECTED:
         return t(
             "Please correct it, or send it again as it is. Either way another unit has to confirm."

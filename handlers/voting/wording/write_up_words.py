@@ -10,6 +10,7 @@ from handlers.toolkit.formatting import bold, office_name
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.screen import join_lines, shorten_names, to_plain_text
 from handlers.toolkit.turn import Turn
+from handlers.voting.wording.majority_words import describe_votes_of
 from handlers.voting.wording.step_words import list_step_names
 from models.elections.queries.election import OFFICE_OF
 from models.meetings.queries.past_meeting import Occasion
@@ -17,7 +18,7 @@ from models.people.queries.members import map_unit_names
 from models.people.tables import Cluster, Office
 from models.shared.dates import get_local_date
 from models.voting.rules.conference import StepKind
-from models.voting.rules.motion import ABSTAIN, NO, YES
+from models.voting.rules.motion import ABSTAIN, NO, YES, Base
 from models.voting.rules.paper_count_and_lots import BLANK, INVALID
 from models.voting.rules.usual_motions import make_unit_option
 from models.voting.rules.write_up import ELECTIONS, HallMatter
@@ -101,10 +102,16 @@ def _describe_attendance(outcome: Outcome, names: Names, t: Translator) -> Marku
         present=len(outcome.present),
         all=invited,
         units=Markup(", ").join(
-            t("%(unit)s (excused)", unit=name) if unit_id in outcome.excused else name
+            _name_absentee(name, dict(outcome.excused).get(unit_id), t)
             for unit_id, name in zip(outcome.absent, absentees, strict=True)
         ),
     )
+
+
+def _name_absentee(name: str, why: str | None, t: Translator) -> str:
+    if why:
+        return t("%(unit)s (excused: %(why)s)", unit=name, why=to_plain_text(why, _REASON_SHOWN))
+    return name if why is None else t("%(unit)s (excused)", unit=name)
 
 
 # -- the matters ----------------------------------------------------------------------------------
@@ -222,26 +229,19 @@ def _list_figures(vote: VoteOutcome, present: int, names: Names, t: Translator) 
     always_shown = [*labels] if is_choice else [YES]
     labels |= {BLANK: t("blank") if vote.is_on_slips else t("no opinion"), INVALID: t("invalid")}
 
+    base = Base.PRESENT if vote.cast == present else Base.CAST
     figures = []
     for mark, label in labels.items():
         count = counts.get(mark, 0)
         units = [unit_id for unit_id, hand in vote.hands if (hand or BLANK) == mark]
         if mark == always_shown[0]:
-            figures.append(
-                Markup("{} {}").format(label, _describe_share(count, vote.cast, present, t))
-            )
+            share = describe_votes_of(count, vote.cast, base, t)
+            figures.append(Markup("{} {}").format(label, share))
         elif units:
             figures.append(Markup("{} {} ({})").format(label, count, _list_units(units, names)))
         elif count or mark in always_shown:
             figures.append(Markup("{} {}").format(label, count))
     return figures
-
-
-def _describe_share(count: int, cast: int, present: int, t: Translator) -> Markup:
-    """Say of what some votes are a part, since the results count them out of all units."""
-    if cast == present:
-        return t("%(count)s of the %(present)s units present", count=count, present=present)
-    return t("%(count)s of the %(cast)s units that voted", count=count, cast=cast)
 
 
 # -- the agreement, and whose word is needed ------------------------------------------------------

@@ -49,6 +49,7 @@ def record_elected_term(
     now: datetime,
     *,
     shorten: bool = False,
+    has_begun: bool = False,
 ) -> bool:
     """Record the term of the unit that a vote has elected; return whether it is new.
 
@@ -67,7 +68,8 @@ def record_elected_term(
     if find_term_of_vote(session, motion_id) is not None:
         return False
     require_final_vote(session, motion)
-    check_term(*days, get_local_date(now))
+    if not has_begun:  # a corrected write-up gives the same term again
+        check_term(*days, get_local_date(now))
     if not _is_member(session, motion.cluster_id, unit_id, days[0]):
         raise WinnerLeft
     year = session.get_one(ReviewSession, motion.session_id).year

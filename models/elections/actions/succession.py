@@ -1,6 +1,6 @@
 """Pass on the head's office without an election in the bot."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from datetime import date, datetime
 from random import Random
 
@@ -73,6 +73,8 @@ def name_successor(
     unit_id: int,
     deputy_id: int | None,
     now: datetime,
+    *,
+    former_days: Mapping[tuple[Office, int], tuple[date, date]] | None = None,
 ) -> None:
     """Record which unit heads the year after `year`, as agreed or assigned outside the product.
 
@@ -82,6 +84,8 @@ def name_successor(
     everybody say that there was no vote. A second time changes nothing. Refuses: NotForYou,
     NotYourCluster, ElectionFirst, ElectionOpen, WinnerLeft, SameUnitTwice, TermTaken, TermDays,
     ResultProvisional.
+
+    The record states the `former_days` of a term that the caller goes on to restore.
     """
     access.require_right(me, cluster_id, Right.RUN)
     session.get_one(Cluster, cluster_id, with_for_update={"key_share": True})
@@ -118,12 +122,15 @@ def name_successor(
         old=former_ends,
         new=added,
     )
-    facts = _describe_naming(session, Office.HEAD, unit_id, days)
+    former = former_days or {}
+    stated = former.get((Office.HEAD, unit_id), days)
+    facts = _describe_naming(session, Office.HEAD, unit_id, stated)
     entry = append_entry(session, cluster_id, year, "elected", facts, now, me)
     if deputy_id:
         thing = f"year:{cluster_id}:{year + 1}"
         log_action(session, me, cluster_id, thing, DEPUTY_NAMED, now, unit_id=deputy_id)
-        facts = _describe_naming(session, Office.DEPUTY, deputy_id, days)
+        stated = former.get((Office.DEPUTY, deputy_id), days)
+        facts = _describe_naming(session, Office.DEPUTY, deputy_id, stated)
         append_entry(session, cluster_id, year, "elected", facts, now, me)
     people = list_other_people(session, me, cluster_id, today)
     key = f"{cluster_id}:{year}:{entry.seq}"

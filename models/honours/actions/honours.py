@@ -54,6 +54,7 @@ from models.shared.text import require_reason
 from models.shared.topic_names import make_cluster_topic
 from models.voting.actions.corrections.correction_notes import note_correction
 from models.voting.actions.score_table_votes import refuse_outdated
+from models.voting.actions.write_up.letters import announce_lapsing
 from models.voting.queries.provisional_results import is_provisional, require_final_year
 from models.voting.rules.corrections import CorrectionKind, VoteCorrection
 from models.voting.tables import Motion, ReviewSession, get_ballot_id, is_set_aside
@@ -358,6 +359,7 @@ def forward_proposals(
     session.get_one(Cluster, cluster_id, with_for_update={"key_share": True})
     refuse_outdated(session, find_period(session, cluster_id, year, PeriodCode.YEAR_END))
     require_final_year(session, cluster_id, year)
+    announce_lapsing(session, me, (cluster_id, year), now)
     dossier.record_sent(session, me, cluster_id, year, on, now)
     rows = [
         proposal
@@ -409,6 +411,7 @@ def record_award(
         raise DecisionNeeded
     if decision.on > get_local_date(now):
         raise DateInFuture(decision.on)
+    announce_lapsing(session, me, (row.cluster_id, row.year), now)
     mistaken_no = row.decision_no
     row.decision_no = decision.number
     row.decided_on = decision.on

@@ -40,9 +40,9 @@ from models.scoring.tables import (
     CrossRound,
     Exchange,
     Period,
-    Reopening,
     Sheet,
     SheetState,
+    TableVersion,
 )
 from models.shared.dates import get_local_date
 from models.shared.tables import CLUSTERS, TODAY, YEARS, fetch_prepared, select_columns
@@ -133,7 +133,10 @@ _PROBES = {
     ),
     "correction": _select_cluster_ids(Period, col(Period.year).in_(YEARS), IS_IN_CORRECTION),
     "corrected_honour": _select_in_periods(
-        Reopening, col(Period.year).in_(YEARS), col(Reopening.confirmed_at) >= HonourProposal.at
+        TableVersion,
+        col(Period.year).in_(YEARS),
+        col(TableVersion.version) > 1,
+        col(TableVersion.at) >= HonourProposal.at,
     ).join(
         HonourProposal,  # by the cluster too, which has an index
         (col(HonourProposal.cluster_id) == Period.cluster_id)

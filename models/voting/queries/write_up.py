@@ -190,6 +190,11 @@ def is_correctable(session: Session, sent: SentWriteUp) -> bool:
     return meeting is None or not (meeting.cancelled_at or meeting.closed_at)
 
 
+def has_lapsed(session: Session, sent: SentWriteUp) -> bool:
+    """Say whether a version was still waiting when it became too late for it."""
+    return sent.state in UNAPPLIED and not is_correctable(session, sent)
+
+
 def _list_correctable(
     session: Session, cluster_ids: Sequence[int], states: Sequence[WriteUpState]
 ) -> list[SentWriteUp]:
@@ -212,6 +217,12 @@ def list_correctable_write_ups(session: Session, me: Actor, cluster_id: int) -> 
 def list_unapplied_write_ups(session: Session, cluster_id: int) -> list[SentWriteUp]:
     """List the write-ups and corrections that wait for a unit or the head, the newest first."""
     return _list_correctable(session, [cluster_id], UNAPPLIED)
+
+
+def list_waiting_corrections(session: Session, cluster_id: int, year: int) -> list[SentWriteUp]:
+    """List the unapplied corrections that would lapse if the year were settled."""
+    write_ups = list_unapplied_write_ups(session, cluster_id)
+    return [sent for sent in write_ups if sent.applied and sent.occasion.year == year]
 
 
 def list_due_versions(session: Session, now: datetime) -> list[int]:

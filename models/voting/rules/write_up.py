@@ -3,8 +3,8 @@
 It decides nothing by itself. Once it is confirmed, the actions of a live meeting apply it.
 """
 
-from collections.abc import Mapping
-from dataclasses import dataclass, field
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from enum import StrEnum
 from hashlib import sha256
@@ -29,6 +29,8 @@ MOTION_KINDS = {
     HallMatter.HONOURS: MotionKind.HONOUR,
     **ELECTIONS,
 }
+AGREEMENT = "agreement"
+"""The one part of a write-up that is no matter, and that a later change can overtake too."""
 
 
 class Way(StrEnum):
@@ -103,8 +105,8 @@ class WriteUp:
     chair: str = ""
     """The name, and after a comma the title; empty if the year's signer chaired."""
     absent: tuple[int, ...] | None = None
-    excused: tuple[int, ...] = ()
-    """The absent units of which she has said that they had a reason."""
+    excused: Mapping[int, str] = field(default_factory=dict)
+    """The absent units that had a reason, each with her words for it if she gave any."""
     level: str = ""
     """The authority whose honours are proposed, if the cluster had not chosen one."""
     changes: tuple[PointChange, ...] = ()
@@ -161,3 +163,36 @@ class WriteUp:
     def is_unanimous(self, matter: HallMatter) -> bool:
         """Say whether all hands were in favour. A choice among candidates always has figures."""
         return self.get_way(matter) is Way.UNANIMOUS and len(self.nominees.get(matter, ())) <= 1
+
+    def has_votes_on(self, parts: Collection[str]) -> bool:
+        """Say whether a vote was held on any of these matters."""
+        return any(vote.matter in parts for vote in self.list_votes())
+
+    def restore_parts(self, told: WriteUp, parts: Collection[str]) -> WriteUp:
+        """Return the write-up with what `told` says of these parts, and of who voted on them."""
+        votes = (*self.list_votes(), *told.list_votes())
+        keys = {*parts, *(vote.key for vote in votes if vote.matter in parts)}
+        honours = told if HallMatter.HONOURS in parts else self
+        agreement = told if AGREEMENT in parts else self
+        return replace(
+            self,
+            absent=told.absent if told.has_votes_on(parts) else self.absent,
+            changes=told.changes if HallMatter.TABLE in parts else self.changes,
+            level=honours.level,
+            honours=honours.honours,
+            nominees=_restore_keys(self.nominees, told.nominees, keys),
+            ways=_restore_keys(self.ways, told.ways, keys),
+            hands=_restore_keys(self.hands, told.hands, keys),
+            slips=_restore_keys(self.slips, told.slips, keys),
+            sequels=_restore_keys(self.sequels, told.sequels, keys),
+            contents=agreement.contents,
+            unsigned=agreement.unsigned,
+            page=agreement.page,
+        )
+
+
+def _restore_keys[Key: str, Value](
+    new: Mapping[Key, Value], old: Mapping[Key, Value], keys: Collection[str]
+) -> dict[Key, Value]:
+    others = {key: value for key, value in new.items() if key not in keys}
+    return others | {key: value for key, value in old.items() if key in keys}

@@ -98,7 +98,7 @@ class Outcome:
     chair: str
     present: tuple[int, ...]
     absent: tuple[int, ...]
-    excused: tuple[int, ...] = field(default=(), kw_only=True)
+    excused: tuple[tuple[int, str], ...]
     changes: tuple[ChangedPoints, ...]
     ranking: tuple[Place, ...]
     votes: tuple[VoteOutcome, ...]
@@ -185,5 +185,5 @@ class Entries:
     has_named_head: bool = False
     has_entered_agreement: bool = False
     signer_ids: tuple[int, ...] = ()
-    decisions: str = ""
-    """The hash of what it has decided, by which a later change is noticed."""
+    decisions: dict[str, str] = field(default_factory=dict)
+    """A hash of each part that it has decided, by which a later change is noticed."""

@@ -131,6 +131,7 @@ def play_write_up(play):
     play.database.do(let_leaders_sign)
     play.wait(days=30)
     head.press(f"writeup.show:{occasion}")
+    head.fill(f"writeup.filled:{occasion}", {}, keep=False)
     head.type(f"writeup.answer:{occasion}:place:-", "Hội trường tầng 2")
     head.press("writeup.pick:*:nobody")
     with play.preparing():

@@ -1,13 +1,17 @@
 """A correction strikes what a write-up has entered, and applies the new version in its place."""
 
+import json
 from dataclasses import replace
 from datetime import date, timedelta
 
 import pytest
 
 from bot import verify
+from handlers.toolkit.route import pack
 from models.elections.tables import Handover
-from models.honours.actions.honours import forward_proposals
+from models.honours.actions.honour_plan import set_level
+from models.honours.actions.honours import forward_proposals, propose_units, withdraw_proposal
+from models.honours.tables import HonourProposal
 from models.meetings.tables import Presence
 from models.people.tables import Office, OfficeTerm, Person
 from models.pledges.actions.agreement import record_paper_signature
@@ -26,6 +30,7 @@ from models.voting.actions.write_up.rehearsal import (
 from models.voting.queries.recent_decisions import load_decisions
 from models.voting.queries.write_up_plans import list_due_matters
 from models.voting.refusals import (
+    AttendanceOvertaken,
     ChangedSinceWriteUp,
     CorrectionTooLate,
     HeadInOffice,
@@ -39,7 +44,9 @@ from tests.meetings.meetings import STARTS
 from tests.people.units_helpers import ADD, END, Units
 from tests.record.record_helpers import exported
 from tests.voting.write_up.invented.checks import read_minutes
-from tests.voting.write_up.write_up_helpers import ENTERED, FLAG_NAME, PAGE, PastConference
+from tests.voting.write_up.telling_helpers import CORRECT
+from tests.voting.write_up.test_dialogue import begin
+from tests.voting.write_up.write_up_helpers import ENTERED, FLAG, FLAG_NAME, PAGE, PastConference
 
 TABLE, HONOURS, HEAD, DEPUTY = HallMatter
 JANUARY = ENTERED + timedelta(days=18)
@@ -221,39 +228,115 @@ def test_the_questions_of_a_correction_see_the_meeting_as_before_it(flat):
     assert flat.do(lambda session: load_decisions(session, 1, 2026, ENTERED).votes) == ()
 
 
-def test_a_later_correction_of_points_is_not_undone_by_telling_the_meeting_again(flat):
-    past = PastConference(flat)
-    past.record(past.draft(ways={TABLE: Way.UNANIMOUS}))
+# -- later changes by other means -----------------------------------------------------------------
+
+
+def correct_points_later(past):
+    past.stage.clock.advance(timedelta(hours=1))
     change = cut(past, 6, "90")
     past.by(lambda session, me, now: ask_correction(session, me, *change, now, None))
     past.by(confirm_correction, 1, 1, who=past.names[5])
-
-    with pytest.raises(ChangedSinceWriteUp):
-        past.send(past.draft(ways={TABLE: Way.UNANIMOUS}, absent=()))
+    past.stage.clock.advance(timedelta(hours=1))
 
 
-def test_venue_hour_and_chair_are_corrected_after_a_later_correction_of_points(flat):
+def list_lines_about(past, words):
+    """List the lines of the minutes that have these words."""
+    return [line for line in read_minutes(past)[0].splitlines() if words in line]
+
+
+def test_a_later_correction_of_points_leaves_the_other_lines_correctable(flat):
     past = PastConference(flat)
     past.record()
-    change = cut(past, 6, "90")
-    past.by(lambda session, me, now: ask_correction(session, me, *change, now, None))
-    past.by(confirm_correction, 1, 1, who=past.names[5])
-    decided = (past.proposals, past.new_offices, past.table_stage, len(flat.rows(Motion)))
-    hour = STARTS + timedelta(hours=1)
-    draft = past.draft(held_at=hour, place="Phòng họp số 1", chair="Trần Thị Bình, Phó Giám đốc")
+    correct_points_later(past)
+    decided = (past.proposals, past.table_stage, list_lines_about(past, "Thiếu minh chứng"))
+    draft = past.draft(
+        held_at=STARTS - timedelta(days=1),
+        chair="Trần Thị Bình, Phó Giám đốc",
+        nominees={HEAD: past.units[2:3], DEPUTY: past.units[4:5]},
+        contents="1. Một nội dung khác",
+    )
 
-    assert past.send(draft).state is WriteUpState.WAITING
-    past.confirm()
+    past.record(draft)
+    past.record(replace(draft, draft_id="again", place="Phòng họp số 1"))
 
-    assert (past.row.starts_at, past.row.place) == (hour, draft.place)
-    assert (past.proposals, past.new_offices, past.table_stage, len(flat.rows(Motion))) == decided
+    assert (past.row.starts_at, past.row.place) == (draft.held_at, "Phòng họp số 1")
+    assert past.new_offices == {Office.HEAD: past.units[2], Office.DEPUTY: past.units[4]}
+    assert (past.proposals, past.table_stage, list_lines_about(past, "Thiếu minh chứng")) == decided
+    assert [*map(is_set_aside, flat.rows(Motion))] == [False] * 5 + [True] * 4 + [False] * 2
+    assert (len(past.motions), len(past.sent.outcome.votes)) == (7, 7)
     assert len(flat.rows(ScoreChange)) == 1
-    body, _ = read_minutes(past)
-    assert ("Trần Thị Bình" in body, "Nguyễn Văn An" in body) == (True, False)
+    assert list_lines_about(past, "Nguyễn Văn An") == []
+    assert list_lines_about(past, "7. Hội nghị bầu Cục Hải quan Thanh Hóa làm Cụm phó")
     verify.verify(exported(flat))
-    for other in ({"absent": ()}, {"held_at": STARTS - timedelta(days=1)}):
+    for other in ({"changes": (cut(past, 5, "90"),)}, {"honours": draft.honours[:1]}):
         with pytest.raises(ChangedSinceWriteUp):
             past.rehearse(replace(draft, **other))
+    with pytest.raises(AttendanceOvertaken):
+        past.rehearse(replace(draft, absent=()))
+
+
+def test_the_attendance_is_corrected_if_what_was_overtaken_had_no_vote(flat):
+    past = PastConference(flat)
+    past.record(past.draft(Way.AGREED))
+    correct_points_later(past)
+
+    past.record(past.draft(Way.AGREED, absent=()))
+
+    assert {stay.unit_id for stay in flat.rows(Presence)} == {*past.units}
+    assert (len(past.proposals), len(flat.rows(ScoreChange))) == (4, 1)
+    verify.verify(exported(flat))
+
+
+def test_a_withdrawn_honour_stays_withdrawn_while_the_points_are_corrected(flat):
+    past = PastConference(flat)
+    past.record()
+    flat.clock.advance(timedelta(hours=1))
+    past.by(withdraw_proposal, 4, "Đơn vị xin rút")
+    flat.clock.advance(timedelta(hours=1))
+    proposals = [row.model_dump() for row in flat.rows(HonourProposal)]
+
+    past.record(past.draft(changes=(cut(past, 6, "90"),)))
+
+    assert [row.model_dump() for row in flat.rows(HonourProposal)] == proposals
+    assert list_lines_about(past, "rút đề nghị khen thưởng: Cục Hải quan")
+    assert (past.table_stage, len(flat.rows(ScoreChange))) == (Stage.PUBLISHED, 1)
+    verify.verify(exported(flat))
+
+
+async def test_an_overtaken_line_says_where_it_is_corrected(stage):
+    head, past = await begin(stage)
+    past.record()
+    correct_points_later(past)
+    await head.device.tap_data(pack("writeup.show", *past.occasion))
+
+    await head.tell("5")
+    assert "sửa ở bảng điểm" in head.device.text
+    await head.tell("4 không ai")
+    assert "Không sửa được điểm danh" in head.device.text
+    await head.tell("8 Hải quan", f"[{CORRECT}]")
+
+    assert past.sent.draft.nominees[DEPUTY] == past.units[4:5]
+
+
+async def test_she_is_told_of_later_honours_that_her_corrected_points_do_not_support(either_stage):
+    stage = either_stage
+    head, past = await begin(stage)
+    past.record(past.draft(ways={TABLE: Way.AGREED}))
+    stage.clock.advance(timedelta(hours=1))
+    past.by(set_level, 1, 2026, "province")
+    past.by(propose_units, 1, 2026, [(past.units[1], FLAG)])
+    stage.clock.advance(timedelta(hours=1))
+    remarks = list_lines_about(past, FLAG_NAME)
+    await head.device.tap_data(pack("writeup.show", *past.occasion))
+
+    await head.tell(f"5 {past.names[1]} mục I.1.1 còn 90 vì thiếu minh chứng")
+    assert "khi xếp hạng 1" in head.text
+    past.record(past.draft(ways={TABLE: Way.AGREED}, changes=(cut(past, 1, "90"),)))
+    await past.wait()
+    await head.tell("/start")
+
+    assert "khi xếp hạng 1" in head.text
+    assert list_lines_about(past, FLAG_NAME) == remarks != []
 
 
 def test_the_sent_dossier_ends_corrections_and_objections(flat):
@@ -266,6 +349,24 @@ def test_the_sent_dossier_ends_corrections_and_objections(flat):
         past.send(past.draft(Way.AGREED, absent=()))
     with pytest.raises(CorrectionTooLate):
         past.object()
+
+
+async def test_a_waiting_correction_does_not_lapse_in_silence(either_stage):
+    unit = await either_stage.joins("Dự trữ")
+    head, past = await begin(either_stage)
+    past.record(past.draft(Way.AGREED))
+    past.send(past.draft(Way.AGREED, absent=()))
+    await past.wait()
+    assert "Đúng" in unit.buttons
+
+    for route in ("dossier.show", "honours.sending"):
+        await head.device.tap_data(f"{route}:1:2026")
+        assert "chưa được xác nhận" in head.text
+    await head.tell("[Hôm nay]")
+    await past.wait()
+
+    assert any("không cần trả lời nữa" in text for text in unit.texts)
+    assert not any("writeup.right" in str(post.data) for post in unit.chat.posts.values())
 
 
 # -- terms that have begun ------------------------------------------------------------------------
@@ -288,6 +389,11 @@ def test_after_the_terms_begin_she_corrects_the_deputy_but_no_sitting_head(flat,
         (Office.HEAD, first, last, past.units[2]),
     ]
     assert len(flat.rows(Handover)) == 1
+    stated = [entry for entry in flat.rows(RecordEntry) if entry.kind == "elected"]
+    assert [json.loads(entry.body)["facts"]["from"] for entry in stated[2:]] == [
+        "2027-01-01",
+        "2027-01-06",
+    ]
     verify.verify(exported(flat))
 
 

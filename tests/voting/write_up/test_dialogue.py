@@ -18,7 +18,7 @@ from models.honours.tables import HonourProposal
 from models.meetings.actions.meeting import call_meeting, create_draft
 from models.meetings.rules import MeetingField
 from models.meetings.tables import Meeting, MeetingKind, Presence
-from models.people.tables import Cluster, OfficeTerm
+from models.people.tables import Cluster, Office, OfficeTerm
 from models.pledges.actions.agreement import publish_agreement
 from models.pledges.rules.agreement import read_contents
 from models.pledges.tables import Agreement, AgreementWord
@@ -26,11 +26,14 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
 from models.shared.messaging_tables import Card
 from models.shared.refusals import UnknownButton
+from models.voting.actions.write_up.answering import confirm_write_up
+from models.voting.refusals import WriteUpReplaced
 from models.voting.tables import Motion
 from tests.meetings.meetings import STARTS, Gathering
 from tests.one_person.decided_states import reject_table_without_a_meeting
 from tests.record.record_helpers import exported
 from tests.scoring.way import PeriodDriver
+from tests.stage import EVERYBODY
 from tests.voting.write_up.telling_helpers import (
     AGREED,
     CORRECT,
@@ -512,7 +515,16 @@ async def test_a_draft_gives_way_to_a_version_that_her_other_chat_has_sent(stage
     assert find_sent_draft(past).place == "Phòng họp số 1"
 
 
-@pytest.mark.telegram  # it rewrites the card, and an open page keeps its own question
+async def restore_card(head, **stored):
+    """Give the head's card what version 0.10.0 had stored; a browser loads its page again."""
+    stage = head.device.stage
+    card = update(Card).values(**stored).filter_by(chat_id=head.device.user_id)
+    stage.do(lambda session: session.execute(card))
+    if stage.by_page:
+        await head.device.look()
+
+
+@pytest.mark.by_page_too
 async def test_an_unsent_draft_of_0_10_0_keeps_her_answers(stage):
     head, past = await begin(stage, *TO_ABSENT)
     units = past.units
@@ -537,12 +549,12 @@ async def test_an_unsent_draft_of_0_10_0_keeps_her_answers(stage):
         "is_form_filled": False,
     }
     question = f"1:year_end:2026:1:count:{units[2]}"
-    card = update(Card).values(
+    await restore_card(
+        head,
         kept={"write_up": old, "occasion": [1, "year_end", 2026, 1]},
         route=f"writeup.ask:{question}",
         asks=f"writeup.answer:{question}",
     )
-    stage.do(lambda session: session.execute(card.filter_by(chat_id=head.device.user_id)))
 
     await head.tell("Hải quan", "[trở đi]", f"[{RECORD}]")
 
@@ -552,6 +564,74 @@ async def test_an_unsent_draft_of_0_10_0_keeps_her_answers(stage):
         {units[5]: "abstain"},
         {units[4]: "no"},
     ]
+
+
+@pytest.mark.parametrize("by_page", [EVERYBODY])
+async def test_a_form_that_0_10_0_left_open_keeps_its_draft_and_its_fields(stage):
+    head, past = await begin(stage, "họp xong rồi")
+    units = past.units
+    flag, certificate = (honour.code for honour in LEVELS["province"])
+    old = {"draft_id": "draft", "held_at": "2026-12-14T01:00:00Z", "place": VENUE, "honours": {}}
+    old |= {"is_ranking_checked": False, "is_signing_left": False, "is_form_filled": False}
+    values = {
+        "chair": "Sở Tư Pháp",
+        "level": "province",
+        **{f"absent-{key}": "absent" if key == units[7] else "present" for key in units},
+        **{
+            f"ranking-{key}": {units[1]: flag, units[4]: certificate}.get(key, "none")
+            for key in units
+        },
+        "points": "Dự trữ mục I.1.1 còn 90 vì nộp chậm",
+        "way-table": "hands",
+        "count-table": "Hải quan",
+        "way-honours": "all",
+        "offices-head": "3",
+        "way-head": "all",
+        "way-deputy": "later",
+        "contents": CONTENTS,
+    }
+    fields = [{"key": key, "title": key, "value": value} for key, value in values.items()]
+    await restore_card(
+        head,
+        kept={"write_up": old, "occasion": [1, "year_end", 2026, 1]},
+        route="writeup.show:1:year_end:2026:1",
+        asks="",
+        screen={
+            "text": past.row.title,
+            "rows": [],
+            "fields": fields,
+            "fills": "writeup.filled:1:year_end:2026:1",
+            "dialog": True,
+        },
+    )
+
+    await head.device.send_form()
+    await head.tell(f"[{UNANIMOUS}]", PHOTO, f"[{RECORD}]")
+
+    draft = find_sent_draft(past)
+    assert (draft.held_at, draft.place) == (STARTS - timedelta(days=1), VENUE)
+    assert (draft.chair, draft.absent, draft.contents) == ("", units[7:], CONTENTS)
+    assert [change.typed for change in draft.changes] == ["90"]
+    assert (draft.hands, draft.nominees) == ({"table": {units[4]: "no"}}, {"head": units[2:3]})
+    assert list_stated_honours(past) == [(1, FLAG), (4, CERTIFICATE)]
+
+
+@pytest.mark.by_page_too
+async def test_an_edit_while_it_waits_counts_only_once_it_is_sent(stage):
+    head, past = await begin(stage, *TO_READ_BACK, f"[{RECORD}]")
+    first = past.sent
+    await past.wait()
+
+    await head.tell("nhầm", "8 Hải quan")
+    assert past.sent == first
+    await head.tell(f"[{CORRECT}]")
+
+    with pytest.raises(WriteUpReplaced):
+        past.act(confirm_write_up, first.version_id, who=past.names[5])
+    assert (past.new_offices, stage.rows(Motion)) == ({}, [])
+    past.confirm()
+    assert past.new_offices == {Office.HEAD: past.units[2], Office.DEPUTY: past.units[4]}
+    assert not past.sent.is_correction
 
 
 # -- where it begins ------------------------------------------------------------------------------

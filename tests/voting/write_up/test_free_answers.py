@@ -5,6 +5,7 @@ import re
 import pytest
 
 from models.voting.tables import Motion, OpenVote
+from tests.voting.write_up.invented.checks import read_minutes
 from tests.voting.write_up.telling_helpers import (
     READ_BACK,
     RECORD,
@@ -52,7 +53,7 @@ async def test_a_typed_label_about_votes_still_chooses_its_answer(stage):
 async def test_a_change_of_points_shows_the_old_ones_and_its_refusal_what_is_missing(stage):
     head, _ = await begin(stage, *TO_READ_BACK[:4])
 
-    await head.tell("Dự trữ bị trừ 1 điểm mục I.1.3 vì nộp chậm")
+    await head.tell("Dự trữ mục I.1.3 sửa 1 2 vì nộp chậm")
     old = re.search(r"mục I.1.3 được (\S+) điểm. .* mục I.1.3 còn …", head.device.text)[1]
     await head.tell("Dự trữ trừ 1 điểm")
     assert "số hoặc tên một mục" in head.device.text
@@ -61,6 +62,32 @@ async def test_a_change_of_points_shows_the_old_ones_and_its_refusal_what_is_mis
     await head.tell("Dự trữ mục I.1.3 còn 2 vì nộp chậm")
 
     assert f"I.1.3: {old} → 2 điểm (nộp chậm)" in head.text
+
+
+async def test_a_told_cut_is_taken_and_only_a_missing_item_is_asked(stage):
+    head, _ = await begin(stage, *TO_READ_BACK[:4], "Dự trữ bị trừ 1 điểm mục I.1.1 vì nộp chậm")
+    assert "I.1.1: 94 → 93 điểm (nộp chậm)" in head.text
+
+    await head.tell("Hải quan bị trừ 2 điểm vì nộp chậm")
+    assert "Ở mục nào?" in head.text
+    await head.tell("mục 999")
+    assert "Ở mục nào?" in head.text
+    await head.tell("I.1.1")
+    assert "I.1.1: 97 → 95 điểm (nộp chậm)" in head.text
+    await head.tell("Kho bạc bị trừ 1 điểm vì nộp chậm", "[Không sửa điểm này]")
+
+    assert head.text.count("nộp chậm") == 2
+
+
+async def test_her_words_for_an_absence_are_read_back_and_printed(stage):
+    absence = "Bảo hiểm vắng do đi công tác"
+    head, past = await begin(stage, *TO_READ_BACK[:2], absence, *TO_READ_BACK[3:])
+    assert "(có lý do: đi công tác)" in head.text
+
+    await head.tell(f"[{RECORD}]")
+    past.confirm()
+
+    assert "(có lý do: đi công tác)" in read_minutes(past)[0]
 
 
 async def test_an_hour_or_a_chair_is_not_stored_as_part_of_the_venue(stage):

@@ -46,7 +46,13 @@ def read_absent(text):
 
 
 def read_excused(text):
-    return readers.read_excused_units(text, (5,), MEMBERS, LISTED)
+    return {*read_reasons(text)}
+
+
+def read_reasons(text):
+    members = [*MEMBERS, SimpleNamespace(unit_id=8, name="Huyện Ba Vì", short_name="Ba Vì")]
+    listed = {unit.unit_id: unit for unit in members}
+    return readers.read_excused_units(text, {5: ""}, members, listed)
 
 
 def read_nominees(text, offices=(HEAD, DEPUTY)):
@@ -96,6 +102,13 @@ def read_choice(text):
         (read_excused, "Y tế không phép, Nội vụ (có phép), Tư pháp", {3}),
         (read_excused, "Tư pháp vắng có lý do, Y tế có mặt", {2}),
         (read_excused, "vắng có lý do: Tư pháp, Nội vụ", {2, 3, 5}),
+        (read_absent, "Tư pháp vắng do đi công tác, Nội vụ vắng", (2, 3)),
+        (read_reasons, "Y tế vắng do đi công tác.", {5: "đi công tác"}),
+        (read_reasons, "vắng Y tế vì bận họp", {5: "bận họp"}),
+        (read_reasons, "Y tế vắng có phép (do ốm)", {5: "ốm"}),
+        (read_reasons, "Y tế vắng có lý do vì ốm", {5: "ốm"}),
+        (read_reasons, "Y tế vắng do ốm; Ba Vì vắng vì lũ, Nội vụ vắng", {5: "ốm", 8: "lũ"}),
+        (read_reasons, "Y tế, Ba Vì vắng", {}),
         (read_nominees, "Tư pháp, Y tế", {HEAD: {2: None}, DEPUTY: {5: None}}),
         (read_nominees, "phó Tư pháp; trưởng Y tế", {HEAD: {5: None}, DEPUTY: {2: None}}),
         (read_nominees, "Tư pháp trưởng, Y tế phó", {HEAD: {2: None}, DEPUTY: {5: None}}),
@@ -151,6 +164,8 @@ def test_an_answer_is_read(read, text, meaning):
     [
         (lambda text: read_start(text, None), "8h30", refusals.DayNeeded),
         (read_absent, "Tư pháp có mặt", refusals.UnitsNotRead),
+        (read_absent, "Tư pháp vắng do ốm và Nội vụ", refusals.UnitsNotRead),
+        (read_absent, "Tư pháp vắng do ốm và 3 vắng", refusals.UnitsNotRead),
         (read_nominees, "Tư pháp, Nội vụ, Y tế", refusals.NomineesNotRead),
         (read_nominees, "Tư pháp 4, Nội vụ 3", refusals.NomineesNotRead),
         (read_nominees, "trưởng Tư pháp 4, Nội vụ", refusals.NomineesNotRead),

@@ -16,7 +16,7 @@ from models.people.tables import ConsentRequest, Office
 from models.scoring.actions.stage_changes import close_and_open_table
 from models.scoring.tables import PeriodCode
 from models.voting.actions.corrections.comparison import keep_decisions
-from models.voting.actions.score_table_votes import lock_table
+from models.voting.actions.score_table_votes import lock_table, publish_table
 from models.voting.refusals import DecisionDiffers
 from models.voting.rules.motion import NO
 from models.voting.rules.write_up import HallMatter, Way
@@ -24,7 +24,7 @@ from models.voting.rules.write_up_outcome import NeedRole
 from tests.people.consents import answer, sees
 from tests.scoring.sheets.submission_helpers import presses
 from tests.voting.corrections.repair_helpers import join_deputy
-from tests.voting.write_up.write_up_helpers import ENTERED, FLAG, PastConference
+from tests.voting.write_up.write_up_helpers import CERTIFICATE, ENTERED, FLAG, PastConference
 
 TABLE, HONOURS, HEAD, DEPUTY = HallMatter
 
@@ -90,6 +90,38 @@ def test_only_a_told_vote_keeps_her_from_proposing_an_honour_alone(flat, way):
     held_back = do_guarded(past, propose_units, 1, 2026, [(past.units[1], FLAG)])
 
     assert held_back == ([] if way is Way.AGREED else [HONOURS])
+
+
+@pytest.mark.parametrize("way", [Way.UNANIMOUS, Way.LATER])
+def test_only_a_told_vote_keeps_her_from_naming_the_deputy_alone(flat, way):
+    past = PastConference(flat)
+    past.record(past.draft(ways={TABLE: Way.AGREED}))
+    past.send(past.draft(ways={TABLE: Way.AGREED, HEAD: Way.AGREED, DEPUTY: way}))
+
+    held_back = do_guarded(past, name_successor, 1, 2026, past.units[2], past.units[4])
+
+    assert held_back == ([] if way is Way.LATER else [DEPUTY])
+
+
+@pytest.mark.parametrize("way", [Way.UNANIMOUS, Way.AGREED])
+def test_only_a_told_vote_keeps_her_from_publishing_a_locked_table_alone(flat, way):
+    past = PastConference(flat)
+    past.by(close_and_open_table, 1, ENTERED + timedelta(hours=1))
+    past.by(lock_table, 1)
+    past.send(past.draft(ways={TABLE: way}))
+
+    assert do_guarded(past, publish_table, 1) == ([] if way is Way.AGREED else [TABLE])
+
+
+def test_a_told_vote_on_honours_binds_her_for_any_unit_after_an_objection(flat):
+    past = PastConference(flat)
+    past.record(past.draft(ways={TABLE: Way.AGREED}))
+    past.by(set_level, 1, 2026, "province")
+    past.send(past.draft(ways={TABLE: Way.AGREED, HONOURS: Way.UNANIMOUS}))
+    past.object()
+
+    assert do_guarded(past, propose_units, 1, 2026, [(past.units[0], CERTIFICATE)]) == [HONOURS]
+    assert past.proposals == []
 
 
 def test_she_names_the_head_alone_once_a_second_office_has_confirmed_that_nobody_voted(flat):

@@ -26,6 +26,7 @@ from models.voting.queries.write_up import (
     get_occasion,
     list_answers,
     list_versions,
+    list_waiting_corrections,
     read_version,
 )
 from models.voting.rules.write_up import ELECTIONS
@@ -59,11 +60,30 @@ def notify_units(session: Session, me: Actor, version: WriteUpVersion, now: date
     earlier = [x for x in list_versions(session, get_occasion(version)) if x.id < version.id]
     if earlier:
         since = ([x for x in earlier if x.applied_at] or earlier)[-1].id
-        has_key = col(Letter.key).startswith(f"{SENT}:{since}:")
-        readers = set(session.exec(select(Letter.person_id).where(has_key, ~IS_WAITING)))
+        readers = _list_readers(session, since)
         informed = [person_id for person_id in people if person_id in readers]
         enqueue_daytime_letters(session, now, SENT, key, informed, since=since, **params)
     enqueue_daytime_letters(session, now, SENT, key, people, **params)  # unless queued just now
+
+
+def _list_readers(session: Session, version_id: int) -> set[int]:
+    has_key = col(Letter.key).startswith(f"{SENT}:{version_id}:")
+    return set(session.exec(select(Letter.person_id).where(has_key, ~IS_WAITING)))
+
+
+def announce_lapsing(session: Session, me: Actor, key: tuple[int, int], now: datetime) -> None:
+    """Tell those who were asked about a correction, and its sender, that it is not recorded.
+
+    Call it just before the (cluster id, year) is settled.
+    """
+    for sent in list_waiting_corrections(session, *key):
+        version = session.get_one(WriteUpVersion, sent.version_id)
+        note_change(session, me, version, "write-up-lapsed", now)
+        unit_ids = frozenset({*sent.list_asked_units(now), *sent.confirmed})
+        asked = list_reachable_people(session, key[0], unit_ids, get_local_date(now), but=sent.by)
+        people = {sent.by, *_list_readers(session, version.id).intersection(asked)}
+        params = {"version": version.id, "state": version.state.value}
+        enqueue_daytime_letters(session, now, NEWS, f"{version.id}:lapsed", people, **params)
 
 
 def remind_units(session: Session, version: WriteUpVersion, now: datetime) -> None:

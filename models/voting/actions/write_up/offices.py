@@ -4,13 +4,15 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 from functools import partial
-from typing import NamedTuple
 
 from sqlmodel import col, select
 
+from models.elections.actions.election import record_elected_term
 from models.elections.actions.handover import begin_handover, drop_handover
 from models.elections.actions.succession import name_successor, record_withdrawn_term, undo_naming
 from models.elections.queries.election import (
+    OFFICE_OF,
+    find_elected_unit,
     find_office_holder,
     get_day_before,
     list_conflicting_terms,
@@ -27,13 +29,13 @@ from models.shared.dates import get_local_date
 from models.shared.refusals import UnknownButton
 from models.voting.actions.open_votes import draft_next_round
 from models.voting.actions.write_up.recorder import Recorder
-from models.voting.actions.write_up.sitting import Sitting
+from models.voting.actions.write_up.sitting import Sitting, StruckTerm
 from models.voting.actions.write_up.votes import count_votes, hold_votes, plan_vote
 from models.voting.queries.conferences.conference import find_other_winners
+from models.voting.queries.due_decisions import map_won_elections
 from models.voting.refusals import DeputyAgreedAlone, HeadInOffice, OneNomineeAgreed
 from models.voting.rules.usual_motions import make_unit_option
 from models.voting.rules.write_up import ELECTIONS, HallMatter, HallVote, Way
-from models.voting.rules.write_up_outcome import Entries
 from models.voting.tables import Motion
 
 # -- entering -------------------------------------------------------------------------------------
@@ -68,11 +70,8 @@ def _name_successors(sitting: Sitting, head_id: int) -> None:
     names_deputy = draft.get_way(HallMatter.DEPUTY) is Way.AGREED and len(deputies) == 1
     deputy_id = deputies[0] if names_deputy else None
     key = (sitting.occasion.cluster_id, sitting.occasion.year)
-    sitting.settle_without_vote(
-        partial(
-            name_successor, recorder.session, recorder.me, *key, head_id, deputy_id, recorder.now
-        )
-    )
+    naming = partial(name_successor, recorder.session, recorder.me, *key, head_id, deputy_id)
+    sitting.settle_without_vote(partial(naming, recorder.now, former_days=sitting.former_days))
     sitting.entries.has_named_head = find_naming(recorder.session, *key) is not None
 
 
@@ -103,24 +102,15 @@ def _hold_election(sitting: Sitting, matter: HallMatter, nominees: Sequence[int]
 # -- correcting -----------------------------------------------------------------------------------
 
 
-class StruckTerm(NamedTuple):
-    """A term that the corrected version had given."""
-
-    office: Office
-    unit_id: int
-    days: tuple[date, date]
-    is_elected: bool
-
-
 def strike_terms(
-    recorder: Recorder, occasion: Occasion, motions: Sequence[Motion], entries: Entries
+    recorder: Recorder, occasion: Occasion, motions: Sequence[Motion], *, with_naming: bool
 ) -> list[StruckTerm]:
     """Delete the terms that a write-up has given, and return them for `carry_terms`."""
     session = recorder.session
     key = (occasion.cluster_id, occasion.year)
     is_elected = col(OfficeTerm.motion_id).in_([motion.id for motion in motions])
     elected = session.exec(select(OfficeTerm).where(is_elected)).all()
-    naming = find_naming(session, *key) if entries.has_named_head else None
+    naming = find_naming(session, *key) if with_naming else None
     struck = [
         StruckTerm(term.office, term.unit_id, (term.from_on, term.to_on), term in elected)
         for term in (*elected, *(naming.terms if naming else ()))
@@ -129,8 +119,20 @@ def strike_terms(
         session.delete(term)
     if naming:
         undo_naming(session, recorder.me, *key, naming, recorder.now)
-    entries.has_named_head = False
     return struck
+
+
+def resume_elected_terms(sitting: Sitting) -> None:
+    """Give a unit that is elected as before its former term, so that the record has those days."""
+    recorder = sitting.recorder
+    session = recorder.session
+    won = map_won_elections(session, sitting.occasion.cluster_id, sitting.occasion.year)
+    for kind, motion in won.items():
+        days = sitting.former_days.get((OFFICE_OF[kind], find_elected_unit(motion)))
+        if days and days[0] <= get_local_date(recorder.now):
+            record_elected_term(
+                session, recorder.me, motion.id, days, recorder.now, shorten=True, has_begun=True
+            )
 
 
 def carry_terms(recorder: Recorder, occasion: Occasion, struck: Sequence[StruckTerm]) -> None:

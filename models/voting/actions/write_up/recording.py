@@ -1,6 +1,6 @@
 """Apply a write-up: run a live meeting's actions on the head's account, and close the meeting."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC
 
@@ -13,7 +13,6 @@ from models.meetings.actions.past_meeting import (
 )
 from models.meetings.actions.rollcall import list_stays
 from models.meetings.queries.past_meeting import Occasion
-from models.meetings.rules import MeetingField, clean_meeting_text
 from models.meetings.tables import REVIEWED, Meeting
 from models.people.outbox import silence_letters
 from models.people.rules.consent import ConsentKind
@@ -30,12 +29,17 @@ from models.voting.actions.conferences.conference import close_meeting, finish_s
 from models.voting.actions.conferences.signer import name_signer
 from models.voting.actions.write_up.confirmers import Confirmers
 from models.voting.actions.write_up.honours import enter_honours
-from models.voting.actions.write_up.offices import carry_terms, enter_office
+from models.voting.actions.write_up.offices import carry_terms, enter_office, resume_elected_terms
 from models.voting.actions.write_up.recorder import Recorder
 from models.voting.actions.write_up.scores import enter_table
 from models.voting.actions.write_up.signatures import enter_agreement
 from models.voting.actions.write_up.sitting import Sitting
-from models.voting.actions.write_up.striking import hash_decisions, strike_version
+from models.voting.actions.write_up.striking import (
+    hash_decisions,
+    list_overtaken_parts,
+    refuse_overtaken_lines,
+    strike_version,
+)
 from models.voting.queries.conferences.conference import find_awaited_vote, load_conference
 from models.voting.queries.conferences.programme import find_reviewed_period
 from models.voting.queries.motion import list_session_motions
@@ -44,10 +48,7 @@ from models.voting.queries.signers import load_meeting_signers
 from models.voting.queries.told_votes import list_told_votes
 from models.voting.queries.write_up import (
     DOCUMENT_JSON,
-    ENTRIES_JSON,
     OUTCOME_JSON,
-    get_occasion,
-    is_year_settled,
     list_answers,
     list_cancelled_versions,
     list_versions,
@@ -58,9 +59,9 @@ from models.voting.queries.write_up_plans import (
     has_settled_roll,
     list_due_matters,
 )
-from models.voting.refusals import HeadInOffice, MatterDecided, VoteAwaited
+from models.voting.refusals import AttendanceOvertaken, HeadInOffice, MatterDecided, VoteAwaited
 from models.voting.rules.conference import SPOKEN_STEPS, StepProgress
-from models.voting.rules.write_up import ELECTIONS, HallMatter, WriteUp
+from models.voting.rules.write_up import AGREEMENT, ELECTIONS, HallMatter, WriteUp
 from models.voting.rules.write_up_outcome import (
     ChangedPoints,
     Entries,
@@ -90,14 +91,15 @@ def record_meeting(
     """Enter a write-up in place of the version in force, and close its meeting. Tell nobody.
 
     Who: the head, as `load_writer` gives her. Refuses: VoteAwaited, NobodyToConfirm, and what
-    striking, the roll, the agreement and the closing refuse. A matter's refusal is an obstacle.
+    `refuse_overtaken_lines`, striking, the roll, the agreement and the closing refuse. A matter's
+    refusal is an obstacle.
     """
     session = recorder.session
     versions = list_versions(session, occasion)
     applied = next((x for x in versions if x.state is WriteUpState.APPLIED), None)
-    if applied and _corrects_only_details(session, applied, draft):
-        return _record_details(recorder, applied, draft, confirmers)
+    overtaken = list_overtaken_parts(session, applied) if applied else set()
     if applied:
+        refuse_overtaken_lines(draft, DOCUMENT_JSON.validate_python(applied.document), overtaken)
         earlier = [version for version in versions if version.id >= applied.id]
     else:  # cancelling a meeting and telling it anew must not shake off what was said of it
         earlier = [*list_cancelled_versions(session, occasion), *versions]
@@ -106,12 +108,15 @@ def record_meeting(
         has_called_roll=not has_settled_day(session, occasion),
         has_taken_roll=not has_settled_roll(session, occasion, recorder.now),
     )
+    closed_at = session.get_one(Meeting, applied.meeting_id).closed_at if applied else None
     with silence_letters(session):
         struck = None
         if applied:
             struck = strike_version(recorder, applied, draft, next(iter(confirmers.people), 0))
             entries = struck.entries
         meeting = _enter_meeting(recorder, occasion, draft, entries)
+        for motion in struck.standing if struck else ():
+            motion.session_id = entries.session_id
         has_objection = any(answer.why for answer in list_answers(session, earlier))
         sitting = Sitting(
             recorder=recorder,
@@ -123,19 +128,28 @@ def record_meeting(
             present=tuple(sorted({stay.unit_id for stay in list_stays(session, meeting.id)})),
             first_sent_on=get_local_date(versions[0].at if versions else recorder.now),
             needs_word=has_objection or applied is not None,
+            struck_terms=struck.terms if struck else (),
         )
-        obstacles = _enter_matters(sitting, due)
-        agreement = enter_agreement(sitting)
+        obstacles = _enter_matters(sitting, due, overtaken)
+        agreement = None if AGREEMENT in overtaken else enter_agreement(sitting)
+        resume_elected_terms(sitting)
         conference = load_conference(session, meeting, recorder.now)
         close_meeting(session, recorder.me, conference, recorder.now)
         try:
-            carry_terms(recorder, occasion, struck.terms if struck else ())
+            carry_terms(recorder, occasion, sitting.struck_terms)
         except HeadInOffice as refusal:
             obstacles.setdefault(HallMatter.HEAD, refusal)
 
     outcome = _read_outcome(sitting, agreement, obstacles)
+    if HallMatter.TABLE in overtaken:  # the minutes give the points at the closing
+        meeting.closed_at = closed_at
+    if applied and overtaken:
+        before = OUTCOME_JSON.validate_python(applied.outcome)
+        outcome = _keep_overtaken(outcome, before, draft, overtaken)
     _ask_about_whole(sitting, outcome, earlier)
-    entries.decisions = hash_decisions(session, meeting, draft, entries)
+    hashes = hash_decisions(session, meeting, draft, entries)
+    # A part without a hash stays overtaken.
+    entries.decisions = {part: hashes[part] for part in hashes if part not in overtaken}
     outcome = replace(outcome, needs=tuple(confirmers.needs))
     return Recording(meeting, outcome, obstacles, entries, struck.ballots if struck else ())
 
@@ -190,11 +204,15 @@ def _enter_chair(recorder: Recorder, meeting: Meeting, chair: str) -> None:
     name_signer(recorder.session, recorder.me, meeting.id, name, title, recorder.now)
 
 
-def _enter_matters(sitting: Sitting, due: Sequence[HallMatter]) -> dict[HallMatter, Refusal]:
+def _enter_matters(
+    sitting: Sitting, due: Sequence[HallMatter], overtaken: Collection[str]
+) -> dict[HallMatter, Refusal]:
     """Enter each decided matter whole or not at all, and return why any could not be."""
     session = sitting.recorder.session
     obstacles: dict[HallMatter, Refusal] = {}
     for matter in sitting.draft.decided:
+        if matter in overtaken:
+            continue
         try:
             with open_savepoint(session):
                 _enter_matter(sitting, matter, due)
@@ -215,46 +233,6 @@ def _enter_matter(sitting: Sitting, matter: HallMatter, due: Sequence[HallMatter
         enter_table(sitting, period)
     elif period:
         enter_honours(sitting, period)
-
-
-# -- a version that can no longer be struck -------------------------------------------------------
-
-
-def _corrects_only_details(session: Session, applied: WriteUpVersion, draft: WriteUp) -> bool:
-    """Say whether a draft changes only the venue, hour or chair of an overtaken version."""
-    told = DOCUMENT_JSON.validate_python(applied.document)
-    days = {x.held_at and get_local_date(x.held_at) for x in (told, draft)}
-    rest = replace(
-        draft, draft_id=told.draft_id, held_at=told.held_at, place=told.place, chair=told.chair
-    )
-    if len(days) > 1 or rest != told or is_year_settled(session, applied.cluster_id, applied.year):
-        return False
-    entries = ENTRIES_JSON.validate_python(applied.entries)
-    meeting = session.get_one(Meeting, applied.meeting_id)
-    return hash_decisions(session, meeting, told, entries) != entries.decisions
-
-
-def _record_details(
-    recorder: Recorder, applied: WriteUpVersion, draft: WriteUp, confirmers: Confirmers
-) -> Recording:
-    """Correct the venue, hour and chair, and leave all decisions as they stand."""
-    session = recorder.session
-    meeting = session.get_one(Meeting, applied.meeting_id)
-    entries = ENTRIES_JSON.validate_python(applied.entries)
-    if entries.has_called_roll and draft.held_at:
-        check_day(session, get_occasion(applied), draft.held_at, recorder.now)
-        move_past_meeting(meeting, draft.held_at)
-    if draft.place:
-        meeting.place = clean_meeting_text(MeetingField.PLACE, draft.place)
-    if draft.chair:
-        _enter_chair(recorder, meeting, draft.chair)
-
-    before = OUTCOME_JSON.validate_python(applied.outcome)
-    held_at = meeting.starts_at.astimezone(UTC)
-    chair = _name_chair(session, meeting)
-    outcome = replace(before, held_at=held_at, place=meeting.place, chair=chair)
-    _ask_about_correction(confirmers, before, outcome)
-    return Recording(meeting, replace(outcome, needs=tuple(confirmers.needs)), {}, entries, ())
 
 
 # -- whose word the whole needs -------------------------------------------------------------------
@@ -314,7 +292,7 @@ def _read_outcome(
     draft = sitting.draft
     conference = load_conference(session, meeting, sitting.recorder.now)
     decided = [matter for matter in draft.decided if matter not in obstacles]
-    voted = {vote.matter for vote in sitting.votes}
+    voted = {vote.matter for vote in draft.list_votes()}
     agreed = tuple(matter for matter in decided if matter not in voted)
     has_scores = any(matter not in ELECTIONS for matter in decided)
     on_page = {*sitting.present}.difference(draft.unsigned) if draft.page else set()
@@ -325,7 +303,7 @@ def _read_outcome(
         chair=_name_chair(session, meeting),
         present=sitting.present,
         absent=tuple(sorted(unit.unit_id for unit in conference.units if not unit.stays)),
-        excused=tuple(x for x in draft.excused if x not in sitting.present),
+        excused=tuple(sorted(x for x in draft.excused.items() if x[0] not in sitting.present)),
         changes=_read_changes(sitting) if HallMatter.TABLE in decided else (),
         ranking=_read_ranking(sitting) if has_scores else (),
         votes=tuple(vote for vote in sitting.votes if vote.matter in decided),
@@ -339,6 +317,23 @@ def _read_outcome(
         programme=tuple(step.kind.value for step in conference.steps if step.kind in SPOKEN_STEPS),
         needs=(),
     )
+
+
+def _keep_overtaken(
+    outcome: Outcome, before: Outcome, draft: WriteUp, overtaken: Collection[str]
+) -> Outcome:
+    """Add what the overtaken parts had come to. Refuses: AttendanceOvertaken."""
+    kept = [vote for vote in before.votes if vote.matter in overtaken]
+    if kept and outcome.present != before.present:  # another day may have other members
+        raise AttendanceOvertaken
+    votes = sorted((*kept, *outcome.votes), key=lambda vote: draft.decided.index(vote.matter))
+    outcome = replace(outcome, votes=tuple(votes))
+    if HallMatter.TABLE in overtaken or HallMatter.TABLE not in draft.decided:
+        outcome = replace(outcome, changes=before.changes, ranking=before.ranking)
+    if AGREEMENT in overtaken:
+        signers = tuple(unit_id for unit_id in before.signers if unit_id in outcome.present)
+        outcome = replace(outcome, contents=before.contents, signers=signers)
+    return outcome
 
 
 def _name_chair(session: Session, meeting: Meeting) -> str:

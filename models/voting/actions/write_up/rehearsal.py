@@ -1,9 +1,10 @@
 """Try a write-up out and undo it again, with stand-ins for those who would confirm it."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 
+from models.honours.queries.doubtful_honours import DoubtfulHonour, list_doubtful_honours
 from models.honours.queries.honour_plan import HonourPlan, Stand
 from models.honours.rules.honours import strip_honour_prefix
 from models.meetings.actions.past_meeting import lock_past_meeting
@@ -32,6 +33,8 @@ class Rehearsal:
 
     outcome: Outcome
     obstacles: Mapping[HallMatter, Refusal]
+    doubts: Sequence[DoubtfulHonour]
+    """The honours that were proposed by other means, and that its points no longer support."""
 
 
 def rehearse_write_up(recorder: Recorder, occasion: Occasion, draft: WriteUp) -> Rehearsal:
@@ -41,7 +44,9 @@ def rehearse_write_up(recorder: Recorder, occasion: Occasion, draft: WriteUp) ->
     """
     with _rehearse_as_writer(recorder, occasion) as (writer, stand_ins):
         recording = record_meeting(writer, occasion, draft, stand_ins)
-        return Rehearsal(recording.outcome, recording.obstacles)
+        key = (occasion.cluster_id, occasion.year)
+        doubts = list_doubtful_honours(recorder.session, *key, get_local_date(recorder.now))
+        return Rehearsal(recording.outcome, recording.obstacles, doubts)
 
 
 @contextmanager

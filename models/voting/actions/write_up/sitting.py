@@ -1,18 +1,29 @@
 """A meeting while its write-up is being applied."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from datetime import date
+from typing import NamedTuple
 
 from models.meetings.queries.past_meeting import Occasion
 from models.meetings.tables import Meeting
 from models.people.access import Actor
+from models.people.tables import Office
 from models.voting.actions.corrections.comparison import keep_decisions
 from models.voting.actions.write_up.confirmers import Confirmers
 from models.voting.actions.write_up.recorder import Recorder
 from models.voting.refusals import DecisionDiffers, VotedOtherwise
 from models.voting.rules.write_up import WriteUp
 from models.voting.rules.write_up_outcome import Entries, VoteOutcome
+
+
+class StruckTerm(NamedTuple):
+    """A term that the corrected version had given."""
+
+    office: Office
+    unit_id: int
+    days: tuple[date, date]
+    is_elected: bool
 
 
 @dataclass(slots=True, kw_only=True)
@@ -30,7 +41,13 @@ class Sitting:
     """A change of members after this day stops neither the write-up nor its correction."""
     needs_word: bool
     """A witness's silence does not suffice: a unit has objected, or this is a correction."""
+    struck_terms: Sequence[StruckTerm]
     votes: list[VoteOutcome] = field(default_factory=list)
+
+    @property
+    def former_days(self) -> dict[tuple[Office, int], tuple[date, date]]:
+        """The days of each struck term, by its office and unit."""
+        return {(term.office, term.unit_id): term.days for term in self.struck_terms}
 
     def ask_witness(self, *, is_required: bool = False) -> dict[int, Actor]:
         """Return who confirms what the hall did, by unit; nobody if that is not waited for."""

@@ -17,7 +17,7 @@ from models.scoring.tables import TableVersion
 from models.shared.audit import Audit
 from models.voting.queries.conferences.programme import find_reviewed_period
 from models.voting.queries.conferences.scoring_session import compute_meeting_end
-from models.voting.queries.write_up import list_entry_times
+from models.voting.queries.write_up import WRITTEN_UP, list_entry_times
 from models.voting.rules.motion import MotionKind, VotingForm
 from models.voting.tables import Motion, ReviewSession, get_ballot_id
 
@@ -61,6 +61,8 @@ def list_later_proposal_changes(
     standing: set[tuple[str, str]] = set()
     voted_in_time: set[tuple[str, str]] = set()
     entry_times = list_entry_times(session, meeting)
+    written_up = list_entry_times(session, meeting, [WRITTEN_UP])
+    first_closed_at = closed_at if written_up == entry_times else written_up[-1]
     changes = []
     for event in _read_events(session, meeting, until):
         key = (event.unit_code, event.honour_code)
@@ -69,8 +71,8 @@ def list_later_proposal_changes(
         is_from_hall = event.is_proposed and event.ballot not in later_ballots
         # Correcting a write-up strikes its proposals, and closes the meeting anew.
         is_struck = event.at in entry_times
-        is_by_closing = is_from_hall or is_struck
-        is_later = event.at > (closed_at if is_by_closing else compute_meeting_end(meeting))
+        own_until = first_closed_at if is_from_hall else compute_meeting_end(meeting)
+        is_later = event.at > own_until and not is_struck
         if key not in unit_ids:  # its vote was annulled, or its honour got a name afterwards
             if not is_later:
                 voted_in_time.add(vote)
@@ -90,15 +92,19 @@ def list_later_proposal_changes(
     return tuple(changes)
 
 
-def is_voted_after(meeting: Meeting, motion: Motion, *, is_own: bool = True) -> bool:
+def is_voted_after(
+    session: Session, meeting: Meeting, motion: Motion, *, is_own: bool = True
+) -> bool:
     """Say whether a vote was opened after a meeting's closing, or on phones after its last day.
 
-    Hands and paper need the hall, so the meeting's own (`is_own`) were only entered late.
+    Hands and paper need the hall, so the meeting's own (`is_own`) were only entered late. A
+    write-up's correction enters them even after the closing.
     """
     if motion.opened_at is None:
         return False
     if is_own and (motion.is_by_hands or motion.form is VotingForm.PAPER):
-        return meeting.closed_at is not None and motion.opened_at > meeting.closed_at
+        is_after_closing = meeting.closed_at is not None and motion.opened_at > meeting.closed_at
+        return is_after_closing and motion.opened_at not in list_entry_times(session, meeting)
     return motion.opened_at > compute_meeting_end(meeting)
 
 
@@ -112,7 +118,7 @@ def list_later_votes(session: Session, meeting: Meeting) -> list[Motion]:
     return [
         motion
         for motion, meeting_id in session.exec(query)
-        if is_voted_after(meeting, motion, is_own=meeting_id == meeting.id)
+        if is_voted_after(session, meeting, motion, is_own=meeting_id == meeting.id)
     ]
 
 

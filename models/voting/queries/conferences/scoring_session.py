@@ -17,7 +17,7 @@ from models.voting.queries.conferences.programme import find_reviewed_period
 from models.voting.queries.motion import list_roll
 from models.voting.queries.score_table_votes import find_open_table_vote, find_open_vote_on_scores
 from models.voting.queries.standing_changes import drop_slips
-from models.voting.queries.write_up import list_entry_times
+from models.voting.queries.write_up import CORRECTED, WRITTEN_UP, list_entry_times
 from models.voting.rules.conference import StepKind
 from models.voting.rules.motion import Absent, VotingForm
 from models.voting.tables import Motion
@@ -84,8 +84,9 @@ def list_meeting_changes(session: Session, meeting: Meeting) -> tuple[ListedChan
     if period is None or since is None or period.version <= 1:
         return ()
     spans = [(since, compute_meeting_end(meeting))]
-    if entered := list_entry_times(session, meeting):
+    if entered := list_entry_times(session, meeting, [WRITTEN_UP]):
         spans.append((entered[0], entered[-1]))
+        spans += [(at, at) for at in list_entry_times(session, meeting, [CORRECTED])]
     changes = (
         change
         for change in list_changes(session, period.id, get_local_date(since))

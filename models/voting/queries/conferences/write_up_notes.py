@@ -32,8 +32,8 @@ class WriteUpNotes:
     """Units were asked about it, and none answered."""
     objections: tuple[tuple[str, Objection], ...] = ()
     """Each objection, after its unit's name."""
-    excused_ids: tuple[int, ...] = ()
-    """The absent units of which it says that they had a reason."""
+    excused: tuple[tuple[int, str], ...] = ()
+    """The absent units that had a reason, each with the head's words for it if she gave any."""
 
 
 def find_write_up_notes(session: Session, meeting: Meeting) -> WriteUpNotes | None:
@@ -53,7 +53,7 @@ def find_write_up_notes(session: Session, meeting: Meeting) -> WriteUpNotes | No
         entered_on,
         corrected_on,
         confirmers=tuple(names[unit_id][0] for unit_id in sent.confirmed),
-        excused_ids=sent.outcome.excused,
+        excused=sent.outcome.excused,
         is_unconfirmed=bool(sent.outcome.needs) and not sent.confirmed,
         objections=tuple((names[x.unit_id][0], x) for x in sent.objections),
     )
