@@ -60,8 +60,9 @@ def draft_handover_minutes(state: HandoverMinutes, t: Translator) -> Official:
         [str(number), to_paper_text(name_item(line.code, line.title, t)), _describe_state(line, t)]
         for number, line in enumerate(state.lines, start=1)
     ]
-    rows += [["", "", ""] for _ in range(EMPTY_ROWS)]
-    paper.table(columns, rows)
+    for _ in range(EMPTY_ROWS):
+        rows.append([str(len(rows) + 1), "", ""])
+    paper.table(columns, rows, may_break=True)
     closing = t(
         "Both parties have checked and confirmed the above. These minutes are made in two copies, "
         "one for each party./."
