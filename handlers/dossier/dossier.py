@@ -48,8 +48,13 @@ def load_dossier(turn: Turn, cluster_id: int, year: int) -> DossierState:
     return _read_dossier(turn, cluster_id, year)
 
 
-def _check_progress(turn: Turn, dossier: DossierState) -> DossierProgress:
-    progress = files.check_dossier(turn, files.load_dossier_year_data(turn, dossier, turn.today))
+def _take_snapshot(turn: Turn, dossier: DossierState) -> files.DossierSnapshot:
+    return files.load_dossier_year_data(turn, dossier, turn.today)
+
+
+def _check_progress(turn: Turn, snapshot: files.DossierSnapshot) -> DossierProgress:
+    dossier = snapshot.dossier
+    progress = files.check_dossier(turn, snapshot)
     doubts = list_doubtful_honours(turn.session, dossier.cluster_id, dossier.year, turn.today)
     return replace(progress, doubtful_honours=doubts)
 
@@ -59,7 +64,7 @@ def show_dossier(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Show the papers, what they lack, and the next step."""
     dossier = _read_dossier(turn, cluster_id, year)
     if dossier.may_run and not dossier.sent_on:
-        return _render_editable_papers(turn, dossier)
+        return _render_editable_papers(turn, _check_progress(turn, _take_snapshot(turn, dossier)))
     handover = _offer_handover(turn, dossier)
     differences = list_differences(turn.session, cluster_id, year) if dossier.sent_on else ()
     return view.render_dossier(dossier, turn.t, handover, differences=differences)
@@ -93,25 +98,30 @@ def _number_count_minutes(turn: Turn, cluster_id: int, year: int) -> None:
 def download_draft(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Send the papers to be signed as one ZIP; recording them as sent is then the next step."""
     dossier = load_dossier(turn, cluster_id, year)
+    earlier = _take_snapshot(turn, dossier) if dossier.unnumbered else None
     # Count minutes are stored with their number, so they get it only when nothing else is missing.
-    if dossier.unnumbered and _is_complete(turn, dossier):
+    if earlier and _is_complete(turn, earlier):
         _number_count_minutes(turn, cluster_id, year)
         dossier = load_dossier(turn, cluster_id, year)
+    act.lock_dossier(turn.session, turn.me, cluster_id, year)
+    snapshot = files.load_dossier_year_data(turn, dossier, turn.today, earlier)
+    file = files.keep_download(turn, snapshot)
+    progress = replace(_check_progress(turn, snapshot), is_downloaded=True)
     # The second tap of a double tap must not record it as sent.
-    return replace(_send_draft(turn, dossier, files.keep_download(turn, dossier)), unasked=True)
+    return replace(_send_draft(turn, progress, file), unasked=True)
 
 
-def _is_complete(turn: Turn, dossier: DossierState) -> bool:
+def _is_complete(turn: Turn, snapshot: files.DossierSnapshot) -> bool:
+    dossier = snapshot.dossier
     return not (
-        offer_next_dossier_task(_check_progress(turn, dossier), turn.t)
+        offer_next_dossier_task(files.outline_dossier(turn, snapshot), turn.t)
         or list_provisional(turn.session, dossier.cluster_id, dossier.year)
     )
 
 
-def _send_draft(turn: Turn, dossier: DossierState, kept: File | None = None) -> Screen:
-    file = kept or files.zip_draft_dossier(turn, dossier)
-    screen = show_editable_papers(turn, dossier.cluster_id, dossier.year).with_files(file)
-    return view.warn_of_unnumbered_minutes(screen, dossier, turn.t)
+def _send_draft(turn: Turn, progress: DossierProgress, file: File) -> Screen:
+    screen = _render_editable_papers(turn, progress).with_files(file)
+    return view.warn_of_unnumbered_minutes(screen, progress.dossier, turn.t)
 
 
 @on.show("dossier.zip", needs="file")
@@ -121,7 +131,9 @@ def send_archive(turn: Turn, cluster_id: int, year: int, number: int = 0) -> Scr
     if not 0 <= number <= len(dossier.editions):
         raise UnknownButton
     if not (number or dossier.sent_on):
-        return _send_draft(turn, dossier)
+        snapshot = _take_snapshot(turn, dossier)
+        draft = files.zip_draft_dossier(turn, snapshot)
+        return _send_draft(turn, _check_progress(turn, snapshot), draft)
     file = files.zip_stored_dossier(turn, dossier, dossier.editions[number - 1])
     return show_dossier(turn, cluster_id, year).with_files(file)
 
@@ -132,7 +144,7 @@ def send_archive(turn: Turn, cluster_id: int, year: int, number: int = 0) -> Scr
 @on.show("dossier.paper")
 def show_paper(turn: Turn, cluster_id: int, year: int, name: PaperKind) -> Screen:
     """Show one paper of the dossier."""
-    progress = _check_progress(turn, load_dossier(turn, cluster_id, year))
+    progress = _check_progress(turn, _take_snapshot(turn, load_dossier(turn, cluster_id, year)))
     screen = view.render_paper(progress, name, turn.t)
     if name in (PaperKind.MINUTES, PaperKind.COUNT) and progress.check(name).gaps:
         for meeting_id in progress.dossier.get_paper(PaperKind.MINUTES).refs:
@@ -144,8 +156,7 @@ def show_paper(turn: Turn, cluster_id: int, year: int, name: PaperKind) -> Scree
 def send_paper_draft(turn: Turn, cluster_id: int, year: int, name: PaperKind) -> Screen:
     """Send the draft of one paper."""
     dossier = load_dossier(turn, cluster_id, year)
-    snapshot = files.load_dossier_year_data(turn, dossier, turn.today)
-    drafts = files.draft_paper(turn, snapshot, dossier.get_paper(name))
+    drafts = files.draft_paper(turn, _take_snapshot(turn, dossier), dossier.get_paper(name))
     return show_paper(turn, cluster_id, year, name).with_files(*drafts)
 
 
@@ -200,7 +211,7 @@ def _read_day(text: str) -> date | None:
 @on.show("honours.sending")
 def confirm_sending(turn: Turn, cluster_id: int, year: int, day: str = "") -> Screen:
     """Warn of what is unfinished, and ask when the dossier went or read a typed day back."""
-    snapshot = files.load_dossier_year_data(turn, load_dossier(turn, cluster_id, year), turn.today)
+    snapshot = _take_snapshot(turn, load_dossier(turn, cluster_id, year))
     left_out = describe_unproposed_units(snapshot.report.proposals, snapshot.report.honours, turn.t)
     warning = to_plain_text(left_out, NAMES_SHOWN // 2)
     progress = files.check_dossier(turn, snapshot)
@@ -221,10 +232,10 @@ def record_sending(turn: Turn, cluster_id: int, year: int, day: str = "") -> Scr
     act.lock_dossier(turn.session, turn.me, cluster_id, year)
     dossier = load_dossier(turn, cluster_id, year)
     went_on = _read_day(day) or turn.today
-    signed = files.find_signed_download(turn, dossier, went_on)
+    unsent = _take_snapshot(turn, dossier)
     count = honours.forward_proposals(turn.session, turn.me, cluster_id, year, went_on, turn.now)
     if count or dossier.sent_on is None:
-        files.issue_dossier(turn, cluster_id, year, went_on, signed)
+        files.issue_dossier(turn, unsent, went_on)
     return show_dossier(turn, cluster_id, year).with_notice(
         turn.t("✅ The dossier is recorded as sent.")
     )
@@ -244,21 +255,23 @@ def undo_sending(turn: Turn, cluster_id: int, year: int) -> Screen:
 
 def show_editable_papers(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Show the papers that can still change: those of the dossier, or of its correction."""
-    return _render_editable_papers(turn, load_dossier(turn, cluster_id, year))
+    snapshot = _take_snapshot(turn, load_dossier(turn, cluster_id, year))
+    return _render_editable_papers(turn, _check_progress(turn, snapshot))
 
 
-def _render_editable_papers(turn: Turn, dossier: DossierState) -> Screen:
-    render = view.render_correction if dossier.sent_on else view.render_draft
+def _render_editable_papers(turn: Turn, progress: DossierProgress) -> Screen:
+    render = view.render_correction if progress.dossier.sent_on else view.render_draft
     # Zalo carries no files, so she has to go to the page anyway.
     refers_to_form = turn.by_zalo and bool(turn.page or turn.local_page)
-    return render(_check_progress(turn, dossier), turn.t, refers_to_form=refers_to_form)
+    return render(progress, turn.t, refers_to_form=refers_to_form)
 
 
 @on.show("dossier.correct")
 def open_correction(turn: Turn, cluster_id: int, year: int, confirming: bool = False) -> Screen:
     """Show the draft of a correction, or ask whether to record it as sent."""
     if confirming and (dossier := load_dossier(turn, cluster_id, year)).sent_on:
-        return view.ask_to_record_correction(_check_progress(turn, dossier), turn.t)
+        progress = _check_progress(turn, _take_snapshot(turn, dossier))
+        return view.ask_to_record_correction(progress, turn.t)
     return show_editable_papers(turn, cluster_id, year)
 
 
@@ -276,9 +289,9 @@ def send_correction(turn: Turn, cluster_id: int, year: int, number: int) -> Scre
     """Record that the correction went today, and store it; pressed twice, once."""
     if not act.note_correction(turn.session, turn.me, cluster_id, year, number, turn.now):
         return show_dossier(turn, cluster_id, year)
-    signed = files.find_signed_download(turn, _read_dossier(turn, cluster_id, year), turn.today)
+    unsent = _take_snapshot(turn, _read_dossier(turn, cluster_id, year))
     honours.forward_proposals(turn.session, turn.me, cluster_id, year, turn.today, turn.now)
-    files.issue_dossier(turn, cluster_id, year, turn.today, signed)
+    files.issue_dossier(turn, unsent, turn.today)
     notice = turn.t("✅ The correction is recorded as sent.")
     return show_dossier(turn, cluster_id, year).with_notice(notice)
 

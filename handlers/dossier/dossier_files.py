@@ -37,7 +37,7 @@ from handlers.voting.conference.meeting_minutes_download import (
 )
 from handlers.voting.papers.count_files import count_remaining_gaps, list_count_files
 from handlers.year import report_names
-from models.dossier.actions.dossier import announce_edition, lock_dossier, note_unfinished
+from models.dossier.actions.dossier import announce_edition, note_unfinished
 from models.dossier.actions.dossier_facts import remember_facts
 from models.dossier.actions.paper_details import note_download, note_sent_numbers
 from models.dossier.queries.changed_decisions import list_changed_honours, list_changed_offices
@@ -106,8 +106,8 @@ class DossierSnapshot:
     """Where the edition that was sent last is no longer true."""
     corrected_names: int = 0
     """How often a name was corrected since the year began."""
-    score_papers: list[File] = field(default_factory=list, init=False, compare=False)
-    """The table's paper, once it has been drafted: it has every unit's every item."""
+    drafts: dict[PaperKind, Sequence[File]] = field(default_factory=dict, init=False, compare=False)
+    """The costly papers that have been drafted from it. They are in the cluster's language."""
 
     def head(self, code: str = "") -> Letterhead:
         """Return the letterhead for a paper of that type, with the number that the head gave."""
@@ -155,15 +155,24 @@ class DossierSnapshot:
         return build_file_name(FILE_STEMS[kind], dossier.cluster_name, str(dossier.year), suffix)
 
 
-def load_dossier_year_data(turn: Turn, dossier: DossierState, dated: date) -> DossierSnapshot:
-    """Read the year. Once a dossier has gone, its members and their names are those of that day."""
+def load_dossier_year_data(
+    turn: Turn, dossier: DossierState, dated: date, earlier: DossierSnapshot | None = None
+) -> DossierSnapshot:
+    """Read the year. Once a dossier has gone, its members and their names are those of that day.
+
+    `earlier` is a snapshot of this turn, after which no score was changed: it lends its ranking.
+    """
     then = replace(turn, now=dossier.sent_at or turn.now)
     report = read_report(turn.session, turn.me, dossier, then.now)
     key = (dossier.cluster_id, dossier.year)
     if dossier.sent_at and not dossier.as_sent:  # a correction knows what became of each vote since
         decided = load_year_honours(turn.session, turn.me, *key, then.today, turn.now)
         report = replace(report, honours=decided.honours)
-    table = find_agreed_table(then, *key, PeriodCode.YEAR_END, group_proposals(report.proposals))
+    proposed = group_proposals(report.proposals)
+    if earlier and group_proposals(earlier.report.proposals) == proposed:
+        table = earlier.table
+    else:
+        table = find_agreed_table(then, *key, PeriodCode.YEAR_END, proposed)
     issuer = load_issuer(turn.session, dossier.cluster_id, turn.today, dossier.year)
     details = read_details(turn.session, report.half, turn.now).drop_sent_numbers()
     differences = list_differences(turn.session, *key) if dossier.sent_on else ()
@@ -186,6 +195,20 @@ def load_dossier_year_data(turn: Turn, dossier: DossierState, dated: date) -> Do
 
 def check_dossier(turn: Turn, snapshot: DossierSnapshot) -> DossierProgress:
     """Draft every paper, without storing or rendering it, to see what is left to do."""
+    checks = tuple(_check_paper(turn, snapshot, paper) for paper in snapshot.dossier.papers)
+    return _build_progress(turn, snapshot, checks)
+
+
+def outline_dossier(turn: Turn, snapshot: DossierSnapshot) -> DossierProgress:
+    """See which work is left to do, without drafting the papers to count their gaps."""
+    papers = snapshot.dossier.papers
+    checks = tuple(PaperCheck(paper, _is_final(snapshot, paper), gaps=None) for paper in papers)
+    return _build_progress(turn, snapshot, checks)
+
+
+def _build_progress(
+    turn: Turn, snapshot: DossierSnapshot, checks: tuple[PaperCheck, ...]
+) -> DossierProgress:
     dossier = snapshot.dossier
     count = snapshot.dossier.get_paper(PaperKind.COUNT)
     period = find_period(turn.session, dossier.cluster_id, dossier.year, PeriodCode.YEAR_END)
@@ -196,7 +219,7 @@ def check_dossier(turn: Turn, snapshot: DossierSnapshot) -> DossierProgress:
     waiting = list_waiting_corrections(turn.session, dossier.cluster_id, dossier.year)
     return DossierProgress(
         dossier=dossier,
-        checks=tuple(_check_paper(turn, snapshot, paper) for paper in dossier.papers),
+        checks=checks,
         details=snapshot.details,
         proposals=len(snapshot.report.proposals),
         stage=period.stage if period else None,
@@ -222,14 +245,18 @@ def _needs_new_vote(snapshot: DossierSnapshot) -> bool:
     return snapshot.table is not None and snapshot.table.approval.needs_vote
 
 
-def _check_paper(turn: Turn, snapshot: DossierSnapshot, paper: DossierPaperState) -> PaperCheck:
+def _is_final(snapshot: DossierSnapshot, paper: DossierPaperState) -> bool:
     if snapshot.dossier.can_omit(paper.kind):
-        return PaperCheck(paper, is_final=True, gaps=0)
+        return True
     if paper.kind in (PaperKind.MINUTES, PaperKind.COUNT):
-        is_final = paper.drafted and not paper.missing
-    else:  # it states the points
-        is_final = paper.drafted and snapshot.table is not None and not _needs_new_vote(snapshot)
-    if paper.sha256 or not is_final:
+        return paper.drafted and not paper.missing
+    # The other papers state the points.
+    return paper.drafted and snapshot.table is not None and not _needs_new_vote(snapshot)
+
+
+def _check_paper(turn: Turn, snapshot: DossierSnapshot, paper: DossierPaperState) -> PaperCheck:
+    is_final = _is_final(snapshot, paper)
+    if paper.sha256 or not is_final or snapshot.dossier.can_omit(paper.kind):
         return PaperCheck(paper, is_final, 0)
     if paper.kind is not PaperKind.COUNT:
         return PaperCheck(
@@ -240,14 +267,14 @@ def _check_paper(turn: Turn, snapshot: DossierSnapshot, paper: DossierPaperState
     return PaperCheck(paper, is_final, None if None in counts and not gaps else gaps)
 
 
-def keep_download(turn: Turn, dossier: DossierState) -> File:
+def keep_download(turn: Turn, snapshot: DossierSnapshot) -> File:
     """Store the papers that the head takes to be signed, and return them as one ZIP.
 
-    While they say the same as those that she took last, she gets those again, with their date.
+    While they say the same as those that she took last, she gets those again, with their date. The
+    caller locks the dossier before it takes the snapshot.
     """
-    lock_dossier(turn.session, turn.me, dossier.cluster_id, dossier.year)
+    dossier = snapshot.dossier
     turn = in_cluster_language(turn, dossier.cluster_id)
-    snapshot = load_dossier_year_data(turn, dossier, turn.today)
     kept = _find_download(turn, snapshot)
     if kept is None or kept.fingerprint != _hash_papers(_draft_like(turn, snapshot, kept)):
         number = len(list_editions(turn.session, dossier.download_subject)) + 1
@@ -274,24 +301,21 @@ def _find_download(turn: Turn, snapshot: DossierSnapshot) -> Edition | None:
     return downloads[-1] if downloads and snapshot.is_downloaded else None
 
 
-def find_signed_download(turn: Turn, dossier: DossierState, went_on: date) -> Edition | None:
-    """Find the last download, unless it followed the sending or the dossier has changed since."""
-    kept = _find_download(turn, load_dossier_year_data(turn, dossier, turn.today))
-    return kept if kept and kept.dated <= went_on else None
+def issue_dossier(turn: Turn, unsent: DossierSnapshot, went_on: date) -> None:
+    """Store the next edition; `unsent` was taken just before its sending was recorded.
 
-
-def issue_dossier(
-    turn: Turn, cluster_id: int, year: int, dated: date, signed: Edition | None
-) -> None:
-    """Store the next edition: the `signed` download, else the papers as they are now.
-
-    Raises ResultProvisional.
+    That is the last download, unless it followed the sending or the dossier has changed since;
+    else the papers as they are now. Raises ResultProvisional.
     """
+    cluster_id = unsent.dossier.cluster_id
+    year = unsent.dossier.year
     require_final_year(turn.session, cluster_id, year)
     turn = in_cluster_language(turn, cluster_id)
-    dated = signed.dated if signed else dated
+    kept = _find_download(turn, unsent)
+    signed = kept if kept and kept.dated <= went_on else None
+    dated = signed.dated if signed else went_on
     dossier = load_dossier_state(turn.session, turn.me, cluster_id, year, turn.now)
-    snapshot = load_dossier_year_data(turn, dossier, dated)
+    snapshot = load_dossier_year_data(turn, dossier, dated, unsent)
     _store_dossier(turn, snapshot, dossier.get_next_edition(dated), signed)
     note_sent_numbers(turn.session, snapshot.details)
     announce_edition(turn.session, cluster_id, year, turn.now)
@@ -328,10 +352,10 @@ def zip_stored_dossier(turn: Turn, dossier: DossierState, edition: Edition) -> F
     return _zip_papers(dossier, edition.number, load_edition(turn, edition))
 
 
-def zip_draft_dossier(turn: Turn, dossier: DossierState) -> File:
+def zip_draft_dossier(turn: Turn, snapshot: DossierSnapshot) -> File:
     """Return what would be sent today as one ZIP."""
-    papers = draft_all_dossier_papers(turn, load_dossier_year_data(turn, dossier, turn.today))
-    return _zip_papers(dossier, len(dossier.editions) + 1, papers)
+    dossier = snapshot.dossier
+    return _zip_papers(dossier, len(dossier.editions) + 1, draft_all_dossier_papers(turn, snapshot))
 
 
 def _zip_papers(dossier: DossierState, number: int, papers: tuple[File, ...]) -> File:
@@ -380,25 +404,29 @@ def draft_paper(turn: Turn, snapshot: DossierSnapshot, paper: DossierPaperState)
     """Return the drafted paper; of count minutes there may be several."""
     if not paper.drafted:
         return ()
-    table = snapshot.table
+    if paper.kind is PaperKind.COUNT:
+        numbered = paper.refs[paper.missing :]
+        return [file for ref in numbered for file in list_count_files(turn, ref, snapshot.at)]
+    if paper.kind in (PaperKind.SUBMISSION, PaperKind.PROPOSALS):
+        return [_draft_proposals(turn, snapshot, paper.kind)]
+    if paper.kind not in snapshot.drafts:
+        snapshot.drafts[paper.kind] = _draft_costly_paper(turn, snapshot, paper)
+    return snapshot.drafts[paper.kind]
+
+
+def _draft_costly_paper(
+    turn: Turn, snapshot: DossierSnapshot, paper: DossierPaperState
+) -> Sequence[File]:
+    """Draft the report, the score table or the minutes, which read whole tables and meetings."""
+    if paper.kind is PaperKind.REPORT:
+        return [_draft_cluster_report(turn, snapshot)]
     then = replace(turn, now=snapshot.at)
-    match paper.kind:
-        case PaperKind.REPORT:
-            return [_draft_cluster_report(turn, snapshot)]
-        case PaperKind.SCORES:
-            if table and not snapshot.score_papers:
-                snapshot.score_papers.append(make_table_file(then, table, snapshot.head()))
-            return tuple(snapshot.score_papers)
-        case PaperKind.MINUTES:
-            minutes, *earlier = (_draft_minutes(then, snapshot, ref) for ref in paper.refs)
-            # Both meetings may be on one day, which is all that their names differ by.
-            named = (replace(x, name=x.name.replace(".docx", "_tru-bi.docx")) for x in earlier)
-            return [*named, minutes]
-        case PaperKind.COUNT:
-            numbered = paper.refs[paper.missing :]
-            return [file for ref in numbered for file in list_count_files(turn, ref, snapshot.at)]
-        case _:
-            return [_draft_proposals(turn, snapshot, paper.kind)]
+    if paper.kind is PaperKind.SCORES:
+        return [make_table_file(then, snapshot.table, snapshot.head())] if snapshot.table else ()
+    minutes, *earlier = (_draft_minutes(then, snapshot, ref) for ref in paper.refs)
+    # Both meetings may be on one day, which is all that their names differ by.
+    named = (replace(x, name=x.name.replace(".docx", "_tru-bi.docx")) for x in earlier)
+    return [*named, minutes]
 
 
 def _draft_minutes(turn: Turn, snapshot: DossierSnapshot, meeting_id: int) -> File:

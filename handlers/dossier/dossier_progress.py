@@ -39,7 +39,7 @@ class PaperCheck:
     is_final: bool
     """What it reports is settled: the table is agreed, the meeting closed, the count numbered."""
     gaps: int | None
-    """Its dotted places; None for a paper that an earlier version stored without counting them."""
+    """Its dotted places; None if they were not counted, as in a paper of an earlier version."""
 
     @property
     def is_ready(self) -> bool:
