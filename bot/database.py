@@ -159,8 +159,15 @@ class Database:
             if isinstance(driver, SavepointConnection):
                 with driver.begin_without_lock():
                     connection.begin()
+            else:
+                connection.execution_options(postgresql_readonly=True).begin()
             with Session(connection) as session:
-                return work(session)
+                result = work(session)
+            if not self.is_sqlite:
+                # A rollback makes psycopg drop the connection's prepared statements. Jobs read
+                # every second, so the server would keep planning each vote's queries anew.
+                connection.commit()
+            return result
 
     async def run[T](self, work: Callable[[Session], T]) -> T:
         """Run `work` in one transaction in a worker thread, so the event loop is not blocked."""

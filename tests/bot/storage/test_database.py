@@ -2,6 +2,7 @@
 
 import asyncio
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta, timezone
 from decimal import Decimal
@@ -50,6 +51,38 @@ def test_returning_commits_and_raising_rolls_back(database):
         database.do(lambda session: write(session, 2))
 
     assert [row.update_id for row in database.do(lambda s: s.exec(select(Inbox)).all())] == [1]
+
+
+def test_a_read_stores_nothing_and_leaves_its_connection_able_to_write(database):
+    def add_update(session):
+        return insert_new(session, Inbox, **update(1))
+
+    if database.is_sqlite:
+        database.read(add_update)
+    else:
+        with pytest.raises(DBAPIError, match="read-only transaction"):
+            database.read(add_update)
+    assert database.read(lambda session: session.get(Inbox, 1)) is None
+
+    database.do(add_update)
+    assert database.read(lambda session: session.get_one(Inbox, 1)).lane == 1
+
+
+def test_a_read_keeps_the_prepared_statements_of_its_connection(postgresql_url):
+    repeated = "SELECT count(*) FROM inbox"
+
+    def repeat_query(session):
+        for _ in range(10):  # psycopg prepares a statement after its fifth run
+            session.execute(text(repeated))
+
+    def list_prepared(session):
+        return session.scalars(text("SELECT statement FROM pg_prepared_statements")).all()
+
+    with closing(Database(postgresql_url)) as database:
+        database.do(repeat_query)
+        database.read(lambda session: session.get(Inbox, 1))
+
+        assert repeated in database.do(list_prepared)
 
 
 def test_a_row_with_a_known_key_is_not_inserted_again(database):
