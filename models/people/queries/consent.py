@@ -554,6 +554,8 @@ def is_waiting(session: Session, request: ConsentRequest, now: datetime) -> bool
 
 
 def _is_time_up(request: ConsentRequest, now: datetime) -> bool:
+    if request.kind.is_retired:
+        return True
     lapses_at = compute_lapse_time(request)
     return lapses_at is not None and now >= lapses_at
 

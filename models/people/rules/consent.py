@@ -34,7 +34,7 @@ class ConsentKind(StrEnum):
     LOWER_RULE = "lower_rule"
     """Let a session decide by a lower quorum or majority than the cluster's own."""
     CRITERIA = "criteria"
-    """This kind and the next four name an action, and are no longer made by a screen."""
+    """This kind and the next four are retired."""
     NOT_AWARDED = "not_awarded"
     TERM = "term"
     PERIOD = "period"
@@ -43,6 +43,17 @@ class ConsentKind(StrEnum):
     """Repeat a request that would change a decided fact."""
     CORRECTION = "correction"
     """Correct or reopen a score table; a `Reopening` holds the change."""
+
+    @property
+    def is_retired(self) -> bool:
+        """Whether only stored rows have this kind. Such a request has lapsed, unless answered."""
+        return self in (
+            ConsentKind.CRITERIA,
+            ConsentKind.NOT_AWARDED,
+            ConsentKind.TERM,
+            ConsentKind.PERIOD,
+            ConsentKind.RANKING,
+        )
 
     @property
     def is_about_vote(self) -> bool:

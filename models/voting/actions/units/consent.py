@@ -18,7 +18,6 @@ from models.scoring.actions.stage_changes import confirm_reopening
 from models.shared.dates import compute_working_day_end, get_local_date
 from models.voting.actions.agenda import appoint_proxy
 from models.voting.actions.corrections.cancelling import cancel_votes, withdraw_honour
-from models.voting.actions.corrections.named_requests import make_named_change
 from models.voting.actions.corrections.table_corrections import confirm_correction
 from models.voting.actions.units.membership import change_units
 from models.voting.actions.units.trial_reset import restart_cluster
@@ -91,5 +90,3 @@ def _change_decision(
         case ConsentKind.CORRECTION:
             until = compute_working_day_end(now, ANSWER_DAYS)
             confirm_reopening(session, confirmer, details["period"], until, now)
-        case _:
-            make_named_change(session, asker, request, now)
