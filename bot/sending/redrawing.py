@@ -11,9 +11,9 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.intents.conversation_keys import ASIDE, CONVERSATION_KEYS
+from handlers.routing_tables import on
 from handlers.toolkit.route import get_route_name, is_ballot_route, is_home
 from handlers.toolkit.screen import Button, Screen
-from handlers.voting.chair_screen.back_to_chair import RETURN_KEYS
 from handlers.voting.conference.chair_routes import is_chair_route
 from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Card
@@ -37,7 +37,7 @@ def is_dialog(screen: Screen) -> bool:
     layout = screen.layout
     if layout is None or layout.question or layout.kind != "card":
         return True
-    holds_input = bool(screen.kept.keys() - {*RETURN_KEYS, ASIDE})
+    holds_input = bool(screen.kept.keys() - {*on.WAYS_BACK, ASIDE})
     # Home itself has its cluster's topic, so here another screen has borrowed its route.
     has_no_address = not screen.route or is_home(screen.route)
     return screen.is_dialog or holds_input or has_no_address or bool(screen.asks or screen.fills)

@@ -11,9 +11,9 @@ from handlers.intents.conversation_keys import CONVERSATION_KEYS, Conversation
 from handlers.intents.current_screen import TypingPlace
 from handlers.routing_tables import on
 from handlers.sheet_messages.message import SentFile, ShownScreen
+from handlers.toolkit.errands import strip_return_route
 from handlers.toolkit.route import get_route_name
 from handlers.toolkit.turn import Turn
-from handlers.voting.chair_screen.back_to_chair import strip_return_route
 from models.shared.messaging_tables import Card
 from models.shared.stored_screen import StoredScreen
 

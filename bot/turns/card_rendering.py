@@ -11,6 +11,7 @@ from handlers.home.concerned_seat import name_concerned_seat
 from handlers.intents.conversation_keys import hide_conversation
 from handlers.intents.fields.unconfirmed_text import keep_conversation
 from handlers.routing_tables import on
+from handlers.toolkit.errands import strip_return_route
 from handlers.toolkit.route import get_route_name, unpack
 from handlers.toolkit.screen import Screen
 from handlers.toolkit.turn import Turn
@@ -20,7 +21,7 @@ from handlers.voting.casting.ballot_routes import (
     is_result_screen,
     picks_choice,
 )
-from handlers.voting.chair_screen.back_to_chair import keep_way_back, strip_return_route
+from handlers.voting.chair_screen.back_to_chair import keep_way_back
 from models.shared.messaging_tables import Card
 from models.shared.refusals import Refusal
 

@@ -25,8 +25,8 @@ from handlers.home.concerned_seat import select_seat_of_sheet
 from handlers.home.typed_codes import is_meant_as_code
 from handlers.intents.conversation import interpret_text
 from handlers.intents.current_screen import Reply, TypingPlace
+from handlers.intents.opened_screens import explain_unchanged_screen
 from handlers.intents.readers.voting.unchanged_screens import (
-    explain_unchanged_screen,
     explain_unread_text,
 )
 from handlers.intents.slash_commands import serve_command_as_request

@@ -21,10 +21,11 @@ from bot.turns.reading import is_pasted_table
 from handlers.home.draft_kinds import identify_draft
 from handlers.intents.fields.unconfirmed_text import keep_conversation
 from handlers.routing_tables import on
+from handlers.toolkit.errands import strip_return_route
 from handlers.toolkit.route import get_route_name, is_home, unpack
 from handlers.toolkit.screen import Screen
 from handlers.toolkit.turn import Turn
-from handlers.voting.chair_screen.back_to_chair import keep_way_back, strip_return_route
+from handlers.voting.chair_screen.back_to_chair import keep_way_back
 from models.shared.messaging_tables import Card
 from models.shared.refusals import UnknownButton
 

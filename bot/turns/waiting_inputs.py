@@ -20,7 +20,6 @@ from handlers.toolkit.route import get_route_name, is_home, unpack
 from handlers.toolkit.screen import Screen
 from handlers.toolkit.turn import Turn
 from handlers.toolkit.unsaved_input import FILE_PART, UnsavedInput, Work, describe_text
-from handlers.voting.chair_screen.back_to_chair import RETURN_KEYS
 from models.shared.messaging_tables import Card
 from models.shared.refusals import Refusal
 
@@ -82,7 +81,7 @@ class WaitingInput:
         """Say whether a screen leads to this input's route with newer input of the same kind."""
         if all(link.to != self.route or link.role == "notice" for link in screen.buttons):
             return False
-        shared_keys = (self.kept.keys() & screen.kept.keys()) - RETURN_KEYS
+        shared_keys = (self.kept.keys() & screen.kept.keys()) - on.WAYS_BACK.keys()
         return any(self.kept[key] != screen.kept[key] for key in shared_keys)
 
     def store(self) -> dict[str, Any]:

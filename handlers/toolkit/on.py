@@ -25,6 +25,8 @@ from handlers.toolkit.turn import Turn
 from handlers.toolkit.unsaved_input import Describer, UnsavedInput, Work
 
 FollowUp = Callable[[Turn, Mapping[str, Any], Sequence[tuple[str, str]]], Screen | None]
+Sequel = Callable[[Turn, str, Screen], Screen]
+"""Takes a served route and its handler's screen, and returns the screen that is shown."""
 Need = Literal["file", "grid", "pin", "token", "personal data"]
 """What a route handles that Zalo cannot carry, or must not."""
 ErrandOrigin = Literal["chair", "vote"]
@@ -54,6 +56,7 @@ Joining = Literal["seat", "login"]
 H = TypeVar("H", bound=Callable[Concatenate[Turn, ...], Screen])
 W = TypeVar("W", bound=LetterWriter)
 F = TypeVar("F", bound=FollowUp)
+S = TypeVar("S", bound=Sequel)
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,6 +75,8 @@ class Traits:
     """It is a button of a group's status card. No other may be pressed there."""
     returns_to: ErrandOrigin | None = None
     """It finishes a side task. A user who came from that screen is taken back to it."""
+    sequel: Sequel | None = None
+    """Goes on from its screen, for a feature that the route's own may not import."""
 
     # Of a screen
     holds: Callable[[Turn], UnsavedInput | None] | None = None
@@ -80,6 +85,9 @@ class Traits:
     about: frozenset[ScreenSubject] = frozenset()
     overview: bool = False
     """It shows how things stand. It asks nothing, even if its main button is an act."""
+    is_step: bool = False
+    """Its main button moves a vote or a meeting on. Whoever only types words of that button is
+    told that nothing was done."""
     takes_reply: LetterReply | None = None
     has_papers: bool = False
     """Its subject has papers of its own, such as a signed page. A file that is sent to it unasked
@@ -131,6 +139,7 @@ TRAITS: dict[str, Traits] = {}
 LETTERS = LetterTable()
 GROUP_LETTERS = LetterTable()
 FOLLOW_UPS: dict[str, FollowUp] = {}
+WAYS_BACK: dict[str, Sequel] = {}
 LETTER_TRAITS: dict[str, LetterTraits] = {}
 _NO_TRAITS = Traits()
 
@@ -148,6 +157,7 @@ def show(
     word: Word | None = None,
     about: Collection[ScreenSubject] = (),
     overview: bool = False,
+    is_step: bool = False,
     takes_reply: LetterReply | None = None,
     has_papers: bool = False,
     in_group: bool = False,
@@ -161,6 +171,7 @@ def show(
         word=word,
         about=frozenset(about),
         overview=overview,
+        is_step=is_step,
         takes_reply=takes_reply,
         has_papers=has_papers,
         in_group=in_group,
@@ -254,6 +265,21 @@ def group_letter(*kinds: str) -> Callable[[W], W]:
 def follow_up(*kinds: str) -> Callable[[F], F]:
     """Render the new text of a sent message once a task that it mentions is done."""
     return _register(FOLLOW_UPS, kinds)
+
+
+def sequel(*names: str) -> Callable[[S], S]:
+    """Declare the `sequel` of another feature's routes."""
+
+    def decorate(function: S) -> S:
+        _declare_traits(names, sequel=function)
+        return function
+
+    return decorate
+
+
+def way_back(key: str) -> Callable[[S], S]:
+    """Complete every reply while the card keeps, under `key`, where an errand began."""
+    return _register(WAYS_BACK, [key])
 
 
 def get_traits(route: str) -> Traits:

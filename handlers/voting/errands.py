@@ -9,9 +9,11 @@ from handlers.toolkit.screen import Screen
 from handlers.toolkit.turn import Turn
 from handlers.voting.casting.ballot import show_ballot
 from handlers.voting.chair_screen.back_to_chair import (
+    RETURN_KEY,
     VOTE_KEY,
     get_meeting_to_return_to,
     keep_way_back,
+    keep_way_to_vote,
     show_kept_route,
 )
 from handlers.voting.chair_screen.chair_view import (
@@ -25,26 +27,27 @@ from models.voting.queries.conferences.vote_auto_open import find_vote_to_follow
 from models.voting.rules.conference import StepKind
 
 
-def return_from_errand(turn: Turn, request: str, screen: Screen) -> Screen:
-    """Show where an errand began if this request has ended it; else `screen`, with a way back."""
-    has_files_left = screen.route.startswith("batch.")
-    returns_to_vote = on.get_traits(request).returns_to == "vote"
-    if VOTE_KEY in turn.kept and returns_to_vote and not has_files_left:
-        screen = _show_waiting_vote(turn, screen)
-    # Zalo asks the meeting's next question after every answer.
-    if get_route_name(request) == "rollcall.here" and not turn.by_zalo:
-        screen = _show_awaited_ballot(turn, request, screen)
-    return return_to_chair_screen(turn, request, screen)
-
-
-def _show_awaited_ballot(turn: Turn, check_in: str, receipt: Screen) -> Screen:
+@on.sequel("rollcall.here")
+def show_awaited_ballot(turn: Turn, check_in: str, receipt: Screen) -> Screen:
     """Put the ballot that awaits a unit below the receipt of its arrival, if there is one."""
+    if turn.by_zalo:  # which asks the meeting's next question after every answer
+        return receipt
+
     unit_id = int(unpack(check_in)[1][1])
     if motion_id := find_vote_to_follow(turn.session, turn.me, turn.now):
         with suppress(Refusal):  # the arrival stands, even if she cannot cast that vote
             ballot = show_ballot(replace(turn, kept={}), motion_id, unit_id)
             return ballot.with_notice(receipt.notice)
     return receipt
+
+
+@on.way_back(VOTE_KEY)
+def return_to_waiting_vote(turn: Turn, request: str, screen: Screen) -> Screen:
+    """Return to the waiting vote if this request ended an errand from it; else link to it."""
+    has_files_left = screen.route.startswith("batch.")
+    if on.get_traits(request).returns_to == "vote" and not has_files_left:
+        screen = _show_waiting_vote(turn, screen)
+    return keep_way_to_vote(turn, screen)
 
 
 def _show_waiting_vote(turn: Turn, receipt: Screen) -> Screen:
@@ -54,6 +57,7 @@ def _show_waiting_vote(turn: Turn, receipt: Screen) -> Screen:
     return replace(vote, rows=(*beside_notice, *vote.rows)).with_notice(receipt.notice)
 
 
+@on.way_back(RETURN_KEY)
 def return_to_chair_screen(turn: Turn, request: str, screen: Screen) -> Screen:
     """Return to the chair's screen if this request ended an errand from it; else link to it."""
     meeting_id = get_meeting_to_return_to(turn)

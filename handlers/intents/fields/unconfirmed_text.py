@@ -27,11 +27,11 @@ from handlers.intents.fields import unconfirmed_text_view as view
 from handlers.intents.fields.read_back import keep_guess
 from handlers.toolkit import on
 from handlers.toolkit.arguments import with_args
+from handlers.toolkit.errands import strip_return_route
 from handlers.toolkit.field_kinds import ForOthers, Kind, OwnDraft, OwnValue
 from handlers.toolkit.route import get_route_name, unpack
 from handlers.toolkit.screen import NO_WORDS, Screen
 from handlers.toolkit.turn import Turn
-from handlers.voting.chair_screen.back_to_chair import strip_return_route
 from models.scoring.access import forget_sheets
 from models.shared.refusals import Refusal, StaleCard
 from models.shared.savepoint import open_savepoint

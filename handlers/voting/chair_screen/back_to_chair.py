@@ -1,7 +1,6 @@
 """Lead back to the chair's screen, or to her waiting vote, from whatever was opened from it.
 
-The card remembers the way back, so that the screens on the way need not know who opened them. It
-keeps a meeting until the person goes home or the day ends.
+The card keeps a meeting until the person goes home or the day ends.
 """
 
 from dataclasses import replace
@@ -14,8 +13,6 @@ from models.meetings.tables import Meeting
 
 RETURN_KEY = "chair"
 VOTE_KEY = "waiting_vote"
-RETURN_KEYS = frozenset({RETURN_KEY, VOTE_KEY})
-"""What a card keeps only to find its way back."""
 _ON_THE_WAY_TO_VOTE = ("proxy.", "batch.", "timer.")
 
 
@@ -44,18 +41,9 @@ def show_kept_route(turn: Turn, route: str) -> Screen:
     return ROUTES[name](replace(turn, args=args))
 
 
-def strip_return_route(turn: Turn) -> Turn:
-    """Return the turn as a handler sees it, with only what handlers have kept."""
-    if RETURN_KEYS.isdisjoint(turn.kept):
-        return turn
-    return replace(
-        turn, kept={key: value for key, value in turn.kept.items() if key not in RETURN_KEYS}
-    )
-
-
 def keep_way_back(turn: Turn, screen: Screen) -> Screen:
     """Lead back to the waiting vote or the running meeting from which the card came."""
-    screen = _keep_way_to_vote(turn, screen)
+    screen = keep_way_to_vote(turn, screen)
     meeting_id = get_meeting_to_return_to(turn)
     if not meeting_id or RETURN_KEY in screen.kept or screen.route.startswith("home."):
         return screen
@@ -75,7 +63,7 @@ def keep_way_back(turn: Turn, screen: Screen) -> Screen:
     return set_meeting_to_return_to(turn, screen, meeting_id)
 
 
-def _keep_way_to_vote(turn: Turn, screen: Screen) -> Screen:
+def keep_way_to_vote(turn: Turn, screen: Screen) -> Screen:
     """Have a screen of an errand lead back to the waiting vote, instead of the progress board."""
     if VOTE_KEY not in turn.kept or not screen.route.startswith(_ON_THE_WAY_TO_VOTE):
         return screen

@@ -126,7 +126,7 @@ def show_chair_screen(turn: Turn, meeting_id: int, receipt: Markup = NO_WORDS) -
     return replace(screen, unasked=True, below=not turn.by_page)
 
 
-@on.show("chair.show", about={"room"}, has_papers=True)
+@on.show("chair.show", about={"room"}, is_step=True, has_papers=True)
 def show_step(turn: Turn, meeting_id: int, kind: str = "") -> Screen:
     """Show the current step, or look at another."""
     return render_conference_step(load_meeting_step(turn, meeting_id, kind))

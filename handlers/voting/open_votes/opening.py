@@ -427,7 +427,7 @@ def _load_board(turn: Turn, motion_id: int) -> VoteBoard:
     return load_vote_board(turn.session, turn.me, motion_id, turn.now)
 
 
-@on.show("voting.show")
+@on.show("voting.show", is_step=True)
 def show_turnout(turn: Turn, motion_id: int) -> Screen:
     """Show who has voted and who has not; once the vote has ended, its result."""
     return show_vote(turn, motion_id)
