@@ -4,7 +4,7 @@ from collections.abc import Callable
 from datetime import datetime
 from enum import StrEnum
 from functools import partial, wraps
-from inspect import signature
+from inspect import Parameter, signature
 from types import NoneType
 from typing import Annotated, Any, Concatenate, get_args
 
@@ -32,9 +32,14 @@ def with_args[Result](
 
     A parameter is an `int`, `str`, `datetime`, `bool` (sent as 0 or 1), `PageNumber` or `StrEnum`,
     and may default to None. `*rest` takes what remains; keyword-only parameters are left alone.
+    The first may also be a named tuple of such values, which takes an argument for each field.
     A malformed argument, or a missing one without a default, raises UnknownButton.
     """
-    parameters = list(signature(handler, eval_str=True).parameters.values())[1:]
+    own = signature(handler, eval_str=True)
+    turn_parameter, *parameters = own.parameters.values()
+    record = parameters[0].annotation if parameters else None
+    if fields := _list_fields(record):
+        parameters[:1] = fields
     named = [x for x in parameters if x.kind is x.POSITIONAL_OR_KEYWORD]
     names = [x.name for x in named]
     readers = [_choose_reader(x.annotation) for x in named]
@@ -48,9 +53,20 @@ def with_args[Result](
         values = [read(turn, position) for position, read in enumerate(given)]
         by_name = dict(zip(names, values, strict=False))
         turn = follow_subject(turn, by_name.items())
+        if record and fields:
+            values[: len(fields)] = [record(*values[: len(fields)])]
         return handler(turn, *values)
 
+    if fields:  # whoever inspects a route asks about its payload
+        vars(call)["__signature__"] = own.replace(parameters=[turn_parameter, *parameters])
     return call
+
+
+def _list_fields(annotation: Any) -> list[Parameter]:
+    """List the fields of a named tuple as parameters; none for any other type."""
+    if not hasattr(annotation, "_fields"):
+        return []
+    return list(signature(annotation, eval_str=True).parameters.values())
 
 
 def _choose_reader(annotation: Any) -> _Reader:

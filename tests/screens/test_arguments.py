@@ -1,4 +1,6 @@
 from datetime import UTC, datetime
+from inspect import signature
+from typing import NamedTuple
 
 import pytest
 
@@ -20,6 +22,16 @@ def echo_list(turn, stage: Stage, unit_id: int | None = None, page: PageNumber =
     return stage, unit_id, page, ids
 
 
+class Step(NamedTuple):
+    period_id: int
+    stage: Stage
+
+
+@with_args
+def echo_step(turn, step: Step, code: str):
+    return step, code
+
+
 def press(payload, handler=echo):
     return handler(Turn(None, NOON, None, None, "bot", 1, args=tuple(payload.split(":"))))
 
@@ -33,6 +45,15 @@ def test_arguments_arrive_with_their_types_and_defaults():
 def test_missing_and_malformed_arguments_are_refused(payload):
     with pytest.raises(UnknownButton):
         press(payload)
+
+
+def test_a_named_tuple_takes_an_argument_for_each_field():
+    step, code = press("7:scoring:I.1", echo_step)
+
+    assert (step.period_id, step.stage, code) == (7, Stage.SCORING, "I.1")
+    assert list(signature(echo_step).parameters) == ["turn", "period_id", "stage", "code"]
+    with pytest.raises(UnknownButton):
+        press("7", echo_step)
 
 
 def test_choices_pages_and_remaining_arguments():
