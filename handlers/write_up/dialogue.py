@@ -24,7 +24,6 @@ from handlers.write_up.read_back import render_read_back
 from handlers.write_up.vote_answers import reopen_matter
 from handlers.write_up.vote_readers import read_way, tells_of_decision
 from models.meetings.queries.past_meeting import Occasion
-from models.meetings.tables import MeetingKind
 from models.shared.name_parsing import has_title_in_name
 from models.shared.refusals import Refusal, UnknownButton
 from models.shared.text import fold_text
@@ -52,7 +51,7 @@ def _show_other_screen(past: PastMeeting) -> Screen | None:
     sent = past.sent
     is_closed = past.stored is not None and past.stored.closed_at is not None
     if not is_correctable(turn.session, sent) if sent else is_closed:
-        return show_write_up(turn, *past.occasion)
+        return show_write_up(turn, past.occasion)
     if past.review is None or (sent and sent.applied):
         return None
     return _show_obstacle(past, past.review)
@@ -95,53 +94,32 @@ def _take_answer(past: PastMeeting, question: Question, text: str) -> Screen:
 
 
 @on.show("writeup.show", has_papers=True)
-def open_write_up(
-    turn: Turn, cluster_id: int, kind: MeetingKind, year: int, meeting_id: int
-) -> Screen:
+def open_write_up(turn: Turn, occasion: Occasion) -> Screen:
     """Begin a write-up, go on with the unsent one, or read the sent one back to correct it."""
-    past = load_past_meeting(turn, Occasion(cluster_id, kind, year, meeting_id))
+    past = load_past_meeting(turn, occasion)
     screen = _go_on(past)
     is_first = KEY in screen.kept and turn.kept.get("occasion") != screen.kept["occasion"]
     return introduce(past, screen) if is_first and past.sent is None else screen
 
 
 @on.show("writeup.ask")
-def show_question(
-    turn: Turn,
-    cluster_id: int,
-    kind: MeetingKind,
-    year: int,
-    meeting_id: int,
-    topic: Topic,
-    subject: str,
-) -> Screen:
+def show_question(turn: Turn, occasion: Occasion, topic: Topic, subject: str) -> Screen:
     """Show one question."""
-    past = load_past_meeting(turn, Occasion(cluster_id, kind, year, meeting_id))
+    past = load_past_meeting(turn, occasion)
     return _ask(past, Question(topic, subject))
 
 
 @on.act("writeup.pick", light=True, typable=True)
-def take_choice(
-    turn: Turn,
-    cluster_id: int,
-    kind: MeetingKind,
-    year: int,
-    meeting_id: int,
-    topic: Topic,
-    subject: str,
-    choice: str,
-) -> Screen:
+def take_choice(turn: Turn, occasion: Occasion, topic: Topic, subject: str, choice: str) -> Screen:
     """Put a button's answer into the draft."""
-    past = load_past_meeting(turn, Occasion(cluster_id, kind, year, meeting_id))
+    past = load_past_meeting(turn, occasion)
     return _go_on(answers.apply_choice(past, Question(topic, subject), choice))
 
 
 # -- typed answers --------------------------------------------------------------------------------
 
 
-def _doubt_answer(
-    turn: Turn, _cluster_id: int, _kind: MeetingKind, _year: int, _meeting_id: int, topic: Topic
-) -> Markup:
+def _doubt_answer(turn: Turn, _occasion: Occasion, topic: Topic) -> Markup:
     """Ask whether a text is the answer, at the questions that would take any text."""
     if topic is Topic.PLACE and not _is_answer_on_venue(turn.text):
         return turn.t("Is this the venue?")
@@ -165,22 +143,14 @@ def _is_answer_on_agreement(text: str) -> bool:
     return "\n" in text.strip() or readers.read_whether_signed(text) is not None
 
 
-def _is_answer(
-    turn: Turn,
-    cluster_id: int,
-    kind: MeetingKind,
-    year: int,
-    meeting_id: int,
-    topic: Topic,
-    subject: str,
-) -> bool:
+def _is_answer(turn: Turn, occasion: Occasion, topic: Topic, subject: str) -> bool:
     """Say whether a text is meant as the answer, so that it is not taken for a request.
 
     What she says of votes or points is about the past meeting, even if it cannot be read.
     """
     if topic is Topic.PLACE and readers.tells_more_than_venue(turn.text):
         return True
-    if _doubt_answer(turn, cluster_id, kind, year, meeting_id, topic):
+    if _doubt_answer(turn, occasion, topic):
         return tells_of_decision(turn.text, counts_approval=False)  # “đồng ý” may end the doubt
     names_chair = topic is Topic.CHAIR and has_title_in_name(turn.text)
     names_way = topic in (Topic.RANKING, Topic.WAY) and read_way(turn.text)
@@ -188,7 +158,7 @@ def _is_answer(
         return True
     question = Question(topic, subject)
     try:
-        past = load_past_meeting(turn, Occasion(cluster_id, kind, year, meeting_id))
+        past = load_past_meeting(turn, occasion)
         if tells_of_decision(turn.text, counts_approval=True):
             return not _is_label(turn.text, _ask(past, question))
         answers.apply_text(past, question, turn.text)
@@ -207,37 +177,25 @@ _ANSWER = OwnDraft(is_stored=True, doubt=_doubt_answer, claims=_is_answer)
 
 @on.text("writeup.answer", kind=_ANSWER)
 @on.text("writeup.contents", kind=replace(_ANSWER, is_content=True))
-def take_text(
-    turn: Turn,
-    cluster_id: int,
-    kind: MeetingKind,
-    year: int,
-    meeting_id: int,
-    topic: Topic,
-    subject: str,
-) -> Screen:
+def take_text(turn: Turn, occasion: Occasion, topic: Topic, subject: str) -> Screen:
     """Put a typed answer into the draft."""
-    past = load_past_meeting(turn, Occasion(cluster_id, kind, year, meeting_id))
+    past = load_past_meeting(turn, occasion)
     return _take_answer(past, Question(topic, subject), turn.text)
 
 
 @on.file("writeup.page")
-def take_signed_page(
-    turn: Turn, cluster_id: int, kind: MeetingKind, year: int, meeting_id: int
-) -> Screen:
+def take_signed_page(turn: Turn, occasion: Occasion) -> Screen:
     """Put the photo of the signed agreement into the draft."""
-    past = load_past_meeting(turn, Occasion(cluster_id, kind, year, meeting_id))
+    past = load_past_meeting(turn, occasion)
     upload = turn.require_upload()
     past = past.amend(page=SignedPage(upload.sha256, upload.name))
     return _go_on(past.note(is_signing_left=False))
 
 
 @on.form("writeup.filled")
-def take_old_form(
-    turn: Turn, cluster_id: int, kind: MeetingKind, year: int, meeting_id: int
-) -> Screen:
+def take_old_form(turn: Turn, occasion: Occasion) -> Screen:
     """Put the form of version 0.10.0 into the draft, and ask the rest."""
-    past = load_past_meeting(turn, Occasion(cluster_id, kind, year, meeting_id))
+    past = load_past_meeting(turn, occasion)
     return _show_other_screen(past) or _go_on(fill_old_form(past, turn.filled))
 
 
@@ -259,17 +217,9 @@ def _open_line(past: PastMeeting, line: Question) -> tuple[PastMeeting, Question
 
 
 @on.act("writeup.again", light=True)
-def ask_line_again(
-    turn: Turn,
-    cluster_id: int,
-    kind: MeetingKind,
-    year: int,
-    meeting_id: int,
-    topic: Topic,
-    subject: str,
-) -> Screen:
+def ask_line_again(turn: Turn, occasion: Occasion, topic: Topic, subject: str) -> Screen:
     """Ask a line of the read-back again. Its answer stays until she gives another."""
-    past = load_past_meeting(turn, Occasion(cluster_id, kind, year, meeting_id))
+    past = load_past_meeting(turn, occasion)
     return _ask(*_open_line(past, Question(topic, subject)))
 
 
@@ -290,11 +240,9 @@ def _names_line(turn: Turn) -> bool:
 
 
 @on.text("writeup.line", kind=OwnDraft(is_stored=True, claims=_names_line))
-def correct_line(
-    turn: Turn, cluster_id: int, kind: MeetingKind, year: int, meeting_id: int
-) -> Screen:
+def correct_line(turn: Turn, occasion: Occasion) -> Screen:
     """Take “8 Thanh tra” as the answer to a line of the read-back; ask it for a number alone."""
-    past = load_past_meeting(turn, Occasion(cluster_id, kind, year, meeting_id))
+    past = load_past_meeting(turn, occasion)
     number, text = readers.split_off_line_number(turn.text) or (0, "")
     line = list_lines(past).get(number)
     if line is None:
@@ -305,11 +253,9 @@ def correct_line(
 
 
 @on.act("writeup.record", word=Word.RECORD)
-def send_draft(
-    turn: Turn, cluster_id: int, kind: MeetingKind, year: int, meeting_id: int, stamp: str
-) -> Screen:
+def send_draft(turn: Turn, occasion: Occasion, stamp: str) -> Screen:
     """Send the write-up to the units, if it comes out as it was read back."""
-    past = load_past_meeting(turn, Occasion(cluster_id, kind, year, meeting_id))
+    past = load_past_meeting(turn, occasion)
     if _show_other_screen(past) or find_next_question(past):
         return _go_on(past)
     try:
@@ -319,4 +265,4 @@ def send_draft(
     receipt = turn.t("✅ The meeting has been recorded.")
     if sent.state is WriteUpState.WAITING:
         receipt = turn.t("✅ The write-up has been sent to the units.")
-    return show_write_up(turn, *sent.occasion).with_notice(receipt)
+    return show_write_up(turn, sent.occasion).with_notice(receipt)

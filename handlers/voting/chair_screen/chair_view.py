@@ -177,7 +177,7 @@ def render_conference_step(context: StepContext) -> Screen:
     t = context.turn.t
     occasion = identify_occasion(conference.meeting)
     if not conference.meeting.closed_at and find_write_up(context.turn.session, occasion):
-        return show_write_up(context.turn, *occasion)
+        return show_write_up(context.turn, occasion)
     ended = list_just_ended(context)
     panel = _render_panel(context, ended)
     if step is not conference.current:

@@ -24,7 +24,7 @@ from models.meetings.queries.past_meeting import (
     identify_occasion,
     may_write_up,
 )
-from models.meetings.tables import Meeting, MeetingKind
+from models.meetings.tables import Meeting
 from models.people.access import Right, get_seat, load_row
 from models.record.queries import ChainHead, find_chain_head, read_checkpoint
 from models.shared.refusals import UnknownButton
@@ -74,12 +74,9 @@ def _finish_screen(turn: Turn, screen: Screen, occasion: Occasion) -> Screen:
 
 
 @on.show("writeup.sent")
-def show_write_up(
-    turn: Turn, cluster_id: int, kind: MeetingKind, year: int, meeting_id: int
-) -> Screen:
+def show_write_up(turn: Turn, occasion: Occasion) -> Screen:
     """Show the head how her write-up stands, and anybody else what it says."""
-    get_seat(turn.me, cluster_id)
-    occasion = Occasion(cluster_id, kind, year, meeting_id)
+    get_seat(turn.me, occasion.cluster_id)
     if sent := find_write_up(turn.session, occasion):
         render = view.render_state if _is_writer(turn, sent) else view.render_notice
         screen = render(turn, sent, _find_checkpoint(turn, sent))
@@ -100,7 +97,7 @@ def confirm_version(turn: Turn, version_id: int) -> Screen:
     try:
         confirm_write_up(make_recorder(turn, occasion), version_id)
     except (WriteUpReplaced, NothingToConfirm, CorrectionTooLate) as refusal:  # nothing is written
-        screen = replace(show_write_up(turn, *occasion), unasked=True)
+        screen = replace(show_write_up(turn, occasion), unasked=True)
         return screen.with_notice(refusal.describe(turn.t))
 
     sent = _load_version(turn, version_id)
@@ -114,7 +111,7 @@ def ask_objection(turn: Turn, version_id: int) -> Screen:
     """Ask what is wrong in a version; show its successor if it has been replaced."""
     sent = _load_version(turn, version_id)
     if sent.state is WriteUpState.REPLACED:
-        return show_write_up(turn, *sent.occasion).with_notice(WriteUpReplaced().describe(turn.t))
+        return show_write_up(turn, sent.occasion).with_notice(WriteUpReplaced().describe(turn.t))
     return view.ask_objection(sent, turn.t)
 
 
@@ -141,7 +138,7 @@ def send_objection(turn: Turn, version_id: int) -> Screen:
     occasion = _load_version(turn, version_id).occasion
     why = turn.kept_text(view.OBJECTION)
     if not why:  # a second press
-        return show_write_up(turn, *occasion)
+        return show_write_up(turn, occasion)
     object_to_write_up(turn.session, turn.me, version_id, why, turn.now)
     receipt = view.render_receipt(turn, _load_version(turn, version_id), None)
     screen = replace(_finish_screen(turn, receipt, occasion), is_dialog=True)
@@ -195,7 +192,7 @@ def write_news(turn: Turn, params: Params) -> Screen | None:
 def show_meeting(turn: Turn, meeting_id: int) -> Screen:
     """Answer a button of release 0.10.0 with the meeting as it stands."""
     meeting = load_meeting(turn.session, turn.me, meeting_id)
-    return show_write_up(turn, *identify_occasion(meeting))
+    return show_write_up(turn, identify_occasion(meeting))
 
 
 @on.act("writeup.confirm", idempotent=True, coded=True)
