@@ -18,7 +18,7 @@ from bot.key_places.moving import (
 from bot.system.refusals import KeyMissing, KeyOfOriginal, KeyOfOtherUser
 from bot.system.tool_folders import path_exists
 from models.shared.refusals import Refusal
-from models.voting.queries.interruptions import NEEDS_KEY
+from models.voting.queries.running.interruptions import NEEDS_KEY
 from models.voting.tables import Motion
 
 

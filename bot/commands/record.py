@@ -40,7 +40,7 @@ def record_export(
         from handlers.record.record import read_verifier_source, serialize_export
         from handlers.record.record_view import VERIFIER, name_export
         from models.record.rules import SHORT
-        from models.voting.queries.record import export_record
+        from models.voting.queries.outcome.record import export_record
 
         with open_database_for_reading() as database:
             content = database.read(

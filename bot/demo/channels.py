@@ -39,7 +39,7 @@ from models.people.queries.members import list_office_people
 from models.people.tables import AddressKind
 from models.shared.dates import get_local_date
 from models.voting.actions.conferences.hall_codes import make_code
-from models.voting.queries.agenda import find_running_meeting
+from models.voting.queries.preparing.agenda import find_running_meeting
 
 if TYPE_CHECKING:
     from bot.sending.channel import Notifier

@@ -20,7 +20,7 @@ from models.people.access import load_person_as_actor
 from models.shared.dates import get_local_date
 from models.shared.issued_papers import list_unrendered
 from models.shared.refusals import Refusal
-from models.voting.queries.unstored_papers import Unstored, list_expired, list_unstored
+from models.voting.queries.outcome.unstored_papers import Unstored, list_expired, list_unstored
 
 RETRY_AFTER = timedelta(minutes=10)
 AT_ONCE = 5

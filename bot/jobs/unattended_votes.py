@@ -18,7 +18,10 @@ from models.voting.actions.counting import close_agreed_count
 from models.voting.actions.witnessing import settle_unattended_results
 from models.voting.actions.write_up.answering import settle_write_up
 from models.voting.queries.conferences.conference import list_due_elections
-from models.voting.queries.unattended import list_unattended_counts, list_unattended_sessions
+from models.voting.queries.running.unattended import (
+    list_unattended_counts,
+    list_unattended_sessions,
+)
 from models.voting.queries.write_up import get_occasion, list_due_versions, load_sender
 from models.voting.tables import WriteUpVersion
 

@@ -16,9 +16,9 @@ from models.voting.actions.interruptions import DEAD_AFTER, Deadline, settle_dea
 from models.voting.actions.open_votes import LONGEST, announce_full_turnout
 from models.voting.actions.witnessing import invalidate_overdue_witness_screens
 from models.voting.ballot_sealing import StoreAway
-from models.voting.queries.full_turnout import FullTurnout, find_full_turnouts
-from models.voting.queries.interruptions import find_next_deadline, list_key_changes
-from models.voting.queries.open_votes import list_due_motions
+from models.voting.queries.running.full_turnout import FullTurnout, find_full_turnouts
+from models.voting.queries.running.interruptions import find_next_deadline, list_key_changes
+from models.voting.queries.running.open_votes import list_due_motions
 from models.voting.tables import Motion, MotionState
 
 PARTIAL_KEY_GRACE = timedelta(hours=1)

@@ -37,7 +37,7 @@ from models.people.rules.zalo_posts import (
 )
 from models.people.tables import AddressKind, Cluster
 from models.shared.messaging_tables import GroupPost, GroupProblem, ZaloGroup
-from models.voting.queries.agenda import find_running_meeting
+from models.voting.queries.preparing.agenda import find_running_meeting
 
 LONGEST = 2000
 HOLD = timedelta(minutes=2)

@@ -15,7 +15,7 @@ from models.scoring.queries.progress_board import find_cluster_of_group
 from models.shared.messaging_tables import IS_WAITING, Letter, LetterState
 from models.shared.topic_names import list_topic_ids, make_turnout_topic
 from models.voting.actions.vote_messages import repost_open_calls
-from models.voting.queries.agenda import find_running_meeting
+from models.voting.queries.preparing.agenda import find_running_meeting
 from models.voting.tables import Motion
 
 EDIT_PAUSE = timedelta(seconds=5)

@@ -63,7 +63,7 @@ from models.shared.refusals import Refusal
 from models.shared.stored_screen import StoredScreen
 from models.shared.tables import insert_new
 from models.shared.topic_versions import add_changes, make_chat_topic
-from models.voting.queries.asked_votes import CALLS
+from models.voting.queries.running.asked_votes import CALLS
 
 LEASE = timedelta(seconds=15)
 EDITS_AT_ONCE = 20

@@ -25,7 +25,7 @@ from handlers.toolkit.turn import Turn
 from handlers.voting.casting.ballot_routes import marks_or_casts
 from models.shared.messaging_tables import REPLY_ROUTES, Card, Letter
 from models.shared.stored_screen import is_encrypted
-from models.voting.queries.asked_votes import (
+from models.voting.queries.running.asked_votes import (
     find_letter_of_message,
     find_unanswered_letter,
     list_asked_votes,

@@ -25,7 +25,7 @@ from handlers.toolkit.route import pack
 from handlers.toolkit.screen import Button, Rows, Screen, button, compose, join_lines, to_plain_text
 from models.consultation.queries import CommentState, ConsultationState
 from models.consultation.rules.consultation import WHOLE, CommentVerdict
-from models.voting.queries.comment_motions import CommentOutcome
+from models.voting.queries.preparing.comment_motions import CommentOutcome
 
 EXCERPT_LENGTH = 1500
 """Characters of a comment beside the question for a reason."""

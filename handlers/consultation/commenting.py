@@ -42,7 +42,11 @@ from models.people.access import (
 )
 from models.shared.refusals import UnknownButton
 from models.shared.vocabulary import is_consent
-from models.voting.queries.comment_motions import CommentOutcome, add_votes, load_comment_outcomes
+from models.voting.queries.preparing.comment_motions import (
+    CommentOutcome,
+    add_votes,
+    load_comment_outcomes,
+)
 
 FILE_NAME_PARTS = {
     ConsultedKind.REGULATION: "quy-che",

@@ -18,7 +18,7 @@ from models.consultation.rules.consultation import (
     format_article,
 )
 from models.shared.text import fold_text
-from models.voting.queries.comment_motions import CommentOutcome
+from models.voting.queries.preparing.comment_motions import CommentOutcome
 
 
 def render_comments_file(

@@ -27,7 +27,7 @@ from handlers.toolkit.screen import Screen, button, compose, to_plain_text
 from models.consultation.queries import ConsultationState
 from models.consultation.rules.consultation import Article, CommentVerdict
 from models.shared.duties import make_duty_key
-from models.voting.queries.comment_motions import CommentOutcome
+from models.voting.queries.preparing.comment_motions import CommentOutcome
 
 ARTICLES_NAMED = 8
 """Articles that a letter names."""

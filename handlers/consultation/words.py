@@ -21,7 +21,7 @@ from models.consultation.rules.consultation import (
     ConsultedKind,
     DiffPiece,
 )
-from models.voting.queries.comment_motions import CommentOutcome
+from models.voting.queries.preparing.comment_motions import CommentOutcome
 
 PAGE_LENGTH = 1800
 """Characters of a long text on one screen."""

@@ -7,7 +7,7 @@ from handlers.toolkit.turn import Turn
 from models.consultation.queries import find_consultation, link_to_table
 from models.consultation.rules.consultation import ConsultedKind
 from models.criteria.tables import CriteriaSet
-from models.voting.queries.comment_motions import add_votes
+from models.voting.queries.preparing.comment_motions import add_votes
 
 
 def warn_of_consultation(turn: Turn, version: CriteriaSet) -> tuple[Markup, Rows]:

@@ -13,7 +13,7 @@ from handlers.criteria.table_rules_view import BRIEF_ROOM, NAMES, make_rule_entr
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.screen import join_lines, to_plain_text
 from models.criteria.rules.setting_origins import BALLOT, GRADES, HONOURS
-from models.voting.queries.criteria_changes import CriteriaChanges
+from models.voting.queries.preparing.criteria_changes import CriteriaChanges
 
 _CHANGES_SHOWN = 5
 _LINE_SHOWN = 200

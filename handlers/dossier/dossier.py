@@ -27,7 +27,7 @@ from models.people import access
 from models.people.access import Right
 from models.shared.dates import parse_past_day
 from models.shared.refusals import UnknownButton
-from models.voting.queries.provisional_results import list_provisional
+from models.voting.queries.hall.provisional_results import list_provisional
 from models.year.queries.current_review import find_closing_year
 from models.year.queries.half_years import find_dossier_sent_day
 

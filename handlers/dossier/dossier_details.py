@@ -22,7 +22,7 @@ from models.people.access import Right, holds_right
 from models.scoring.tables import PeriodCode
 from models.shared.name_parsing import strip_name_courtesies
 from models.shared.refusals import Refusal, UnknownButton
-from models.voting.queries.minutes import is_only_announcing_results
+from models.voting.queries.outcome.minutes import is_only_announcing_results
 
 
 def _load_details(turn: Turn, cluster_id: int, year: int, code: str) -> PaperDetails:

@@ -68,10 +68,10 @@ from models.scoring.tables import PeriodCode
 from models.shared.dates import compute_day_end, get_local_date
 from models.shared.issued_papers import Edition, list_editions, read_storing_time
 from models.shared.text import is_placeholder_name
-from models.voting.queries.corrections import find_open_revote
-from models.voting.queries.minutes import Issuing, load_issuer
-from models.voting.queries.provisional_results import require_final_year
-from models.voting.queries.score_table_votes import find_open_table_vote
+from models.voting.queries.deciding.score_table_votes import find_open_table_vote
+from models.voting.queries.hall.provisional_results import require_final_year
+from models.voting.queries.mending.corrections import find_open_revote
+from models.voting.queries.outcome.minutes import Issuing, load_issuer
 from models.voting.queries.write_up import list_waiting_corrections
 from models.year.queries.current_review import find_closing_year
 from models.year.queries.legal_basis import load_basis

@@ -29,7 +29,7 @@ from models.scoring.tables import PeriodCode
 from models.shared.issued_papers import list_editions
 from models.shared.refusals import UnknownButton
 from models.voting.queries.conferences.programme import find_report_cutoff
-from models.voting.queries.minutes import load_issuer
+from models.voting.queries.outcome.minutes import load_issuer
 from models.year.queries.half_years import HalfYear
 
 _NUMBERS = {

@@ -25,7 +25,7 @@ from models.people.queries.logins import (
 )
 from models.people.refusals import InvitationOver
 from models.people.tables import Mandate, identify_channel
-from models.voting.queries.voters import find_uncast_ballot
+from models.voting.queries.rolls.voters import find_uncast_ballot
 
 
 def confirm_joining(turn: Turn, state: InvitationState) -> Screen:

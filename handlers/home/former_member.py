@@ -19,7 +19,7 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, Sheet, SheetState
 from models.shared.duties import DutyKind
 from models.shared.topic_names import make_cluster_topic
-from models.voting.queries.score_table_votes import awaits_new_vote
+from models.voting.queries.deciding.score_table_votes import awaits_new_vote
 
 
 def show_former_member_home(turn: Turn, seat: Seat) -> Screen:

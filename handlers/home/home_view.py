@@ -65,8 +65,8 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import SheetState
 from models.shared.duties import DutyKind
 from models.shared.topic_names import make_cluster_topic
-from models.voting.queries.ballot import load_ballot
-from models.voting.queries.recent_decisions import RECENT
+from models.voting.queries.mending.recent_decisions import RECENT
+from models.voting.queries.running.ballot import load_ballot
 from models.voting.rules.motion import VotingForm
 
 SEATS_LISTED = 1

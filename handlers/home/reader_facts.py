@@ -26,7 +26,7 @@ from models.scoring.rules.proxy import Proxy
 from models.scoring.rules.stages import Stage, TableApproval
 from models.scoring.tables import REVIEWS, Period, PeriodCode, SheetState
 from models.shared.duties import Duty, DutyKind
-from models.voting.queries.score_table_votes import find_approval
+from models.voting.queries.deciding.score_table_votes import find_approval
 from models.voting.queries.write_up import SentWriteUp, list_unapplied_write_ups
 from models.year.queries.calendar import build_calendar
 from models.year.queries.calendar_rows import YearRecords

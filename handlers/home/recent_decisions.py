@@ -35,11 +35,11 @@ from models.scoring.queries.period import find_period
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode, Sheet, SheetState
 from models.shared.topic_names import make_cluster_topic
-from models.voting.queries.corrections import list_winners
+from models.voting.queries.deciding.score_table_votes import awaits_new_vote
+from models.voting.queries.mending.corrections import list_winners
+from models.voting.queries.mending.recent_decisions import RECENT, Decisions, load_decisions
 from models.voting.queries.motion import find_rights_year
-from models.voting.queries.recent_decisions import RECENT, Decisions, load_decisions
-from models.voting.queries.results import load_motion_results
-from models.voting.queries.score_table_votes import awaits_new_vote
+from models.voting.queries.outcome.results import load_motion_results
 from models.voting.queries.write_up import SentWriteUp, list_correctable_write_ups
 from models.voting.tables import MotionState
 from models.year.queries.beginning import can_correct_beginning

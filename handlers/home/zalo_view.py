@@ -16,7 +16,7 @@ from handlers.toolkit.screen import Button, Screen, join_lines, join_paragraphs,
 from handlers.voting.wording.motion_words import format_title
 from models.people.access import Right, Seat, has_right
 from models.shared.dates import convert_to_local
-from models.voting.queries.ballot import BallotState
+from models.voting.queries.running.ballot import BallotState
 
 TRIAL_WORDS = "kiểm tra kết nối"
 """What an operator sends to see that messages travel both ways. It needs no account."""

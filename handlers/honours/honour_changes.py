@@ -29,14 +29,14 @@ from models.voting.actions.review_votes import ensure_review_session
 from models.voting.actions.score_table_votes import refuse_outdated
 from models.voting.queries.conferences.conference import load_conference
 from models.voting.queries.conferences.conference_plan import fit_to_hall
-from models.voting.queries.decision_obstacles import find_running_vote
-from models.voting.queries.due_decisions import (
+from models.voting.queries.deciding.decision_obstacles import find_running_vote
+from models.voting.queries.deciding.due_decisions import (
     Decision,
     ReviewState,
     find_meeting_without_roll,
     load_review,
 )
-from models.voting.queries.opening import load_voting_rules
+from models.voting.queries.preparing.opening import load_voting_rules
 from models.voting.rules.closing_time import choose_closing_time
 from models.voting.rules.motion import (
     MotionKind,

@@ -36,8 +36,8 @@ from models.people.access import (
 )
 from models.scoring.tables import PeriodCode
 from models.shared.refusals import UnknownButton, WholeNumberNeeded
-from models.voting.queries.agenda import find_running_meeting
-from models.voting.queries.due_decisions import Decision
+from models.voting.queries.deciding.due_decisions import Decision
+from models.voting.queries.preparing.agenda import find_running_meeting
 from models.voting.refusals import NoAgreedTable
 from models.voting.rules.conference import StepKind, StepProgress
 from models.year.queries.half_years import find_dossier_sent_day

@@ -40,10 +40,10 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import REVIEWS, Period, PeriodCode, SheetState
 from models.shared.dates import get_local_date
 from models.shared.years import YearKind
-from models.voting.queries.agenda import find_running_meeting, list_cluster_sessions
-from models.voting.queries.group_votes import find_last_ended_motion
 from models.voting.queries.motion import has_roll
-from models.voting.queries.open_votes import VoteProgress, list_open_vote_progress
+from models.voting.queries.preparing.agenda import find_running_meeting, list_cluster_sessions
+from models.voting.queries.running.group_votes import find_last_ended_motion
+from models.voting.queries.running.open_votes import VoteProgress, list_open_vote_progress
 from models.year.queries.current_review import (
     WAITS_FOR_HEAD,
     find_closing_year,

@@ -23,7 +23,7 @@ from handlers.toolkit.route import is_ballot_route, pack, unpack
 from handlers.toolkit.turn import Turn
 from models.scoring.rules.typed_figures import rewrite_colon_pairs, split_figure_list
 from models.shared.refusals import NotADate, Refusal
-from models.voting.queries.asked_votes import list_asked_votes
+from models.voting.queries.running.asked_votes import list_asked_votes
 
 
 def list_reply_routes(routes: Sequence[str]) -> list[str]:

@@ -41,8 +41,8 @@ from models.shared.name_parsing import split_name_and_title
 from models.shared.refusals import UnknownButton
 from models.voting.actions.agenda import is_unit_leader
 from models.voting.actions.voters import substitutes
-from models.voting.queries.agenda import is_linked
 from models.voting.queries.conferences.substitutes import add_proxy
+from models.voting.queries.preparing.agenda import is_linked
 from models.year.queries.calendar_host import find_calendar_host
 
 # -- the invitation ---------------------------------------------------------------------------

@@ -46,8 +46,8 @@ from models.people import access
 from models.people.access import Right, holds_right
 from models.people.queries.members import list_member_units, list_reachable_people
 from models.shared.refusals import UnknownButton
-from models.voting.queries.agenda import is_linked
 from models.voting.queries.conferences.substitutes import add_proxy
+from models.voting.queries.preparing.agenda import is_linked
 from models.year.queries.calendar import load_year_calendar
 from models.year.queries.review_deadlines import REVIEW_OF, load_current_schedule
 from models.year.queries.working_years import find_working_year

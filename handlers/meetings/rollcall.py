@@ -26,7 +26,7 @@ from models.people.queries.members import Speaker, list_representatives
 from models.shared.name_parsing import strip_name_courtesies
 from models.shared.refusals import UnknownButton
 from models.voting.actions.show_of_hands import note_departure_before_vote, strike_with_hands
-from models.voting.queries.show_of_hands import has_open_hand
+from models.voting.queries.hall.show_of_hands import has_open_hand
 
 MINUTES = (15, 30, 60)
 """The durations that are offered for a roll call."""

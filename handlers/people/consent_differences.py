@@ -1,4 +1,4 @@
-"""Word what a request would change in the decided facts (`models.voting.queries.decided_facts`)."""
+"""Word what a request would change in the decided facts; see `decided_facts.py`."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -22,10 +22,10 @@ from models.scoring.queries.progress_board import load_period_criteria
 from models.scoring.tables import Period, PeriodCode
 from models.shared.dates import get_local_date
 from models.shared.text import lower_article
-from models.voting.queries.criteria_changes import compare_versions
-from models.voting.queries.decided_facts import Difference
-from models.voting.queries.overruled_votes import find_overruled_vote
-from models.voting.queries.results import load_motion_results
+from models.voting.queries.mending.decided_facts import Difference
+from models.voting.queries.mending.overruled_votes import find_overruled_vote
+from models.voting.queries.outcome.results import load_motion_results
+from models.voting.queries.preparing.criteria_changes import compare_versions
 from models.voting.rules.motion import read_terms
 from models.voting.rules.strictness import count_fewest_in_favour
 from models.voting.rules.tally import compute_quorum

@@ -27,7 +27,7 @@ from models.people.rules.consent import ConsentKind, ConsentState
 from models.people.rules.unit_change import UnitRequest
 from models.people.tables import Cluster, ConsentRequest, Mandate
 from models.shared.dates import get_local_date
-from models.voting.queries.voters import is_on_open_roll
+from models.voting.queries.rolls.voters import is_on_open_roll
 from models.voting.tables import ReviewSession
 
 _MAX_APPROVERS_NAMED = 8

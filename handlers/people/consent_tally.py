@@ -7,7 +7,7 @@ from markupsafe import Markup
 
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.screen import to_plain_text
-from models.voting.queries.results import Result
+from models.voting.queries.outcome.results import Result
 from models.voting.rules.motion import ABSTAIN, NO, YES, Method
 
 _TITLE_ROOM = 120

@@ -29,8 +29,8 @@ from models.people.queries.members import (
 )
 from models.people.tables import Mandate
 from models.shared.refusals import UnknownButton
-from models.voting.queries.leaving_voters import find_waiting_handover
-from models.voting.queries.voters import find_uncast_ballot
+from models.voting.queries.rolls.leaving_voters import find_waiting_handover
+from models.voting.queries.rolls.voters import find_uncast_ballot
 
 
 @on.show("moving.typed")

@@ -18,7 +18,7 @@ from handlers.toolkit.screen import (
 )
 from models.people.queries.members import MemberUnit, Speaker
 from models.shared.topic_names import make_cluster_topic
-from models.voting.queries.leaving_voters import WaitingHandover
+from models.voting.queries.rolls.leaving_voters import WaitingHandover
 
 
 def ask_if_same_person(

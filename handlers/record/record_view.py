@@ -21,7 +21,7 @@ from handlers.toolkit.screen import (
 )
 from models.record.queries import ChainHead
 from models.record.rules import SHORT
-from models.voting.queries.record import PER_PAGE, RecordEntryDetails, RecordState
+from models.voting.queries.outcome.record import PER_PAGE, RecordEntryDetails, RecordState
 
 VERIFIER = "kiem-tra-nhat-ky.py"
 TITLE = 80

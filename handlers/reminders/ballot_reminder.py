@@ -14,7 +14,7 @@ from handlers.voting.ballot_screens.ballot_call import render_call
 from handlers.voting.ballot_screens.choice import BallotPaper
 from models.shared.dates import get_local_date
 from models.shared.duties import Duty, DutyKind
-from models.voting.queries.ballot import BallotState, RollLine, load_ballot
+from models.voting.queries.running.ballot import BallotState, RollLine, load_ballot
 
 
 def render_reminder_with_ballot(turn: Turn, state: view.Reminder) -> Screen:

@@ -27,7 +27,7 @@ from handlers.toolkit.screen import Screen, join_lines, to_plain_text
 from handlers.toolkit.turn import Turn
 from models.meetings.tables import Meeting
 from models.people.queries.members import map_unit_names
-from models.voting.queries.record import find_letter_checkpoint
+from models.voting.queries.outcome.record import find_letter_checkpoint
 
 MAX_ALERT_LENGTH = 300
 """The characters of one line of a notification: what a phone shows of it."""

@@ -25,20 +25,20 @@ from models.people.access import Right
 from models.people.tables import Role
 from models.voting.actions.interruptions import choose_new_end
 from models.voting.actions.open_votes import is_reminded_lately
-from models.voting.queries.agenda import is_running
-from models.voting.queries.ballot import list_votes_to_cast, load_ballot
-from models.voting.queries.due_decisions import classify_decision
-from models.voting.queries.interruptions import list_interrupted_together
-from models.voting.queries.last_call import add_last_call, takes_last_call
+from models.voting.queries.deciding.due_decisions import classify_decision
 from models.voting.queries.motion import load_motion, load_session, may_in_session
-from models.voting.queries.open_votes import (
+from models.voting.queries.outcome.results import load_result, load_results_of_session
+from models.voting.queries.preparing.agenda import is_running
+from models.voting.queries.running.ballot import list_votes_to_cast, load_ballot
+from models.voting.queries.running.interruptions import list_interrupted_together
+from models.voting.queries.running.last_call import add_last_call, takes_last_call
+from models.voting.queries.running.open_votes import (
     VoteProgress,
     list_finished_votes,
     load_opening_progress,
     load_session_progress,
     load_vote_board,
 )
-from models.voting.queries.results import load_result, load_results_of_session
 from models.voting.tables import Motion, MotionState, ReviewSession
 
 

@@ -29,8 +29,8 @@ from models.shared.refusals import Refusal, UnknownButton
 from models.shared.text import fold_text
 from models.voting.actions.write_up.sending import send_write_up
 from models.voting.actions.write_up.striking import refuse_overtaken_lines
-from models.voting.queries.decision_obstacles import Obstacle, find_obstacle
-from models.voting.queries.due_decisions import ReviewState
+from models.voting.queries.deciding.decision_obstacles import Obstacle, find_obstacle
+from models.voting.queries.deciding.due_decisions import ReviewState
 from models.voting.queries.write_up import is_correctable
 from models.voting.queries.write_up_plans import DECISIONS
 from models.voting.refusals import (

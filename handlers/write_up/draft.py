@@ -19,9 +19,9 @@ from models.shared.dates import get_local_date
 from models.voting.actions.write_up.recorder import Recorder
 from models.voting.queries import write_up_plans as plans
 from models.voting.queries.conferences.conference import load_conference
-from models.voting.queries.due_decisions import ReviewState
-from models.voting.queries.opening import load_voting_rules
-from models.voting.queries.signers import find_signer
+from models.voting.queries.deciding.due_decisions import ReviewState
+from models.voting.queries.outcome.signers import find_signer
+from models.voting.queries.preparing.opening import load_voting_rules
 from models.voting.queries.write_up import SentWriteUp, load_writer
 from models.voting.rules.motion import OwnUnitRule
 from models.voting.rules.write_up import HallMatter, HallVote, Way, WriteUp

@@ -28,7 +28,7 @@ from models.shared.messaging_tables import IS_WAITING, Alarm, Letter
 from models.shared.years import YearKind
 from models.voting.actions.casting import cast_vote
 from models.voting.actions.counting import close_early, number_count_minutes
-from models.voting.queries.minutes import count_minutes, load_minutes
+from models.voting.queries.outcome.minutes import count_minutes, load_minutes
 from models.voting.tables import Motion
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.steps import make_moment_at_hour

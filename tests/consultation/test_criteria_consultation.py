@@ -18,7 +18,7 @@ from models.consultation.rules.consulted_table import ConsultedRow, extract_word
 from models.consultation.tables import Comment, Consultation, ConsultedDraft
 from models.criteria.rules.table import read_table
 from models.criteria.tables import CriteriaSet, SetState
-from models.voting.queries.comment_motions import add_votes
+from models.voting.queries.preparing.comment_motions import add_votes
 from tests.remembered import remembered_conversation
 
 CODE = "I.1.2"

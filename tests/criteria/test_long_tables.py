@@ -15,7 +15,7 @@ from models.criteria.rules.table import read_table
 from models.criteria.rules.validation import MOST_PARTS, MOST_ROWS, check_table
 from models.scoring.queries.progress_board import load_board
 from models.scoring.tables import Period, PeriodCode
-from models.voting.queries.open_votes import OnRoll, VoteProgress
+from models.voting.queries.running.open_votes import OnRoll, VoteProgress
 from models.voting.rules.motion import VotingForm
 from tests.criteria.long_tables_helpers import NAME, long_table
 from tests.criteria.rules.criteria_tables import small_document

@@ -7,7 +7,7 @@ import pytest
 from handlers.criteria.version_words import list_criteria_changes
 from handlers.toolkit.i18n import translator
 from models.criteria.tables import CriteriaSet
-from models.voting.queries.criteria_changes import compare_versions
+from models.voting.queries.preparing.criteria_changes import compare_versions
 from tests.criteria.imported import imported
 
 

@@ -16,7 +16,7 @@ from handlers.dossier import dossier_papers
 from handlers.scoring.papers.criteria_paper import build_criteria_pdf
 from models.people.tables import Role
 from models.practices import actions as practice
-from models.voting.queries.minutes import load_issuer
+from models.voting.queries.outcome.minutes import load_issuer
 from models.year.rules.legal_basis import find_expired_laws
 from tests.documents.dossier.cluster_report_helpers import TOLD
 from tests.documents.papers import VI

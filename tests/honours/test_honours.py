@@ -34,7 +34,7 @@ from models.shared.refusals import (
     ReasonNeeded,
     UnknownButton,
 )
-from models.voting.queries.record import load_record_state
+from models.voting.queries.outcome.record import load_record_state
 from models.voting.refusals import NoAgreedTable
 from models.voting.rules.motion import (
     PRESETS,

@@ -19,8 +19,8 @@ from models.scoring.tables import Period
 from models.shared.dates import compute_day_end, get_local_date
 from models.shared.messaging_tables import HEARTBEAT, Lease, Letter
 from models.voting.actions.counting import number_count_minutes
-from models.voting.queries.minutes import count_minutes
-from models.voting.queries.record import load_record_state
+from models.voting.queries.outcome.minutes import count_minutes
+from models.voting.queries.outcome.record import load_record_state
 from models.voting.rules.motion import VotingForm
 from models.voting.tables import MotionState
 from tests.kills.absence_helpers import (

@@ -21,7 +21,7 @@ from models.shared.hearing import PROGRAM, Gap, choose_interval
 from models.voting.actions.counting import number_count_minutes
 from models.voting.actions.interruptions import choose_new_end
 from models.voting.actions.open_votes import extend_vote
-from models.voting.queries.minutes import count_minutes
+from models.voting.queries.outcome.minutes import count_minutes
 from models.voting.refusals import VoteRestored
 from models.voting.rules.motion import VotingForm
 from models.voting.tables import Motion, MotionState, OpenVote

@@ -4,7 +4,7 @@ from sqlmodel import select
 
 from models.dossier.tables import DossierDraft
 from models.meetings.tables import Meeting
-from models.voting.queries.signers import find_signing_unit
+from models.voting.queries.outcome.signers import find_signing_unit
 
 
 def let_leaders_sign(session):

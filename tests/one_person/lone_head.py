@@ -29,7 +29,7 @@ from models.shared.messaging_tables import Card
 from models.shared.refusals import Refusal
 from models.voting.actions.counting import close_due
 from models.voting.queries.conferences.conference import list_due_elections
-from models.voting.queries.open_votes import list_due_motions
+from models.voting.queries.running.open_votes import list_due_motions
 from models.voting.refusals import ResultProvisional
 from tests.databases import share_statements
 from tests.documents.sample_files import pdf

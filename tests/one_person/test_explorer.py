@@ -19,7 +19,7 @@ from models.meetings.tables import Meeting
 from models.people.tables import ConsentRequest, Office, OfficeTerm
 from models.scoring.actions import stage_changes
 from models.voting.actions.corrections import comparison
-from models.voting.queries import score_table_votes
+from models.voting.queries.deciding import score_table_votes
 from models.voting.tables import Motion
 from tests.architecture_helpers import ROOT
 from tests.one_person.decided_states import (

@@ -6,7 +6,7 @@ from bot import verify
 from handlers.record.record import serialize_export
 from models.people.tables import Cluster
 from models.record.actions import append_entry
-from models.voting.queries.record import export_record
+from models.voting.queries.outcome.record import export_record
 from tests.databases import CLUSTER
 
 FACTS = {"outgoing": "cuc-thue", "incoming": "kho-bac", "items": ["Con dấu"]}

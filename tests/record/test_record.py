@@ -20,7 +20,7 @@ from models.record.tables import RecordEntry
 from models.scoring.actions import stage_changes as stage_act
 from models.shared.dates import compute_working_day_end
 from models.shared.messaging_tables import Card, Letter, LetterState
-from models.voting.queries.record import load_record_state
+from models.voting.queries.outcome.record import load_record_state
 from tests.bot.group_helpers import Group, linked
 from tests.databases import CLUSTER, OTHER_CLUSTER
 from tests.record.record_helpers import FACTS, add, adding, checked, cluster_of, exported

@@ -179,7 +179,7 @@ async def test_the_record_reads_in_english_too(stage):
 def test_every_kind_has_its_words():
     from handlers.record.record_view import describe_milestone
     from handlers.toolkit.i18n import translator
-    from models.voting.queries.record import RecordEntryDetails
+    from models.voting.queries.outcome.record import RecordEntryDetails
     from tests.stage import MONDAY
 
     t, plain = translator("vi"), "Mục nhật ký"

@@ -9,7 +9,7 @@ from handlers.toolkit.i18n import translator
 from handlers.voting.papers.resolution import describe_votes
 from models.voting.actions.motion import change_motion
 from models.voting.actions.show_of_hands import enter_remaining_hands
-from models.voting.queries.results import load_group_result
+from models.voting.queries.outcome.results import load_group_result
 from models.voting.refusals import PollRulesFixed
 from models.voting.rules.motion import (
     USUAL_BALLOT,

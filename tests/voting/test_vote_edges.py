@@ -16,8 +16,8 @@ from models.voting.actions import motion as agenda_motion
 from models.voting.actions import open_votes, opening, tellers
 from models.voting.actions.agenda import appoint_proxy
 from models.voting.ballot_sealing import StoreAway
-from models.voting.queries.open_votes import load_vote_board
-from models.voting.queries.opening import load_opening
+from models.voting.queries.preparing.opening import load_opening
+from models.voting.queries.running.open_votes import load_vote_board
 from models.voting.refusals import (
     FurtherRoundFixed,
     KeyStoreFailed,

@@ -5,7 +5,7 @@ from sqlmodel import select
 from models.people.access import load_person_as_actor
 from models.shared.dates import get_local_date
 from models.voting.actions.witnessing import ask_to_confirm_results, confirm_hands
-from models.voting.queries.witnessing import (
+from models.voting.queries.hall.witnessing import (
     choose_to_witness,
     hash_hand_lists,
     list_counted_lists,

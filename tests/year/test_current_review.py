@@ -16,7 +16,7 @@ from models.people.tables import Cluster, EmulationYear, Office, OfficeTerm
 from models.scoring.tables import PeriodCode
 from models.shared.years import YearKind
 from models.voting.actions.counting import number_count_minutes
-from models.voting.queries.minutes import count_minutes
+from models.voting.queries.outcome.minutes import count_minutes
 from models.voting.tables import Motion, ReviewSession
 from models.year.queries.current_review import (
     find_closing_year,

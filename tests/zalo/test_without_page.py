@@ -1,7 +1,7 @@
 """Notifications, invitations and secret votes where nobody else can open the page."""
 
 from models.shared.messaging_tables import Card
-from models.voting.queries.secret_ballot_access import must_use_paper
+from models.voting.queries.preparing.secret_ballot_access import must_use_paper
 from models.voting.rules.motion import MotionKind, Option, VotingForm
 from models.voting.tables import Motion, MotionState
 from tests.notifications.mail_helpers import opens_a_period

@@ -4,7 +4,7 @@ import re
 
 from models.voting.actions.show_of_hands import enter_hand, enter_remaining_hands
 from models.voting.actions.witnessing import ask_to_confirm_results
-from models.voting.queries.results import load_group_results
+from models.voting.queries.outcome.results import load_group_results
 from models.voting.rules.motion import VotingForm
 from tests.voting.room import Room
 from tests.zalo.zalo_chat_helpers import notified, start

@@ -34,7 +34,7 @@ from models.voting.actions.conferences.conference import skip_step
 from models.voting.actions.conferences.voting_method import remember_manner
 from models.voting.actions.corrections.cancelling import cancel_votes
 from models.voting.queries.conferences.conference import load_conference
-from models.voting.queries.provisional_results import list_provisional
+from models.voting.queries.hall.provisional_results import list_provisional
 from models.voting.rules.conference import StepKind
 from models.voting.rules.motion import YES, read_options
 from models.voting.rules.voting_method import Manner

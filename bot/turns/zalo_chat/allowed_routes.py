@@ -21,7 +21,7 @@ from handlers.toolkit.screen import Screen, join_lines, join_paragraphs
 from handlers.toolkit.turn import Turn
 from models.people.tables import MailedPaper
 from models.shared.refusals import Refusal
-from models.voting.queries.ballot import load_ballot
+from models.voting.queries.running.ballot import load_ballot
 from models.voting.queries.secrecy import has_open_secret, is_open_secret, is_secret
 
 OFFERED = frozenset(

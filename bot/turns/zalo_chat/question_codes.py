@@ -14,7 +14,7 @@ from handlers.toolkit.turn import Turn
 from models.people.queries.zalo_consent import find_link
 from models.shared.channel_status import Receiving, load_proof
 from models.shared.restores import CODES_RESERVED_FOR, find_last_restore
-from models.voting.queries.asked_votes import list_asked_votes
+from models.voting.queries.running.asked_votes import list_asked_votes
 
 BALLOT_LETTERS, OTHER_LETTERS = "PQRSVLM", "NGH"
 """The letters of the codes of ballots, and of other questions.

@@ -16,7 +16,7 @@ from handlers.toolkit.i18n import Translator
 from models.dossier.rules.paper_details import complete_number
 from models.people.tables import ClusterKind, Office
 from models.shared.text import fold_text, is_placeholder_name
-from models.voting.queries.minutes import Issuing, load_issuer
+from models.voting.queries.outcome.minutes import Issuing, load_issuer
 
 BLANK = "……"
 LONGEST_LINE = 22

@@ -55,8 +55,8 @@ from models.scoring.tables import Period
 from models.shared.refusals import Refusal
 from models.voting.queries.conferences.programme import find_reviewed_period
 from models.voting.queries.conferences.scoring_session import takes_objections_until_count
-from models.voting.queries.group_votes import find_last_counted_motion
-from models.voting.queries.open_votes import list_open_vote_progress
+from models.voting.queries.running.group_votes import find_last_counted_motion
+from models.voting.queries.running.open_votes import list_open_vote_progress
 from models.voting.queries.write_up import read_version
 from models.voting.rules.motion import VotingForm
 from models.voting.rules.write_up import HallMatter

@@ -20,8 +20,8 @@ from models.scoring.queries.progress_board import (
     load_board,
 )
 from models.voting.actions.vote_messages import repost_open_calls
-from models.voting.queries.open_votes import list_open_vote_progress
-from models.voting.queries.score_table_votes import awaits_new_vote
+from models.voting.queries.deciding.score_table_votes import awaits_new_vote
+from models.voting.queries.running.open_votes import list_open_vote_progress
 
 
 @on.show("group.status", in_group=True)

@@ -32,7 +32,7 @@ from handlers.voting.wording.motion_words import (
 from models.people.queries.delivery_settings import Bar
 from models.scoring.queries.progress_board import Board, BoardStatus
 from models.shared.topic_names import make_group_topic
-from models.voting.queries.open_votes import VoteProgress
+from models.voting.queries.running.open_votes import VoteProgress
 from models.voting.rules.motion import VotingForm
 
 MAX_DETAILED_VOTES = 8

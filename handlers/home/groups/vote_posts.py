@@ -21,18 +21,18 @@ from models.record.queries import read_checkpoint
 from models.shared.refusals import PrivateOnly, UnknownButton
 from models.voting.actions.casting import cast_vote
 from models.voting.queries.conferences.scoring_session import takes_objections_until_count
-from models.voting.queries.forum_topics import find_forum_topic
-from models.voting.queries.group_votes import (
+from models.voting.queries.deciding.score_table_votes import find_voted_period
+from models.voting.queries.outcome.results import Result, load_group_result, load_group_results
+from models.voting.queries.rolls.voters import find_opening_notes
+from models.voting.queries.running.forum_topics import find_forum_topic
+from models.voting.queries.running.group_votes import (
     find_last_counted_motion,
     find_pressing_unit,
     find_vote_time,
     list_own_marks,
     load_group_vote,
 )
-from models.voting.queries.open_votes import VoteProgress, load_opening_progress
-from models.voting.queries.results import Result, load_group_result, load_group_results
-from models.voting.queries.score_table_votes import find_voted_period
-from models.voting.queries.voters import find_opening_notes
+from models.voting.queries.running.open_votes import VoteProgress, load_opening_progress
 from models.voting.refusals import PressOvertaken
 from models.voting.rules.motion import VotingForm
 from models.voting.tables import ANNULLED, Motion

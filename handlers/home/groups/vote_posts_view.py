@@ -23,8 +23,8 @@ from handlers.voting.wording import hands_words, results_words
 from handlers.voting.wording.majority_words import describe_passing
 from handlers.voting.wording.motion_words import format_title, format_turnout, name_empty_vote
 from handlers.voting.wording.result_sentence import state_result
-from models.voting.queries.open_votes import OnRoll, VoteProgress
-from models.voting.queries.results import Result
+from models.voting.queries.outcome.results import Result
+from models.voting.queries.running.open_votes import OnRoll, VoteProgress
 from models.voting.rules.motion import ABSTAIN, NO, YES, Method, VotingForm, is_cast_by_one_tap
 
 BALLOT_LINK = "vote_"

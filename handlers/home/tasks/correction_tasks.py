@@ -23,7 +23,7 @@ from models.scoring.queries.score_table.reopening import (
 )
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode, Reopening
-from models.voting.queries.score_table_votes import find_approval
+from models.voting.queries.deciding.score_table_votes import find_approval
 
 DIFFERENCES_SHOWN = 2
 

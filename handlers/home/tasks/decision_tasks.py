@@ -21,13 +21,13 @@ from models.meetings.tables import REVIEWED
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period
 from models.shared.dates import compute_working_day_end
-from models.voting.queries.due_decisions import (
+from models.voting.queries.deciding.due_decisions import (
     list_review_meetings,
     load_period_review,
     pick_review_to_decide,
 )
-from models.voting.queries.further_round import list_recent_quick_votes
 from models.voting.queries.motion import has_roll
+from models.voting.queries.outcome.further_round import list_recent_quick_votes
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.rules.steps import DAYS_FOR_DOSSIER
 

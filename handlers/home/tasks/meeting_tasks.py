@@ -31,22 +31,22 @@ from models.people.tables import Role
 from models.scoring.tables import SheetState
 from models.shared.dates import get_local_date
 from models.shared.duties import DutyKind
-from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.conferences.scoring_session import is_in_scoring_session
-from models.voting.queries.corrections import find_waiting_revote
-from models.voting.queries.latecomers import list_latecomers
+from models.voting.queries.hall.provisional_results import list_provisional
+from models.voting.queries.hall.show_of_hands import list_own_hands
+from models.voting.queries.hall.tellers import load_paper_counts
+from models.voting.queries.hall.witnessing import find_session_to_witness, list_hand_lists
+from models.voting.queries.mending.corrections import find_waiting_revote
 from models.voting.queries.motion import may_in_vote
-from models.voting.queries.open_votes import (
+from models.voting.queries.preparing.agenda import find_running_meeting
+from models.voting.queries.rolls.latecomers import list_latecomers
+from models.voting.queries.rolls.voters import find_missed_vote
+from models.voting.queries.running.open_votes import (
     VoteProgress,
     list_finished_votes,
     list_open_vote_progress,
     load_vote_board,
 )
-from models.voting.queries.provisional_results import list_provisional
-from models.voting.queries.show_of_hands import list_own_hands
-from models.voting.queries.tellers import load_paper_counts
-from models.voting.queries.voters import find_missed_vote
-from models.voting.queries.witnessing import find_session_to_witness, list_hand_lists
 from models.voting.rules.conference import StepKind
 from models.voting.rules.paper_count_and_lots import is_counted_by_hand
 from models.voting.tables import MotionState, ReviewSession

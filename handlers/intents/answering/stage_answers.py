@@ -7,7 +7,7 @@ from handlers.intents.facts import Facts
 from handlers.toolkit.formatting import bold, period_name
 from handlers.toolkit.screen import button, join_lines
 from models.scoring.rules.stages import Stage
-from models.voting.queries.score_table_votes import awaits_new_vote
+from models.voting.queries.deciding.score_table_votes import awaits_new_vote
 
 
 def describe_stage(facts: Facts) -> Markup:

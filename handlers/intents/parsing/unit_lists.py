@@ -14,7 +14,7 @@ from handlers.toolkit.grammar.sentence import Sentence, Token
 from models.meetings.queries.rollcall import RollUnit
 from models.people.queries.members import MemberUnit
 from models.shared.vocabulary import AGREEING, PARTICLES
-from models.voting.queries.open_votes import OnRoll
+from models.voting.queries.running.open_votes import OnRoll
 from models.voting.rules.motion import ABSTAIN, NO, YES
 
 ABSENT = "absent"

@@ -33,7 +33,7 @@ from models.scoring.rules.evidence import list_asked_types
 from models.scoring.tables import ExchangeKind
 from models.shared.points import parse_decimal
 from models.shared.refusals import Refusal, UnknownButton
-from models.voting.queries.ballot import load_session_ballots
+from models.voting.queries.running.ballot import load_session_ballots
 
 Answer = tuple[Markup, Button]
 LINES_AT_MOST = 8

@@ -37,8 +37,8 @@ from models.people.refusals import NotYourCluster
 from models.people.tables import Cluster
 from models.scoring.tables import Period
 from models.shared.refusals import UnknownButton
-from models.voting.queries.criteria_changes import compare_versions
-from models.voting.queries.voted_criteria import find_adopting_vote
+from models.voting.queries.deciding.voted_criteria import find_adopting_vote
+from models.voting.queries.preparing.criteria_changes import compare_versions
 
 
 def _load_version(turn: Turn, set_id: int) -> CriteriaSet:

@@ -38,7 +38,7 @@ from models.scoring.visibility import build_reader
 from models.shared.dates import compute_day_end
 from models.shared.duties import make_duty_key
 from models.shared.text import require_reason
-from models.voting.queries.score_table_votes import awaits_new_vote
+from models.voting.queries.deciding.score_table_votes import awaits_new_vote
 from models.year.rules.review_deadlines import Milestone
 
 RETURN_DAYS = (3, 5, 7, 14)

@@ -65,12 +65,12 @@ from models.voting.actions.corrections.table_corrections import confirm_correcti
 from models.voting.queries.conferences.scoring_session import (
     find_scoring_meeting,
 )
-from models.voting.queries.score_table_votes import (
+from models.voting.queries.deciding.score_table_votes import (
     find_approval,
     find_open_table_vote,
     find_open_vote_on_scores,
 )
-from models.voting.queries.standing_changes import find_retractable_change
+from models.voting.queries.outcome.standing_changes import find_retractable_change
 from models.voting.rules.closing_time import choose_closing_time
 from models.year.queries.half_years import find_dossier_sent_day
 

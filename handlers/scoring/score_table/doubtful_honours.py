@@ -14,7 +14,7 @@ from models.honours.rules.honours import strip_honour_prefix
 from models.people.access import Right, may_in_review
 from models.scoring.tables import Period
 from models.shared.text import lower_article
-from models.voting.queries.score_table_votes import find_approval
+from models.voting.queries.deciding.score_table_votes import find_approval
 
 WARNINGS_SHOWN = 5
 

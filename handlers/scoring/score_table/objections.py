@@ -52,7 +52,7 @@ from models.shared.text import require_reason
 from models.shared.topic_names import make_cluster_topic
 from models.voting.actions.conferences.scoring_session import propose_change
 from models.voting.actions.score_table_votes import apply_approval
-from models.voting.queries.score_table_votes import count_objections_to_approved_table
+from models.voting.queries.deciding.score_table_votes import count_objections_to_approved_table
 
 
 def _load_item(turn: Turn, sheet_id: int, number: int) -> tuple[TableRow, Item]:

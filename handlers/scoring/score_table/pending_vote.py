@@ -11,8 +11,8 @@ from handlers.toolkit.turn import Turn
 from models.scoring.queries.score_table.unfinished_work import count_unanswered
 from models.scoring.rules.stages import Stage, TableApproval
 from models.scoring.tables import ExchangeKind, Period
-from models.voting.queries.due_decisions import Decision
-from models.voting.queries.score_table_votes import (
+from models.voting.queries.deciding.due_decisions import Decision
+from models.voting.queries.deciding.score_table_votes import (
     count_objections_to_approved_table,
     find_approval,
     find_unsettled_vote,

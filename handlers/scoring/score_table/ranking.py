@@ -69,8 +69,12 @@ from models.voting.queries.conferences.scoring_session import (
     may_object,
     takes_objections_until_count,
 )
-from models.voting.queries.due_decisions import Decision, is_decision_due, load_period_review
-from models.voting.queries.score_table_votes import find_approval, find_supporters
+from models.voting.queries.deciding.due_decisions import (
+    Decision,
+    is_decision_due,
+    load_period_review,
+)
+from models.voting.queries.deciding.score_table_votes import find_approval, find_supporters
 from models.year.queries.review_deadlines import load_schedule
 
 

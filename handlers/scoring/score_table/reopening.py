@@ -27,7 +27,7 @@ from models.scoring.queries.score_table.reopening import (
 from models.scoring.rules.stages import TableApproval
 from models.scoring.tables import Period, PeriodCode
 from models.shared.text import require_reason
-from models.voting.queries.score_table_votes import find_approval
+from models.voting.queries.deciding.score_table_votes import find_approval
 from models.year.queries.half_years import find_dossier_sent_day
 
 

@@ -69,12 +69,12 @@ from models.voting.queries.conferences.scoring_session import (
     has_ballot_on_table,
     takes_objections_until_count,
 )
-from models.voting.queries.published_terms import list_elections_to_record
-from models.voting.queries.score_table_votes import (
+from models.voting.queries.deciding.score_table_votes import (
     awaits_new_vote,
     find_approval,
     is_table_approved,
 )
+from models.voting.queries.outcome.published_terms import list_elections_to_record
 from models.year.queries.review_deadlines import load_schedule
 from models.year.rules.review_deadlines import Milestone
 

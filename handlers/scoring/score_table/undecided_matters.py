@@ -9,13 +9,13 @@ from handlers.toolkit.turn import Turn
 from models.honours.rules.honours import strip_honour_prefix
 from models.people.tables import Office
 from models.scoring.tables import Period, PeriodCode
-from models.voting.queries.due_decisions import (
+from models.voting.queries.deciding.due_decisions import (
     Decision,
     ReviewState,
     is_decision_due,
     load_period_review,
 )
-from models.voting.queries.undecided_matters import (
+from models.voting.queries.deciding.undecided_matters import (
     list_offices_to_elect,
     list_undecided_honours,
     list_undecided_offices,

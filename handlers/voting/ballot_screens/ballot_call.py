@@ -23,7 +23,7 @@ from handlers.voting.ballot_screens import vote_list_and_receipt_view as view
 from handlers.voting.ballot_screens.choice import BallotPaper, list_pick_choices
 from handlers.voting.wording.motion_words import extend_letter
 from models.shared.messaging_tables import Card
-from models.voting.queries.ballot import BallotState, RollLine
+from models.voting.queries.running.ballot import BallotState, RollLine
 
 
 def render_call(turn: Turn, state: BallotState, heading: str) -> Screen:

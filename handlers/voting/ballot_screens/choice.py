@@ -28,7 +28,7 @@ from handlers.voting.ballot_screens.vote_list_and_receipt_view import (
     render_public_ballot,
 )
 from models.voting.ballot_sealing import KeyLost, StoreAway
-from models.voting.queries.ballot import (
+from models.voting.queries.running.ballot import (
     BallotState,
     RollLine,
     Vote,

@@ -34,7 +34,7 @@ from handlers.voting.ballot_screens.vote_list_and_receipt_view import (
     shorten_label,
 )
 from handlers.voting.wording.motion_words import name_empty_vote
-from models.voting.queries.ballot import BallotState, RollLine
+from models.voting.queries.running.ballot import BallotState, RollLine
 from models.voting.rules.motion import Method
 
 _SIGN = "☑️"

@@ -12,7 +12,7 @@ from handlers.voting.ballot_screens.vote_list_and_receipt_view import (
     summarize_own_votes,
 )
 from handlers.voting.wording.motion_words import format_numbered_title
-from models.voting.queries.ballot import BallotState, Vote, list_joint_votes
+from models.voting.queries.running.ballot import BallotState, Vote, list_joint_votes
 
 
 def render_opening_letter(

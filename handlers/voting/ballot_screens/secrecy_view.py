@@ -12,7 +12,7 @@ from handlers.voting.ballot_screens.vote_list_and_receipt_view import (
     get_ballot_topic,
     list_secondary_ballot_buttons,
 )
-from models.voting.queries.ballot import BallotState
+from models.voting.queries.running.ballot import BallotState
 
 
 def explain_secrecy(

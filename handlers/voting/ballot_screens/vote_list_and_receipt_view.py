@@ -39,7 +39,7 @@ from handlers.voting.wording.round_words import describe_last_round
 from handlers.voting.wording.score_words import describe_ranking, describe_voted_points
 from models.scoring.tables import Sheet
 from models.shared.topic_names import make_ballot_topic
-from models.voting.queries.ballot import BallotState, RollLine, Vote, list_joint_votes
+from models.voting.queries.running.ballot import BallotState, RollLine, Vote, list_joint_votes
 from models.voting.rules.motion import ABSTAIN, NO, YES, BallotReceipt, Method, VotingForm
 from models.voting.tables import MotionState
 

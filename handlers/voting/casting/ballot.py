@@ -58,7 +58,11 @@ from models.shared.duties import make_duty_key
 from models.shared.refusals import Refusal, UnknownButton
 from models.shared.text import clean_lines
 from models.voting.actions import casting as act
-from models.voting.queries.ballot import (
+from models.voting.queries.motion import check_casting, load_motion, may_in_vote
+from models.voting.queries.outcome.results import load_result
+from models.voting.queries.rolls.latecomers import list_latecomers
+from models.voting.queries.rolls.voters import find_opening_notes
+from models.voting.queries.running.ballot import (
     BallotState,
     RollLine,
     list_ballots_beside,
@@ -66,11 +70,7 @@ from models.voting.queries.ballot import (
     load_ballot,
     load_session_ballots,
 )
-from models.voting.queries.latecomers import list_latecomers
-from models.voting.queries.motion import check_casting, load_motion, may_in_vote
-from models.voting.queries.results import load_result
-from models.voting.queries.voters import find_opening_notes
-from models.voting.queries.waiting_work import find_waiting_work
+from models.voting.queries.running.waiting_work import find_waiting_work
 from models.voting.refusals import NotAnElector, PaperOnly
 from models.voting.rules.motion import Method, VotingForm
 from models.voting.tables import MotionState

@@ -18,8 +18,8 @@ from models.people.queries.members import map_unit_names
 from models.people.refusals import NoSuchChoice
 from models.shared.vocabulary import is_acknowledgement
 from models.voting.actions.casting import cast_vote, flag_doubted_vote
-from models.voting.queries.ballot import BallotState, RollLine
 from models.voting.queries.motion import check_casting
+from models.voting.queries.running.ballot import BallotState, RollLine
 from models.voting.rules.coded_choice import adds_to_vote, replaces_vote, split_off_reason
 from models.voting.rules.motion import Method, is_valid
 from models.voting.rules.typed_choice import is_retraction, states_condition

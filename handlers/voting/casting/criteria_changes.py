@@ -8,8 +8,8 @@ from handlers.toolkit.paging import select_page
 from handlers.toolkit.screen import Screen, button, compose, to_plain_text
 from handlers.toolkit.turn import Turn
 from models.shared.refusals import UnknownButton
-from models.voting.queries.criteria_changes import find_voted_changes
 from models.voting.queries.motion import load_motion
+from models.voting.queries.preparing.criteria_changes import find_voted_changes
 
 _CHANGES_SHOWN = 5
 _LONGEST_LINE = 600

@@ -15,10 +15,10 @@ from handlers.toolkit.turn import Turn
 from models.people.access import Right, get_seat, holds_right
 from models.people.tables import Office
 from models.scoring.tables import Period
-from models.voting.queries.ballot import BallotState, RollLine
 from models.voting.queries.conferences.scoring_session import may_object
+from models.voting.queries.deciding.score_table_votes import find_voted_period
 from models.voting.queries.motion import load_motion
-from models.voting.queries.score_table_votes import find_voted_period
+from models.voting.queries.running.ballot import BallotState, RollLine
 from models.voting.rules.motion import NO, Method
 
 VOTE_REASON = "vote-reason"

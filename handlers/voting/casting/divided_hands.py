@@ -21,8 +21,8 @@ from handlers.voting.wording.unit_numbers import decode_numbers, encode_numbers,
 from models.shared.refusals import UnknownButton
 from models.shared.topic_names import make_turnout_topic
 from models.voting.actions.show_of_hands import enter_hand
-from models.voting.queries.open_votes import OnRoll, VoteProgress, load_opening_progress
-from models.voting.queries.show_of_hands import ShowOfHands, load_show_of_hands
+from models.voting.queries.hall.show_of_hands import ShowOfHands, load_show_of_hands
+from models.voting.queries.running.open_votes import OnRoll, VoteProgress, load_opening_progress
 from models.voting.rules.motion import ABSTAIN, NO, YES, Method, VotingForm
 
 Hands = Mapping[int, str]

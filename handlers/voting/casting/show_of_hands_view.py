@@ -31,8 +31,8 @@ from handlers.voting.wording.motion_words import (
 )
 from handlers.voting.wording.unit_numbers import decode_numbers, number_voting_units
 from models.shared.topic_names import make_turnout_topic
-from models.voting.queries.open_votes import OnRoll
-from models.voting.queries.show_of_hands import ShowOfHands
+from models.voting.queries.hall.show_of_hands import ShowOfHands
+from models.voting.queries.running.open_votes import OnRoll
 from models.voting.rules.motion import NO, YES
 
 _ANSWER_SHOWN = 30

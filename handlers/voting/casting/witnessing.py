@@ -22,23 +22,26 @@ from models.people.queries.members import list_member_units
 from models.voting.actions import witnessing as act
 from models.voting.actions.corrections.denied_hands import may_deny
 from models.voting.actions.show_of_hands import TELL_AFTER
-from models.voting.queries.motion import (
-    list_session_motions,
-    load_motion,
-    load_session,
-    may_in_session,
-)
-from models.voting.queries.open_votes import list_open_vote_progress, list_reachable_pending_voters
-from models.voting.queries.provisional_results import list_dependents
-from models.voting.queries.results import load_result
-from models.voting.queries.show_of_hands import OwnHand, list_own_hands
-from models.voting.queries.witnessing import (
+from models.voting.queries.hall.provisional_results import list_dependents
+from models.voting.queries.hall.show_of_hands import OwnHand, list_own_hands
+from models.voting.queries.hall.witnessing import (
     NOTICE,
     HandList,
     choose_to_ask,
     choose_to_witness,
     hash_hand_lists,
     list_hand_lists,
+)
+from models.voting.queries.motion import (
+    list_session_motions,
+    load_motion,
+    load_session,
+    may_in_session,
+)
+from models.voting.queries.outcome.results import load_result
+from models.voting.queries.running.open_votes import (
+    list_open_vote_progress,
+    list_reachable_pending_voters,
 )
 from models.voting.refusals import HandsChanged, MinutesIssued, NoHandCounted
 from models.voting.tables import Motion, MotionState

@@ -35,9 +35,9 @@ from handlers.voting.result_screens.provisional_results_view import (
 from handlers.voting.wording.hands_words import NO_OPTION, map_answers_to_labels
 from handlers.voting.wording.motion_words import extend_letter, format_title, shorten_title
 from models.shared.topic_names import make_group_topic
-from models.voting.queries.results import Result
-from models.voting.queries.show_of_hands import OwnHand, list_other_answers
-from models.voting.queries.witnessing import HandList, hash_hand_lists
+from models.voting.queries.hall.show_of_hands import OwnHand, list_other_answers
+from models.voting.queries.hall.witnessing import HandList, hash_hand_lists
+from models.voting.queries.outcome.results import Result
 from models.voting.rules.motion import YES, Method, choose_method, read_options
 
 _ROOM = 1200

@@ -21,7 +21,7 @@ from models.meetings.tables import Meeting, Reply
 from models.people.access import Right
 from models.record.rules import hash_value
 from models.voting.queries.motion import has_roll
-from models.voting.queries.signers import (
+from models.voting.queries.outcome.signers import (
     NOBODY,
     find_signing_unit,
     find_usual_chair,

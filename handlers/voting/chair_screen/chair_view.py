@@ -61,9 +61,9 @@ from models.voting.queries.conferences.conference import (
     find_last_vacancy,
     load_conference,
 )
-from models.voting.queries.electorate import preview_electorate
-from models.voting.queries.latecomers import list_latecomers
 from models.voting.queries.motion import has_roll
+from models.voting.queries.preparing.electorate import preview_electorate
+from models.voting.queries.rolls.latecomers import list_latecomers
 from models.voting.queries.write_up import find_write_up
 from models.voting.rules.conference import StepKind, StepProgress
 from models.voting.tables import Motion, MotionState

@@ -11,8 +11,8 @@ from handlers.voting.result_screens.provisional_results_view import (
     offer_confirmation,
 )
 from models.people.access import Right
-from models.voting.queries.provisional_results import list_provisional
-from models.voting.queries.witnessing import list_counted_lists
+from models.voting.queries.hall.provisional_results import list_provisional
+from models.voting.queries.hall.witnessing import list_counted_lists
 
 _FINAL_ROUTES = frozenset(
     {"chair.close", "chair.papers", "dossier.show", "election.show", "agreeing.next", "lots.show"}

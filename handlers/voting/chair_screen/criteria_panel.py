@@ -20,8 +20,8 @@ from models.consultation.rules.consultation import ConsultedKind
 from models.criteria.queries import find_newest_version, find_previous_adopted_table
 from models.meetings.queries.meeting import load_meeting
 from models.people.access import Right
-from models.voting.queries.criteria_changes import compare_versions, find_voted_changes
-from models.voting.queries.voted_criteria import find_base_version
+from models.voting.queries.deciding.voted_criteria import find_base_version
+from models.voting.queries.preparing.criteria_changes import compare_versions, find_voted_changes
 
 
 def render_criteria_step_panel(context: StepContext) -> Panel:

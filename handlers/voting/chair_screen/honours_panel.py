@@ -18,8 +18,8 @@ from handlers.voting.chair_screen.vote_panels import render_next_votes_panel
 from handlers.voting.chair_screen.waiting_panel import render_waiting_panel
 from models.honours.queries.honour_plan import HonourPlan, PlanRow, load_plan
 from models.people.access import Right
-from models.voting.queries.agenda import find_running_meeting
-from models.voting.queries.decision_obstacles import Obstacle
+from models.voting.queries.deciding.decision_obstacles import Obstacle
+from models.voting.queries.preparing.agenda import find_running_meeting
 from models.voting.rules.conference import StepKind, StepProgress
 
 

@@ -17,9 +17,13 @@ from models.meetings.queries.meeting import may_in_meeting
 from models.people.access import Right, holds_right
 from models.voting.queries.conferences.conference import Conference, Step
 from models.voting.queries.conferences.conference_plan import NextVotes, plan_votes
-from models.voting.queries.decision_obstacles import Obstacle, find_obstacle, list_running_votes
-from models.voting.queries.due_decisions import Decision
-from models.voting.queries.score_table_votes import is_table_changed
+from models.voting.queries.deciding.decision_obstacles import (
+    Obstacle,
+    find_obstacle,
+    list_running_votes,
+)
+from models.voting.queries.deciding.due_decisions import Decision
+from models.voting.queries.deciding.score_table_votes import is_table_changed
 from models.voting.rules.conference import StepKind, StepProgress
 from models.voting.rules.usual_motions import MotionDraft
 from models.voting.tables import Motion

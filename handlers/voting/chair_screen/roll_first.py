@@ -14,14 +14,14 @@ from handlers.voting.chair_screen.chair_view import load_meeting_step
 from handlers.voting.chair_screen.step_panels import render_roll_call_panel
 from handlers.voting.opening_preview.opening_plan import OpeningPlan
 from handlers.voting.opening_preview.opening_warnings import needs_roll_call
-from models.voting.queries.due_decisions import (
+from models.voting.queries.deciding.due_decisions import (
     Decision,
     classify_decision,
     find_review_of_vote,
     find_roll_before_vote,
     is_decision_open,
 )
-from models.voting.queries.opening import Opening, load_voting_rules
+from models.voting.queries.preparing.opening import Opening, load_voting_rules
 from models.voting.rules.conference import StepKind
 from models.voting.rules.motion import VotingForm, build_usual_terms, read_terms
 from models.voting.tables import Motion

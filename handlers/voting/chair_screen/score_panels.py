@@ -42,8 +42,8 @@ from models.voting.queries.conferences.hall_screen import read_open_table
 from models.voting.queries.conferences.scoring_session import (
     list_meeting_changes,
 )
-from models.voting.queries.decision_obstacles import Obstacle
-from models.voting.queries.score_table_votes import find_unsettled_vote
+from models.voting.queries.deciding.decision_obstacles import Obstacle
+from models.voting.queries.deciding.score_table_votes import find_unsettled_vote
 from models.voting.tables import MotionState
 
 _UNITS_IN_CHAT = 10

@@ -9,7 +9,7 @@ from models.dossier.queries.paper_details import PaperDetails, load_details
 from models.dossier.rules.paper_details import PaperDetail
 from models.people.access import Right
 from models.voting.queries.conferences.programme import find_review
-from models.voting.queries.minutes import load_preparation
+from models.voting.queries.outcome.minutes import load_preparation
 from models.voting.rules.conference import StepProgress
 
 _TEXT_SHOWN = 240

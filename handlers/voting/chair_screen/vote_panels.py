@@ -56,16 +56,16 @@ from handlers.voting.wording.unit_numbers import ask_for_exceptions, number_voti
 from models.elections.queries.election import OFFICE_OF
 from models.people.access import Right
 from models.voting.actions.open_votes import is_reminded_lately
-from models.voting.queries.ballot import load_ballot
 from models.voting.queries.conferences.conference import Step
 from models.voting.queries.conferences.conference_plan import find_remote_tie
 from models.voting.queries.conferences.hall_screen import list_last_ended
-from models.voting.queries.corrections import is_repeatable
-from models.voting.queries.due_decisions import Decision
-from models.voting.queries.last_call import add_last_call
-from models.voting.queries.open_votes import VoteBoard, load_vote_board
-from models.voting.queries.results import Result, load_motion_results
-from models.voting.queries.tellers import TELLERS, load_paper_counts
+from models.voting.queries.deciding.due_decisions import Decision
+from models.voting.queries.hall.tellers import TELLERS, load_paper_counts
+from models.voting.queries.mending.corrections import is_repeatable
+from models.voting.queries.outcome.results import Result, load_motion_results
+from models.voting.queries.running.ballot import load_ballot
+from models.voting.queries.running.last_call import add_last_call
+from models.voting.queries.running.open_votes import VoteBoard, load_vote_board
 from models.voting.rules.conference import StepKind, StepProgress, classify_motion
 from models.voting.rules.motion import VotingForm, read_options
 from models.voting.rules.tally import read_count

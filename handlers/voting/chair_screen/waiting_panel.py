@@ -7,7 +7,7 @@ from handlers.toolkit.screen import join_lines
 from handlers.voting.chair_screen.panel import Panel, StepContext
 from handlers.voting.due_decisions.words import explain_waiting
 from models.people.access import Right
-from models.voting.queries.due_decisions import Decision
+from models.voting.queries.deciding.due_decisions import Decision
 
 
 def render_waiting_panel(context: StepContext, layout: Layout) -> Panel:

@@ -21,7 +21,7 @@ from models.shared.name_parsing import JOB_TITLE, split_name_and_title, strip_na
 from models.shared.refusals import UnknownButton
 from models.voting.actions.conferences.acting_chair import take_chair, take_chair_back
 from models.voting.actions.conferences.signer import name_listed_chair, name_signer
-from models.voting.queries.signers import find_signing_unit, list_possible_chairs
+from models.voting.queries.outcome.signers import find_signing_unit, list_possible_chairs
 
 
 @on.act("chair.name", light=True)

@@ -46,9 +46,9 @@ from models.voting.queries.conferences.hall_screen import (
 from models.voting.queries.conferences.scoring_session import (
     list_meeting_changes,
 )
-from models.voting.queries.criteria_changes import find_voted_changes
-from models.voting.queries.minutes import load_preparation
-from models.voting.queries.results import Result, load_motion_results
+from models.voting.queries.outcome.minutes import load_preparation
+from models.voting.queries.outcome.results import Result, load_motion_results
+from models.voting.queries.preparing.criteria_changes import find_voted_changes
 from models.voting.rules.conference import StepKind, StepProgress
 from models.voting.rules.motion import YES, Base, Method, VotingForm, read_options
 from models.voting.rules.score_motion import CHANGE, ScoreMotion, read_score_motion

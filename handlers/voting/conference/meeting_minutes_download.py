@@ -29,7 +29,7 @@ from models.dossier.rules.dossier import PaperKind
 from models.meetings.queries.rollcall import Roll, load_roll_call
 from models.meetings.tables import REVIEWED, MeetingKind
 from models.scoring.queries.score_table.scores import ScoreTable
-from models.voting.queries.minutes import Minutes, load_minutes
+from models.voting.queries.outcome.minutes import Minutes, load_minutes
 from models.voting.rules.conference import StepKind
 from models.year.queries.half_years import HalfYear
 

@@ -32,13 +32,16 @@ from handlers.voting.open_votes.opening import open_or_warn
 from handlers.voting.opening_preview.ordered_terms import amend_ordered_terms
 from models.people.access import Right
 from models.voting.actions.conferences.scoring_session import draft_score_motion
-from models.voting.queries.due_decisions import (
+from models.voting.queries.deciding.due_decisions import (
     Decision,
     find_meeting_without_roll,
     load_period_review,
 )
+from models.voting.queries.deciding.score_table_votes import (
+    find_open_vote_on_scores,
+    is_table_changed,
+)
 from models.voting.queries.motion import load_motion
-from models.voting.queries.score_table_votes import find_open_vote_on_scores, is_table_changed
 from models.voting.rules.closing_time import choose_closing_time
 from models.voting.rules.conference import StepKind
 from models.voting.rules.motion_edits import TITLE_LIMIT

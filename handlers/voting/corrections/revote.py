@@ -47,10 +47,10 @@ from models.voting.actions.corrections.revoting import (
     find_revote_meeting,
 )
 from models.voting.actions.open_votes import WHY_AT_MOST
-from models.voting.queries.corrections import can_vote_again, list_revotes
-from models.voting.queries.due_decisions import find_roll_before_vote
+from models.voting.queries.deciding.due_decisions import find_roll_before_vote
+from models.voting.queries.mending.corrections import can_vote_again, list_revotes
 from models.voting.queries.motion import load_motion
-from models.voting.queries.results import load_motion_results, load_result
+from models.voting.queries.outcome.results import load_motion_results, load_result
 from models.voting.queries.write_up import find_correctable_source
 from models.voting.refusals import NotRepeatable, StillOpen
 from models.voting.rules.closing_time import choose_closing_time

@@ -22,9 +22,9 @@ from models.people.tables import Cluster, Office
 from models.shared.refusals import UnknownButton
 from models.voting.actions.corrections.revoting import NewQuestion, find_revote_meeting
 from models.voting.queries.conferences.conference import find_other_winners
-from models.voting.queries.corrections import list_proposals_by, list_winners
-from models.voting.queries.opening import list_members
-from models.voting.queries.results import Result
+from models.voting.queries.mending.corrections import list_proposals_by, list_winners
+from models.voting.queries.outcome.results import Result
+from models.voting.queries.preparing.opening import list_members
 from models.voting.rules.closing_time import choose_closing_time
 from models.voting.rules.motion import MotionKind, read_options
 from models.voting.rules.usual_motions import Member, MotionDraft, make_unit_option

@@ -16,13 +16,13 @@ from models.people.access import Right, get_seat, may_in_review
 from models.scoring import access
 from models.scoring.rules.stages import TableApproval
 from models.shared.refusals import StaleCard
-from models.voting.queries.due_decisions import Decision
-from models.voting.queries.motion import find_last_agenda_position
-from models.voting.queries.score_table_votes import (
+from models.voting.queries.deciding.due_decisions import Decision
+from models.voting.queries.deciding.score_table_votes import (
     find_approval,
     find_voted_version,
     list_table_motions,
 )
+from models.voting.queries.motion import find_last_agenda_position
 from models.voting.tables import MotionState
 
 

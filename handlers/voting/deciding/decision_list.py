@@ -23,8 +23,8 @@ from handlers.voting.opening_preview.ordered_terms import (
 from handlers.voting.preparing.quick_vote import ask_question, may_ask_question
 from handlers.voting.preparing.quick_vote_view import QuickQuestion
 from models.shared.text import fold_text
-from models.voting.queries.decision_obstacles import find_obstacle
-from models.voting.queries.due_decisions import (
+from models.voting.queries.deciding.decision_obstacles import find_obstacle
+from models.voting.queries.deciding.due_decisions import (
     Decision,
     ReviewState,
     find_review_to_decide,

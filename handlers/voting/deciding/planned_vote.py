@@ -21,13 +21,13 @@ from models.scoring.tables import Period, SheetState
 from models.voting.queries.conferences.conference import Conference, load_conference
 from models.voting.queries.conferences.conference_plan import NextVotes, fit_to_hall, plan_decision
 from models.voting.queries.conferences.programme import list_motions
-from models.voting.queries.due_decisions import (
+from models.voting.queries.deciding.due_decisions import (
     Decision,
     ReviewState,
     classify_decision,
 )
-from models.voting.queries.opening import load_voting_rules
-from models.voting.queries.secret_ballot_access import must_use_paper
+from models.voting.queries.preparing.opening import load_voting_rules
+from models.voting.queries.preparing.secret_ballot_access import must_use_paper
 from models.voting.rules.closing_time import choose_closing_time
 from models.voting.rules.motion import VotingForm
 from models.voting.rules.stated_terms import has_majority

@@ -17,7 +17,7 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period
 from models.voting.actions.conferences.conference import record_won_terms
 from models.voting.actions.score_table_votes import publish_table, refuse_during_vote
-from models.voting.queries.published_terms import list_elections_to_record
+from models.voting.queries.outcome.published_terms import list_elections_to_record
 
 
 @on.show("decide.publishing")

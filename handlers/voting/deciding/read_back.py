@@ -50,8 +50,8 @@ from models.voting.actions.conferences.voting_method import apply_manner, rememb
 from models.voting.actions.corrections.cancelling import cancel_votes
 from models.voting.actions.opening import check_closing_time
 from models.voting.actions.review_votes import draft_review_votes, set_nominees
-from models.voting.queries.decision_obstacles import find_running_vote
-from models.voting.queries.due_decisions import (
+from models.voting.queries.deciding.decision_obstacles import find_running_vote
+from models.voting.queries.deciding.due_decisions import (
     Decision,
     ReviewState,
     classify_decision,
@@ -59,7 +59,7 @@ from models.voting.queries.due_decisions import (
     is_decision_open,
     load_review,
 )
-from models.voting.queries.opening import load_opening
+from models.voting.queries.preparing.opening import load_opening
 from models.voting.refusals import NoAgreedTable
 from models.voting.rules.voting_method import Manner
 from models.voting.tables import Motion

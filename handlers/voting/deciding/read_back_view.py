@@ -50,11 +50,11 @@ from handlers.voting.wording.round_words import describe_last_round
 from models.elections.queries.election import OFFICE_OF
 from models.honours.queries.honour_plan import load_plan
 from models.scoring.tables import Period
-from models.voting.queries.due_decisions import Decision, ReviewState, list_vacant_offices
-from models.voting.queries.electorate import preview_electorate
-from models.voting.queries.opening import MotionToOpen, Opening
-from models.voting.queries.results import load_result
-from models.voting.queries.score_table_votes import find_open_vote_on_scores
+from models.voting.queries.deciding.due_decisions import Decision, ReviewState, list_vacant_offices
+from models.voting.queries.deciding.score_table_votes import find_open_vote_on_scores
+from models.voting.queries.outcome.results import load_result
+from models.voting.queries.preparing.electorate import preview_electorate
+from models.voting.queries.preparing.opening import MotionToOpen, Opening
 from models.voting.rules.closing_time import choose_closing_time
 from models.voting.rules.motion import Method, VotingForm
 from models.voting.rules.voting_method import Manner, choose_form

@@ -28,7 +28,7 @@ from models.scoring.actions.stage_changes import close_and_open_table
 from models.scoring.tables import Period
 from models.shared.dates import compute_day_end
 from models.shared.refusals import Refusal, UnknownButton
-from models.voting.queries.due_decisions import (
+from models.voting.queries.deciding.due_decisions import (
     Decision,
     ReviewState,
     load_period_review,

@@ -22,8 +22,8 @@ from models.people.access import (
 from models.scoring.rules.stages import Stage
 from models.voting.queries.conferences.conference_plan import find_decision_awaiting_round
 from models.voting.queries.conferences.programme import list_motions
-from models.voting.queries.decision_obstacles import find_obstacle
-from models.voting.queries.due_decisions import (
+from models.voting.queries.deciding.decision_obstacles import find_obstacle
+from models.voting.queries.deciding.due_decisions import (
     Decision,
     ReviewState,
     find_next_decision,
@@ -32,8 +32,8 @@ from models.voting.queries.due_decisions import (
     is_motion_on,
     list_open_decisions,
 )
-from models.voting.queries.further_round import has_next_round
 from models.voting.queries.motion import may_in_vote
+from models.voting.queries.outcome.further_round import has_next_round
 from models.voting.rules.further_round import calls_for_round
 from models.voting.rules.motion import MotionKind
 from models.voting.rules.tally import read_count

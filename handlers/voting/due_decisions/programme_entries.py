@@ -11,10 +11,10 @@ from models.criteria.queries import find_current, find_newest_version
 from models.meetings.queries.meeting import may_in_meeting
 from models.people.access import Right, holds_right
 from models.scoring.tables import PeriodCode
-from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.conferences.conference import Conference, Step, load_conference
-from models.voting.queries.due_decisions import ReviewState, find_meeting_without_roll
+from models.voting.queries.deciding.due_decisions import ReviewState, find_meeting_without_roll
 from models.voting.queries.motion import has_roll
+from models.voting.queries.preparing.agenda import find_running_meeting
 from models.voting.rules.conference import StepKind, StepProgress
 from models.voting.rules.motion import MotionKind
 

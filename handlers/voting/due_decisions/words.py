@@ -17,8 +17,12 @@ from handlers.voting.due_decisions.awaited_sheets import (
 from handlers.voting.wording.motion_words import name_table_motion
 from models.elections.queries.election import OFFICE_OF
 from models.scoring.tables import PeriodCode
-from models.voting.queries.decision_obstacles import Obstacle, find_obstacle, find_running_vote
-from models.voting.queries.due_decisions import (
+from models.voting.queries.deciding.decision_obstacles import (
+    Obstacle,
+    find_obstacle,
+    find_running_vote,
+)
+from models.voting.queries.deciding.due_decisions import (
     Decision,
     ReviewState,
     classify_decision,

@@ -21,10 +21,10 @@ from models.shared.text import require_reason
 from models.voting.actions.corrections.cancelling import cancel_votes
 from models.voting.actions.open_votes import WHY_AT_MOST
 from models.voting.actions.opening import repeat_motion
-from models.voting.queries.corrections import is_outcome_foreseeable
-from models.voting.queries.latecomers import list_latecomers
+from models.voting.queries.mending.corrections import is_outcome_foreseeable
 from models.voting.queries.motion import list_session_motions, load_motion
-from models.voting.queries.open_votes import load_vote_board
+from models.voting.queries.rolls.latecomers import list_latecomers
+from models.voting.queries.running.open_votes import load_vote_board
 from models.voting.rules.motion import MotionKind
 from models.voting.tables import Motion, MotionState
 

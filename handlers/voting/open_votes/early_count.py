@@ -20,8 +20,8 @@ from handlers.voting.wording.motion_words import as_links, format_title, join_un
 from models.shared.dates import get_local_date
 from models.shared.topic_names import make_turnout_topic
 from models.voting.actions.open_votes import is_reminded_lately
-from models.voting.queries.last_call import add_last_call
-from models.voting.queries.open_votes import VoteBoard, load_vote_board
+from models.voting.queries.running.last_call import add_last_call
+from models.voting.queries.running.open_votes import VoteBoard, load_vote_board
 from models.voting.rules.motion import Method, VotingForm
 
 

@@ -15,7 +15,7 @@ from handlers.voting.wording.motion_words import format_title
 from models.people.access import Right
 from models.shared.messaging_tables import Card
 from models.voting.queries.motion import load_session
-from models.voting.queries.open_votes import (
+from models.voting.queries.running.open_votes import (
     list_doubted_units,
     list_finished_votes,
     load_opening_progress,

@@ -19,8 +19,8 @@ from models.people.access import Right
 from models.voting.actions import interruptions
 from models.voting.actions.corrections.cancelling import cancel_votes
 from models.voting.actions.opening import repeat_motion
-from models.voting.queries.interruptions import list_interrupted_together
 from models.voting.queries.motion import load_motion
+from models.voting.queries.running.interruptions import list_interrupted_together
 from models.voting.tables import RESTORED
 
 

@@ -5,7 +5,7 @@ from handlers.toolkit.screen import Screen
 from handlers.toolkit.turn import Turn
 from handlers.voting.next_screen import follow_vote
 from models.voting.actions.last_call import announce_last_call
-from models.voting.queries.open_votes import load_vote_board
+from models.voting.queries.running.open_votes import load_vote_board
 
 
 @on.act("voting.last_call")

@@ -40,9 +40,10 @@ from models.voting.actions import open_votes as open_vote_actions
 from models.voting.actions.conferences.voting_method import apply_manner, remember_manner
 from models.voting.actions.opening import open_motions
 from models.voting.actions.witnessing import count_or_ask
-from models.voting.queries.ballot import BallotState, load_ballot
 from models.voting.queries.motion import load_motion, load_session
-from models.voting.queries.open_votes import (
+from models.voting.queries.preparing.opening import Opening, load_opening
+from models.voting.queries.running.ballot import BallotState, load_ballot
+from models.voting.queries.running.open_votes import (
     VoteBoard,
     VoteProgress,
     list_doubted_units,
@@ -52,7 +53,6 @@ from models.voting.queries.open_votes import (
     load_session_progress,
     load_vote_board,
 )
-from models.voting.queries.opening import Opening, load_opening
 from models.voting.refusals import (
     AlreadyDecided,
     MotionChanged,

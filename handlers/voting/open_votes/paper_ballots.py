@@ -19,11 +19,11 @@ from handlers.voting.wording.motion_words import format_title
 from models.people.access import Right
 from models.shared.refusals import UnknownButton
 from models.voting.actions.voters.missing_voters import move_drafts_to_paper
-from models.voting.queries.agenda import load_agenda
+from models.voting.queries.hall.tellers import load_paper_counts, shares_slip
 from models.voting.queries.motion import list_session_motions, load_session
-from models.voting.queries.open_votes import load_opening_progress
-from models.voting.queries.opening import load_opening
-from models.voting.queries.tellers import load_paper_counts, shares_slip
+from models.voting.queries.preparing.agenda import load_agenda
+from models.voting.queries.preparing.opening import load_opening
+from models.voting.queries.running.open_votes import load_opening_progress
 from models.voting.refusals import NotOnPaper
 from models.voting.rules.motion import VotingForm
 from models.voting.rules.paper_count_and_lots import is_counted_by_hand

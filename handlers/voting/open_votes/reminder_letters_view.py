@@ -14,7 +14,7 @@ from handlers.toolkit.screen import (
 from handlers.voting.wording.motion_words import (
     format_deadline,
 )
-from models.voting.queries.open_votes import VoteProgress
+from models.voting.queries.running.open_votes import VoteProgress
 
 
 def render_reminder(

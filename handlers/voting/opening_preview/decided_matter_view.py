@@ -7,9 +7,9 @@ from handlers.toolkit.screen import Screen, button, compose, join_lines
 from handlers.toolkit.turn import Turn
 from handlers.voting.wording.results_words import describe_outcome
 from models.people.access import Right
-from models.voting.queries.decisions import list_challenged_votes
+from models.voting.queries.deciding.decisions import list_challenged_votes
 from models.voting.queries.motion import load_motion
-from models.voting.queries.results import load_motion_results
+from models.voting.queries.outcome.results import load_motion_results
 from models.voting.refusals import NotRepeatable
 
 

@@ -8,7 +8,7 @@ from markupsafe import Markup
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.layout import Entry, warn
 from handlers.toolkit.route import pack
-from models.voting.queries.latecomers import Latecomer
+from models.voting.queries.rolls.latecomers import Latecomer
 
 _ROWS = 3
 """Further units come up as these are settled."""

@@ -24,7 +24,7 @@ from handlers.voting.wording.motion_words import (
     list_agenda_and_home_links,
 )
 from models.voting.queries.motion import VotingUnit
-from models.voting.queries.opening import MotionToOpen, Opening
+from models.voting.queries.preparing.opening import MotionToOpen, Opening
 
 PER_PAGE = 8
 VOTERS_PER_PAGE = 15

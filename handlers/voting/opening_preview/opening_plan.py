@@ -8,7 +8,7 @@ from zlib import crc32
 
 from models.shared.dates import round_up_to_minute
 from models.voting.actions.opening import SHORTEST
-from models.voting.queries.opening import MotionToOpen, Opening
+from models.voting.queries.preparing.opening import MotionToOpen, Opening
 
 
 @dataclass(frozen=True, slots=True)

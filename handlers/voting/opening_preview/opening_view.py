@@ -35,7 +35,7 @@ from handlers.voting.wording.motion_words import (
 )
 from handlers.voting.wording.voters_view import list_voter_lines
 from models.shared.topic_names import make_cluster_topic
-from models.voting.queries.opening import MotionToOpen, Opening
+from models.voting.queries.preparing.opening import MotionToOpen, Opening
 from models.voting.rules.motion import MotionKind, QuorumOn, VotingForm
 
 MINUTES = (15, 30, 60)

@@ -20,8 +20,8 @@ from handlers.voting.wording.motion_words import (
     format_vote_number,
 )
 from models.shared.dates import get_local_date
-from models.voting.queries.electorate import Electorate, PlannedBallot
-from models.voting.queries.opening import MotionToOpen, Opening
+from models.voting.queries.preparing.electorate import Electorate, PlannedBallot
+from models.voting.queries.preparing.opening import MotionToOpen, Opening
 from models.voting.rules.motion import FEW, PRESETS, Absent, MotionKind, QuorumOn, VotingForm
 from models.voting.rules.tally import is_quorum_met
 

@@ -17,7 +17,7 @@ from handlers.voting.outcome.tellers import ask_next_count_number, show_tellers
 from handlers.voting.progress.surplus_view import describe_surplus, offer_roll
 from models.meetings.actions.start_now import mark_units_present
 from models.meetings.refusals import NotKeepingRoll
-from models.voting.queries.tellers import PaperCounts, PaperRoll, load_paper_counts
+from models.voting.queries.hall.tellers import PaperCounts, PaperRoll, load_paper_counts
 from models.voting.tables import MotionState
 
 

@@ -20,8 +20,8 @@ from models.people.tables import Cluster
 from models.record.queries import MEETING_CHECKPOINT, read_checkpoint
 from models.shared.messaging_tables import Card
 from models.voting.queries.motion import load_session, may_in_session
-from models.voting.queries.record import can_be_receipt, find_letter_checkpoint
-from models.voting.queries.results import (
+from models.voting.queries.outcome.record import can_be_receipt, find_letter_checkpoint
+from models.voting.queries.outcome.results import (
     ENDED,
     Result,
     SessionResults,

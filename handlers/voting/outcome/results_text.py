@@ -8,7 +8,7 @@ from handlers.toolkit.turn import Turn
 from handlers.voting.result_screens import results_letters_view
 from models.record.queries import find_chain_head
 from models.shared.refusals import UnknownButton
-from models.voting.queries.results import load_results_of_session
+from models.voting.queries.outcome.results import load_results_of_session
 from models.voting.tables import Motion, needs_checkpoint
 
 

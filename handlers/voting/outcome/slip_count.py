@@ -17,7 +17,7 @@ from handlers.voting.outcome.tellers import (
 from models.honours.refusals import TooManyLines
 from models.shared.refusals import UnknownButton
 from models.voting.actions.tellers import put_count
-from models.voting.queries.tellers import PaperCounts, list_slip_counts, load_paper_counts
+from models.voting.queries.hall.tellers import PaperCounts, list_slip_counts, load_paper_counts
 from models.voting.refusals import CountsDoNotAddUp, NotAnElector
 from models.voting.rules.motion import YES, Method
 from models.voting.rules.paper_count_and_lots import (

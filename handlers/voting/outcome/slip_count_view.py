@@ -12,7 +12,7 @@ from handlers.voting.outcome.tellers_view import name_count_line
 from handlers.voting.progress.surplus_view import offer_roll, warn_of_surplus
 from handlers.voting.wording.motion_words import list_agenda_and_home_links
 from models.shared.topic_names import make_turnout_topic
-from models.voting.queries.tellers import PaperCounts
+from models.voting.queries.hall.tellers import PaperCounts
 from models.voting.rules.motion import Method
 from models.voting.rules.paper_count_and_lots import COLLECTED
 from models.voting.rules.slip_count import split_count

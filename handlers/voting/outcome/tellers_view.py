@@ -31,7 +31,7 @@ from handlers.voting.wording.motion_words import (
     list_agenda_and_home_links,
 )
 from models.shared.topic_names import make_turnout_topic
-from models.voting.queries.tellers import TELLERS, PaperCounts
+from models.voting.queries.hall.tellers import TELLERS, PaperCounts
 from models.voting.refusals import CountsDoNotAddUp
 from models.voting.rules.motion import ABSTAIN, NO, YES, Method
 from models.voting.rules.paper_count_and_lots import (

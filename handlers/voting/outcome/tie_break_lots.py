@@ -10,14 +10,14 @@ from handlers.toolkit.turn import Turn
 from handlers.voting.result_screens import results_letters_view, tie_break_lots_view
 from models.people.access import Right
 from models.voting.actions import tie_break_lots as act
+from models.voting.queries.hall.provisional_results import find_provisional_basis
+from models.voting.queries.hall.witnessing import list_counted_lists
 from models.voting.queries.motion import load_motion, may_in_vote
-from models.voting.queries.provisional_results import find_provisional_basis
-from models.voting.queries.results import (
+from models.voting.queries.outcome.results import (
     Result,
     load_group_result,
     load_result,
 )
-from models.voting.queries.witnessing import list_counted_lists
 from models.voting.refusals import NoLot
 
 

@@ -15,11 +15,11 @@ from models.scoring.tables import EvidenceKind
 from models.shared.refusals import UnknownButton
 from models.shared.text import clean_lines
 from models.voting.actions import tellers as act
-from models.voting.queries.open_votes import OnRoll
-from models.voting.queries.tellers import (
+from models.voting.queries.hall.tellers import (
     WrittenVoting,
     load_written_opinions,
 )
+from models.voting.queries.running.open_votes import OnRoll
 from models.voting.refusals import MarksInvalid, NotWritten, PaperNeeded
 from models.voting.rules.motion import Method
 

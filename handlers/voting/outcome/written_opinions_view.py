@@ -28,8 +28,8 @@ from handlers.toolkit.screen import (
 from handlers.toolkit.shortening import shorten_among
 from handlers.voting.wording.motion_words import as_links, format_title
 from models.shared.topic_names import make_turnout_topic
-from models.voting.queries.open_votes import OnRoll
-from models.voting.queries.tellers import Opinion, WrittenVoting
+from models.voting.queries.hall.tellers import Opinion, WrittenVoting
+from models.voting.queries.running.open_votes import OnRoll
 from models.voting.rules.motion import ABSTAIN, NO, YES, Method, is_valid
 
 PER_PAGE = 8

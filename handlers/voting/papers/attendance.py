@@ -21,7 +21,7 @@ from models.meetings.rules import Span, count_peak_attendance, find_quorate_span
 from models.meetings.tables import Reply
 from models.people.tables import Office
 from models.voting.queries.conferences.write_up_notes import WriteUpNotes
-from models.voting.queries.minutes import Minutes
+from models.voting.queries.outcome.minutes import Minutes
 
 
 def add_attendance(paper: Official, state: Minutes, part: str, t: Translator) -> None:

@@ -5,8 +5,8 @@ from handlers.meetings.rollcall_view import format_hour
 from handlers.toolkit.i18n import Translator
 from handlers.voting.wording.correction_words import describe_corrections, state_reason
 from models.honours.queries.honours import Vote
-from models.voting.queries.minutes import Minutes
-from models.voting.queries.results import Result
+from models.voting.queries.outcome.minutes import Minutes
+from models.voting.queries.outcome.results import Result
 
 
 def add_corrections(paper: Official, t: Translator, *votes: Result) -> None:

@@ -19,7 +19,7 @@ from models.record.rules import hash_value
 from models.scoring.queries.score_table.scores import TableCorrection
 from models.shared.dates import get_local_date
 from models.shared.issued_papers import Edition, list_editions
-from models.voting.queries.minutes import CountMinutes, count_minutes
+from models.voting.queries.outcome.minutes import CountMinutes, count_minutes
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

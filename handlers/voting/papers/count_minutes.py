@@ -46,9 +46,9 @@ from handlers.voting.wording.motion_words import describe_tie_steps
 from models.people.tables import Office
 from models.record.rules import SHORT
 from models.shared.dates import get_local_date
-from models.voting.queries.minutes import CountMinutes
-from models.voting.queries.results import NamedVote, Result
-from models.voting.queries.tellers import TELLERS
+from models.voting.queries.hall.tellers import TELLERS
+from models.voting.queries.outcome.minutes import CountMinutes
+from models.voting.queries.outcome.results import NamedVote, Result
 from models.voting.rules.motion import ABSTAIN, NO, YES, Base, Method, Op, VotingForm
 
 # -- one question ---------------------------------------------------------------------------------

@@ -22,8 +22,8 @@ from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.rules.stages import TableApproval
 from models.shared.dates import get_local_date
 from models.voting.queries.conferences.later_decisions import ProposalChange
-from models.voting.queries.minutes import Minutes
-from models.voting.queries.results import Result
+from models.voting.queries.outcome.minutes import Minutes
+from models.voting.queries.outcome.results import Result
 from models.voting.rules.conference import StepKind
 
 

@@ -12,7 +12,7 @@ from handlers.voting.papers.attendance import describe_write_up
 from handlers.voting.papers.resolution import introduce_prior_vote
 from handlers.voting.wording.result_sentence import state_result
 from handlers.voting.wording.results_words import format_result_title
-from models.voting.queries.minutes import Minutes
+from models.voting.queries.outcome.minutes import Minutes
 
 _PAGE_LENGTH = 1600
 """Characters, so that a page fits one message in Zalo."""

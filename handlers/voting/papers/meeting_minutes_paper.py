@@ -59,8 +59,8 @@ from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.rules.stages import TableApproval
 from models.voting.queries.conferences.proceedings import HeldStep, Proceedings
 from models.voting.queries.conferences.write_up_notes import WriteUpNotes
-from models.voting.queries.minutes import Minutes
-from models.voting.queries.signers import REVIEWS
+from models.voting.queries.outcome.minutes import Minutes
+from models.voting.queries.outcome.signers import REVIEWS
 from models.voting.rules.conference import StepKind
 
 CODE = "BB"

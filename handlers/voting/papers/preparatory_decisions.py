@@ -11,7 +11,7 @@ from handlers.voting.papers.resolution import (
     drop_table_versions,
 )
 from handlers.voting.papers.score_changes import add_score_changes
-from models.voting.queries.minutes import Preparation
+from models.voting.queries.outcome.minutes import Preparation
 
 
 def list_decisions(preparation: Preparation, t: Translator) -> list[str]:

@@ -7,7 +7,7 @@ from handlers.documents.paper.typesetting import Data, typeset_pdf
 from handlers.toolkit.i18n import Translator
 from handlers.voting.wording.motion_words import format_title
 from handlers.voting.wording.round_words import describe_last_round
-from models.voting.queries.agenda import Agenda, MotionItem
+from models.voting.queries.preparing.agenda import Agenda, MotionItem
 from models.voting.rules.motion import Method
 
 

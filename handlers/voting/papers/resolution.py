@@ -18,8 +18,8 @@ from handlers.voting.wording.majority_words import describe_poll_rule
 from handlers.voting.wording.motion_words import name_empty_vote
 from handlers.voting.wording.voters_view import describe_voter_exceptions
 from models.record.rules import SHORT
-from models.voting.queries.minutes import Checkpoint
-from models.voting.queries.results import NamedVote, Result
+from models.voting.queries.outcome.minutes import Checkpoint
+from models.voting.queries.outcome.results import NamedVote, Result
 from models.voting.rules.motion import ABSTAIN, NO, YES, Base, Method, MotionKind, VotingForm
 
 NamedVotes = Mapping[int, Sequence[NamedVote]]

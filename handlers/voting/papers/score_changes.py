@@ -14,8 +14,8 @@ from handlers.voting.wording.results_words import get_base_size
 from models.scoring.queries.score_table.changes import ListedChange
 from models.shared import audit_verbs
 from models.voting.queries.conferences.table_events import TableEvent
-from models.voting.queries.minutes import Minutes, Preparation
-from models.voting.queries.results import Result
+from models.voting.queries.outcome.minutes import Minutes, Preparation
+from models.voting.queries.outcome.results import Result
 from models.voting.rules.motion import YES
 
 

@@ -4,8 +4,8 @@ from handlers.documents.paper.letterhead import format_job_title, format_signer_
 from handlers.documents.paper_content import to_paper_text
 from handlers.people.invitation_view import is_unnamed
 from handlers.toolkit.i18n import Translator
-from models.voting.queries.minutes import Issuing
-from models.voting.queries.signers import Signatory
+from models.voting.queries.outcome.minutes import Issuing
+from models.voting.queries.outcome.signers import Signatory
 
 
 def get_real_name(member: Signatory) -> str:

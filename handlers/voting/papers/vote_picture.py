@@ -6,7 +6,7 @@ from handlers.documents.paper.typesetting import Data, typeset_png, unescape_tex
 from handlers.toolkit.i18n import Translator
 from handlers.voting.wording import results_words
 from handlers.voting.wording.motion_words import format_vote_number
-from models.voting.queries.results import Result, SessionResults
+from models.voting.queries.outcome.results import Result, SessionResults
 from models.voting.rules.motion import YES, Method
 
 LINES = 10

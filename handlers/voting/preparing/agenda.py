@@ -25,7 +25,15 @@ from models.scoring.tables import PeriodCode
 from models.shared.refusals import UnknownButton
 from models.voting.actions import agenda as act
 from models.voting.actions import motion
-from models.voting.queries.agenda import (
+from models.voting.queries.deciding.score_table_votes import find_period_to_approve
+from models.voting.queries.motion import (
+    find_last_agenda_position,
+    grant_session_chair_rights,
+    list_session_motions,
+    load_session,
+    may_in_session,
+)
+from models.voting.queries.preparing.agenda import (
     Agenda,
     collect_warnings,
     find_free_title,
@@ -35,15 +43,7 @@ from models.voting.queries.agenda import (
     list_possible_voters,
     load_agenda,
 )
-from models.voting.queries.motion import (
-    find_last_agenda_position,
-    grant_session_chair_rights,
-    list_session_motions,
-    load_session,
-    may_in_session,
-)
-from models.voting.queries.opening import load_agreed_table
-from models.voting.queries.score_table_votes import find_period_to_approve
+from models.voting.queries.preparing.opening import load_agreed_table
 from models.voting.refusals import NoAgreedTable
 from models.voting.rules.motion import MotionKind
 from models.voting.rules.usual_motions import Nomination

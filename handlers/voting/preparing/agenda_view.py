@@ -38,8 +38,14 @@ from models.elections.queries.election import OFFICE_OF
 from models.honours.rules.honour_plan import LEVELS
 from models.people.tables import Role
 from models.shared.topic_names import make_cluster_topic
-from models.voting.queries.agenda import Agenda, ListedSession, MotionItem, PossibleVoter, Warnings
 from models.voting.queries.motion import VotingUnit
+from models.voting.queries.preparing.agenda import (
+    Agenda,
+    ListedSession,
+    MotionItem,
+    PossibleVoter,
+    Warnings,
+)
 from models.voting.rules.usual_motions import Nomination
 from models.voting.tables import MotionState
 

@@ -15,9 +15,9 @@ from models.people.tables import Cluster
 from models.shared.refusals import UnknownButton
 from models.voting.actions.agenda import add_criteria_motion
 from models.voting.actions.quick_vote import ensure_current_session
-from models.voting.queries.criteria_changes import compare_versions
+from models.voting.queries.deciding.voted_criteria import find_base_version
 from models.voting.queries.motion import load_session
-from models.voting.queries.voted_criteria import find_base_version
+from models.voting.queries.preparing.criteria_changes import compare_versions
 
 
 @on.act("criteria.vote", light=True)

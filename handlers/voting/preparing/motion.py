@@ -21,9 +21,9 @@ from models.scoring.queries.period_units import list_year_units
 from models.shared.refusals import UnknownButton
 from models.shared.text import fold_text
 from models.voting.actions import motion as act
-from models.voting.queries.agenda import Agenda, MotionItem, load_agenda, load_motion_item
 from models.voting.queries.motion import find_last_agenda_position, load_motion, load_session
-from models.voting.queries.opening import list_votable_honours
+from models.voting.queries.preparing.agenda import Agenda, MotionItem, load_agenda, load_motion_item
+from models.voting.queries.preparing.opening import list_votable_honours
 from models.voting.refusals import NotADraft, SessionDropped, ShareNeeded
 from models.voting.rules.motion import MotionKind
 from models.voting.rules.motion_edits import MotionPart

@@ -34,7 +34,7 @@ from handlers.voting.wording.motion_words import (
     name_voting_form,
 )
 from models.elections.queries.election import OFFICE_OF
-from models.voting.queries.agenda import MotionItem
+from models.voting.queries.preparing.agenda import MotionItem
 from models.voting.rules.motion import (
     PRESETS,
     Absent,

@@ -43,7 +43,7 @@ from handlers.voting.wording.round_words import describe_tie_rules
 from models.criteria.rules.settings import Honour
 from models.people.queries.members import MemberUnit
 from models.people.tables import ClusterKind
-from models.voting.queries.agenda import Agenda, MotionItem
+from models.voting.queries.preparing.agenda import Agenda, MotionItem
 from models.voting.refusals import OptionsNeeded, SeatsBeyond, ShareNeeded
 from models.voting.rules.motion import MOST_OPTIONS, Method, MotionKind, Option
 from models.voting.tables import MotionState

@@ -26,16 +26,16 @@ from models.shared.dates import compute_day_end
 from models.shared.refusals import Refusal, StaleCard, UnknownButton
 from models.voting.actions.open_votes import LONGEST
 from models.voting.actions.quick_vote import add_quick_vote
-from models.voting.queries.agenda import find_meeting_of_vote, find_running_meeting
-from models.voting.queries.due_decisions import has_due_decisions
-from models.voting.queries.electorate import PlannedBallot, preview_electorate
-from models.voting.queries.quick_vote import (
+from models.voting.queries.deciding.due_decisions import has_due_decisions
+from models.voting.queries.preparing.agenda import find_meeting_of_vote, find_running_meeting
+from models.voting.queries.preparing.electorate import PlannedBallot, preview_electorate
+from models.voting.queries.preparing.quick_vote import (
     find_chaired_year,
     find_quick_vote,
     read_question,
     require_right_to_outlast,
 )
-from models.voting.queries.secret_ballot_access import must_use_paper
+from models.voting.queries.preparing.secret_ballot_access import must_use_paper
 from models.voting.refusals import ClosingTooLate, OutlastsChair
 from models.voting.rules.closing_time import choose_closing_time
 from models.voting.rules.further_options import (

@@ -30,7 +30,7 @@ from handlers.voting.wording.motion_words import (
 )
 from models.shared.dates import round_up_to_minute
 from models.shared.topic_names import make_turnout_topic
-from models.voting.queries.open_votes import OnRoll, VoteBoard, VoteProgress
+from models.voting.queries.running.open_votes import OnRoll, VoteBoard, VoteProgress
 from models.voting.rules.motion import VotingForm
 
 

@@ -18,7 +18,7 @@ from handlers.voting.wording.motion_words import (
     join_unit_names,
 )
 from models.shared.topic_names import make_turnout_topic
-from models.voting.queries.open_votes import VoteBoard, VoteProgress
+from models.voting.queries.running.open_votes import VoteBoard, VoteProgress
 
 _VOTES_NAMED = 5
 _TITLE_LENGTH = 120

@@ -40,9 +40,9 @@ from handlers.voting.wording.motion_words import (
 )
 from handlers.voting.wording.result_sentence import state_result
 from models.shared.topic_names import make_group_topic, make_turnout_topic
-from models.voting.queries.open_votes import OnRoll, VoteBoard, VoteProgress
-from models.voting.queries.results import Result
-from models.voting.queries.witnessing import HandList, find_asked_last
+from models.voting.queries.hall.witnessing import HandList, find_asked_last
+from models.voting.queries.outcome.results import Result
+from models.voting.queries.running.open_votes import OnRoll, VoteBoard, VoteProgress
 from models.voting.rules.motion import Absent, VotingForm
 from models.voting.rules.turnout import count_voters_needed
 from models.voting.rules.voting_method import allows_hands

@@ -7,7 +7,7 @@ from markupsafe import Markup
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.screen import Button, button, join_lines
 from handlers.voting.wording.motion_words import join_unit_names
-from models.voting.queries.tellers import PaperCounts, PaperRoll
+from models.voting.queries.hall.tellers import PaperCounts, PaperRoll
 from models.voting.rules.paper_count_and_lots import count_ballots_in_room
 
 

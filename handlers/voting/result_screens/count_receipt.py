@@ -15,8 +15,8 @@ from handlers.voting.wording.result_sentence import describe_sequel
 from handlers.voting.wording.results_words import describe_unheard_units
 from models.people.outbox import list_clusters_with_group
 from models.record.queries import read_checkpoint
-from models.voting.queries.record import find_receipt_params
-from models.voting.queries.results import Result, load_results_of_session
+from models.voting.queries.outcome.record import find_receipt_params
+from models.voting.queries.outcome.results import Result, load_results_of_session
 from models.voting.tables import Motion
 
 

@@ -8,7 +8,7 @@ from markupsafe import Markup
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.screen import Button, button, join_lines
 from models.shared.dates import round_up_to_minute
-from models.voting.queries.witnessing import HandList, find_asked_last
+from models.voting.queries.hall.witnessing import HandList, find_asked_last
 
 
 def offer_confirmation(

@@ -41,7 +41,7 @@ from handlers.voting.wording.motion_words import format_vote_number, label_motio
 from handlers.voting.wording.result_sentence import describe_sequel, state_result
 from handlers.voting.wording.results_words import describe_outcome
 from models.elections.queries.election import OFFICE_OF
-from models.voting.queries.results import Result, SessionResults
+from models.voting.queries.outcome.results import Result, SessionResults
 from models.voting.tables import BY_HEAD, MotionState
 
 # -- results letters ------------------------------------------------------------------------------

@@ -46,8 +46,8 @@ from handlers.voting.wording.motion_words import (
 from handlers.voting.wording.result_sentence import state_result_and_sequel
 from models.elections.queries.election import OFFICE_OF
 from models.shared.topic_names import make_ballot_topic
-from models.voting.queries.minutes import NumberedPaper
-from models.voting.queries.results import Named, NamedVote, Result, SessionResults
+from models.voting.queries.outcome.minutes import NumberedPaper
+from models.voting.queries.outcome.results import Named, NamedVote, Result, SessionResults
 from models.voting.rules.further_round import calls_for_round
 from models.voting.rules.motion import BallotReceipt, Method, MotionKind, VotingForm
 from models.voting.rules.tally import Count

@@ -9,7 +9,7 @@ from models.elections.queries.election import OFFICE_OF
 from models.meetings.actions.rollcall import get_right_to_reopen
 from models.meetings.tables import Meeting, can_reopen
 from models.people.access import Right, holds_right
-from models.voting.queries.corrections import can_vote_again
+from models.voting.queries.mending.corrections import can_vote_again
 from models.voting.queries.motion import may_in_vote
 from models.voting.rules.motion import MotionKind
 from models.voting.tables import Motion

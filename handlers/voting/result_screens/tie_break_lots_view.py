@@ -18,8 +18,8 @@ from handlers.voting.result_screens.provisional_results_view import (
 )
 from handlers.voting.wording import results_words
 from models.shared.topic_names import make_ballot_topic, make_group_topic
-from models.voting.queries.results import Result
-from models.voting.queries.witnessing import HandList
+from models.voting.queries.hall.witnessing import HandList
+from models.voting.queries.outcome.results import Result
 
 
 def render_tiebreak_draw(

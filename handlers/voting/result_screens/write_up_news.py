@@ -33,7 +33,7 @@ from models.voting.actions.write_up.answering import confirm_write_up, object_to
 from models.voting.actions.write_up.half_finished import confirm_half_finished
 from models.voting.actions.write_up.letters import NEWS, SENT
 from models.voting.queries.conferences.programme import list_motions
-from models.voting.queries.provisional_results import is_provisional
+from models.voting.queries.hall.provisional_results import is_provisional
 from models.voting.queries.write_up import (
     OUTCOME_JSON,
     SentWriteUp,

@@ -21,10 +21,10 @@ from models.people.rules.consent import ConsentKind
 from models.people.tables import ConsentRequest
 from models.shared.topic_names import make_cluster_topic
 from models.voting.actions.agenda import appoint_proxy, ensure_session
-from models.voting.queries.agenda import find_meeting_session
 from models.voting.queries.conferences.absent_voters import AbsentVoter, list_absent_voters
-from models.voting.queries.latecomers import list_latecomers
 from models.voting.queries.motion import list_session_motions, map_meeting_voters
+from models.voting.queries.preparing.agenda import find_meeting_session
+from models.voting.queries.rolls.latecomers import list_latecomers
 from models.voting.tables import MotionState
 
 

@@ -8,7 +8,7 @@ from handlers.toolkit.layout import Layout
 from handlers.toolkit.screen import Screen, button, compose
 from handlers.toolkit.turn import Turn
 from models.people.queries.members import map_unit_names
-from models.voting.queries.ballot import load_ballot
+from models.voting.queries.running.ballot import load_ballot
 
 
 @on.letter("voter-admitted")

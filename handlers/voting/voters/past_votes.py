@@ -13,7 +13,7 @@ from handlers.voting.wording.motion_words import format_title, shorten_title
 from models.people.access import speaks_for
 from models.people.queries.members import map_unit_names
 from models.shared.dates import get_local_date
-from models.voting.queries.past_votes import PastVote, list_past_votes
+from models.voting.queries.rolls.past_votes import PastVote, list_past_votes
 
 _SHOWN = 5
 _TITLE = 120

@@ -18,7 +18,7 @@ from handlers.voting.open_votes import opening
 from handlers.voting.opening_preview.opening_plan import get_vote_opening_plan
 from models.shared.topic_names import make_cluster_topic
 from models.voting.actions.voters.missing_voters import invite_missing_voters
-from models.voting.queries.opening import load_opening
+from models.voting.queries.preparing.opening import load_opening
 
 _PER_PAGE = 6
 

@@ -8,8 +8,8 @@ from handlers.honours.honour_words import format_honour_name
 from handlers.toolkit.i18n import Translator
 from models.elections.queries.election import OFFICE_OF
 from models.shared.text import lower_article
-from models.voting.queries.agenda import MotionItem
-from models.voting.queries.results import NamedCorrection, ReplacedVote, Result
+from models.voting.queries.outcome.results import NamedCorrection, ReplacedVote, Result
+from models.voting.queries.preparing.agenda import MotionItem
 from models.voting.rules.corrections import CorrectionKind
 from models.voting.tables import MotionState
 

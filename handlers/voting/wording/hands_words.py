@@ -7,7 +7,7 @@ from markupsafe import Markup
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.screen import join_lines, to_plain_text
 from handlers.voting.wording.results_words import name_choice
-from models.voting.queries.results import Result
+from models.voting.queries.outcome.results import Result
 from models.voting.rules.motion import ABSTAIN, NO, YES, Method, Option
 
 NO_OPTION = "-"

@@ -6,8 +6,8 @@ from handlers.toolkit.i18n import Translator
 from handlers.toolkit.screen import (
     join_lines,
 )
-from models.voting.queries.agenda import MotionItem
-from models.voting.queries.open_votes import VoteProgress
+from models.voting.queries.preparing.agenda import MotionItem
+from models.voting.queries.running.open_votes import VoteProgress
 from models.voting.rules.motion import (
     Base,
     Method,

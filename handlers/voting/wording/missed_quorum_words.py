@@ -5,7 +5,7 @@ from markupsafe import Markup
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.screen import join_lines, shorten_names
 from handlers.voting.wording.results_words import explain_void, name_choice
-from models.voting.queries.results import MissedQuorum, Result
+from models.voting.queries.outcome.results import MissedQuorum, Result
 from models.voting.rules.motion import ABSTAIN, NO, YES, Method, QuorumOn
 from models.voting.rules.tally import compute_quorum
 

@@ -26,8 +26,8 @@ from models.people.tables import Cluster, ClusterKind, Office
 from models.shared.dates import get_local_date
 from models.shared.refusals import Refusal
 from models.shared.years import YearKind
-from models.voting.queries.agenda import MotionItem, Warnings
-from models.voting.queries.open_votes import OnRoll, VoteProgress
+from models.voting.queries.preparing.agenda import MotionItem, Warnings
+from models.voting.queries.running.open_votes import OnRoll, VoteProgress
 from models.voting.refusals import OptionsNeeded, SeatsBeyond, ShareNeeded, SubjectNeeded
 from models.voting.rules.motion import (
     Absent,

@@ -10,7 +10,7 @@ from handlers.voting.wording.missed_quorum_words import (
     state_missed_quorum,
 )
 from handlers.voting.wording.motion_words import name_empty_vote
-from models.voting.queries.results import Result
+from models.voting.queries.outcome.results import Result
 from models.voting.rules.motion import ABSTAIN, NO, YES, Method, TieStep
 from models.voting.rules.tally import Count
 

@@ -17,7 +17,7 @@ from handlers.voting.wording.motion_words import (
 from models.criteria.rules.settings import Honour
 from models.elections.queries.election import OFFICE_OF
 from models.people.tables import Office
-from models.voting.queries.results import Result
+from models.voting.queries.outcome.results import Result
 from models.voting.rules.motion import (
     ABSTAIN,
     NO,

@@ -9,8 +9,8 @@ from handlers.scoring.score_table.session_view import list_change_lines
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.layout import Entry
 from handlers.toolkit.screen import NO_WORDS, join_lines, shorten_names
-from models.voting.queries.ballot import BallotState
-from models.voting.queries.voted_ranking import RankedUnit
+from models.voting.queries.deciding.voted_ranking import RankedUnit
+from models.voting.queries.running.ballot import BallotState
 from models.voting.rules.score_motion import ScoreMotion
 
 _UNFOLDED = 3

@@ -11,7 +11,7 @@ from models.meetings.queries.rollcall import RollUnit
 from models.people.queries.members import list_member_units
 from models.shared.refusals import UnknownButton
 from models.voting.queries.conferences.conference import Conference
-from models.voting.queries.open_votes import OnRoll, VoteProgress
+from models.voting.queries.running.open_votes import OnRoll, VoteProgress
 
 
 def number_voting_units(vote: VoteProgress) -> dict[int, OnRoll]:

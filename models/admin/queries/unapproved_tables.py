@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from sqlmodel import Session, col, select
 
 from models.scoring.tables import Period
-from models.voting.queries.score_table_votes import find_approval, find_voted_period
+from models.voting.queries.deciding.score_table_votes import find_approval, find_voted_period
 from models.voting.rules.motion import MotionKind
 from models.voting.rules.tally import read_count
 from models.voting.tables import HandCheck, Motion, MotionState, ReviewSession

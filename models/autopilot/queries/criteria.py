@@ -12,7 +12,10 @@ from models.criteria.queries import (
 )
 from models.criteria.rules.editing.settings import move_to_year
 from models.criteria.tables import CriteriaSet, SetState
-from models.voting.queries.voted_criteria import contradicts_votes, is_vote_on_criteria_open
+from models.voting.queries.deciding.voted_criteria import (
+    contradicts_votes,
+    is_vote_on_criteria_open,
+)
 
 
 def find_standing_table(session: Session, cluster_id: int, year: int) -> CriteriaSet | None:

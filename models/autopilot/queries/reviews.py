@@ -27,7 +27,7 @@ from models.scoring.queries.period import find_cancelled, is_self_scored
 from models.scoring.queries.sheet_deadlines import USUAL_GRACE_DAYS, compute_late_limit
 from models.scoring.tables import NOT_CANCELLED, REVIEWS, Period, PeriodCode, Sheet, SheetState
 from models.shared.dates import count_days_between, get_local_date
-from models.voting.queries.voted_criteria import is_rejected
+from models.voting.queries.deciding.voted_criteria import is_rejected
 from models.year.queries.calendar import build_calendar
 from models.year.queries.calendar_rows import load_records
 from models.year.queries.calendar_state import STEP_OF, StepState, YearCalendar

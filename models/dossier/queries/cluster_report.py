@@ -42,9 +42,9 @@ from models.scoring.queries.period_units import list_period_units, plan_review
 from models.scoring.tables import PeriodCode
 from models.shared.dates import compute_day_end, get_local_date
 from models.shared.tables import select_columns
-from models.voting.queries.criteria_changes import CriteriaChanges
-from models.voting.queries.signers import find_office_day
-from models.voting.queries.voted_criteria import find_passed_changes
+from models.voting.queries.deciding.voted_criteria import find_passed_changes
+from models.voting.queries.outcome.signers import find_office_day
+from models.voting.queries.preparing.criteria_changes import CriteriaChanges
 from models.voting.tables import Motion, MotionState, ReviewSession
 from models.year.queries.half_years import HalfYear
 

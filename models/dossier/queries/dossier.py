@@ -30,10 +30,14 @@ from models.shared.dates import get_local_date
 from models.shared.issued_papers import Edition, list_editions, list_files
 from models.shared.tables import select_columns
 from models.voting.queries.conferences.programme import find_preparatory_meeting
-from models.voting.queries.minutes import list_count_papers, list_uncovered_motions, load_issuer
+from models.voting.queries.deciding.score_table_votes import find_approval
 from models.voting.queries.motion import list_session_motions
-from models.voting.queries.score_table_votes import find_approval
-from models.voting.queries.signers import REVIEWS
+from models.voting.queries.outcome.minutes import (
+    list_count_papers,
+    list_uncovered_motions,
+    load_issuer,
+)
+from models.voting.queries.outcome.signers import REVIEWS
 from models.voting.rules.motion import MotionKind, read_options
 from models.voting.tables import Motion, MotionState, ReviewSession, is_revote_of
 from models.year.queries.calendar import load_year_calendar

@@ -34,8 +34,8 @@ from models.record.actions import append_entry
 from models.shared.dates import get_local_date
 from models.shared.topic_names import make_cluster_topic, make_group_topic
 from models.voting.actions.vote_messages import make_term_params
+from models.voting.queries.hall.provisional_results import require_final_vote
 from models.voting.queries.motion import load_motion
-from models.voting.queries.provisional_results import require_final_vote
 from models.voting.tables import Motion, ReviewSession, get_ballot_id
 
 Days = tuple[date, date]

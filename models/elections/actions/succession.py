@@ -61,7 +61,7 @@ from models.shared.dates import get_local_date
 from models.shared.refusals import StaleCard
 from models.shared.topic_names import make_cluster_topic
 from models.voting.queries.conferences.conference import find_unrecorded_election
-from models.voting.queries.provisional_results import require_final_year
+from models.voting.queries.hall.provisional_results import require_final_year
 from models.voting.tables import MotionState
 
 

@@ -16,7 +16,7 @@ from models.people.tables import Cluster, ClusterKind
 from models.scoring.tables import Sheet, SheetState
 from models.shared.dates import compute_day_end, get_local_date
 from models.shared.tables import copy_fields
-from models.voting.queries.agenda import is_year_end_in_session
+from models.voting.queries.preparing.agenda import is_year_end_in_session
 from models.year.queries.calendar_rows import YearRecords, load_records
 from models.year.queries.half_years import find_dossier_sent_day
 from models.year.queries.progress import Succession, find_succession

@@ -15,8 +15,8 @@ from models.people.access import Actor
 from models.people.queries.members import list_representatives, map_unit_names
 from models.people.tables import Office, OfficeTerm
 from models.shared.dates import get_local_date
-from models.voting.queries.minutes import Issuing, load_issuer
-from models.voting.queries.signers import Signatory
+from models.voting.queries.outcome.minutes import Issuing, load_issuer
+from models.voting.queries.outcome.signers import Signatory
 from models.voting.tables import Motion, ReviewSession
 
 

@@ -13,7 +13,7 @@ from models.people.access import Actor, Right
 from models.voting.actions.agenda import build_motion_row, lock_agenda
 from models.voting.actions.corrections.revoting import tighten_draft
 from models.voting.actions.motion import delete_motion, note_motion
-from models.voting.queries.corrections import can_vote_again
+from models.voting.queries.mending.corrections import can_vote_again
 from models.voting.queries.motion import find_last_agenda_position
 from models.voting.rules.usual_motions import MotionDraft
 from models.voting.tables import Motion, MotionState

@@ -55,7 +55,7 @@ from models.shared.topic_names import make_cluster_topic
 from models.voting.actions.corrections.correction_notes import note_correction
 from models.voting.actions.score_table_votes import refuse_outdated
 from models.voting.actions.write_up.letters import announce_lapsing
-from models.voting.queries.provisional_results import is_provisional, require_final_year
+from models.voting.queries.hall.provisional_results import is_provisional, require_final_year
 from models.voting.rules.corrections import CorrectionKind, VoteCorrection
 from models.voting.tables import Motion, ReviewSession, get_ballot_id, is_set_aside
 

@@ -13,7 +13,7 @@ from models.honours.queries.honours import (
 )
 from models.honours.tables import HonourProposal
 from models.people.queries.members import map_unit_names
-from models.voting.queries.corrections import can_vote_again, list_revotes
+from models.voting.queries.mending.corrections import can_vote_again, list_revotes
 from models.voting.tables import Motion, MotionState
 
 

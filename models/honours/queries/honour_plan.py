@@ -28,7 +28,7 @@ from models.scoring.queries.score_table.departures import map_departures
 from models.scoring.tables import PeriodCode, TableVersion
 from models.shared.dates import get_local_date
 from models.voting.queries.motion import has_roll, list_unit_ids_on_ballot
-from models.voting.queries.opening import load_voting_rules
+from models.voting.queries.preparing.opening import load_voting_rules
 from models.voting.rules.motion import MotionKind, build_usual_terms, get_default_voting_form
 from models.voting.rules.usual_motions import MotionDraft, make_unit_option
 from models.voting.tables import MotionState

@@ -11,7 +11,7 @@ from models.honours.queries.honours import GONE, ProposalBasis, list_proposals, 
 from models.honours.rules.honour_plan import HonourSource, Pair, Suggestion, suggest_honours
 from models.scoring.queries.period import find_agreed_version
 from models.scoring.tables import TableVersion
-from models.voting.queries.opening import load_agreed_table
+from models.voting.queries.preparing.opening import load_agreed_table
 from models.voting.rules.usual_motions import make_unit_option, map_merits
 
 

@@ -8,7 +8,7 @@ from models.honours.queries.honour_list import list_honour_motions
 from models.honours.queries.suggestions import list_given_by_table
 from models.honours.rules.honour_plan import Pair
 from models.people.access import Actor, Right, holds_right
-from models.voting.queries.void_votes import has_asked_units
+from models.voting.queries.outcome.void_votes import has_asked_units
 
 
 def list_bypassing(

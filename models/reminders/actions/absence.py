@@ -25,8 +25,8 @@ from models.shared.restores import Restore
 from models.voting.actions.interruptions import make_up_for_gap_in_votes, record_key_change
 from models.voting.actions.open_votes import SOON
 from models.voting.ballot_sealing import Keys
-from models.voting.queries.ballot_letters import map_ballot_letters
-from models.voting.queries.interruptions import (
+from models.voting.queries.running.ballot_letters import map_ballot_letters
+from models.voting.queries.running.interruptions import (
     ENDS_BY_CLOCK,
     list_missing_units,
     list_voters,

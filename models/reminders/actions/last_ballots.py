@@ -9,8 +9,12 @@ from models.people.queries.chat_channels import list_chat_accounts
 from models.people.tables import AddressKind
 from models.shared.channel_status import Receiving, load_proof
 from models.shared.messaging_tables import NOT_NOTIFIED, Letter
-from models.voting.queries.ballot_letters import map_ballot_letters
-from models.voting.queries.interruptions import ENDS_BY_CLOCK, list_missing_units, list_voters
+from models.voting.queries.running.ballot_letters import map_ballot_letters
+from models.voting.queries.running.interruptions import (
+    ENDS_BY_CLOCK,
+    list_missing_units,
+    list_voters,
+)
 from models.voting.tables import Motion, ReviewSession
 
 BEFORE_END = timedelta(minutes=30)

@@ -13,7 +13,7 @@ from models.meetings.tables import Meeting, Presence
 from models.reminders.duties.active_subjects import Survey
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, fetch_prepared, select_columns
-from models.voting.queries.full_turnout import HAS_VOTED
+from models.voting.queries.running.full_turnout import HAS_VOTED
 from models.voting.rules.motion import Absent, VotingForm
 from models.voting.tables import Elector, Motion, MotionState, ReviewSession
 

@@ -12,7 +12,7 @@ from models.reminders.duties.active_subjects import Survey
 from models.shared.dates import compute_working_day_end
 from models.shared.duties import Duty, DutyKind
 from models.shared.restores import find_last_restore
-from models.voting.queries.corrections import find_year
+from models.voting.queries.mending.corrections import find_year
 from models.voting.tables import RESTORED, Motion, MotionState
 
 _ASKED_EVERY = timedelta(weeks=1)

@@ -17,7 +17,7 @@ from models.scoring.tables import Period, Sheet, SheetState
 from models.shared.dates import get_local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, fetch_prepared, select_columns
-from models.voting.queries.full_turnout import HAS_VOTED
+from models.voting.queries.running.full_turnout import HAS_VOTED
 from models.voting.rules.motion import MotionKind
 from models.voting.tables import Elector, Motion, MotionState
 

@@ -15,7 +15,7 @@ from models.people.access import Actor, Right
 from models.shared.dates import get_local_date
 from models.voting.actions import agenda
 from models.voting.queries.motion import find_last_agenda_position
-from models.voting.queries.opening import load_voting_rules
+from models.voting.queries.preparing.opening import load_voting_rules
 from models.voting.rules.motion import MotionKind, build_usual_terms, get_default_voting_form
 from models.voting.rules.usual_motions import MotionDraft
 from models.voting.tables import Motion, MotionState, ReviewSession

@@ -5,9 +5,9 @@ from datetime import datetime
 from sqlmodel import Session
 
 from models.criteria.actions import adopt_voted_version, fix_version_for_vote
-from models.voting.queries.criteria_changes import BASE_SET, VOTED_SET
-from models.voting.queries.provisional_results import is_provisional
-from models.voting.queries.voted_criteria import find_base_version
+from models.voting.queries.deciding.voted_criteria import find_base_version
+from models.voting.queries.hall.provisional_results import is_provisional
+from models.voting.queries.preparing.criteria_changes import BASE_SET, VOTED_SET
 from models.voting.rules.tally import read_count
 from models.voting.tables import Motion, is_set_aside
 

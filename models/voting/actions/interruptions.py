@@ -33,8 +33,9 @@ from models.voting.actions.open_votes import (
     tell_of_extension,
 )
 from models.voting.ballot_sealing import Keys, KeyState
-from models.voting.queries.ballot_letters import find_units_without_ballot
-from models.voting.queries.interruptions import (
+from models.voting.queries.motion import list_units_in_room, load_motion
+from models.voting.queries.running.ballot_letters import find_units_without_ballot
+from models.voting.queries.running.interruptions import (
     ENDS_BY_CLOCK,
     NEEDS_KEY,
     find_automatic_extension,
@@ -44,7 +45,6 @@ from models.voting.queries.interruptions import (
     list_vote_heads,
     list_voters,
 )
-from models.voting.queries.motion import list_units_in_room, load_motion
 from models.voting.tables import Motion
 
 DEAD_AFTER = timedelta(minutes=2)

@@ -15,11 +15,11 @@ from models.record.rules import hash_value, serialize_canonically
 from models.shared.audit_verbs import LAST_CALL_ANNOUNCED
 from models.voting.actions.open_votes import invalidate_motion_screens
 from models.voting.actions.vote_messages import outdate_opening_letters
-from models.voting.queries.corrections import find_year
-from models.voting.queries.interruptions import list_voters
-from models.voting.queries.last_call import find_waiting_meeting, takes_last_call
+from models.voting.queries.mending.corrections import find_year
 from models.voting.queries.motion import check_open, list_opened_together, load_motion
-from models.voting.queries.open_votes import (
+from models.voting.queries.running.interruptions import list_voters
+from models.voting.queries.running.last_call import find_waiting_meeting, takes_last_call
+from models.voting.queries.running.open_votes import (
     VoteProgress,
     list_reachable_pending_voters,
     load_vote_progress,

@@ -38,8 +38,7 @@ from models.voting.actions.vote_messages import (
     outdate_turnout_letters,
     outdate_witness_requests,
 )
-from models.voting.queries.corrections import find_year
-from models.voting.queries.full_turnout import FullTurnout
+from models.voting.queries.mending.corrections import find_year
 from models.voting.queries.motion import (
     check_open,
     find_last_agenda_position,
@@ -51,11 +50,12 @@ from models.voting.queries.motion import (
     load_session,
     lock_open_motion,
 )
-from models.voting.queries.open_votes import (
+from models.voting.queries.preparing.opening import load_voting_rules
+from models.voting.queries.running.full_turnout import FullTurnout
+from models.voting.queries.running.open_votes import (
     list_reachable_pending_voters,
     load_opening_progress,
 )
-from models.voting.queries.opening import load_voting_rules
 from models.voting.queries.session_heads import list_session_heads
 from models.voting.refusals import (
     ClosingTooLate,

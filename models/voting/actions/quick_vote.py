@@ -9,9 +9,9 @@ from models.people.access import Actor, Right, make_draft_key
 from models.shared.dates import get_local_date
 from models.voting.actions import agenda
 from models.voting.actions.motion import note_motion
-from models.voting.queries.agenda import find_free_title, find_meeting_of_vote
 from models.voting.queries.motion import find_last_agenda_position
-from models.voting.queries.quick_vote import (
+from models.voting.queries.preparing.agenda import find_free_title, find_meeting_of_vote
+from models.voting.queries.preparing.quick_vote import (
     find_chaired_year,
     find_quick_vote,
     find_remote_session,

@@ -10,7 +10,7 @@ from sqlmodel import Session, col, select
 
 from models.people.outbox import enqueue_daytime_letters, recheck_reminders
 from models.voting.actions.open_votes import invalidate_motion_screens
-from models.voting.queries.interruptions import list_vote_heads
+from models.voting.queries.running.interruptions import list_vote_heads
 from models.voting.tables import RESTORED, Envelope, Motion, MotionState
 
 

@@ -10,10 +10,10 @@ from models.people.access import Actor, Right, require_right
 from models.voting.actions.agenda import Wording, create_session, ensure_session, lock_agenda
 from models.voting.actions.conferences.conference import draft_votes
 from models.voting.actions.motion import choose_unit
-from models.voting.queries.agenda import find_free_title
 from models.voting.queries.conferences.conference_plan import NextVotes
-from models.voting.queries.due_decisions import ReviewState
+from models.voting.queries.deciding.due_decisions import ReviewState
 from models.voting.queries.motion import list_unit_ids_on_ballot
+from models.voting.queries.preparing.agenda import find_free_title
 from models.voting.tables import Motion, ReviewSession
 
 

@@ -17,15 +17,15 @@ from models.scoring.refusals import ApprovalOutdated, PointsMissing, TableBeingV
 from models.scoring.rules.stages import Stage, TableApproval
 from models.scoring.tables import ExchangeKind, Period, Sheet
 from models.voting.actions.vote_messages import make_table_params
-from models.voting.queries.motion import list_result_readers
-from models.voting.queries.provisional_results import list_provisional, require_final_year
-from models.voting.queries.score_table_votes import (
+from models.voting.queries.deciding.score_table_votes import (
     find_approval,
     find_unsettled_vote,
     find_voted_period,
     is_table_approved,
     list_table_motions,
 )
+from models.voting.queries.hall.provisional_results import list_provisional, require_final_year
+from models.voting.queries.motion import list_result_readers
 from models.voting.rules.motion import MotionKind
 from models.voting.rules.score_motion import read_score_motion
 from models.voting.tables import Motion, MotionState

@@ -38,6 +38,7 @@ from models.voting.actions.vote_messages import (
     make_hands_params,
 )
 from models.voting.actions.witnessing import withdraw_request
+from models.voting.queries.hall.witnessing import NOTICE, find_unconfirmed_choices
 from models.voting.queries.motion import (
     check_open,
     find_rights_year,
@@ -46,7 +47,6 @@ from models.voting.queries.motion import (
     list_units_in_room,
     load_motion,
 )
-from models.voting.queries.witnessing import NOTICE, find_unconfirmed_choices
 from models.voting.refusals import (
     HandOfAbsent,
     MarksInvalid,

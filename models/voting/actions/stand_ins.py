@@ -24,8 +24,8 @@ from models.people.rules.consent import ConsentKind, SeatChange
 from models.people.tables import Cluster, ConsentRequest, Role
 from models.shared.dates import get_local_date
 from models.shared.topic_names import make_cluster_topic
-from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.conferences.vote_auto_open import make_opening_topic
+from models.voting.queries.preparing.agenda import find_running_meeting
 
 
 def invite_stand_in(

@@ -22,9 +22,9 @@ from models.shared.refusals import NothingTyped, StaleCard
 from models.shared.text import clean_lines
 from models.voting.actions.corrections.replacing import replace_earlier_vote
 from models.voting.actions.open_votes import invalidate_motion_screens
-from models.voting.queries.corrections import find_year
+from models.voting.queries.hall.provisional_results import require_final_vote
+from models.voting.queries.mending.corrections import find_year
 from models.voting.queries.motion import list_result_readers, load_motion
-from models.voting.queries.provisional_results import require_final_vote
 from models.voting.refusals import (
     LotCommitted,
     LotNotCommitted,

@@ -12,8 +12,8 @@ from models.people.outbox import make_group_key, mark_letters_outdated
 from models.people.tables import Mandate
 from models.record.queries import find_chain_head
 from models.shared.messaging_tables import Letter, LetterState
-from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.motion import list_opened_together
+from models.voting.queries.preparing.agenda import find_running_meeting
 from models.voting.rules.motion import VotingForm
 from models.voting.tables import Motion, MotionState, ReviewSession, needs_checkpoint
 

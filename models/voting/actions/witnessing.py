@@ -34,11 +34,9 @@ from models.voting.actions.vote_messages import (
 )
 from models.voting.ballot_sealing import Keys
 from models.voting.queries.conferences.vote_auto_open import make_opening_topic
-from models.voting.queries.minutes import list_count_papers, list_uncovered_motions
-from models.voting.queries.motion import list_roll, list_session_motions, load_motion, load_session
-from models.voting.queries.provisional_results import is_provisional
-from models.voting.queries.show_of_hands import WITNESSED, list_other_answers
-from models.voting.queries.witnessing import (
+from models.voting.queries.hall.provisional_results import is_provisional
+from models.voting.queries.hall.show_of_hands import WITNESSED, list_other_answers
+from models.voting.queries.hall.witnessing import (
     HEAD_START,
     NOTICE,
     HandList,
@@ -50,6 +48,8 @@ from models.voting.queries.witnessing import (
     load_hand_list,
     was_in_room,
 )
+from models.voting.queries.motion import list_roll, list_session_motions, load_motion, load_session
+from models.voting.queries.outcome.minutes import list_count_papers, list_uncovered_motions
 from models.voting.refusals import (
     HandsChanged,
     MarksInvalid,

@@ -26,13 +26,13 @@ from models.scoring.queries.period import find_period
 from models.shared.dates import get_local_date
 from models.shared.refusals import DateInFuture, UnknownButton
 from models.voting.queries.conferences.conference import load_conference
-from models.voting.queries.due_decisions import (
+from models.voting.queries.deciding.due_decisions import (
     Decision,
     ReviewState,
     is_decision_due,
     list_vacant_offices,
 )
-from models.voting.queries.opening import load_voting_rules
+from models.voting.queries.preparing.opening import load_voting_rules
 from models.voting.queries.write_up import (
     DOCUMENT_JSON,
     find_applied_version,

@@ -25,7 +25,7 @@ from handlers.toolkit.i18n import translator
 from models.people.actions.roster import assign_target
 from models.people.tables import Cluster, Unit
 from models.shared.messaging_tables import HEARTBEAT, Lease
-from models.voting.queries.record import export_record
+from models.voting.queries.outcome.record import export_record
 from models.voting.tables import RESTORED, Envelope, Motion, MotionState
 from tests.bot.backups.backup_helpers import ANNOUNCING, config_of, flat, rows_of, unheard, vote_on  # noqa: F401 - fixtures
 from tests.databases import PostgresTemplate

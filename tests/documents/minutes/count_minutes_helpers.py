@@ -2,7 +2,7 @@
 
 from handlers.toolkit.i18n import translator
 from models.voting.actions import counting
-from models.voting.queries.minutes import count_minutes
+from models.voting.queries.outcome.minutes import count_minutes
 from tests.documents.minutes.minutes_helpers import words
 from tests.documents.rendering_helpers import render_count_minutes_docx
 

@@ -16,7 +16,7 @@ from models.people.refusals import NotForYou, NotYourCluster
 from models.record.tables import IssuedPaper, RecordEntry
 from models.voting.actions import counting, tie_break_lots
 from models.voting.actions.counting import close_early
-from models.voting.queries.minutes import count_minutes, load_minutes
+from models.voting.queries.outcome.minutes import count_minutes, load_minutes
 from models.voting.refusals import NotClosed, StillOpen
 from models.voting.rules.motion import PLURALITY, MotionKind, TieStep, VotingForm
 from models.voting.tables import MotionState, PaperCount

@@ -22,7 +22,7 @@ from models.meetings.rules import Span
 from models.meetings.tables import MeetingKind, Reply
 from models.people.tables import Account, Mandate, Person, Role
 from models.shared.dates import get_local_date
-from models.voting.queries.minutes import load_minutes
+from models.voting.queries.outcome.minutes import load_minutes
 from tests.documents.minutes.minutes_helpers import words
 from tests.documents.rendering_helpers import render_minutes_docx
 from tests.meetings.rollcall_helpers import TITLE, CalledMeeting, at

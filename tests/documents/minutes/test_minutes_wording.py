@@ -24,8 +24,8 @@ from models.shared.dates import get_local_date
 from models.voting.actions.show_of_hands import enter_remaining_hands
 from models.voting.actions.witnessing import count_or_ask
 from models.voting.queries.conferences.proceedings import HeldStep, Proceedings
-from models.voting.queries.minutes import load_minutes
-from models.voting.queries.score_table_votes import find_supporters
+from models.voting.queries.deciding.score_table_votes import find_supporters
+from models.voting.queries.outcome.minutes import load_minutes
 from models.voting.rules.conference import StepKind
 from models.voting.rules.motion import Absent, MotionKind, VotingForm
 from models.voting.tables import HandCheck, Motion, PaperCount

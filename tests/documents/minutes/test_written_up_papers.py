@@ -11,8 +11,8 @@ from models.pledges.actions.agreement import record_paper_signature
 from models.pledges.tables import Agreement, AgreementWord
 from models.scoring.tables import Sheet
 from models.voting.actions.counting import number_count_minutes
-from models.voting.queries.minutes import count_minutes
-from models.voting.queries.past_votes import list_past_votes
+from models.voting.queries.outcome.minutes import count_minutes
+from models.voting.queries.rolls.past_votes import list_past_votes
 from models.voting.rules.motion import VotingForm
 from models.voting.rules.write_up import HallMatter, HallVote, PointChange, StatedHonour, Way
 from models.voting.tables import Motion, PaperCount

@@ -28,7 +28,7 @@ from models.scoring.refusals import (
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Agreed, Reopening, TableVersion
 from models.voting.actions.corrections.table_corrections import confirm_correction
-from models.voting.queries.record import export_record
+from models.voting.queries.outcome.record import export_record
 from models.voting.tables import Motion, MotionState
 from tests.documents.minutes.minutes_helpers import words
 from tests.scoring.score_table.agreeing_helpers import under_review

@@ -22,7 +22,7 @@ from models.voting.actions import casting, counting
 from models.voting.actions import open_votes as ballot
 from models.voting.actions.interruptions import Deadline
 from models.voting.queries import motion as votable
-from models.voting.queries import open_votes as due_votes
+from models.voting.queries.running import open_votes as due_votes
 from models.voting.refusals import NoSooner, OtherVotes, OwnUnitExcluded
 from models.voting.rules import tally
 from models.voting.rules.motion import Op, OwnUnitRule, Threshold

@@ -12,7 +12,7 @@ from models.shared.messaging_tables import Card
 from models.voting.actions import casting
 from models.voting.actions.open_votes import void_vote
 from models.voting.ballot_sealing import fingerprint_envelope
-from models.voting.queries.ballot import MOST_JOINT_VOTES
+from models.voting.queries.running.ballot import MOST_JOINT_VOTES
 from models.voting.rules.motion import MotionKind, VotingForm
 from models.voting.tables import Envelope
 from tests.record.record_helpers import checked

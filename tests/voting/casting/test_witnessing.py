@@ -15,7 +15,7 @@ from models.shared.messaging_tables import Card, Letter, LetterState
 from models.voting.actions import witnessing
 from models.voting.actions.show_of_hands import enter_hand, enter_remaining_hands, strike_with_hands
 from models.voting.queries.conferences.conference import load_conference
-from models.voting.queries.witnessing import hash_hand_lists, list_hand_lists
+from models.voting.queries.hall.witnessing import hash_hand_lists, list_hand_lists
 from models.voting.refusals import (
     BallotBeingMarked,
     HandsChanged,

@@ -2,7 +2,11 @@
 
 from models.voting.actions import witnessing
 from models.voting.actions.show_of_hands import enter_remaining_hands
-from models.voting.queries.witnessing import choose_to_witness, hash_hand_lists, list_hand_lists
+from models.voting.queries.hall.witnessing import (
+    choose_to_witness,
+    hash_hand_lists,
+    list_hand_lists,
+)
 from models.voting.rules.motion import MotionKind, VotingForm
 
 

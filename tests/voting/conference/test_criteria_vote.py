@@ -10,9 +10,13 @@ from models.people.tables import ConsentRequest
 from models.voting.actions import witnessing
 from models.voting.actions.opening import repeat_motion
 from models.voting.actions.show_of_hands import enter_remaining_hands
-from models.voting.queries.criteria_changes import VOTED_SET
-from models.voting.queries.voted_criteria import CriteriaApproval, find_criteria_approval
-from models.voting.queries.witnessing import choose_to_witness, hash_hand_lists, list_hand_lists
+from models.voting.queries.deciding.voted_criteria import CriteriaApproval, find_criteria_approval
+from models.voting.queries.hall.witnessing import (
+    choose_to_witness,
+    hash_hand_lists,
+    list_hand_lists,
+)
+from models.voting.queries.preparing.criteria_changes import VOTED_SET
 from models.voting.tables import Motion, MotionState, is_set_aside
 from tests.documents.papers import text_of
 from tests.late_starter.late_starter_helpers import read_word

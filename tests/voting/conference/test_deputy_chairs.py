@@ -27,8 +27,8 @@ from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Card
 from models.voting.actions import agenda
 from models.voting.actions.conferences.acting_chair import take_chair, take_chair_back
-from models.voting.queries.minutes import load_minutes
 from models.voting.queries.motion import load_session
+from models.voting.queries.outcome.minutes import load_minutes
 from models.voting.rules.motion import MotionKind, VotingForm
 from models.year.actions.legal_basis import set_basis
 from tests.documents.minutes.minutes_helpers import split_annex

@@ -18,8 +18,8 @@ from models.shared.messaging_tables import Letter
 from models.voting.actions.counting import number_count_minutes
 from models.voting.actions.last_call import announce_last_call
 from models.voting.actions.open_votes import extend_vote
-from models.voting.queries.minutes import count_minutes
 from models.voting.queries.motion import list_roll
+from models.voting.queries.outcome.minutes import count_minutes
 from models.voting.refusals import NoLastCall, VoteClosed
 from models.voting.tables import MotionState, ReviewSession
 from tests.documents.minutes.minutes_helpers import split_annex

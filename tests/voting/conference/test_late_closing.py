@@ -15,7 +15,7 @@ from models.meetings.tables import Meeting, Presence
 from models.shared.dates import get_local_date
 from models.shared.refusals import UnknownButton
 from models.voting.actions.conferences.acting_chair import take_chair, take_chair_back
-from models.voting.queries.minutes import load_minutes
+from models.voting.queries.outcome.minutes import load_minutes
 from models.voting.rules.motion import MotionKind, VotingForm
 from tests.documents.minutes.minutes_helpers import split_annex
 from tests.documents.rendering_helpers import render_minutes_docx

@@ -24,7 +24,7 @@ from models.voting.actions.open_votes import draft_next_round
 from models.voting.actions.opening import repeat_motion
 from models.voting.actions.score_table_votes import publish_table
 from models.voting.actions.show_of_hands import enter_hand, enter_remaining_hands
-from models.voting.queries.witnessing import list_hand_lists
+from models.voting.queries.hall.witnessing import list_hand_lists
 from models.voting.refusals import NotAWitness, ResultProvisional, WitnessNeeded
 from models.voting.rules.motion import (
     Absent,

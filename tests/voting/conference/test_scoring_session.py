@@ -44,8 +44,8 @@ from models.voting.actions.score_table_votes import lock_table, publish_table
 from models.voting.actions.show_of_hands import enter_remaining_hands
 from models.voting.queries.conferences.conference import load_conference
 from models.voting.queries.conferences.scoring_session import list_meeting_changes
-from models.voting.queries.open_votes import list_open_vote_progress
-from models.voting.queries.results import load_group_result
+from models.voting.queries.outcome.results import load_group_result
+from models.voting.queries.running.open_votes import list_open_vote_progress
 from models.voting.refusals import (
     AlreadyBeingVoted,
     NoScoringSession,

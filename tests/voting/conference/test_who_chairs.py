@@ -10,7 +10,7 @@ from models.meetings.actions.invitation_reply import InvitationAnswer
 from models.meetings.refusals import MeetingEnded, NotInvited
 from models.meetings.tables import Presence, Reply
 from models.people.tables import Role
-from models.voting.queries.signers import list_possible_chairs
+from models.voting.queries.outcome.signers import list_possible_chairs
 from tests.meetings.meetings import STARTS, Gathering
 from tests.scoring.score_table.correcting_helpers import DEPUTY
 from tests.voting.conference.chair_paper_helpers import find_chair_line, read_papers

@@ -13,7 +13,7 @@ from models.people.refusals import NotForYou
 from models.people.tables import Office
 from models.voting.actions.conferences.acting_chair import take_chair
 from models.voting.actions.conferences.signer import name_signer
-from models.voting.queries.signers import Signatory, find_signer, map_signers
+from models.voting.queries.outcome.signers import Signatory, find_signer, map_signers
 from tests.meetings.meetings import HEAD, STARTS, Gathering
 from tests.scoring.score_table.correcting_helpers import DEPUTY
 from tests.voting.conference.chair_paper_helpers import find_chair_line, read_papers

@@ -29,8 +29,8 @@ from models.voting.actions.corrections.table_corrections import confirm_correcti
 from models.voting.actions.score_table_votes import publish_table
 from models.voting.actions.show_of_hands import enter_remaining_hands
 from models.voting.actions.tellers import put_count
-from models.voting.queries.provisional_results import is_provisional
-from models.voting.queries.score_table_votes import find_approval
+from models.voting.queries.deciding.score_table_votes import find_approval
+from models.voting.queries.hall.provisional_results import is_provisional
 from models.voting.refusals import AlreadyDecided, DecisionDiffers, WitnessNeeded
 from models.voting.rules.motion import MotionKind, VotingForm
 from models.voting.tables import NO_WITNESS, Motion, MotionState, is_set_aside

@@ -14,7 +14,7 @@ from models.people.tables import ConsentRequest, OfficeTerm
 from models.shared.audit import Audit
 from models.shared.years import YearKind
 from models.voting.actions.corrections import comparison
-from models.voting.queries.decided_facts import list_differences
+from models.voting.queries.mending.decided_facts import list_differences
 from models.voting.rules.motion import MotionKind
 from tests.elections.election_helpers import USUAL, Elections
 from tests.people.consents import answer, sees

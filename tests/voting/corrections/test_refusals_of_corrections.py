@@ -19,7 +19,7 @@ from models.people.refusals import ConsentNeeded, NotYoursToConfirm
 from models.voting.actions import motion
 from models.voting.actions.corrections.cancelling import withdraw_honour
 from models.voting.actions.corrections.revoting import NewQuestion, draft_revote
-from models.voting.queries.results import load_group_result
+from models.voting.queries.outcome.results import load_group_result
 from models.voting.refusals import NotRepeatable, RevoteFixed, StillOpen
 from models.voting.rules.corrections import can_be_foreseen
 from models.voting.rules.motion import Base, MotionKind, MotionTerms, Op, Threshold, VotingForm

@@ -14,7 +14,7 @@ from models.voting.actions.corrections.replacing import could_overrule
 from models.voting.actions.corrections.revoting import NewQuestion, draft_revote
 from models.voting.actions.motion import delete_motion
 from models.voting.actions.open_votes import void_vote
-from models.voting.queries.provisional_results import is_provisional
+from models.voting.queries.hall.provisional_results import is_provisional
 from models.voting.rules.motion import (
     Absent,
     Base,

@@ -23,7 +23,7 @@ from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Letter
 from models.voting.actions import agenda
 from models.voting.actions.open_votes import void_vote
-from models.voting.queries.score_table_votes import find_approval
+from models.voting.queries.deciding.score_table_votes import find_approval
 from models.voting.rules.motion import MotionKind
 from models.voting.tables import Motion
 from tests.documents.minutes.minutes_helpers import words

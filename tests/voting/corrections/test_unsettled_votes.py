@@ -12,7 +12,7 @@ from models.voting.actions.conferences.scoring_session import draft_score_motion
 from models.voting.actions.open_votes import void_vote
 from models.voting.actions.score_table_votes import lock_table, publish_table
 from models.voting.actions.show_of_hands import enter_hand
-from models.voting.queries.score_table_votes import find_approval, find_unsettled_vote
+from models.voting.queries.deciding.score_table_votes import find_approval, find_unsettled_vote
 from models.voting.rules.motion import MotionKind, VotingForm
 from models.voting.rules.score_motion import ScoreMotion
 from tests.meetings.meetings import living

@@ -1,8 +1,12 @@
 """A review of the sample cluster that is decided without a meeting."""
 
 from models.scoring.tables import PeriodCode
-from models.voting.queries.decision_obstacles import find_obstacle
-from models.voting.queries.due_decisions import Decision, find_review_to_decide, is_decision_due
+from models.voting.queries.deciding.decision_obstacles import find_obstacle
+from models.voting.queries.deciding.due_decisions import (
+    Decision,
+    find_review_to_decide,
+    is_decision_due,
+)
 from models.voting.tables import Motion, MotionState
 from tests.scoring.way import PeriodDriver
 from tests.voting.preparing.agenda_helpers import in_order

@@ -10,7 +10,7 @@ from models.scoring.actions.score_table.review import object_to
 from models.scoring.actions.score_table.self_scores import publish_self_scores
 from models.scoring.tables import PeriodCode
 from models.voting.actions.score_table_votes import lock_table
-from models.voting.queries.due_decisions import has_due_decisions
+from models.voting.queries.deciding.due_decisions import has_due_decisions
 from models.voting.rules.motion import MotionKind, VotingForm
 from models.year.tables import StepDone
 from tests.voting.deciding.deciding_helpers import WHY, RemoteReview

@@ -10,7 +10,7 @@ from models.meetings.tables import Meeting
 from models.scoring.rules.stages import Stage
 from models.voting.actions.conferences.scoring_session import propose_change
 from models.voting.queries.motion import list_unit_ids_on_ballot
-from models.voting.queries.opening import load_voting_rules
+from models.voting.queries.preparing.opening import load_voting_rules
 from models.voting.rules.motion import PRESETS, MotionKind, VotingForm, build_usual_terms
 from models.voting.tables import Motion, MotionState, ReviewSession
 from tests.databases import CLUSTER

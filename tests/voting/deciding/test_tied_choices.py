@@ -10,7 +10,7 @@ from models.elections.rules.terms_of_office import compute_usual_term
 from models.people.tables import ConsentRequest
 from models.shared.dates import get_local_date
 from models.shared.years import YearKind
-from models.voting.queries.results import load_group_result
+from models.voting.queries.outcome.results import load_group_result
 from models.voting.tables import Motion
 from tests.honours.honour_years import edit_honours, list_proposed, reach_honours
 from tests.record.record_helpers import checked

@@ -11,7 +11,7 @@ from models.people.tables import Account, Mandate, Role
 from models.record.tables import RecordEntry
 from models.voting.actions.show_of_hands import enter_remaining_hands
 from models.voting.actions.voters.late_voters import admit_late_voter
-from models.voting.queries.voters import read_notes
+from models.voting.queries.rolls.voters import read_notes
 from models.voting.refusals import OtherVotes, VotesMissing, WitnessNeeded
 from models.voting.rules.motion import VotingForm
 from models.voting.tables import MotionState

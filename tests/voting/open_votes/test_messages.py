@@ -7,7 +7,7 @@ from models.meetings.tables import Reply
 from models.people.tables import AddressKind
 from models.shared.messaging_tables import PageLetter
 from models.voting.actions.show_of_hands import enter_hand, enter_remaining_hands
-from models.voting.queries.record import find_chain_head
+from models.voting.queries.outcome.record import find_chain_head
 from models.voting.rules.motion import VotingForm
 from models.voting.tables import Motion
 from tests.remembered import remembered_conversation

@@ -2,8 +2,8 @@
 
 from models.meetings.actions import rollcall
 from models.meetings.tables import Presence
-from models.voting.queries.open_votes import load_vote_board
-from models.voting.queries.opening import load_opening
+from models.voting.queries.preparing.opening import load_opening
+from models.voting.queries.running.open_votes import load_vote_board
 from models.voting.rules.motion import VotingForm
 from tests.voting.corrections.repair_helpers import begin_election
 from tests.voting.room import Room

@@ -10,7 +10,7 @@ from bot.files.import_export import export_roster_data, import_cluster
 from models.people.tables import Role
 from models.shared.dates import get_local_date
 from models.shared.messaging_tables import Letter
-from models.voting.queries.opening import load_opening
+from models.voting.queries.preparing.opening import load_opening
 from models.voting.refusals import UnitIsVoting, UnitLeavesFirst
 from models.voting.rules.motion import Absent, Method, MotionKind, OwnUnitRule, QuorumOn, VotingForm
 from models.voting.rules.turnout import count_voters_needed

@@ -18,8 +18,8 @@ from models.voting.actions import counting
 from models.voting.actions import open_votes as act
 from models.voting.actions.opening import open_motions
 from models.voting.ballot_sealing import StoreAway
-from models.voting.queries.open_votes import load_vote_board
-from models.voting.queries.opening import load_opening
+from models.voting.queries.preparing.opening import load_opening
+from models.voting.queries.running.open_votes import load_vote_board
 from models.voting.refusals import (
     ClosingTooLate,
     ClosingTooSoon,

@@ -16,7 +16,7 @@ from models.shared.messaging_tables import Inbox, Letter
 from models.voting.actions.counting import close_due
 from models.voting.actions.open_votes import extend_vote
 from models.voting.actions.restored_votes import stop_restored_votes
-from models.voting.queries import open_votes
+from models.voting.queries.running import open_votes
 from models.voting.refusals import KeysUnavailable, VoteClosed, VotesMissing
 from models.voting.rules.motion import Absent, MotionKind, MotionTerms, QuorumOn, VotingForm
 from models.voting.tables import RESTORED, Ballot, Elector, Envelope, MotionState, Turnout

@@ -7,7 +7,7 @@ import pytest
 
 from models.meetings.actions import rollcall
 from models.meetings.tables import Presence
-from models.voting.queries.tellers import propose_tellers
+from models.voting.queries.hall.tellers import propose_tellers
 from models.voting.refusals import MoreBallotsThanUnits
 from models.voting.rules.motion import Absent, MotionKind, VotingForm
 from models.voting.rules.paper_count_and_lots import count_ballots_in_room

@@ -6,7 +6,7 @@ from functools import partial
 from handlers.toolkit.i18n import translator
 from handlers.voting.wording.result_sentence import state_result
 from handlers.voting.wording.results_words import abbreviate_outcome
-from models.voting.queries.results import load_group_result
+from models.voting.queries.outcome.results import load_group_result
 from models.voting.rules.motion import PRESETS, MotionKind, MotionTerms, Option, VotingForm
 from tests.voting.sessions import SessionDriver
 

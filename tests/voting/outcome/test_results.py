@@ -17,7 +17,7 @@ from models.people.refusals import NotForYou, NotYourCluster
 from models.voting.actions import casting, open_votes
 from models.voting.actions import motion as order
 from models.voting.actions.open_votes import void_vote
-from models.voting.queries.results import (
+from models.voting.queries.outcome.results import (
     list_envelope_fingerprints,
     load_named_votes,
     load_result,

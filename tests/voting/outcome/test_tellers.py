@@ -17,7 +17,7 @@ from models.shared.refusals import NothingTyped, TextTooLong
 from models.voting.actions import tellers as act
 from models.voting.actions.counting import close_agreed_count
 from models.voting.actions.open_votes import tell_of_extension, void_vote
-from models.voting.queries.tellers import load_paper_counts
+from models.voting.queries.hall.tellers import load_paper_counts
 from models.voting.refusals import (
     CountsDiffer,
     CountsDoNotAddUp,

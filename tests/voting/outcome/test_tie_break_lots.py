@@ -17,8 +17,8 @@ from models.shared.refusals import NothingTyped, StaleCard, TextTooLong
 from models.voting.actions import tie_break_lots
 from models.voting.actions.counting import number_count_minutes
 from models.voting.actions.open_votes import draft_next_round
-from models.voting.queries.record import export_record
-from models.voting.queries.results import load_result
+from models.voting.queries.outcome.record import export_record
+from models.voting.queries.outcome.results import load_result
 from models.voting.refusals import (
     LotCommitted,
     LotNotCommitted,

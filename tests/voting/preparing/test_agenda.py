@@ -11,7 +11,7 @@ from models.elections.refusals import SameUnitTwice
 from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import Office, OfficeTerm, Role
 from models.voting.actions import agenda as act
-from models.voting.queries.agenda import collect_warnings, load_agenda
+from models.voting.queries.preparing.agenda import collect_warnings, load_agenda
 from models.voting.refusals import (
     NoAgreedTable,
     NotAVoter,

@@ -18,7 +18,7 @@ from models.voting.actions import agenda as session_act
 from models.voting.actions import motion as act
 from models.voting.actions.agenda import add_criteria_motion
 from models.voting.actions.review_votes import set_nominees
-from models.voting.queries.agenda import MotionItem, build_motion_item
+from models.voting.queries.preparing.agenda import MotionItem, build_motion_item
 from models.voting.refusals import (
     MotionChanged,
     NotADraft,

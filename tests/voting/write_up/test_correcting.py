@@ -27,7 +27,7 @@ from models.voting.actions.write_up.rehearsal import (
     plan_honours,
     rehearse_table,
 )
-from models.voting.queries.recent_decisions import load_decisions
+from models.voting.queries.mending.recent_decisions import load_decisions
 from models.voting.queries.write_up_plans import list_due_matters
 from models.voting.refusals import (
     AttendanceOvertaken,

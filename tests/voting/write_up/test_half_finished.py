@@ -30,8 +30,8 @@ from models.voting.actions.witnessing import (
 from models.voting.ballot_sealing import NoKeys
 from models.voting.queries.conferences.conference import load_conference
 from models.voting.queries.conferences.conference_plan import plan_votes
-from models.voting.queries.due_decisions import Decision
-from models.voting.queries.witnessing import hash_hand_lists, list_hand_lists
+from models.voting.queries.deciding.due_decisions import Decision
+from models.voting.queries.hall.witnessing import hash_hand_lists, list_hand_lists
 from models.voting.queries.write_up import WRITTEN_UP
 from models.voting.queries.write_up_plans import list_due_matters
 from models.voting.refusals import VoteAwaited

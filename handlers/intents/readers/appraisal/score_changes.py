@@ -21,7 +21,7 @@ from models.scoring.access import OpenSheet
 from models.scoring.rules.appraiser_replies import BECAUSE, names_points
 from models.scoring.tables import Period
 from models.voting.queries.conferences.scoring_session import find_scoring_meeting, may_object
-from models.voting.queries.due_decisions import Decision
+from models.voting.queries.deciding.due_decisions import Decision
 
 _EDITOR = "agreeing.correcting"
 _SHEET_ROUTES = frozenset({_EDITOR, "ranking.unit", "ranking.item", "decide.unit"})

@@ -9,8 +9,8 @@ from handlers.toolkit.grammar.sentence import Sentence
 from handlers.toolkit.route import pack, unpack
 from handlers.toolkit.turn import Turn
 from models.shared.vocabulary import APPROVING
-from models.voting.queries.group_votes import find_last_ended_motion
 from models.voting.queries.motion import load_motion
+from models.voting.queries.running.group_votes import find_last_ended_motion
 from models.voting.rules.motion import VotingForm
 from models.voting.tables import Motion, MotionState
 

@@ -41,7 +41,7 @@ from handlers.voting.wording.unit_numbers import (
 from models.meetings.queries.rollcall import RollUnit
 from models.people.queries.members import list_member_units
 from models.shared.text import allow_bare_letters
-from models.voting.queries.show_of_hands import ShowOfHands, load_show_of_hands
+from models.voting.queries.hall.show_of_hands import ShowOfHands, load_show_of_hands
 from models.voting.rules.motion import NO, Method
 
 _ITEM = re.compile(allow_bare_letters("(?:nội dung|item)") + r" ([0-9]{1,2})\b", re.IGNORECASE)

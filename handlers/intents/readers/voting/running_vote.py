@@ -36,7 +36,11 @@ from handlers.toolkit.turn import Turn
 from handlers.voting.casting.ballot_routes import opens_blank_ballot
 from handlers.voting.conference.chair_routes import is_chair_step
 from models.shared.vocabulary import Grade
-from models.voting.queries.open_votes import VoteProgress, list_finished_votes, load_vote_board
+from models.voting.queries.running.open_votes import (
+    VoteProgress,
+    list_finished_votes,
+    load_vote_board,
+)
 from models.voting.rules.coded_choice import find_named_title
 from models.voting.rules.motion import VotingForm
 

@@ -27,8 +27,8 @@ from handlers.voting.preparing.quick_vote import (
 )
 from models.people.queries.members import name_head_unit
 from models.shared.vocabulary import APPROVING
-from models.voting.queries.asked_votes import list_asked_votes
-from models.voting.queries.ballot import list_votes_to_cast, load_ballot
+from models.voting.queries.running.asked_votes import list_asked_votes
+from models.voting.queries.running.ballot import list_votes_to_cast, load_ballot
 from models.voting.refusals import HeadOpensVotes, NothingToVoteOn
 
 _PROPOSING = rf"^(?:(?:có )?(?:{APPROVING}|thông qua)|có nên|approve|shall we) \S+ \S+"

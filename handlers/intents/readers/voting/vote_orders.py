@@ -24,7 +24,7 @@ from handlers.voting.deciding.planned_vote import plan_vote
 from handlers.voting.deciding.read_back import nominate_units
 from handlers.voting.due_decisions.next_step import has_own_decisions
 from models.scoring.tables import PeriodCode
-from models.voting.queries.due_decisions import Decision, load_review
+from models.voting.queries.deciding.due_decisions import Decision, load_review
 from models.year.queries.half_years import HalfYear
 
 

@@ -31,7 +31,7 @@ from models.people.actions.questions_to_head import ask_head
 from models.people.refusals import NotForYou
 from models.shared.refusals import StaleCard
 from models.shared.text import clean_lines
-from models.voting.queries.ballot import BallotState, RollLine, Vote, load_ballot
+from models.voting.queries.running.ballot import BallotState, RollLine, Vote, load_ballot
 
 _CITED_LENGTH = 120
 

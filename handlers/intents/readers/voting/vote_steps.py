@@ -18,7 +18,7 @@ from handlers.toolkit.grammar.dates_and_times import DAY, HOUR, MINUTES, SPAN, T
 from handlers.toolkit.grammar.examples import UNIT
 from handlers.toolkit.grammar.sentence import Sentence
 from models.shared.vocabulary import POLITE
-from models.voting.queries.open_votes import VoteProgress
+from models.voting.queries.running.open_votes import VoteProgress
 
 
 class VoteStep(Enum):

@@ -17,7 +17,7 @@ from models.people.access import Right, holds_right
 from models.scoring.queries.last_sheet import find_last_submission
 from models.scoring.queries.progress_board import list_sheets
 from models.scoring.tables import REVIEWS, Period
-from models.voting.queries.due_decisions import Decision
+from models.voting.queries.deciding.due_decisions import Decision
 
 
 @on.letter("sheets-complete", daytime=True, calls=True)

@@ -27,14 +27,18 @@ from models.voting.actions.opening import repeat_motion
 from models.voting.actions.score_table_votes import publish_table
 from models.voting.queries.conferences.conference import Conference, Step
 from models.voting.queries.conferences.conference_plan import NextVotes
-from models.voting.queries.due_decisions import Decision, is_decision_due, map_won_elections
+from models.voting.queries.deciding.due_decisions import (
+    Decision,
+    is_decision_due,
+    map_won_elections,
+)
+from models.voting.queries.deciding.score_table_votes import find_approval, find_unsettled_vote
+from models.voting.queries.hall.provisional_results import require_final_year
 from models.voting.queries.motion import (
     find_last_agenda_position,
     list_unit_ids_on_ballot,
     may_in_vote,
 )
-from models.voting.queries.provisional_results import require_final_year
-from models.voting.queries.score_table_votes import find_approval, find_unsettled_vote
 from models.voting.refusals import StillOpen
 from models.voting.rules.conference import SPOKEN_STEPS, StepKind, StepProgress
 from models.voting.tables import Motion, MotionState

@@ -17,10 +17,10 @@ from models.voting.queries.conferences.conference_plan import NextVotes, fit_to_
 from models.voting.queries.conferences.scoring_session import (
     is_in_scoring_session,
 )
-from models.voting.queries.due_decisions import load_period_review
+from models.voting.queries.deciding.due_decisions import load_period_review
+from models.voting.queries.deciding.score_table_votes import find_open_vote_on_scores
 from models.voting.queries.motion import list_session_motions
-from models.voting.queries.opening import load_voting_rules
-from models.voting.queries.score_table_votes import find_open_vote_on_scores
+from models.voting.queries.preparing.opening import load_voting_rules
 from models.voting.refusals import AlreadyBeingVoted, NoScoringSession
 from models.voting.rules.motion import MotionKind, VotingForm, build_usual_terms
 from models.voting.rules.score_motion import CHANGE, ScoreMotion

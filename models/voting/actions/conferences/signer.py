@@ -17,7 +17,7 @@ from models.people.refusals import NotForYou
 from models.people.tables import Role
 from models.shared.dates import get_local_date
 from models.shared.text import clean_line
-from models.voting.queries.signers import find_signing_unit, find_usual_chair
+from models.voting.queries.outcome.signers import find_signing_unit, find_usual_chair
 
 
 def name_signer(

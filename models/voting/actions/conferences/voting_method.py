@@ -12,7 +12,7 @@ from models.people.tables import Cluster
 from models.shared.topic_names import make_cluster_topic
 from models.voting.actions.agenda import lock_agenda
 from models.voting.actions.motion import change_motion, lock_editable_draft
-from models.voting.queries.opening import load_voting_rules
+from models.voting.queries.preparing.opening import load_voting_rules
 from models.voting.refusals import MannerNotAllowed
 from models.voting.rules.motion import Absent, VotingForm, read_terms
 from models.voting.rules.motion_edits import MotionPart

@@ -25,7 +25,7 @@ from models.shared.text import require_reason
 from models.voting.actions.corrections.correction_notes import note_correction
 from models.voting.actions.corrections.decision_guard import require_second_office
 from models.voting.actions.open_votes import WHY_AT_MOST, void_vote
-from models.voting.queries.corrections import is_outcome_foreseeable
+from models.voting.queries.mending.corrections import is_outcome_foreseeable
 from models.voting.queries.motion import load_motion
 from models.voting.rules.corrections import CorrectionKind, VoteCorrection
 from models.voting.tables import RESTORED, MotionState

@@ -11,7 +11,7 @@ from models.people.queries.consent import needs_second_office
 from models.scoring.access import forget_sheets
 from models.shared.dates import get_local_date
 from models.shared.savepoint import open_savepoint
-from models.voting.queries.decided_facts import (
+from models.voting.queries.mending.decided_facts import (
     DecidedFacts,
     Difference,
     list_differences,

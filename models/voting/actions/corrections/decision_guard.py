@@ -26,20 +26,20 @@ from models.people.tables import Cluster, ConsentRequest
 from models.shared.audit import write_audit_entry
 from models.shared.audit_verbs import SECONDED
 from models.shared.dates import get_local_date
-from models.voting.queries.corrections import is_award_decided
-from models.voting.queries.decisions import (
+from models.voting.queries.deciding.decisions import (
     find_unnamed_vote,
     is_weaker_vote,
     list_matters,
 )
-from models.voting.queries.further_round import load_declared_terms
-from models.voting.queries.motion import list_session_motions
-from models.voting.queries.opening import load_voting_rules
-from models.voting.queries.score_table_votes import quotes_old_points
-from models.voting.queries.voted_criteria import (
+from models.voting.queries.deciding.score_table_votes import quotes_old_points
+from models.voting.queries.deciding.voted_criteria import (
     describe_lowering,
     read_voting_rule,
 )
+from models.voting.queries.mending.corrections import is_award_decided
+from models.voting.queries.motion import list_session_motions
+from models.voting.queries.outcome.further_round import load_declared_terms
+from models.voting.queries.preparing.opening import load_voting_rules
 from models.voting.refusals import (
     AlreadyBeingVoted,
     AlreadyDecided,

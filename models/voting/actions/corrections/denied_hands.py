@@ -20,9 +20,9 @@ from models.voting.actions.open_votes import (
     record_void,
 )
 from models.voting.actions.vote_messages import outdate_result_letters, outdate_witness_requests
+from models.voting.queries.hall.provisional_results import list_dependents
+from models.voting.queries.hall.witnessing import HandList
 from models.voting.queries.motion import list_session_motions
-from models.voting.queries.provisional_results import list_dependents
-from models.voting.queries.witnessing import HandList
 from models.voting.tables import (
     DENIED,
     DEPENDED,

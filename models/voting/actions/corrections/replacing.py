@@ -24,17 +24,17 @@ from models.people.tables import Office, OfficeTerm
 from models.shared.dates import get_local_date
 from models.voting.actions.corrections.correction_notes import note_correction
 from models.voting.actions.vote_messages import outdate_witness_requests
-from models.voting.queries.corrections import (
+from models.voting.queries.deciding.decisions import find_vote_to_replace
+from models.voting.queries.deciding.score_table_votes import find_voted_version
+from models.voting.queries.deciding.voted_criteria import is_vote_about
+from models.voting.queries.hall.provisional_results import is_provisional
+from models.voting.queries.mending.corrections import (
     find_year,
     list_proposals_by,
     list_winners,
 )
-from models.voting.queries.criteria_changes import VOTED_SET
-from models.voting.queries.decisions import find_vote_to_replace
 from models.voting.queries.motion import list_unit_ids_on_ballot
-from models.voting.queries.provisional_results import is_provisional
-from models.voting.queries.score_table_votes import find_voted_version
-from models.voting.queries.voted_criteria import is_vote_about
+from models.voting.queries.preparing.criteria_changes import VOTED_SET
 from models.voting.refusals import ResultProvisional
 from models.voting.rules.corrections import CorrectionKind, VoteCorrection
 from models.voting.rules.motion import MotionKind

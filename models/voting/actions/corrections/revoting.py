@@ -18,16 +18,16 @@ from models.voting.actions.motion import (
     read_motion_content,
 )
 from models.voting.actions.open_votes import WHY_AT_MOST
-from models.voting.queries.agenda import find_free_title, find_running_meeting
-from models.voting.queries.corrections import (
+from models.voting.queries.deciding.decisions import list_challenged_votes
+from models.voting.queries.mending.corrections import (
     can_vote_again,
     find_year,
     is_award_decided,
     list_revotes,
 )
-from models.voting.queries.decisions import list_challenged_votes
-from models.voting.queries.further_round import load_declared_terms
 from models.voting.queries.motion import find_last_agenda_position, load_motion
+from models.voting.queries.outcome.further_round import load_declared_terms
+from models.voting.queries.preparing.agenda import find_free_title, find_running_meeting
 from models.voting.refusals import NotRepeatable, StillOpen
 from models.voting.rules.motion import Absent, Option, VotingForm
 from models.voting.rules.motion_edits import TITLE_LIMIT, MotionPart, edit_content

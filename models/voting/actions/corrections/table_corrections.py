@@ -9,7 +9,7 @@ from models.scoring.actions.score_table.correcting import apply_correction
 from models.scoring.actions.stage_changes import lock_period_to_answer, mark_published
 from models.scoring.queries.score_table.reopening import find_waiting_reopening
 from models.scoring.rules.stages import Stage, TableApproval
-from models.voting.queries.score_table_votes import find_approval
+from models.voting.queries.deciding.score_table_votes import find_approval
 
 
 def confirm_correction(

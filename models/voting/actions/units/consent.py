@@ -23,7 +23,7 @@ from models.voting.actions.units.membership import change_units
 from models.voting.actions.units.trial_reset import restart_cluster
 from models.voting.actions.voters.late_voters import admit_late_voter
 from models.voting.actions.voters.past_votes import notify_of_past_votes
-from models.voting.queries.leaving_voters import require_predecessor_voted
+from models.voting.queries.rolls.leaving_voters import require_predecessor_voted
 
 
 def grant_request(

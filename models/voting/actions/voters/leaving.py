@@ -5,7 +5,7 @@ from datetime import datetime
 from sqlmodel import Session
 
 from models.people.outbox import enqueue_letters
-from models.voting.queries.leaving_voters import WaitingHandover, find_waiting_handover
+from models.voting.queries.rolls.leaving_voters import WaitingHandover, find_waiting_handover
 
 
 def hold_back_successor(

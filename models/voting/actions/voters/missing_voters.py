@@ -17,7 +17,7 @@ from models.voting.actions.agenda import lock_agenda
 from models.voting.actions.conferences.voting_method import remember_manner
 from models.voting.actions.motion import change_motion
 from models.voting.queries.motion import list_electorate
-from models.voting.queries.opening import load_opening
+from models.voting.queries.preparing.opening import load_opening
 from models.voting.refusals import MotionChanged
 from models.voting.rules.motion import VotingForm
 from models.voting.rules.motion_edits import MotionPart

@@ -6,7 +6,7 @@ from sqlmodel import Session
 
 from models.people.outbox import enqueue_letters
 from models.people.tables import Mandate, Role
-from models.voting.queries.past_votes import list_past_votes
+from models.voting.queries.rolls.past_votes import list_past_votes
 
 
 def notify_of_past_votes(session: Session, mandate_id: int, now: datetime) -> None:

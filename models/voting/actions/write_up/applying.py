@@ -13,7 +13,7 @@ from models.voting.actions.write_up.confirmers import Confirmers
 from models.voting.actions.write_up.letters import announce_applied, note_change, notify_sender
 from models.voting.actions.write_up.recorder import Recorder
 from models.voting.actions.write_up.recording import Recording, record_meeting
-from models.voting.queries.witnessing import NOTICE
+from models.voting.queries.hall.witnessing import NOTICE
 from models.voting.queries.write_up import (
     CORRECTED,
     ENTRIES_JSON,

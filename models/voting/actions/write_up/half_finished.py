@@ -13,10 +13,14 @@ from models.shared.dates import get_local_date
 from models.voting.actions.conferences.conference import close_meeting
 from models.voting.actions.witnessing import confirm_hands
 from models.voting.ballot_sealing import Keys
-from models.voting.queries.agenda import find_meeting_session
 from models.voting.queries.conferences.conference import find_awaited_vote, load_conference
-from models.voting.queries.provisional_results import list_provisional
-from models.voting.queries.witnessing import choose_to_witness, hash_hand_lists, list_hand_lists
+from models.voting.queries.hall.provisional_results import list_provisional
+from models.voting.queries.hall.witnessing import (
+    choose_to_witness,
+    hash_hand_lists,
+    list_hand_lists,
+)
+from models.voting.queries.preparing.agenda import find_meeting_session
 from models.voting.queries.write_up import WRITTEN_UP
 from models.voting.rules.conference import StepKind, StepProgress
 

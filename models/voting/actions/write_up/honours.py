@@ -18,7 +18,7 @@ from models.shared.refusals import UnknownButton
 from models.voting.actions.write_up.recorder import Recorder
 from models.voting.actions.write_up.sitting import Sitting
 from models.voting.actions.write_up.votes import hold_votes, plan_vote
-from models.voting.queries.score_table_votes import find_approval
+from models.voting.queries.deciding.score_table_votes import find_approval
 from models.voting.refusals import HonoursNeedTable
 from models.voting.rules.write_up import HallMatter, HallVote, StatedHonour, Way
 from models.voting.rules.write_up_outcome import Entries

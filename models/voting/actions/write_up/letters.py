@@ -20,7 +20,7 @@ from models.record.queries import find_chain_head
 from models.shared.dates import get_local_date
 from models.shared.messaging_tables import IS_WAITING, Letter
 from models.shared.topic_names import make_cluster_topic
-from models.voting.queries.due_decisions import map_won_elections
+from models.voting.queries.deciding.due_decisions import map_won_elections
 from models.voting.queries.write_up import (
     OUTCOME_JSON,
     get_occasion,

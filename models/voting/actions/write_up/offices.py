@@ -32,7 +32,7 @@ from models.voting.actions.write_up.recorder import Recorder
 from models.voting.actions.write_up.sitting import Sitting, StruckTerm
 from models.voting.actions.write_up.votes import count_votes, hold_votes, plan_vote
 from models.voting.queries.conferences.conference import find_other_winners
-from models.voting.queries.due_decisions import map_won_elections
+from models.voting.queries.deciding.due_decisions import map_won_elections
 from models.voting.refusals import DeputyAgreedAlone, HeadInOffice, OneNomineeAgreed
 from models.voting.rules.usual_motions import make_unit_option
 from models.voting.rules.write_up import ELECTIONS, HallMatter, HallVote, Way

@@ -42,10 +42,10 @@ from models.voting.actions.write_up.striking import (
 )
 from models.voting.queries.conferences.conference import find_awaited_vote, load_conference
 from models.voting.queries.conferences.programme import find_reviewed_period
+from models.voting.queries.hall.provisional_results import list_provisional
+from models.voting.queries.mending.told_votes import list_told_votes
 from models.voting.queries.motion import list_session_motions
-from models.voting.queries.provisional_results import list_provisional
-from models.voting.queries.signers import load_meeting_signers
-from models.voting.queries.told_votes import list_told_votes
+from models.voting.queries.outcome.signers import load_meeting_signers
 from models.voting.queries.write_up import (
     DOCUMENT_JSON,
     OUTCOME_JSON,

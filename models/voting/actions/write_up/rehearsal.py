@@ -20,7 +20,7 @@ from models.voting.actions.write_up.recorder import Recorder, rehearse_changes
 from models.voting.actions.write_up.recording import record_meeting
 from models.voting.actions.write_up.scores import present_table
 from models.voting.actions.write_up.striking import strike_version
-from models.voting.queries.witnessing import NOTICE
+from models.voting.queries.hall.witnessing import NOTICE
 from models.voting.queries.write_up import find_applied_version, load_writer
 from models.voting.queries.write_up_plans import load_occasion_review
 from models.voting.rules.write_up import HallMatter, StatedHonour, Way, WriteUp

@@ -28,8 +28,8 @@ from models.voting.actions.write_up.recorder import Recorder
 from models.voting.actions.write_up.sitting import Sitting
 from models.voting.actions.write_up.votes import hold_votes, plan_vote
 from models.voting.queries.conferences.conference import must_lock_before_vote
-from models.voting.queries.opening import load_voting_rules
-from models.voting.queries.score_table_votes import draft_table_motion
+from models.voting.queries.deciding.score_table_votes import draft_table_motion
+from models.voting.queries.preparing.opening import load_voting_rules
 from models.voting.rules.write_up import HallMatter, HallVote, PointChange, Way
 from models.voting.rules.write_up_outcome import Entries
 

@@ -25,13 +25,13 @@ from models.voting.actions.tellers import put_count
 from models.voting.actions.write_up.sitting import Sitting
 from models.voting.ballot_sealing import NoKeys
 from models.voting.queries.conferences.conference_plan import NextVotes
-from models.voting.queries.decisions import find_unnamed_vote
+from models.voting.queries.deciding.decisions import find_unnamed_vote
+from models.voting.queries.deciding.voted_criteria import describe_lowering
+from models.voting.queries.hall.show_of_hands import WITNESSED
+from models.voting.queries.hall.tellers import count_tellers_needed, find_teller_units
+from models.voting.queries.hall.witnessing import load_hand_list
 from models.voting.queries.motion import list_named_votes, list_roll, list_session_motions
-from models.voting.queries.opening import load_voting_rules
-from models.voting.queries.show_of_hands import WITNESSED
-from models.voting.queries.tellers import count_tellers_needed, find_teller_units
-from models.voting.queries.voted_criteria import describe_lowering
-from models.voting.queries.witnessing import load_hand_list
+from models.voting.queries.preparing.opening import load_voting_rules
 from models.voting.queries.write_up import DOCUMENT_JSON, list_versions
 from models.voting.queries.write_up_plans import (
     build_hall_terms,

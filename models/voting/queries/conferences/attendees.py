@@ -9,8 +9,8 @@ from models.meetings.rules import is_among_guests
 from models.people.queries.members import Speaker, list_representatives
 from models.people.tables import Role
 from models.shared.dates import get_local_date
-from models.voting.queries.results import Result
-from models.voting.queries.show_of_hands import find_witnessing_time
+from models.voting.queries.hall.show_of_hands import find_witnessing_time
+from models.voting.queries.outcome.results import Result
 from models.voting.tables import (
     Elector,
     HandCheck,

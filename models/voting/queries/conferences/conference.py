@@ -28,7 +28,6 @@ from models.scoring.tables import Period, TableVersion
 from models.shared.dates import get_local_date
 from models.shared.shared_reads import mark_common_fact
 from models.shared.tables import select_columns
-from models.voting.queries.agenda import is_outlasting_question
 from models.voting.queries.conferences.programme import (
     find_review,
     find_reviewed_period,
@@ -36,18 +35,19 @@ from models.voting.queries.conferences.programme import (
     list_motions,
     list_spoken_steps,
 )
-from models.voting.queries.due_decisions import (
+from models.voting.queries.deciding.due_decisions import (
     Decision,
     ReviewState,
     find_filled_offices,
     is_decision_due,
     map_won_elections,
 )
+from models.voting.queries.deciding.score_table_votes import find_unsettled_vote
 from models.voting.queries.motion import find_repetition, map_meeting_voters
-from models.voting.queries.opening import load_voting_rules
-from models.voting.queries.score_table_votes import find_unsettled_vote
-from models.voting.queries.secret_ballot_access import excludes_any_voter
-from models.voting.queries.shortened_votes import list_shortened_votes
+from models.voting.queries.outcome.shortened_votes import list_shortened_votes
+from models.voting.queries.preparing.agenda import is_outlasting_question
+from models.voting.queries.preparing.opening import load_voting_rules
+from models.voting.queries.preparing.secret_ballot_access import excludes_any_voter
 from models.voting.rules.conference import SPOKEN_STEPS, StepKind, StepProgress, order_steps
 from models.voting.rules.motion import MotionKind, VotingForm
 from models.voting.rules.tally import read_count

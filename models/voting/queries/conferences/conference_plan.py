@@ -15,7 +15,7 @@ from models.scoring.rules.stages import TableApproval
 from models.scoring.tables import Period
 from models.voting.queries.conferences.conference import Conference, Step
 from models.voting.queries.conferences.programme import list_motions
-from models.voting.queries.due_decisions import (
+from models.voting.queries.deciding.due_decisions import (
     Decision,
     ReviewState,
     is_decision_open,
@@ -24,10 +24,10 @@ from models.voting.queries.due_decisions import (
     map_next_holders,
     map_won_elections,
 )
-from models.voting.queries.electorate import PlannedBallot
+from models.voting.queries.deciding.score_table_votes import draft_table_motion, find_approval
 from models.voting.queries.motion import list_unit_ids_on_ballot
-from models.voting.queries.opening import load_voting_rules
-from models.voting.queries.score_table_votes import draft_table_motion, find_approval
+from models.voting.queries.preparing.electorate import PlannedBallot
+from models.voting.queries.preparing.opening import load_voting_rules
 from models.voting.rules.conference import StepKind, StepProgress
 from models.voting.rules.further_round import calls_for_round, derive_next_terms
 from models.voting.rules.motion import (

@@ -10,14 +10,14 @@ from models.scoring.queries.score_table.ranking import NOTHING_CHANGED, Changed
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.shared.topic_names import make_cluster_topic, make_group_topic, make_hall_topic
 from models.voting.queries.conferences.conference import Conference
+from models.voting.queries.deciding.voted_ranking import load_members_table
 from models.voting.queries.motion import list_units_in_room
-from models.voting.queries.open_votes import (
+from models.voting.queries.running.open_votes import (
     VoteProgress,
     list_missing_hands,
     list_pending_voters,
     load_vote_progress,
 )
-from models.voting.queries.voted_ranking import load_members_table
 from models.voting.tables import Motion
 
 

@@ -29,7 +29,7 @@ from models.voting.queries.conferences.conference import (
 )
 from models.voting.queries.conferences.later_decisions import find_later_lock, list_later_votes
 from models.voting.queries.motion import find_repetition
-from models.voting.queries.shortened_votes import list_shortened_votes
+from models.voting.queries.outcome.shortened_votes import list_shortened_votes
 from models.voting.queries.write_up import list_entry_times
 from models.voting.rules.conference import StepKind
 from models.voting.rules.motion import MotionKind

@@ -7,8 +7,8 @@ from sqlmodel import Session, col, select
 from models.meetings.tables import REVIEWED, Meeting
 from models.voting.queries.conferences.programme import find_review
 from models.voting.queries.conferences.scoring_session import compute_meeting_end
-from models.voting.queries.due_decisions import find_review_of_vote
-from models.voting.queries.shortened_votes import list_shortened_votes
+from models.voting.queries.deciding.due_decisions import find_review_of_vote
+from models.voting.queries.outcome.shortened_votes import list_shortened_votes
 from models.voting.rules.score_motion import CHANGE
 from models.voting.tables import Motion, MotionState, ReviewSession
 

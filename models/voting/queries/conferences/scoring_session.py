@@ -11,12 +11,15 @@ from models.scoring.queries.score_table.changes import ListedChange, list_change
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period
 from models.shared.dates import get_local_date
-from models.voting.queries.agenda import find_running_meeting
 from models.voting.queries.conferences.conference import load_conference
 from models.voting.queries.conferences.programme import find_reviewed_period
+from models.voting.queries.deciding.score_table_votes import (
+    find_open_table_vote,
+    find_open_vote_on_scores,
+)
 from models.voting.queries.motion import list_roll
-from models.voting.queries.score_table_votes import find_open_table_vote, find_open_vote_on_scores
-from models.voting.queries.standing_changes import drop_slips
+from models.voting.queries.outcome.standing_changes import drop_slips
+from models.voting.queries.preparing.agenda import find_running_meeting
 from models.voting.queries.write_up import CORRECTED, WRITTEN_UP, list_entry_times
 from models.voting.rules.conference import StepKind
 from models.voting.rules.motion import Absent, VotingForm

@@ -12,9 +12,9 @@ from models.people.queries.members import Speaker, find_namesake, list_represent
 from models.people.queries.seats import name_person
 from models.people.tables import Role
 from models.shared.dates import get_local_date
-from models.voting.queries.agenda import find_meeting_session
 from models.voting.queries.conferences.substitute_seats import find_delegate_seat
 from models.voting.queries.motion import find_proxies
+from models.voting.queries.preparing.agenda import find_meeting_session
 
 
 def add_proxy(

@@ -9,7 +9,7 @@ from models.meetings.tables import Meeting
 from models.people.access import Actor
 from models.shared.tables import CLUSTERS, fetch_prepared, select_columns
 from models.shared.topic_names import read_topic_id
-from models.voting.queries.ballot import list_votes_to_cast, load_session_ballots
+from models.voting.queries.running.ballot import list_votes_to_cast, load_session_ballots
 from models.voting.tables import ReviewSession
 
 _RUNNING = (

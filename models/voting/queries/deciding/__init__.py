@@ -1,0 +1,1 @@
+"""What a cluster has decided, and has yet to decide."""

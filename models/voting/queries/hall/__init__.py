@@ -1,0 +1,1 @@
+"""Votes by hands or on paper, and who confirms them."""

@@ -1,0 +1,1 @@
+"""What a correction may change, and which votes it would pass over."""

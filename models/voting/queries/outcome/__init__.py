@@ -1,0 +1,1 @@
+"""What came of the votes: results, papers and the record."""

@@ -1,0 +1,1 @@
+"""Sessions and motions before they open."""

@@ -1,0 +1,1 @@
+"""Who votes for a unit, and how that has changed."""

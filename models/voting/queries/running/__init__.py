@@ -1,0 +1,1 @@
+"""Votes that are open: their ballots, their progress and what holds them up."""
