@@ -40,8 +40,8 @@ from models.people.access import (
     list_own_unit_ids,
     make_draft_key,
 )
+from models.shared.grammar.vocabulary import is_consent
 from models.shared.refusals import UnknownButton
-from models.shared.vocabulary import is_consent
 from models.voting.queries.preparing.comment_motions import (
     CommentOutcome,
     add_votes,

@@ -20,7 +20,7 @@ from models.dossier.queries.paper_details import PaperDetails, suggest_details
 from models.dossier.rules.paper_details import REPORT_TEXTS, PaperDetail
 from models.people.access import Right, holds_right
 from models.scoring.tables import PeriodCode
-from models.shared.name_parsing import strip_name_courtesies
+from models.shared.grammar.name_parsing import strip_name_courtesies
 from models.shared.refusals import Refusal, UnknownButton
 from models.voting.queries.outcome.minutes import is_only_announcing_results
 

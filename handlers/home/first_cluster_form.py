@@ -21,8 +21,13 @@ from models.people.actions.person_names import read_name
 from models.people.actions.signing_in.start_codes import find_answers
 from models.people.rules.beginning import list_beginnings, read_beginning
 from models.people.rules.unit_change import NAME_LIMIT
+from models.shared.grammar.vocabulary import (
+    BARE_NO,
+    BARE_OPENINGS,
+    is_acknowledgement,
+    strip_courtesies,
+)
 from models.shared.text import fold_text, make_spelling_key
-from models.shared.vocabulary import BARE_NO, BARE_OPENINGS, is_acknowledgement, strip_courtesies
 
 NO_DEPUTY = "-"
 _NEXT_MESSAGE = "\f"

@@ -7,6 +7,6 @@ takes minutes. English sentences have a classifier and a tagger of their own.
 
 Patterns read what has a fixed form: reminders, scores and replies to a screen. They fail on phrases
 that their author has not seen, so each reader reports what it did not use, and
-`models.shared.leftovers` decides whether to ask. A pretrained sentence encoder would be a download
-of hundreds of megabytes.
+`models.shared.grammar.leftovers` decides whether to ask. A pretrained sentence encoder would be a
+download of hundreds of megabytes.
 """

@@ -22,7 +22,7 @@ from models.meetings.tables import MeetingKind
 from models.people.queries.logins import list_unrepresented_units
 from models.people.queries.questions_to_head import list_inquiries
 from models.scoring.rules.appraiser_replies import BECAUSE, restores_points, returns_points
-from models.shared.vocabulary import APPROVING, POLITE
+from models.shared.grammar.vocabulary import APPROVING, POLITE
 from models.voting.rules.motion import VotingForm
 
 _OF_SCORES = frozenset({"points", "sheet", "table", "rank", "self_score", "period", "appraise"})

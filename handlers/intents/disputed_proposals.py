@@ -15,7 +15,7 @@ from handlers.toolkit.on import is_about
 from handlers.toolkit.route import get_route_name
 from handlers.toolkit.screen import Button, Screen
 from handlers.toolkit.turn import Turn
-from models.shared.leftovers import find_leftovers
+from models.shared.grammar.leftovers import find_leftovers
 
 _OBJECTS = r"^(?:à|không(?= )|thôi)|nhầm|sai|sửa|đổi|chứ|riêng|trừ"
 _SAVES = ("sheet.set", "sheet.meant")

@@ -12,7 +12,7 @@ from handlers.intents.parsing.periods import PERIOD
 from handlers.toolkit.grammar.examples import ITEM, UNIT
 from handlers.toolkit.grammar.sentence import Sentence
 from handlers.toolkit.on import is_about
-from models.shared.vocabulary import ENDING, OK
+from models.shared.grammar.vocabulary import ENDING, OK
 
 FILLERS = (
     f"thì sao|thế nào|ra sao|đơn vị|thế|vậy|còn|thì|sao|bên|của|với|và|nữa|rồi|so|{ENDING}|nhỉ|à"

@@ -43,7 +43,7 @@ from handlers.toolkit.grammar.time_phrases import read_time_alone
 from handlers.toolkit.route import pack, unpack
 from handlers.toolkit.screen import NoticeCue, Screen
 from handlers.toolkit.turn import Turn
-from models.shared.leftovers import refuse_leftovers
+from models.shared.grammar.leftovers import refuse_leftovers
 from models.voting.rules.further_options import is_choice, split_draft
 
 _FOR_GOOD = r"^(?:\S+ ){0,2}thôi(?: ,)? (?:không|khỏi|đừng|hủy)|(?:không|khỏi|đừng) .+ nữa"

@@ -21,7 +21,7 @@ from handlers.toolkit.screen import Screen, button
 from handlers.toolkit.turn import Turn
 from handlers.year.review_dates import take_review_dates
 from handlers.year.typed_dates import names_both_dates
-from models.shared.leftovers import refuse_leftovers
+from models.shared.grammar.leftovers import refuse_leftovers
 from models.year.queries.named_reviews import (
     find_conference_to_cancel,
     find_meeting_step,

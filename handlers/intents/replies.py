@@ -40,7 +40,7 @@ from handlers.toolkit.turn import Turn
 from handlers.voting.papers.meeting_decisions_view import offer_decisions
 from models.people.queries.members import name_head_unit
 from models.people.tables import Office
-from models.shared.leftovers import refuse_leftovers
+from models.shared.grammar.leftovers import refuse_leftovers
 from models.shared.text import WORDS_AT_MOST
 
 _OF_PERIOD = frozenset({*STAGES, "running", "opened", "fixed", "sheet", "sent", "unsent", "table"})

@@ -20,8 +20,8 @@ from handlers.toolkit.grammar.examples import UNIT, load_matcher
 from handlers.toolkit.grammar.normalization import Words, drop_courtesies
 from handlers.toolkit.grammar.sentence import BREAKS, Sentence
 from models.scoring.rules.clauses import read_clauses
+from models.shared.grammar.vocabulary import PERSON
 from models.shared.text import fold_text
-from models.shared.vocabulary import PERSON
 
 LONGEST = 400
 """The most characters in a request; a longer text is not matched."""

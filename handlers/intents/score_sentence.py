@@ -20,7 +20,7 @@ from models.scoring.queries.progress_board import find_sheet_id
 from models.scoring.queries.sheets.sheet import load_sheet_table
 from models.scoring.rules.clauses import Clause
 from models.scoring.rules.typed_points import JudgedItem, Ruling
-from models.shared.leftovers import refuse_leftovers
+from models.shared.grammar.leftovers import refuse_leftovers
 from models.voting.refusals import FinalPointsNeeded
 
 

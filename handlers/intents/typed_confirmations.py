@@ -39,8 +39,7 @@ from models.scoring.rules.appraiser_replies import (
     is_only_keeping,
     parse_appraisal_command,
 )
-from models.shared.text import fold_text
-from models.shared.vocabulary import (
+from models.shared.grammar.vocabulary import (
     FIRM_YES,
     MILD,
     OPENING,
@@ -49,6 +48,7 @@ from models.shared.vocabulary import (
     grade_answer,
     strip_courtesies,
 )
+from models.shared.text import fold_text
 from models.voting.rules.motion import NO
 from models.voting.rules.typed_choice import read_opinion
 

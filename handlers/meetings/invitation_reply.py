@@ -37,7 +37,7 @@ from models.meetings.tables import Meeting, Reply, is_after_last_day
 from models.people.access import Right, holds_right
 from models.scoring.actions.sheets.evidence import NewEvidence
 from models.scoring.tables import EvidenceKind
-from models.shared.name_parsing import split_name_and_title
+from models.shared.grammar.name_parsing import split_name_and_title
 from models.shared.refusals import UnknownButton
 from models.voting.actions.agenda import is_unit_leader
 from models.voting.actions.voters import substitutes

@@ -23,7 +23,7 @@ from models.meetings.refusals import NotInvited, NotKeepingRoll, RollNotOpened, 
 from models.meetings.rules import compute_roll_call_end, compute_roll_call_start
 from models.people.access import Right
 from models.people.queries.members import Speaker, list_representatives
-from models.shared.name_parsing import strip_name_courtesies
+from models.shared.grammar.name_parsing import strip_name_courtesies
 from models.shared.refusals import UnknownButton
 from models.voting.actions.show_of_hands import note_departure_before_vote, strike_with_hands
 from models.voting.queries.hall.show_of_hands import has_open_hand

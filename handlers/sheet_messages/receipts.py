@@ -20,9 +20,9 @@ from handlers.sheet_messages.message import Destination, SentFile, ShownScreen
 from handlers.toolkit.route import get_route_name, pack, unpack
 from handlers.toolkit.screen import Button, NoticeCue, Screen, join_lines
 from handlers.toolkit.turn import Turn
+from models.shared.grammar.vocabulary import ENDING
 from models.shared.text import fold_text
 from models.shared.topic_names import make_sheet_topic, read_topic_id
-from models.shared.vocabulary import ENDING
 
 _DETOURS = ("evidence.where", "evidence.describe", "filing.where", "filing.parts")
 """These ask one thing about a file, after which she goes on with the sheet."""

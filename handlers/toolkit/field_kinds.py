@@ -13,7 +13,7 @@ from handlers.toolkit.deadlines import parse_deadline
 from handlers.toolkit.steering import is_steering_word
 from handlers.toolkit.turn import Turn
 from models.criteria.rules.spoken_answers import strip_wording
-from models.shared.name_parsing import strip_name_courtesies
+from models.shared.grammar.name_parsing import strip_name_courtesies
 from models.shared.refusals import Refusal
 
 DraftReader = str | Callable[..., str]

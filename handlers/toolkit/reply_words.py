@@ -4,8 +4,8 @@ import re
 from enum import StrEnum
 
 from handlers.toolkit.i18n import Translator
+from models.shared.grammar.vocabulary import BESIDE_COMMAND, list_words
 from models.shared.text import fold_text
-from models.shared.vocabulary import BESIDE_COMMAND, list_words
 
 
 class Word(StrEnum):

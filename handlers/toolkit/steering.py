@@ -6,8 +6,8 @@ from handlers.toolkit.grammar.examples import load_matcher
 from handlers.toolkit.grammar.normalization import drop_courtesies
 from handlers.toolkit.grammar.sentence import Sentence
 from handlers.toolkit.reply_words import parse_control_word
+from models.shared.grammar.vocabulary import MILD, POLITE, Grade, grade_answer, is_unmistakable
 from models.shared.refusals import NotAName
-from models.shared.vocabulary import MILD, POLITE, Grade, grade_answer, is_unmistakable
 
 _STEERING = (
     "(?:đã )?(?:xong|hết)|(?:à |ghi |gõ |gửi )?nhầm|sai|công bố|done|finished|oops|wrong|publish"

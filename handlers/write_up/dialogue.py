@@ -24,7 +24,7 @@ from handlers.write_up.read_back import render_read_back
 from handlers.write_up.vote_answers import reopen_matter
 from handlers.write_up.vote_readers import read_way, tells_of_decision
 from models.meetings.queries.past_meeting import Occasion
-from models.shared.name_parsing import has_title_in_name
+from models.shared.grammar.name_parsing import has_title_in_name
 from models.shared.refusals import Refusal, UnknownButton
 from models.shared.text import fold_text
 from models.voting.actions.write_up.sending import send_write_up

@@ -11,8 +11,8 @@ from handlers.toolkit.grammar.examples import UNIT
 from handlers.toolkit.grammar.sentence import Sentence, Token
 from handlers.write_up.readers import Members
 from models.honours.rules.honour_plan import NAME_AT_MOST
+from models.shared.grammar.vocabulary import ENDING, OPENING
 from models.shared.text import clean_line, fold_text
-from models.shared.vocabulary import ENDING, OPENING
 from models.voting.refusals import HonourNameNeeded, HonoursNotRead
 
 REST = 0

@@ -28,9 +28,9 @@ from models.shared.dates import (
     parse_past_day,
     read_hour,
 )
-from models.shared.name_parsing import split_name_and_title
+from models.shared.grammar.name_parsing import split_name_and_title
+from models.shared.grammar.vocabulary import ENDING, OPENING, PLAIN_NO, PLAIN_YES
 from models.shared.text import clean_line
-from models.shared.vocabulary import ENDING, OPENING, PLAIN_NO, PLAIN_YES
 from models.voting.refusals import DayNeeded, SignedPageNeeded, UnitsNotRead, VenueNotAlone
 from models.year.rules.steps import USUAL_HOUR, make_moment_at_hour
 

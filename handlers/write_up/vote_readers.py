@@ -11,7 +11,7 @@ from handlers.intents.parsing.unit_lists import HANDS, NAMES_ONLY, Listed
 from handlers.toolkit.grammar.examples import UNIT
 from handlers.toolkit.grammar.sentence import Sentence, Token
 from handlers.write_up.readers import COURTESIES, Members, read_unit_list
-from models.shared.vocabulary import APPROVING, ENDING, OPENING, PLAIN_NO
+from models.shared.grammar.vocabulary import APPROVING, ENDING, OPENING, PLAIN_NO
 from models.voting.refusals import NomineesNotRead, SlipsNotRead, TooManyVotes, UnitsNotRead
 from models.voting.rules.motion import ABSTAIN, NO, YES
 from models.voting.rules.paper_count_and_lots import BLANK, INVALID

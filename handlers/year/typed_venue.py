@@ -5,7 +5,7 @@ from dataclasses import replace
 from handlers.toolkit.grammar.dates_and_times import DAY, HOUR, WEEKDAY
 from handlers.toolkit.grammar.sentence import BREAKS, Sentence, compile_pattern
 from handlers.toolkit.grammar.venues import resembles_venue
-from models.shared.vocabulary import CLOSING, THANKS
+from models.shared.grammar.vocabulary import CLOSING, THANKS
 from models.year.refusals import UnclearDates
 
 _LEAD_IN = (

@@ -18,7 +18,7 @@ from models.shared.dates import (
     get_local_date,
     parse_moment,
 )
-from models.shared.name_parsing import strip_name_courtesies
+from models.shared.grammar.name_parsing import strip_name_courtesies
 from models.shared.refusals import DateInPast, UnknownButton, WhyNeeded
 from models.shared.text import clean_line, clean_lines, fold_text, require_reason
 from models.year.rules.steps import USUAL_HOUR, make_moment_at_hour

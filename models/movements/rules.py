@@ -14,7 +14,7 @@ from models.movements.refusals import (
     TooManyReportDays,
 )
 from models.shared.dates import compute_day_end, get_local_date, parse_next_moment
-from models.shared.month_names import write_months_as_numbers
+from models.shared.grammar.month_names import write_months_as_numbers
 from models.shared.refusals import DateInPast
 
 COMES_NEAR = timedelta(days=14)

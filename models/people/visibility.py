@@ -17,7 +17,7 @@ from sqlmodel.sql.sqltypes import UTCDateTime
 from models.people.rules.year_head import has_time_to_finish
 from models.people.tables import Cluster, Membership, has_left_lately
 from models.shared.dates import get_local_date
-from models.shared.period_days import find_last_day
+from models.shared.grammar.period_days import find_last_day
 from models.shared.tables import CLUSTERS, TODAY, fetch_prepared, select_columns
 
 

@@ -11,12 +11,12 @@ from functools import cache
 from unicodedata import normalize
 from zoneinfo import ZoneInfo
 
-from models.shared.month_names import write_months_as_numbers
-from models.shared.number_words import SMALL_NUMBER, read_small_number
+from models.shared.grammar.month_names import write_months_as_numbers
+from models.shared.grammar.number_words import SMALL_NUMBER, read_small_number
+from models.shared.grammar.time_parsing import LAST_SECOND, Hour, split_off_hour
+from models.shared.grammar.vocabulary import CLOSING, OPENING, THANKS
 from models.shared.refusals import DateInFuture, DateInPast, DateTooFar, NoSuchDay, NotADate
 from models.shared.text import fold_text
-from models.shared.time_parsing import LAST_SECOND, Hour, split_off_hour
-from models.shared.vocabulary import CLOSING, OPENING, THANKS
 
 ZONE = ZoneInfo("Asia/Ho_Chi_Minh")
 YEARS_AHEAD = 2

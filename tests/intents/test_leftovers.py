@@ -23,10 +23,10 @@ from models.people.queries.members import MemberUnit
 from models.scoring.rules.clauses import read_clauses
 from models.scoring.rules.typed_points import JudgedItem
 from models.scoring.tables import Entry
-from models.shared.leftovers import arrange_leftovers, find_leftovers, list_second_thoughts
+from models.shared.grammar.leftovers import arrange_leftovers, find_leftovers, list_second_thoughts
+from models.shared.grammar.vocabulary import strip_courtesies
 from models.shared.messaging_tables import Card, Letter
 from models.shared.refusals import Refusal, WordsLeftOver
-from models.shared.vocabulary import strip_courtesies
 from models.voting.rules.motion import YES, VotingForm
 from models.voting.rules.quick_vote import add_alternatives
 from models.voting.rules.typed_choice import find_named_choice

@@ -16,7 +16,7 @@ from models.criteria.queries import parse_stored_table
 from models.criteria.rules.transcript.structure.tables import find_criteria_tables
 from models.people.queries.members import MemberUnit
 from models.scoring.rules.typed_points import JudgedItem
-from models.shared.leftovers import find_leftovers
+from models.shared.grammar.leftovers import find_leftovers
 from tests.criteria.rules.own_rows import make_rows, write_document
 
 TABLE = """

@@ -9,7 +9,7 @@ from handlers.intents.parsing.sentence_types import grade_reply
 from handlers.write_up.readers import read_whether_signed
 from models.criteria.rules.kinds.binary import read_met
 from models.scoring.rules.appraiser_replies import is_confirmation
-from models.shared.vocabulary import Grade, is_agreement, is_unmistakable
+from models.shared.grammar.vocabulary import Grade, is_agreement, is_unmistakable
 from models.voting.rules.typed_choice import find_named_choice, read_opinion
 
 BY_GRADE = {

@@ -13,7 +13,7 @@ from models.criteria.rules.partial_answers import is_answer, write_answer
 from models.criteria.rules.sentence_answers.answers import read_worded_answer
 from models.criteria.rules.table import read_table
 from models.scoring.tables import Entry
-from models.shared.number_words import find_numbers, split_sentence
+from models.shared.grammar.number_words import find_numbers, split_sentence
 from tests.scoring.sheets.sheet_helpers import at_item, entries, go_to
 from tests.zalo.zalo_chat_helpers import at_first_item
 

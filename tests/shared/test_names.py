@@ -2,7 +2,7 @@
 
 import pytest
 
-from models.shared.name_parsing import strip_name_courtesies
+from models.shared.grammar.name_parsing import strip_name_courtesies
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ import pytest
 from models.elections.rules.terms_of_office import compute_usual_term, is_term_due
 from models.people.rules.year_head import find_year_head
 from models.people.tables import OfficeTerm
-from models.shared.period_days import find_period_days
+from models.shared.grammar.period_days import find_period_days
 from models.shared.years import YearKind
 
 CALENDAR, SCHOOL = YearKind

@@ -53,10 +53,10 @@ from handlers.toolkit.screen import NoticeCue, Screen
 from handlers.toolkit.turn import Turn
 from handlers.voting.conference.chair_routes import is_chair_step
 from models.people.refusals import LateReply, NoSuchChoice, PhotosOnly
+from models.shared.grammar.vocabulary import strip_courtesies
 from models.shared.messaging_tables import Card
 from models.shared.refusals import UnknownButton
 from models.shared.text import fold_text
-from models.shared.vocabulary import strip_courtesies
 
 _ITEM = r"[\w.]{0,9}\d[\w.]{0,9} ?="
 _STARTS_WITH_ITEM = re.compile(_ITEM)

@@ -32,9 +32,9 @@ from handlers.toolkit.grammar.sentence import Sentence
 from models.announcements.actions import clean_announcement_text
 from models.meetings.rules import PLACE_LIMIT, clean_substitute_name
 from models.meetings.tables import MeetingKind
-from models.shared.leftovers import refuse_leftovers
+from models.shared.grammar.leftovers import refuse_leftovers
+from models.shared.grammar.vocabulary import ENDING, PARTICLES, strip_courtesies
 from models.shared.text import clean_lines, require_reason
-from models.shared.vocabulary import ENDING, PARTICLES, strip_courtesies
 
 _CORRECTING = (
     r"à|không|nhầm|thôi|đổi|sửa|chuyển|lùi|thành|sang|lại|cho|đến|tới|hết|hạn|vào|lúc|là|thêm"

@@ -11,7 +11,7 @@ from handlers.toolkit.grammar.dates_and_times import TIMES
 from handlers.toolkit.grammar.examples import UNIT
 from handlers.toolkit.grammar.sentence import Sentence
 from models.meetings.tables import MeetingKind
-from models.shared.vocabulary import ENDING, PERSON
+from models.shared.grammar.vocabulary import ENDING, PERSON
 
 EVERYBODY = (
     r"(?:(?:tất cả|toàn bộ|toàn thể) )?(?:các|mọi) (?:đơn vị|bên|đồng chí)(?: thành viên"

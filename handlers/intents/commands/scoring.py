@@ -29,7 +29,7 @@ from models.scoring.queries.progress_board import UnitRow, find_sheet_id
 from models.scoring.refusals import NoMoreTime
 from models.scoring.tables import Period
 from models.shared.dates import compute_day_end, get_local_date
-from models.shared.leftovers import refuse_leftovers
+from models.shared.grammar.leftovers import refuse_leftovers
 from models.shared.refusals import RemindedToday, StaleCard
 from models.voting.actions.conferences.scoring_session import propose_change
 from models.year.rules.review_deadlines import Milestone

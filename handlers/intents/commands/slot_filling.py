@@ -45,10 +45,10 @@ from models.meetings.queries.meeting import load_meeting
 from models.meetings.rules import choose_start
 from models.meetings.tables import MeetingKind
 from models.shared.dates import convert_to_local, get_local_date
-from models.shared.leftovers import arrange_leftovers, find_leftovers, list_second_thoughts
+from models.shared.grammar.leftovers import arrange_leftovers, find_leftovers, list_second_thoughts
+from models.shared.grammar.time_parsing import Hour
 from models.shared.refusals import Refusal
 from models.shared.text import fold_text
-from models.shared.time_parsing import Hour
 from models.year.queries.conferences import CONFERENCE_OF
 from models.year.queries.named_reviews import (
     find_dated_conference,

@@ -13,7 +13,7 @@ from handlers.intents.follow_ups import FILLERS
 from handlers.toolkit.formatting import capitalise
 from handlers.toolkit.grammar.dates_and_times import MINUTES, SPAN, TIMES
 from handlers.toolkit.grammar.sentence import Sentence
-from models.shared.vocabulary import AGREEING, ENDING, PERSON, THANKS
+from models.shared.grammar.vocabulary import AGREEING, ENDING, PERSON, THANKS
 from models.voting.rules.stated_terms import mentions_majority_or_seats
 
 VOTE_VERB = (

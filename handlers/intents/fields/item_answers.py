@@ -24,7 +24,7 @@ from models.scoring.queries.sheets.sheet import ItemState
 from models.scoring.rules.appraiser_replies import split_off_difference
 from models.scoring.rules.clauses import Clause, list_unused
 from models.scoring.rules.sheet_shortcuts import drop_rest_clause
-from models.shared.leftovers import find_leftovers
+from models.shared.grammar.leftovers import find_leftovers
 
 PROPOSING = "sheet.propose"
 _FIGURES_AT_MOST = 24

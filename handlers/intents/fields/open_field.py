@@ -50,8 +50,8 @@ from handlers.toolkit.turn import Turn
 from models.criteria.rules.item_codes import list_item_codes
 from models.criteria.rules.sentence_answers.answers import says_unknown, states_points_in_words
 from models.criteria.rules.sentence_answers.sentences import is_remark
-from models.shared.leftovers import refuse_leftovers
-from models.shared.vocabulary import POLITE
+from models.shared.grammar.leftovers import refuse_leftovers
+from models.shared.grammar.vocabulary import POLITE
 
 _LONGEST_ANSWER = 5
 """A question of more words, without a figure, is no hesitant answer."""

@@ -9,7 +9,7 @@ from datetime import date
 
 from handlers.toolkit.grammar.sentence import Sentence
 from models.scoring.tables import Period, PeriodCode
-from models.shared.number_words import read_small_number
+from models.shared.grammar.number_words import read_small_number
 from models.shared.years import YearKind
 
 PERIOD = "xperiod"

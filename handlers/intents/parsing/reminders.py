@@ -28,7 +28,7 @@ from handlers.toolkit.grammar.time_phrases import (
 )
 from models.people.queries.members import MemberUnit
 from models.reminders.requested import Matter
-from models.shared.leftovers import find_leftovers, list_second_thoughts
+from models.shared.grammar.leftovers import find_leftovers, list_second_thoughts
 from models.shared.text import fold_text
 
 

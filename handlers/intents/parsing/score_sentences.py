@@ -24,7 +24,7 @@ from models.scoring.rules.typed_points import (
     read_points,
     read_whole_clause,
 )
-from models.shared.leftovers import list_second_thoughts
+from models.shared.grammar.leftovers import list_second_thoughts
 from models.shared.text import fold_text, is_syllable
 
 _NAMES = rf"(?:của )?{UNIT}(?: (?:, |và |với )+{UNIT})*(?: mỗi (?:đơn vị|bên|trường|sở|xã|tỉnh))?"

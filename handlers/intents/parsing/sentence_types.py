@@ -5,8 +5,7 @@ from enum import Enum, auto
 
 from handlers.toolkit.grammar.normalization import Words
 from handlers.toolkit.grammar.sentence import Sentence
-from models.shared.text import fold_text
-from models.shared.vocabulary import (
+from models.shared.grammar.vocabulary import (
     FIRM_YES,
     MILD,
     ONLY_THANKS,
@@ -18,6 +17,7 @@ from models.shared.vocabulary import (
     Grade,
     grade_answer,
 )
+from models.shared.text import fold_text
 
 LONGEST_ANSWER = 60
 

@@ -13,7 +13,7 @@ from handlers.toolkit.grammar.examples import UNIT
 from handlers.toolkit.grammar.sentence import Sentence, Token
 from models.meetings.queries.rollcall import RollUnit
 from models.people.queries.members import MemberUnit
-from models.shared.vocabulary import AGREEING, PARTICLES
+from models.shared.grammar.vocabulary import AGREEING, PARTICLES
 from models.voting.queries.running.open_votes import OnRoll
 from models.voting.rules.motion import ABSTAIN, NO, YES
 

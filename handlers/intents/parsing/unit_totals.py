@@ -24,8 +24,8 @@ from models.scoring.refusals import (
     UnitNamedTwice,
 )
 from models.shared.dates import parse_past_day
+from models.shared.grammar.vocabulary import ENDING
 from models.shared.points import strip_hidden_characters
-from models.shared.vocabulary import ENDING
 
 _LINE_NUMBER = re.compile(r"^ *[0-9]{1,2}[.)] +(?=[^\W\d])", re.MULTILINE)
 _DAY_RECEIVED = (

@@ -7,7 +7,7 @@ from handlers.intents.replies import render_route
 from handlers.intents.typed_confirmations import say_nothing_done
 from handlers.toolkit.screen import Screen
 from handlers.toolkit.turn import Turn
-from models.shared.vocabulary import is_consent
+from models.shared.grammar.vocabulary import is_consent
 
 
 def bring_invitation(turn: Turn, place: TypingPlace) -> Screen | None:

@@ -23,7 +23,7 @@ from models.criteria.rules.item_names import HINTED, MENTIONED, choose_among, fi
 from models.criteria.rules.sentence_answers.answers import read_worded_answer
 from models.pledges.queries.agreement import load_current_contents
 from models.scoring.rules.clauses import read_clauses
-from models.shared.number_words import find_numbers, split_sentence
+from models.shared.grammar.number_words import find_numbers, split_sentence
 from models.shared.refusals import Refusal
 
 

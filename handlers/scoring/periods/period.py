@@ -53,7 +53,7 @@ from models.scoring.refusals import PeriodExists, PeriodNotInTable
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import REVIEWS, Period, PeriodCode, Sheet
 from models.shared.dates import compute_day_end
-from models.shared.period_days import find_period_days
+from models.shared.grammar.period_days import find_period_days
 from models.shared.points import ZERO
 from models.shared.refusals import DateInPast, UnknownButton
 from models.shared.years import YearKind

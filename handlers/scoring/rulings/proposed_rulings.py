@@ -23,7 +23,7 @@ from handlers.toolkit.unsaved_input import UnsavedInput, Work
 from models.scoring.rules.appraiser_replies import is_only_agreement, is_only_keeping, names_points
 from models.scoring.rules.clauses import split_off_rejection
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_points
-from models.shared.leftovers import refuse_leftovers
+from models.shared.grammar.leftovers import refuse_leftovers
 from models.shared.refusals import StaleCard
 
 _REASONS_LENGTH, _NAMES_LENGTH, _NAME_LENGTH = 1200, 1500, 60

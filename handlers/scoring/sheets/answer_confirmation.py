@@ -32,7 +32,7 @@ from models.criteria.rules.sentence_answers.answers import (
 )
 from models.scoring.queries.sheets.sheet import ItemState, SheetDetails
 from models.scoring.rules.clauses import Clause, list_unused, read_grounds
-from models.shared.leftovers import refuse_leftovers
+from models.shared.grammar.leftovers import refuse_leftovers
 
 _CHOICES, _CHOICE_LENGTH = 4, 7
 """How many figures of a sentence are offered, and how long each may be: all fit into a route."""

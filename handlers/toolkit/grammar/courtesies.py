@@ -1,7 +1,7 @@
 """Patterns for the words around a request that ask for nothing: “làm ơn”, “giúp tôi nhé”."""
 
 from handlers.toolkit.grammar.kinship_terms import KINSHIP_TERM
-from models.shared.vocabulary import ENDING, OK, OPENING, PLEASE, THANKS
+from models.shared.grammar.vocabulary import ENDING, OK, OPENING, PLEASE, THANKS
 
 ME = (
     rf"tôi|mình|me|(?:{KINSHIP_TERM})(?! em| chị| ấy| ý)"

@@ -6,11 +6,11 @@ from datetime import date, datetime, time, timedelta
 from handlers.toolkit.grammar import english_times as english
 from handlers.toolkit.grammar.sentence import Sentence, compile_pattern
 from models.shared.dates import ZONE, convert_to_local, get_local_date, parse_moment, read_hour
-from models.shared.number_words import SMALL_NUMBER, read_small_number
+from models.shared.grammar.number_words import SMALL_NUMBER, read_small_number
+from models.shared.grammar.time_parsing import LAST_SECOND, Hour
+from models.shared.grammar.vocabulary import ENDING
 from models.shared.refusals import DateInPast, NoSuchDay, NotADate
 from models.shared.text import fold_text
-from models.shared.time_parsing import LAST_SECOND, Hour
-from models.shared.vocabulary import ENDING
 
 DAY = "xday"
 HOUR = "xhour"

@@ -7,8 +7,8 @@ import re
 from collections.abc import Callable
 
 from models.shared.dates import read_hour
-from models.shared.month_names import MONTHS, write_months_as_numbers
-from models.shared.time_parsing import Hour
+from models.shared.grammar.month_names import MONTHS, write_months_as_numbers
+from models.shared.grammar.time_parsing import Hour
 
 Readers = dict[str, Callable[[re.Match[str]], object]]
 

@@ -3,8 +3,8 @@
 import re
 from collections.abc import Container, Iterable
 
+from models.shared.grammar.vocabulary import BARE_ENDINGS, BARE_OPENINGS, PLEASE
 from models.shared.text import fold_text, is_syllable
-from models.shared.vocabulary import BARE_ENDINGS, BARE_OPENINGS, PLEASE
 
 Words = tuple[str, ...]
 

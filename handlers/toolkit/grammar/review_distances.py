@@ -13,7 +13,7 @@ from handlers.toolkit.grammar.dates_and_times import (
     VAGUE,
 )
 from handlers.toolkit.grammar.sentence import Sentence, compile_pattern
-from models.shared.number_words import read_small_number
+from models.shared.grammar.number_words import read_small_number
 from models.shared.text import fold_text
 from models.year.rules.steps import YearStep
 

@@ -3,8 +3,8 @@
 import re
 from unicodedata import normalize
 
+from models.shared.grammar.vocabulary import OPENING
 from models.shared.text import fold_text
-from models.shared.vocabulary import OPENING
 
 _LEAD_IN = f"(?:(?:{OPENING}|họp|tổ chức|địa điểm|là|ở|tại)[ ,:]+)*"
 _PLACE = (

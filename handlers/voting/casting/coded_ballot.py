@@ -16,7 +16,7 @@ from handlers.voting.ballot_screens.vote_list_and_receipt_view import (
 from handlers.voting.casting.dissent import UnsentReason, list_dissent_offers, say_reason_is_unsent
 from models.people.queries.members import map_unit_names
 from models.people.refusals import NoSuchChoice
-from models.shared.vocabulary import is_acknowledgement
+from models.shared.grammar.vocabulary import is_acknowledgement
 from models.voting.actions.casting import cast_vote, flag_doubted_vote
 from models.voting.queries.motion import check_casting
 from models.voting.queries.running.ballot import BallotState, RollLine

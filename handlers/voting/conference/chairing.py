@@ -17,7 +17,11 @@ from handlers.voting.chair_screen.chair_view import show_chair_screen
 from handlers.voting.conference.chair import show_closing_step
 from models.meetings.queries.meeting import load_meeting
 from models.people.access import Right, reload_rights
-from models.shared.name_parsing import JOB_TITLE, split_name_and_title, strip_name_courtesies
+from models.shared.grammar.name_parsing import (
+    JOB_TITLE,
+    split_name_and_title,
+    strip_name_courtesies,
+)
 from models.shared.refusals import UnknownButton
 from models.voting.actions.conferences.acting_chair import take_chair, take_chair_back
 from models.voting.actions.conferences.signer import name_listed_chair, name_signer

@@ -7,7 +7,7 @@ the pieces that are clearly something else are taken out of the unit's name.
 import re
 from itertools import dropwhile, takewhile
 
-from models.shared.name_parsing import JOB_TITLE
+from models.shared.grammar.name_parsing import JOB_TITLE
 from models.shared.text import fold_text
 
 OFFICES = {

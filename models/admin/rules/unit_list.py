@@ -9,7 +9,7 @@ from itertools import pairwise
 
 from models.admin.rules.unit_line import OFFICES, find_office, read_personal_name, split_line
 from models.people.rules.unit_change import SHORT_NAME_LIMIT, shorten_name
-from models.shared.name_parsing import PUBLIC_BODY
+from models.shared.grammar.name_parsing import PUBLIC_BODY
 from models.shared.spaced_cells import SPACED_TAB, restore_tabs
 from models.shared.text import fold_text, has_hidden, make_spelling_key
 

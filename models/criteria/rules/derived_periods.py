@@ -9,7 +9,7 @@ from typing import Any
 from models.criteria.rules.settings import AVERAGE, PERIODS, RESCALE, SIZES, WEEKS
 from models.criteria.rules.table import CriteriaTable
 from models.shared.document_validation import coerce_list, coerce_mapping
-from models.shared.period_days import find_period_days
+from models.shared.grammar.period_days import find_period_days
 from models.shared.points import ZERO, round_points
 from models.shared.years import YearKind
 

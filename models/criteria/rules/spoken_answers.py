@@ -4,8 +4,8 @@ import re
 from unicodedata import normalize
 
 from models.criteria.rules.kinds import RuleKind
+from models.shared.grammar.vocabulary import CLOSING, OPENING
 from models.shared.text import allow_bare_letters, fold_text
-from models.shared.vocabulary import CLOSING, OPENING
 
 _COUNTED = (RuleKind.SUBTRACT, RuleKind.DEDUCTION, RuleKind.BONUS, RuleKind.COUNT)
 _NONE = re.compile(

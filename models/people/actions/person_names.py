@@ -10,7 +10,7 @@ from models.people.refusals import NotForYou
 from models.people.tables import NAME_AT_MOST, Cluster, Mandate, Person
 from models.shared import audit_verbs
 from models.shared.audit import write_audit_entry
-from models.shared.name_parsing import strip_name_courtesies
+from models.shared.grammar.name_parsing import strip_name_courtesies
 from models.shared.text import clean_line
 from models.shared.topic_names import make_cluster_topic
 

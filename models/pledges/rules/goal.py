@@ -7,10 +7,10 @@ from hashlib import sha256
 from unicodedata import normalize
 
 from models.pledges.rules.agreement import AgreementItem
+from models.shared.grammar.vocabulary import CLOSING, OPENING
 from models.shared.points import LARGEST, strip_hidden_characters
 from models.shared.refusals import NotANumber, NumberTooLarge
 from models.shared.text import clean_lines, fold_text
-from models.shared.vocabulary import CLOSING, OPENING
 
 KEY = 12
 """The length of a target's key, as used in buttons and rows."""

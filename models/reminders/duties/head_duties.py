@@ -43,7 +43,7 @@ from models.shared.dates import (
     get_local_date,
 )
 from models.shared.duties import Duty, DutyKind
-from models.shared.period_days import find_period_days
+from models.shared.grammar.period_days import find_period_days
 from models.shared.tables import CLUSTERS, YEARS, fetch_prepared, select_columns
 from models.year.queries.calendar_rows import YearRecords
 from models.year.queries.calendar_state import PERIOD_OF, StepState, YearCalendar

@@ -14,7 +14,7 @@ from models.scoring.queries.period_units import list_period_units, plan_review
 from models.scoring.tables import PeriodCode
 from models.shared.dates import compute_day_end, get_local_date
 from models.shared.duties import Duty, DutyKind
-from models.shared.period_days import find_period_days
+from models.shared.grammar.period_days import find_period_days
 from models.shared.tables import fetch_prepared
 from models.year.queries.calendar_state import PERIOD_OF, StepState, YearCalendar
 from models.year.queries.review_deadlines import REVIEW_OF

@@ -13,7 +13,7 @@ from models.scoring.queries.period import is_of_periods
 from models.scoring.rules.periods import compute_usual_deadline
 from models.scoring.tables import Period, PeriodCode
 from models.shared.dates import get_local_date
-from models.shared.period_days import find_last_day
+from models.shared.grammar.period_days import find_last_day
 
 
 class PlannedPeriod(NamedTuple):

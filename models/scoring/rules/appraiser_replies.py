@@ -10,11 +10,8 @@ from unicodedata import normalize
 
 from models.criteria.rules.item_codes import find_item_code
 from models.scoring.rules.stages import TypedVerdict, read_verdict
-from models.shared.number_words import NUMBER_WORDS, find_numbers, split_sentence
-from models.shared.points import parse_points
-from models.shared.refusals import Refusal
-from models.shared.text import WORDS_AT_MOST, match_any
-from models.shared.vocabulary import (
+from models.shared.grammar.number_words import NUMBER_WORDS, find_numbers, split_sentence
+from models.shared.grammar.vocabulary import (
     APPROVING,
     CLOSING,
     OK,
@@ -23,6 +20,9 @@ from models.shared.vocabulary import (
     grade_answer,
     list_words,
 )
+from models.shared.points import parse_points
+from models.shared.refusals import Refusal
+from models.shared.text import WORDS_AT_MOST, match_any
 
 
 class Stance(Enum):

@@ -38,9 +38,9 @@ from models.scoring.rules.item_references import (
     find_references,
     join_parts_to_codes,
 )
-from models.shared.leftovers import FIGURE, NAME, TIME, list_ignored
+from models.shared.grammar.leftovers import FIGURE, NAME, TIME, list_ignored
+from models.shared.grammar.vocabulary import ENDING, strip_courtesies
 from models.shared.text import WORDS_AT_MOST, allow_bare_letters, fold_text
-from models.shared.vocabulary import ENDING, strip_courtesies
 
 _AFTER_FIGURE = re.compile(r"[0-9](?:%| ?[đd](?:i[ểe]m)?)? (?=[^\W\d]+ (?:được |duoc )?[0-9])")
 _ENDS_IN_FIGURE = re.compile(r"[0-9]%?(?: ?[^\W\d]+)?\s+$")

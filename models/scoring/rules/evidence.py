@@ -18,9 +18,9 @@ from models.criteria.rules.settings import EvidenceType
 from models.criteria.rules.table import CriteriaTable, Item
 from models.scoring.refusals import DecisionIncomplete, NotALink
 from models.scoring.rules.stages import Stage
+from models.shared.grammar.vocabulary import ENDING
 from models.shared.refusals import DateInFuture, NoSuchDay, TextTooLong
 from models.shared.text import clean_line, fold_text
-from models.shared.vocabulary import ENDING
 
 PIECES_AT_MOST = 20
 """The most files and links that one item of a sheet can have."""

@@ -8,8 +8,8 @@ from models.criteria.rules.item_codes import list_item_codes
 from models.criteria.rules.item_names import find_item_names, has_negation
 from models.criteria.rules.table import Item
 from models.scoring.rules.appraiser_replies import BECAUSE
+from models.shared.grammar.vocabulary import COURTESIES, PERSON
 from models.shared.text import WORDS_AT_MOST, allow_bare_letters
-from models.shared.vocabulary import COURTESIES, PERSON
 
 _AROUND_NAME = (
     f"{COURTESIES}|{PERSON}|ơi|à|đi|mục|tiêu chí|nội dung|câu|số|item|criterion|the|please"

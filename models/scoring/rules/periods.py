@@ -3,7 +3,7 @@
 from datetime import date, datetime, timedelta
 
 from models.shared.dates import compute_day_end, count_days_between, find_working_day_from
-from models.shared.period_days import find_period_days
+from models.shared.grammar.period_days import find_period_days
 from models.shared.years import YearKind
 
 _DAYS_TO_SCORE = {"Q": 10, "T": 5}

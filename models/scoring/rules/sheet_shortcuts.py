@@ -4,8 +4,8 @@ import re
 from enum import Enum, auto
 from unicodedata import normalize
 
+from models.shared.grammar.vocabulary import CLOSING, OK, OPENING
 from models.shared.text import fold_text
-from models.shared.vocabulary import CLOSING, OK, OPENING
 
 _LONGEST = 100
 

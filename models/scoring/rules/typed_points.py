@@ -44,7 +44,7 @@ from models.scoring.rules.appraiser_replies import (
 )
 from models.scoring.rules.clauses import Clause, list_unused
 from models.scoring.rules.stages import read_verdict
-from models.shared.leftovers import FIGURE, list_second_thoughts, refuse_leftovers
+from models.shared.grammar.leftovers import FIGURE, list_second_thoughts, refuse_leftovers
 from models.shared.points import parse_points
 from models.shared.refusals import Refusal
 from models.shared.text import REASON_AT_LEAST

@@ -11,8 +11,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import pairwise
 
-from models.shared.text import fold_text
-from models.shared.vocabulary import (
+from models.shared.grammar.vocabulary import (
     AGREEING,
     CLOSING,
     OPENING,
@@ -22,6 +21,7 @@ from models.shared.vocabulary import (
     is_agreement,
     list_words,
 )
+from models.shared.text import fold_text
 from models.voting.rules.motion import ABSTAIN, ANSWERS, NO, YES
 from models.voting.rules.typed_choice import (
     AGREE,

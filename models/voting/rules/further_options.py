@@ -4,8 +4,8 @@ import re
 from collections.abc import Sequence
 
 from models.scoring.rules.appraiser_replies import is_confirmation
+from models.shared.grammar.vocabulary import ENDING, OK, OPENING, is_acknowledgement
 from models.shared.text import fold_text
-from models.shared.vocabulary import ENDING, OK, OPENING, is_acknowledgement
 from models.voting.rules.quick_vote import (
     amend_question,
     asks_which,

@@ -7,9 +7,9 @@ from typing import NamedTuple
 
 from models.criteria.rules.settings import BallotRules
 from models.scoring.rules.appraiser_replies import is_confirmation
-from models.shared.leftovers import NAME
+from models.shared.grammar.leftovers import NAME
+from models.shared.grammar.vocabulary import AGREEING, PLAIN_YES
 from models.shared.text import allow_bare_letters, fold_text
-from models.shared.vocabulary import AGREEING, PLAIN_YES
 from models.voting.refusals import SingleOption
 from models.voting.rules.motion import (
     PLURALITY,

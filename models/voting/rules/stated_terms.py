@@ -9,9 +9,9 @@ from datetime import datetime
 from typing import NamedTuple
 
 from models.shared.dates import parse_moment
+from models.shared.grammar.vocabulary import APPROVING, ENDING, THANKS
 from models.shared.refusals import Refusal
 from models.shared.text import fold_text
-from models.shared.vocabulary import APPROVING, ENDING, THANKS
 from models.voting.rules.motion import Base, MotionTerms, Op, Threshold, restore_written_share
 from models.voting.rules.motion_edits import MotionContent, read_share
 

@@ -5,8 +5,8 @@ import unicodedata
 from collections.abc import Callable, Mapping
 from itertools import combinations
 
+from models.shared.grammar.vocabulary import AGREEING, ENDING, strip_courtesies
 from models.shared.text import fold_text
-from models.shared.vocabulary import AGREEING, ENDING, strip_courtesies
 from models.voting.rules.motion import ABSTAIN, NO, YES
 
 _CHANGE_OF_MIND = re.compile(

@@ -6,7 +6,7 @@ import pytest
 
 from models.scoring.rules.periods import compute_usual_deadline
 from models.shared.dates import get_local_date
-from models.shared.period_days import find_period_days
+from models.shared.grammar.period_days import find_period_days
 from models.shared.years import YearKind
 
 

@@ -33,7 +33,7 @@ from models.scoring.rules.appraiser_replies import (
     restores_points,
 )
 from models.scoring.rules.clauses import GROUNDS, Clause, read_clauses
-from models.shared.leftovers import refuse_leftovers
+from models.shared.grammar.leftovers import refuse_leftovers
 
 _FIELDS = ("appraisal.typed", "appraisal.because")
 _WRONG_UNIT = "không|phải|nhầm|sai|là|mà|chứ|mới đúng|đây|này|ý|tôi"

@@ -18,7 +18,7 @@ from models.criteria.rules.item_names import MENTIONED, find_item_names
 from models.scoring.queries.appraisal import load_own_appraisal
 from models.scoring.queries.sheets.sheet import ItemState
 from models.scoring.rules.clauses import Clause, read_clauses
-from models.shared.vocabulary import APPROVING
+from models.shared.grammar.vocabulary import APPROVING
 
 _AGREES = f"(?:{APPROVING}|chấp nhận)"
 _ACCEPTS = (

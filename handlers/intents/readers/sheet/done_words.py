@@ -9,7 +9,7 @@ from handlers.toolkit.grammar.sentence import Sentence
 from handlers.toolkit.route import pack, unpack
 from handlers.toolkit.screen import Screen
 from handlers.toolkit.turn import Turn
-from models.shared.vocabulary import POLITE, Grade
+from models.shared.grammar.vocabulary import POLITE, Grade
 
 
 def find_end_of_editing(turn: Turn, place: TypingPlace) -> str | None:

@@ -74,9 +74,9 @@ from models.scoring.rules.clauses import (
 )
 from models.scoring.rules.item_mentions import drop_evidence_counts
 from models.scoring.rules.sheet_shortcuts import SheetOrder, drop_rest_clause, read_sheet_order
-from models.shared.leftovers import refuse_leftovers
+from models.shared.grammar.leftovers import refuse_leftovers
+from models.shared.grammar.vocabulary import ENDING
 from models.shared.text import fold_text, is_syllable
-from models.shared.vocabulary import ENDING
 
 _PROPOSALS = (PROPOSING, "sheet.again")
 _OTHER_SHEET_SCREENS = ("sheet.check:", "sheet.short:", "evidence.show:")

@@ -7,8 +7,8 @@ from handlers.toolkit.grammar.dates_and_times import TIMES, mark_times
 from handlers.toolkit.grammar.sentence import Sentence
 from handlers.toolkit.route import get_route_name, pack, unpack
 from handlers.toolkit.turn import Turn
+from models.shared.grammar.vocabulary import POLITE
 from models.shared.refusals import NotADate
-from models.shared.vocabulary import POLITE
 
 _BESIDE_DEADLINE = (
     "hạn|đến|ngày|đổi|sửa|lùi|sang|thành|là|cơ|mà|due|deadline|until|by|change|move|set|the|to|is"

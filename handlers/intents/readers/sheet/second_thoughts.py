@@ -34,8 +34,8 @@ from models.scoring.rules.appraiser_replies import (
     split_off_reason,
 )
 from models.scoring.rules.item_mentions import counts_evidence
-from models.shared.leftovers import find_leftovers
-from models.shared.vocabulary import strip_courtesies
+from models.shared.grammar.leftovers import find_leftovers
+from models.shared.grammar.vocabulary import strip_courtesies
 
 _MOST_WORDS = 8
 """A longer message says more than a figure, and the rest of it must not be dropped."""

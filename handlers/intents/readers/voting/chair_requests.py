@@ -24,7 +24,7 @@ from models.meetings.queries.past_meeting import (
 from models.meetings.tables import MeetingKind
 from models.people.queries.members import list_member_units
 from models.shared.dates import get_local_date
-from models.shared.vocabulary import OPENING, POLITE
+from models.shared.grammar.vocabulary import OPENING, POLITE
 from models.voting.rules.voting_method import Manner
 from models.year.queries.calendar import load_year_calendar
 from models.year.queries.calendar_state import MEETING_OF

@@ -8,7 +8,7 @@ from handlers.intents.request import LONGEST
 from handlers.toolkit.grammar.sentence import Sentence
 from handlers.toolkit.route import pack, unpack
 from handlers.toolkit.turn import Turn
-from models.shared.vocabulary import APPROVING
+from models.shared.grammar.vocabulary import APPROVING
 from models.voting.queries.motion import load_motion
 from models.voting.queries.running.group_votes import find_last_ended_motion
 from models.voting.rules.motion import VotingForm

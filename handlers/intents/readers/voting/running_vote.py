@@ -35,7 +35,7 @@ from handlers.toolkit.screen import Screen, compose, to_plain_text
 from handlers.toolkit.turn import Turn
 from handlers.voting.casting.ballot_routes import opens_blank_ballot
 from handlers.voting.conference.chair_routes import is_chair_step
-from models.shared.vocabulary import Grade
+from models.shared.grammar.vocabulary import Grade
 from models.voting.queries.running.open_votes import (
     VoteProgress,
     list_finished_votes,

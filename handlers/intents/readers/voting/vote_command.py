@@ -26,7 +26,7 @@ from handlers.voting.preparing.quick_vote import (
     preview_typed_question,
 )
 from models.people.queries.members import name_head_unit
-from models.shared.vocabulary import APPROVING
+from models.shared.grammar.vocabulary import APPROVING
 from models.voting.queries.running.asked_votes import list_asked_votes
 from models.voting.queries.running.ballot import list_votes_to_cast, load_ballot
 from models.voting.refusals import HeadOpensVotes, NothingToVoteOn

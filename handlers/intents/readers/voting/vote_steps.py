@@ -17,7 +17,7 @@ from handlers.intents.request import extract_meaningful_words
 from handlers.toolkit.grammar.dates_and_times import DAY, HOUR, MINUTES, SPAN, TIMES, VAGUE
 from handlers.toolkit.grammar.examples import UNIT
 from handlers.toolkit.grammar.sentence import Sentence
-from models.shared.vocabulary import POLITE
+from models.shared.grammar.vocabulary import POLITE
 from models.voting.queries.running.open_votes import VoteProgress
 
 

@@ -4,9 +4,9 @@ from models.criteria.refusals import YesOrNoNeeded
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.kinds.rule import Rule, Target, Times, Working, cap_points
 from models.criteria.rules.terms import Terms
+from models.shared.grammar.vocabulary import BARE_NO, BARE_YES
 from models.shared.points import ZERO, strip_hidden_characters
 from models.shared.text import fold_text
-from models.shared.vocabulary import BARE_NO, BARE_YES
 
 _YES = BARE_YES | {"dat", "da dat", "d", "1", "y", "met", "true"}
 _YES |= {"hoan thanh", "x", "✓", "✔", "✅"}

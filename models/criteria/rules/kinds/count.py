@@ -24,9 +24,9 @@ from models.shared.document_validation import (
     make_fault,
     read_number,
 )
+from models.shared.grammar.vocabulary import BARE_NO, BARE_YES
 from models.shared.points import ZERO
 from models.shared.text import fold_text
-from models.shared.vocabulary import BARE_NO, BARE_YES
 
 _HAPPENED = dict.fromkeys((*BARE_YES, "x"), 1) | dict.fromkeys(BARE_NO, 0)
 

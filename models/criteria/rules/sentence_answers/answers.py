@@ -41,10 +41,10 @@ from models.criteria.rules.sentence_answers.sentences import (
 )
 from models.criteria.rules.spoken_answers import strip_wording
 from models.criteria.rules.table import Item
-from models.shared.number_words import SCALES, THOUSANDS, find_numbers, split_sentence
+from models.shared.grammar.number_words import SCALES, THOUSANDS, find_numbers, split_sentence
+from models.shared.grammar.vocabulary import CLOSING, OPENING, Grade, grade_answer
 from models.shared.refusals import Refusal
 from models.shared.text import fold_text
-from models.shared.vocabulary import CLOSING, OPENING, Grade, grade_answer
 
 __all__ = [
     "USUAL_WORDS",

@@ -3,7 +3,7 @@
 import re
 
 from models.criteria.rules.sentence_answers.idioms import apply_rewrites, compile_rewrites
-from models.shared.vocabulary import ENDING
+from models.shared.grammar.vocabulary import ENDING
 
 _YEAR = re.compile(r"\bn[ăa]m (20[0-9]{2})\b(?![.,][0-9]| ?(?:t[ỷỉyi]|tri[ệe]u)\b(?! l[ệe]))")
 """Example: “năm 2026 đạt 95%” (in 2026 we reached 95%)."""

@@ -4,8 +4,8 @@ import re
 from collections.abc import Iterable
 from unicodedata import normalize
 
+from models.shared.grammar.vocabulary import CLOSING, OK
 from models.shared.text import fold_text
-from models.shared.vocabulary import CLOSING, OK
 
 Rewrites = tuple[tuple[re.Pattern[str], str], ...]
 

@@ -16,8 +16,8 @@ from models.criteria.rules.sentence_answers.sentences import (
     write_figure,
 )
 from models.criteria.rules.table import Item
+from models.shared.grammar.vocabulary import CLOSING
 from models.shared.text import fold_text
-from models.shared.vocabulary import CLOSING
 
 _ALL = Decimal(100)
 _PAIR = 2

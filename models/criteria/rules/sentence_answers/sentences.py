@@ -24,7 +24,7 @@ from models.criteria.rules.sentence_answers.idioms import (
     standardize_words,
 )
 from models.criteria.rules.table import Item
-from models.shared.number_words import SCALES, Number, find_numbers, split_sentence
+from models.shared.grammar.number_words import SCALES, Number, find_numbers, split_sentence
 from models.shared.text import fold_text
 
 FIGURE = r"[0-9]+(?:\.[0-9]+)?"

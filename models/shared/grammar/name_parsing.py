@@ -7,9 +7,9 @@ or its small letter show that it is none.
 import re
 from unicodedata import normalize
 
+from models.shared.grammar.vocabulary import CLOSING, ENDING, OPENING, THANKS
 from models.shared.refusals import TitleInName, UnitForName
 from models.shared.text import fold_text, match_any
-from models.shared.vocabulary import CLOSING, ENDING, OPENING, THANKS
 
 JOB_TITLE = re.compile(
     r"(?:(?:phó|quyền|tổng) )*(?:giám đốc|chủ tịch|bí thư|chánh (?:văn phòng|thanh tra|án)"

@@ -1,0 +1,1 @@
+"""The words and patterns that the readers of typed text share."""
