@@ -21,7 +21,8 @@ from handlers.voting.due_decisions.next_step import has_own_decisions
 from models.meetings.tables import MeetingKind
 from models.people.queries.logins import list_unrepresented_units
 from models.people.queries.questions_to_head import list_inquiries
-from models.scoring.rules.appraiser_replies import BECAUSE, restores_points, returns_points
+from models.scoring.rules.appraiser_replies import restores_points, returns_points
+from models.shared.grammar.reasons import BECAUSE
 from models.shared.grammar.vocabulary import APPROVING, POLITE
 from models.voting.rules.motion import VotingForm
 

@@ -32,13 +32,12 @@ from handlers.toolkit.screen import Button, NoticeCue, Screen, to_plain_text
 from handlers.toolkit.turn import Turn
 from models.scoring.queries.appraisal import load_appraisal
 from models.scoring.rules.appraiser_replies import (
-    ENGLISH_GO_AHEAD,
     ends_by_keeping,
-    is_confirmation,
     is_only_agreement,
     is_only_keeping,
     parse_appraisal_command,
 )
+from models.shared.grammar.confirmations import ENGLISH_GO_AHEAD, is_confirmation
 from models.shared.grammar.vocabulary import (
     FIRM_YES,
     MILD,

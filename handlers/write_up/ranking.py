@@ -17,7 +17,8 @@ from models.honours.queries.honour_plan import HonourPlan, Stand
 from models.honours.rules.honour_plan import LEVELS
 from models.honours.rules.honours import strip_honour_prefix
 from models.scoring.queries.score_table.scores import ScoreTable
-from models.scoring.rules.appraiser_replies import BECAUSE, names_points
+from models.scoring.rules.appraiser_replies import names_points
+from models.shared.grammar.reasons import BECAUSE
 from models.shared.points import ZERO
 from models.shared.refusals import WordsLeftOver
 from models.shared.text import require_reason

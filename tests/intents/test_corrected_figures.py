@@ -2,8 +2,8 @@
 
 import pytest
 
-from models.scoring.rules.appraiser_replies import LoneFigure, find_lone_figure
 from models.scoring.tables import Appraisal, CrossScore
+from models.shared.grammar.amounts import LoneFigure, find_lone_figure
 from tests.bot.unsaved_input_helpers import HEAD, at_first_part, join, name_screen, read_points
 from tests.scoring.appraising.appraisal_helpers import UNIT
 from tests.scoring.cross_scoring.rounds import Round

@@ -8,7 +8,7 @@ from bot.turns.zalo_chat.keywords import PlainAnswer, read_answer
 from handlers.intents.parsing.sentence_types import grade_reply
 from handlers.write_up.readers import read_whether_signed
 from models.criteria.rules.kinds.binary import read_met
-from models.scoring.rules.appraiser_replies import is_confirmation
+from models.shared.grammar.confirmations import is_confirmation
 from models.shared.grammar.vocabulary import Grade, is_agreement, is_unmistakable
 from models.voting.rules.typed_choice import find_named_choice, read_opinion
 

@@ -21,9 +21,9 @@ from models.criteria.rules.sentence_answers.idioms import standardize_name
 from models.criteria.rules.sentence_answers.sentences import names_item, write_figure
 from models.criteria.rules.spoken_answers import strip_wording
 from models.scoring.queries.sheets.sheet import ItemState
-from models.scoring.rules.appraiser_replies import split_off_difference
 from models.scoring.rules.clauses import Clause, list_unused
 from models.scoring.rules.sheet_shortcuts import drop_rest_clause
+from models.shared.grammar.amounts import split_off_difference
 from models.shared.grammar.leftovers import find_leftovers
 
 PROPOSING = "sheet.propose"

@@ -14,7 +14,7 @@ from models.criteria.rules.sentence_answers.answers import USUAL_WORDS
 from models.criteria.rules.sentence_answers.sentences import write_figure
 from models.criteria.rules.spoken_answers import strip_wording
 from models.people.queries.members import MemberUnit
-from models.scoring.rules.appraiser_replies import BECAUSE, names_points, split_off_second_thought
+from models.scoring.rules.appraiser_replies import names_points, split_off_second_thought
 from models.scoring.rules.clauses import GROUNDS, Clause, read_clauses
 from models.scoring.rules.item_references import ItemIndex
 from models.scoring.rules.typed_points import (
@@ -25,6 +25,7 @@ from models.scoring.rules.typed_points import (
     read_whole_clause,
 )
 from models.shared.grammar.leftovers import list_second_thoughts
+from models.shared.grammar.reasons import BECAUSE
 from models.shared.text import fold_text, is_syllable
 
 _NAMES = rf"(?:của )?{UNIT}(?: (?:, |và |với )+{UNIT})*(?: mỗi (?:đơn vị|bên|trường|sở|xã|tỉnh))?"

@@ -73,7 +73,6 @@ from models.scoring.queries.sheets.sheet import list_item_history
 from models.scoring.rules.answer_outcomes import Outcome
 from models.scoring.rules.appraiser_replies import (
     ends_by_keeping,
-    find_lone_figure,
     is_only_agreement,
     names_points,
     parse_appraisal_command,
@@ -81,6 +80,7 @@ from models.scoring.rules.appraiser_replies import (
 from models.scoring.rules.clauses import drop_agreement_with_rest
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_points, find_just_saved
 from models.scoring.tables import ExchangeKind
+from models.shared.grammar.amounts import find_lone_figure
 from models.shared.points import convert_to_hundredths
 from models.shared.refusals import Refusal, UnknownButton
 

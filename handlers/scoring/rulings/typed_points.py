@@ -18,9 +18,7 @@ from models.scoring.refusals import ItemUnclear, UnknownItem
 from models.scoring.rules.appraiser_replies import (
     Choice,
     ends_by_keeping,
-    is_confirmation,
     is_only_keeping,
-    is_retraction,
     names_points,
     parse_appraisal_command,
     restores_points,
@@ -42,6 +40,8 @@ from models.scoring.rules.typed_points import (
     read_points,
     read_whole_clause,
 )
+from models.shared.grammar.confirmations import is_confirmation
+from models.shared.grammar.point_words import is_retraction
 from models.shared.refusals import StaleCard
 from models.shared.text import require_reason
 

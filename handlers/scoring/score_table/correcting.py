@@ -52,14 +52,12 @@ from models.scoring.queries.score_table.reopening import (
 )
 from models.scoring.queries.score_table.scores import ScoreTable, TableRow
 from models.scoring.refusals import PointsNeeded, ReopeningWaits, WrongStage
-from models.scoring.rules.appraiser_replies import (
-    is_confirmation,
-    names_points,
-)
+from models.scoring.rules.appraiser_replies import names_points
 from models.scoring.rules.stages import Stage, TableApproval, read_verdict
 from models.scoring.rules.typed_points import JudgedItem, Ruling, amend_points
 from models.scoring.tables import Period, PeriodCode, Reopening
 from models.scoring.visibility import build_reader
+from models.shared.grammar.confirmations import is_confirmation
 from models.shared.refusals import Refusal
 from models.voting.actions.corrections.table_corrections import confirm_correction
 from models.voting.queries.conferences.scoring_session import (

@@ -20,7 +20,6 @@ from models.criteria.rules.item_names import (
 from models.criteria.rules.sentence_answers.answers import USUAL_WORDS
 from models.criteria.rules.table import Item
 from models.scoring.rules.appraiser_replies import (
-    BECAUSE,
     Order,
     is_only_agreement,
     is_only_keeping,
@@ -28,8 +27,6 @@ from models.scoring.rules.appraiser_replies import (
     parse_appraisal_command,
     restores_points,
     split_off_denial,
-    split_off_difference,
-    strip_because,
 )
 from models.scoring.rules.item_references import (
     ITEM_LABEL,
@@ -38,7 +35,9 @@ from models.scoring.rules.item_references import (
     find_references,
     join_parts_to_codes,
 )
+from models.shared.grammar.amounts import split_off_difference
 from models.shared.grammar.leftovers import FIGURE, NAME, TIME, list_ignored
+from models.shared.grammar.reasons import BECAUSE, strip_because
 from models.shared.grammar.vocabulary import ENDING, strip_courtesies
 from models.shared.text import WORDS_AT_MOST, allow_bare_letters, fold_text
 

@@ -7,7 +7,7 @@ from unicodedata import normalize
 from models.criteria.rules.item_codes import list_item_codes
 from models.criteria.rules.item_names import find_item_names, has_negation
 from models.criteria.rules.table import Item
-from models.scoring.rules.appraiser_replies import BECAUSE
+from models.shared.grammar.reasons import BECAUSE
 from models.shared.grammar.vocabulary import COURTESIES, PERSON
 from models.shared.text import WORDS_AT_MOST, allow_bare_letters
 

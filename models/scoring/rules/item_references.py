@@ -13,7 +13,7 @@ from models.criteria.rules.item_codes import list_item_codes
 from models.criteria.rules.item_names import ItemName, find_item_names
 from models.criteria.rules.numbering import spell_as_code
 from models.criteria.rules.table import Item
-from models.scoring.rules.appraiser_replies import BECAUSE
+from models.shared.grammar.reasons import BECAUSE
 from models.shared.text import WORDS_AT_MOST, fold_text
 
 JOINT = re.compile(

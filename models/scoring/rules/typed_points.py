@@ -19,17 +19,11 @@ from models.criteria.rules.sentence_answers.sentences import write_figure
 from models.criteria.rules.table import CriteriaTable, Item
 from models.scoring.refusals import DeductionNeeded, PointsNeeded
 from models.scoring.rules.appraiser_replies import (
-    BECAUSE,
     Choice,
-    PointsDelta,
     Stance,
     TypedReply,
-    drop_same_reason,
     ends_by_keeping,
-    is_confirmation,
-    is_only_hesitation,
     is_only_keeping,
-    may_give_points,
     names_points,
     parse_lowering,
     parse_points_and_reason,
@@ -37,14 +31,15 @@ from models.scoring.rules.appraiser_replies import (
     read_spoken_verdict,
     restores_points,
     split_off_denial,
-    split_off_difference,
-    split_off_reason,
     split_off_second_thought,
-    strip_because,
 )
 from models.scoring.rules.clauses import Clause, list_unused
 from models.scoring.rules.stages import read_verdict
+from models.shared.grammar.amounts import PointsDelta, may_give_points, split_off_difference
+from models.shared.grammar.confirmations import is_confirmation
 from models.shared.grammar.leftovers import FIGURE, list_second_thoughts, refuse_leftovers
+from models.shared.grammar.point_words import is_only_hesitation
+from models.shared.grammar.reasons import BECAUSE, drop_same_reason, split_off_reason, strip_because
 from models.shared.points import parse_points
 from models.shared.refusals import Refusal
 from models.shared.text import REASON_AT_LEAST

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Sequence
 
-from models.scoring.rules.appraiser_replies import is_confirmation
+from models.shared.grammar.confirmations import is_confirmation
 from models.shared.grammar.vocabulary import ENDING, OK, OPENING, is_acknowledgement
 from models.shared.text import fold_text
 from models.voting.rules.quick_vote import (

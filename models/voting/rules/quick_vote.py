@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from models.criteria.rules.settings import BallotRules
-from models.scoring.rules.appraiser_replies import is_confirmation
+from models.shared.grammar.confirmations import is_confirmation
 from models.shared.grammar.leftovers import NAME
 from models.shared.grammar.vocabulary import AGREEING, PLAIN_YES
 from models.shared.text import allow_bare_letters, fold_text

@@ -18,8 +18,9 @@ from handlers.voting.conference.hall_scores import follow_chair
 from handlers.voting.deciding.unit_points import ask_item
 from models.scoring import access
 from models.scoring.access import OpenSheet
-from models.scoring.rules.appraiser_replies import BECAUSE, names_points
+from models.scoring.rules.appraiser_replies import names_points
 from models.scoring.tables import Period
+from models.shared.grammar.reasons import BECAUSE
 from models.voting.queries.conferences.scoring_session import find_scoring_meeting, may_object
 from models.voting.queries.deciding.due_decisions import Decision
 

@@ -58,12 +58,7 @@ from models.criteria.rules.sentence_answers.sentences import write_figure
 from models.criteria.rules.spoken_answers import strip_wording
 from models.criteria.rules.table import Item
 from models.scoring.queries.sheets.sheet import SheetDetails
-from models.scoring.rules.appraiser_replies import (
-    BECAUSE,
-    parse_points_and_reason,
-    split_off_address,
-    split_off_difference,
-)
+from models.scoring.rules.appraiser_replies import parse_points_and_reason, split_off_address
 from models.scoring.rules.clauses import (
     GROUNDS,
     Clause,
@@ -74,7 +69,9 @@ from models.scoring.rules.clauses import (
 )
 from models.scoring.rules.item_mentions import drop_evidence_counts
 from models.scoring.rules.sheet_shortcuts import SheetOrder, drop_rest_clause, read_sheet_order
+from models.shared.grammar.amounts import split_off_difference
 from models.shared.grammar.leftovers import refuse_leftovers
+from models.shared.grammar.reasons import BECAUSE
 from models.shared.grammar.vocabulary import ENDING
 from models.shared.text import fold_text, is_syllable
 

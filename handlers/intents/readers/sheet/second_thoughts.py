@@ -26,15 +26,11 @@ from handlers.toolkit.turn import Turn
 from models.criteria.rules.item_names import find_item_names
 from models.criteria.rules.partial_answers import is_answer
 from models.scoring.queries.sheets.sheet import ItemState, SheetDetails
-from models.scoring.rules.appraiser_replies import (
-    LoneFigure,
-    find_lone_figure,
-    list_possible_points,
-    names_points,
-    split_off_reason,
-)
+from models.scoring.rules.appraiser_replies import names_points
 from models.scoring.rules.item_mentions import counts_evidence
+from models.shared.grammar.amounts import LoneFigure, find_lone_figure, list_possible_points
 from models.shared.grammar.leftovers import find_leftovers
+from models.shared.grammar.reasons import split_off_reason
 from models.shared.grammar.vocabulary import strip_courtesies
 
 _MOST_WORDS = 8
