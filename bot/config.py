@@ -234,7 +234,7 @@ class Config(BaseSettings):
 
     @model_validator(mode="before")
     @classmethod
-    def _empty_is_unset(cls, values: dict[str, Any]) -> dict[str, Any]:
+    def _drop_empty_values(cls, values: dict[str, Any]) -> dict[str, Any]:
         """Drop empty values so that defaults apply, except where empty turns a listener off."""
         return {
             name: value for name, value in values.items() if value != "" or name in _MAY_BE_EMPTY
@@ -242,26 +242,26 @@ class Config(BaseSettings):
 
     @field_validator("language", mode="before")
     @classmethod
-    def _as_systems_say_it(cls, value: Any) -> Any:
+    def _read_system_language(cls, value: Any) -> Any:
         """Accept LANGUAGE as operating systems set it, such as `vi_VN:vi` or `en_US.UTF-8`."""
         match = re.fullmatch(r"(vi|en)([_.:-].*)?", str(value).lower())
         return match[1] if match else value
 
     @field_validator("database_url")
     @classmethod
-    def _known_database(cls, value: str) -> str:
+    def _check_database(cls, value: str) -> str:
         return normalize_database_url(value)
 
     @field_validator("telegram_api_url", "public_url")
     @classmethod
-    def _an_address(cls, value: str) -> str:
+    def _check_address(cls, value: str) -> str:
         if value and not value.startswith(("http://", "https://")):
             raise ValueError("must begin with http:// or https://")
         return value.rstrip("/")
 
     @field_validator("public_url")
     @classmethod
-    def _names_a_host(cls, value: str) -> str:
+    def _check_host(cls, value: str) -> str:
         host = r"(\[[\da-fA-F:]+\]|[\w.-]+)(:\d{1,5})?"
         if value and not re.fullmatch(rf"https?://{host}(/.*)?", value):
             raise ValueError("must name a host: https://thidua.example.vn")
@@ -269,7 +269,7 @@ class Config(BaseSettings):
 
     @field_validator("https_proxy")
     @classmethod
-    def _a_proxy(cls, value: SecretStr | None) -> SecretStr | None:
+    def _check_proxy(cls, value: SecretStr | None) -> SecretStr | None:
         if value and not find_proxy_host(value.get_secret_value()):
             raise ValueError(
                 "must be http://host:port or http://user:password@host:port; "
@@ -279,18 +279,18 @@ class Config(BaseSettings):
 
     @field_validator("trusted_proxies")
     @classmethod
-    def _networks(cls, value: str) -> str:
+    def _read_networks(cls, value: str) -> str:
         return ",".join(str(ip_network(network)) for network in value.replace(",", " ").split())
 
     @field_validator("days_off", "days_at_work")
     @classmethod
-    def _days(cls, value: str) -> str:
+    def _check_days(cls, value: str) -> str:
         read_days(value)
         return value
 
     @field_validator("webhook_listen", "web_listen", "monitor_listen")
     @classmethod
-    def _host_and_port(cls, value: str) -> str:
+    def _check_host_and_port(cls, value: str) -> str:
         if not value:
             return value
         host, _, port = value.rpartition(":")
@@ -310,14 +310,14 @@ class Config(BaseSettings):
 
     @field_validator("smtp_user", "smtp_password")
     @classmethod
-    def _as_mail_servers_read(cls, value: Any) -> Any:
+    def _check_mail_login(cls, value: Any) -> Any:
         if not str(value.get_secret_value() if isinstance(value, SecretStr) else value).isascii():
             raise ValueError("may hold no letters with accents")
         return value
 
     @field_validator("smtp_sender")
     @classmethod
-    def _a_sender(cls, value: str, info: ValidationInfo) -> str:
+    def _check_sender(cls, value: str, info: ValidationInfo) -> str:
         """Require one ASCII mail address, with or without a name, if mail is configured."""
         if not value and info.data.get("smtp_host"):
             raise ValueError("is needed with SMTP_HOST")
@@ -433,7 +433,7 @@ class Config(BaseSettings):
                     config = config.with_values(values)
         return config
 
-    def placed(self, folder: Path) -> Config:
+    def resolve_paths(self, folder: Path) -> Config:
         """Return a copy whose relative paths are resolved against a folder."""
         return self.model_copy(
             update={
@@ -503,7 +503,9 @@ def load_config(needed: Collection[str] | None = None) -> Config:
     If only some settings are `needed`, invalid others get their defaults. Raises ConfigError, which
     names all invalid settings at once.
     """
-    config = read_config(find_installation_folder(), needed).placed(find_installation_folder())
+    config = read_config(find_installation_folder(), needed).resolve_paths(
+        find_installation_folder()
+    )
     enter_days(read_days(config.days_off), read_days(config.days_at_work))
     return config.with_stored()
 

@@ -136,7 +136,7 @@ class Database:
         self.is_sqlite = self.engine.dialect.name == "sqlite"
         threads = 1 if self.is_sqlite else POSTGRES_THREADS
         self._threads = ThreadPoolExecutor(threads, thread_name_prefix="database")
-        self._committer = GroupCommitter(self.engine, self.in_thread)
+        self._committer = GroupCommitter(self.engine, self.run_in_thread)
         self.relay = Relay(self.engine)
 
     def do[T](self, work: Callable[[Session], T]) -> T:
@@ -171,7 +171,7 @@ class Database:
 
     async def run[T](self, work: Callable[[Session], T]) -> T:
         """Run `work` in one transaction in a worker thread, so the event loop is not blocked."""
-        return await self.soon(partial(self.do, work))
+        return await self.run_soon(partial(self.do, work))
 
     def run_and_wait[T](self, work: Callable[[Session], T]) -> T:
         """Like `run`, for a thread that is neither the event loop's nor a worker."""
@@ -179,17 +179,17 @@ class Database:
 
     async def look[T](self, work: Callable[[Session], T]) -> T:
         """Run `read` in a worker thread. It does not wait for all work that is queued."""
-        return await self.in_thread(partial(self.read, work))
+        return await self.run_in_thread(partial(self.read, work))
 
-    def soon[T](self, work: Callable[[], T]) -> asyncio.Future[T]:
+    def run_soon[T](self, work: Callable[[], T]) -> asyncio.Future[T]:
         """Schedule a function that calls `do` in a worker thread, and return its future.
 
         On SQLite it runs after all earlier work, and may share a commit with other work. So it must
         change nothing but the database: only the resolved future says that it is committed.
         """
-        return self._committer.submit(work) if self.is_sqlite else self.in_thread(work)
+        return self._committer.submit(work) if self.is_sqlite else self.run_in_thread(work)
 
-    def in_thread[T](self, work: Callable[[], T]) -> asyncio.Future[T]:
+    def run_in_thread[T](self, work: Callable[[], T]) -> asyncio.Future[T]:
         """Run a function in a worker thread, outside any group commit."""
         return asyncio.get_running_loop().run_in_executor(self._threads, work)
 
@@ -198,7 +198,7 @@ class Database:
 
         Raises NewerDatabase, and what `check_migration` does; nothing changes then.
         """
-        revision = self.revision()
+        revision = self.read_revision()
         if revision == NEWEST:
             return
         if revision > NEWEST:
@@ -206,7 +206,7 @@ class Database:
         self.check_migration()
         from alembic import command  # most starts have nothing to migrate
 
-        command.upgrade(alembic_config(self.url), "head")
+        command.upgrade(make_alembic_config(self.url), "head")
 
     def check_migration(self) -> None:
         """Check that PostgreSQL can be migrated now; a SQLite file has a lock of its own.
@@ -221,13 +221,13 @@ class Database:
         if self.read(is_any_running) and not self.is_current():
             raise OlderVersionRunning
 
-    def revision(self) -> str:
+    def read_revision(self) -> str:
         """Return the schema's revision; empty if the database has never been migrated."""
         return self.read(_read_revision)
 
     def is_current(self) -> bool:
         """Say whether the schema has the newest revision that this program knows."""
-        return self.revision() == NEWEST
+        return self.read_revision() == NEWEST
 
     def purge_deleted(self) -> bool:
         """Rewrite a SQLite file and empty its log, so that neither holds deleted data.
@@ -261,7 +261,7 @@ def _read_revision(session: Session) -> str:
     return session.scalar(text("SELECT version_num FROM alembic_version")) or ""
 
 
-def alembic_config(url: str) -> AlembicConfig:
+def make_alembic_config(url: str) -> AlembicConfig:
     """Build Alembic's configuration in code, so that no `alembic.ini` is needed."""
     from alembic.config import Config as AlembicConfig
 

@@ -46,7 +46,7 @@ class InProcess(BaseRequest):
             name, function = find_method(parts.path.rpartition("/")[2])
             result = await self.side.call(name, function, Params(values))
         except ApiError as error:
-            return error.code, to_json(error.body())
+            return error.code, to_json(error.to_body())
         except ConnectionCutError:
             raise NetworkError("cut") from None
         return 200, json.dumps({"ok": True, "result": result}).encode()

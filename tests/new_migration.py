@@ -9,7 +9,7 @@ from alembic import command
 from alembic.operations.ops import AddColumnOp
 from sqlalchemy import Column, false, true
 
-from bot.database import NEWEST, alembic_config
+from bot.database import NEWEST, make_alembic_config
 
 
 def add_server_default(column):
@@ -38,7 +38,7 @@ def draft_migration(name, folder=None):
             scripts.clear()
 
     with tempfile.TemporaryDirectory() as temporary:
-        config = alembic_config(f"sqlite:///{temporary}/empty.db")
+        config = make_alembic_config(f"sqlite:///{temporary}/empty.db")
         if folder:
             config.set_main_option("script_location", str(folder))
         command.upgrade(config, "head")

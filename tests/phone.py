@@ -17,8 +17,8 @@ class Phone:
 
     def __init__(self, stage, user_id):
         self.stage, self.user_id = stage, user_id
-        self.person = stage.world.person(user_id)
-        self.chat = stage.world.chat_for(self.person)
+        self.person = stage.world.get_person(user_id)
+        self.chat = stage.world.get_chat(self.person)
 
     # -- acts ---------------------------------------------------------------------------------
 
@@ -96,7 +96,7 @@ class Phone:
         """Send a press, given as its message and its payload."""
         body = {
             "id": self.stage.world.open_query(self.person, self.chat),
-            "from": self.person.user(),
+            "from": self.person.to_user(),
             "chat_instance": "1",
             **query,
         }

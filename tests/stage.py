@@ -122,7 +122,7 @@ class Stage:
             self.clock,
             store=self.store,
             has_zalo=False,
-        ).app()
+        ).make_app()
         return app
 
     async def serve_page(self, *call):

@@ -48,7 +48,7 @@ async def test_the_second_stage_goes_on_as_the_first(stages):
         await phone.send("80")
 
         assert phone is await stage.joins("Cục Hải quan")
-        assert stage.store.path_of(file).read_bytes() == b"evidence"
+        assert stage.store.get_path(file).read_bytes() == b"evidence"
         ends.append((head.texts, phone.texts, stage.clock(), rows_of(stage.url)))
 
     assert played_on == stages[:1]

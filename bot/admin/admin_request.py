@@ -37,8 +37,8 @@ REFUSED = 422
 class AdminVisits(Visits):
     """Administrators' sign-ins. Their cookie is separate, so a member's sign-in grants nothing."""
 
-    def _cookie(self, request: Request) -> tuple[str, bool]:
-        name, secure = super()._cookie(request)
+    def _name_cookie(self, request: Request) -> tuple[str, bool]:
+        name, secure = super()._name_cookie(request)
         return f"{name}-admin", secure
 
 
@@ -91,7 +91,7 @@ class Visit:
         is_writing = code and self.request.method == "POST"
         return await self.services.database.run(compare if is_writing else work)
 
-    def page(self, template: str, /, **values: object) -> Response:
+    def render_page(self, template: str, /, **values: object) -> Response:
         """Answer with one of the templates in `admin/`."""
         common = {
             "root": ROOT,
@@ -146,13 +146,13 @@ class AdminPage:
 
     async def _answer(self, services: Services, request: Request) -> Response:
         now = services.clock()
-        token = services.visits.token(request)
+        token = services.visits.read_token(request)
         role = await services.database.run(partial(find_role, token=token, now=now))
         if self.needs and role is None:
             return redirect_to(SIGN_IN)
         if self.needs is AdminRole.ADMIN and role is not AdminRole.ADMIN:
             raise AdministratorsOnly
-        visit = Visit(request, services, role, now, services.visits.words(request))
+        visit = Visit(request, services, role, now, services.visits.choose_translator(request))
         if self.act is None or request.method != "POST":
             response = await self._show(visit)
             if role:
@@ -178,4 +178,4 @@ class AdminPage:
             return await self.show(visit)
         except Refusal as refusal:
             visit.error = refusal.describe(visit.t)
-            return await self.fallback(visit) if self.fallback else visit.page("refused")
+            return await self.fallback(visit) if self.fallback else visit.render_page("refused")

@@ -26,7 +26,7 @@ async def show_choices(visit: Visit) -> Response:
 
     cluster, chosen = await visit.run(load)
     choices = list_beginnings(today)
-    return visit.page("beginning", cluster=cluster, choices=choices, chosen=chosen.key)
+    return visit.render_page("beginning", cluster=cluster, choices=choices, chosen=chosen.key)
 
 
 async def take_choice(visit: Visit) -> Response:

@@ -69,7 +69,7 @@ async def apply_to_each(
             results.append((cluster, refusal.describe(visit.t)))
     if [outcome for _, outcome in results] == [OfferOutcome.APPLIED]:
         return redirect_to(f"/cum/{clusters[0].code}")
-    return visit.page("outcomes", results=results, Outcome=OfferOutcome)
+    return visit.render_page("outcomes", results=results, Outcome=OfferOutcome)
 
 
 def select_same_kind(clusters: Sequence[Cluster]) -> list[Cluster]:
@@ -98,7 +98,9 @@ def _act_for(act: Callable[[Session, int], Result], cluster_id: int, session: Se
 
 async def ask_for_date(visit: Visit) -> Response:
     """Ask for the day of the conference."""
-    return visit.page("conference", clusters=await load_chosen(visit), shown="", conferences=())
+    return visit.render_page(
+        "conference", clusters=await load_chosen(visit), shown="", conferences=()
+    )
 
 
 def _read_day(visit: Visit) -> datetime:
@@ -146,7 +148,7 @@ def _show_date(
     visit: Visit, clusters: Sequence[Cluster], conferences: Sequence[YearConference], at: datetime
 ) -> Response:
     """Ask which of several conferences is meant, or show the only one for confirmation."""
-    page = partial(visit.page, "conference", clusters=clusters, write_key=_write_key)
+    page = partial(visit.render_page, "conference", clusters=clusters, write_key=_write_key)
     if len(conferences) > 1:
         return page(shown="", conferences=conferences, name_with_year=name_with_year)
 
@@ -161,7 +163,7 @@ def _show_date(
 
 async def ask_for_notice(visit: Visit) -> Response:
     """Ask for the notice's text."""
-    return visit.page("notice", clusters=await load_chosen(visit), limit=WORDS_AT_MOST)
+    return visit.render_page("notice", clusters=await load_chosen(visit), limit=WORDS_AT_MOST)
 
 
 async def take_notice(visit: Visit) -> Response:

@@ -81,7 +81,7 @@ async def show_desk(visit: Visit) -> Response:
     limits = await visit.run(partial(_list_limits, visit))
     zalo_usage = await visit.run(partial(_describe_zalo_usage, visit))
     backup = await asyncio.to_thread(find_newest_backup, config, visit.services.database, visit.now)
-    return visit.page(
+    return visit.render_page(
         "desk",
         outages=outages,
         silences=[describe_silence(channel, proof, visit.t) for channel, proof in silent.items()],

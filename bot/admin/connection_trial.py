@@ -70,7 +70,7 @@ async def show_trials(visit: Visit) -> Response:
                 "results": list(_describe_results(trial, visit.t)) if trial else [],
             }
         )
-    return visit.page("connection_trial", trials=trials)
+    return visit.render_page("connection_trial", trials=trials)
 
 
 async def begin_trial(visit: Visit) -> Response:

@@ -40,7 +40,7 @@ async def _confirm_appointment(visit: Visit, unit_id: int) -> Response:
     chosen = next((unit for unit in units if unit.unit_id == unit_id), None)
     if chosen is None:
         raise HeadNotChosen
-    return visit.page(
+    return visit.render_page(
         "head_appointment",
         cluster=cluster,
         unit=chosen,

@@ -39,13 +39,13 @@ async def create_invitations(visit: Visit) -> Response:
     made = await visit.run(work)
     ways = _find_ways_in(visit)
     texts = [
-        (person, format_plain_invitation(person, ways), ways.links(person.code, person.locale))
+        (person, format_plain_invitation(person, ways), ways.make_links(person.code, person.locale))
         for person in made
     ]
     config = visit.load_config()
     lacks_zalo = config.has_zalo and not ways.zalo
     lacks_telegram = bool(config.telegram_token) and not ways.bot_name
-    return visit.page(
+    return visit.render_page(
         "invitations",
         made=made,
         texts=texts,

@@ -29,7 +29,7 @@ async def show_form(visit: Visit) -> Response:
     """Show the first step; after a refusal, the step that was refused, as it was typed."""
     if visit.get("step") == "create":
         return _show_units(visit, UnitForm.restore(visit.typed))
-    return visit.page(
+    return visit.render_page(
         "new_cluster",
         council=visit.t("Emulation and Commendation Council"),
         choices=list_beginnings(get_local_date(visit.now)),
@@ -39,7 +39,7 @@ async def show_form(visit: Visit) -> Response:
 def _show_units(visit: Visit, form: UnitForm) -> Response:
     grid = form.build_grid(visit.t)
     hidden = form.write_hidden()
-    return visit.page("new_units", units=form.units, grid=grid, hidden=hidden)
+    return visit.render_page("new_units", units=form.units, grid=grid, hidden=hidden)
 
 
 async def take_form(visit: Visit) -> Response:

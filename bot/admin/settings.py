@@ -103,7 +103,7 @@ async def show_groups(visit: Visit) -> Response:
     }
     push = describe_proof("push", proofs["push"], visit.t) if config.offers_push else None
     lacks_contact = config.lacks_push_contact()
-    return visit.page(
+    return visit.render_page(
         "settings",
         groups=groups,
         push=push,
@@ -124,7 +124,7 @@ async def show_group(visit: Visit, trial: SettingsTrial | None = None) -> Respon
     ]
     proof = await visit.run(partial(load_proof, channel=group))
     has_proof = group not in WITHOUT_PROOF and _is_set(config, group)
-    return visit.page(
+    return visit.render_page(
         "setting",
         proof=describe_proof(group, proof, t) if has_proof else None,
         awaits_code=proof.awaits_code,

@@ -14,8 +14,8 @@ from models.people.actions.signing_in.devices import hash_token
 
 async def show_entry(visit: Visit) -> Response:
     """Ask for the link. Opening it uses nothing up, so a messenger's preview does no harm."""
-    had_sign_in = visit.role is None and bool(visit.services.visits.token(visit.request))
-    return visit.page("entry", was_signed_out=had_sign_in)
+    had_sign_in = visit.role is None and bool(visit.services.visits.read_token(visit.request))
+    return visit.render_page("entry", was_signed_out=had_sign_in)
 
 
 async def sign_in_by_link(visit: Visit) -> Response:
@@ -31,7 +31,7 @@ async def sign_in_by_link(visit: Visit) -> Response:
     secret = visit.get("link").rpartition("#")[2]
     form_id = visit.get("form")
     browser = describe_browser(request)
-    former = visits.token(request)
+    former = visits.read_token(request)
     token = await visit.run(lambda session: use_link(session, secret, form_id, browser, visit.now))
     if former and former != token:
         await visit.run(partial(end_key, token_hash=hash_token(former)))
@@ -47,13 +47,13 @@ async def sign_out(visit: Visit) -> Response:
 
 
 def _hash_own_token(visit: Visit) -> str:
-    return hash_token(visit.services.visits.token(visit.request))
+    return hash_token(visit.services.visits.read_token(visit.request))
 
 
 async def show_keys(visit: Visit, link: str = "") -> Response:
     """List browsers and unused links; a new `link` is shown this once."""
     keys = await visit.run(partial(list_keys, now=visit.now))
-    return visit.page("keys", keys=keys, own=_hash_own_token(visit), link=link)
+    return visit.render_page("keys", keys=keys, own=_hash_own_token(visit), link=link)
 
 
 async def change_keys(visit: Visit) -> Response:

@@ -34,7 +34,7 @@ async def starts_in_chat(app: App, config: Config) -> bool:
 
 async def print_link(app: App, welcome: Welcome) -> None:
     """Print the browser's link. Making it is a write, so that runs in the database's thread."""
-    await app.database.in_thread(partial(welcome.print_link, app.database, app.clock()))
+    await app.database.run_in_thread(partial(welcome.print_link, app.database, app.clock()))
 
 
 @asynccontextmanager
@@ -59,7 +59,7 @@ async def _print_offers(app: App, config: Config, welcome: Welcome) -> None:
 async def _print_code(app: App, chat: str, welcome: Welcome) -> None:
     while not _is_connected(app, chat):  # noqa: ASYNC110 - Zalo's clients announce nothing
         await asyncio.sleep(LOOK_SECONDS)
-    await app.database.in_thread(partial(welcome.print_code, app.database, app.clock(), chat))
+    await app.database.run_in_thread(partial(welcome.print_code, app.database, app.clock(), chat))
 
 
 def _is_connected(app: App, chat: str) -> bool:

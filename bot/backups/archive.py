@@ -71,7 +71,7 @@ def write_archive(path: Path, copy: Path, store: Store, files: Sequence[str], to
             archive.addfile(header, io.BytesIO(content))
             archive.add(copy, DATABASE)
             for done, file_hash in enumerate(files, 1):
-                archive.add(store.path_of(file_hash), f"files/{file_hash[:2]}/{file_hash}")
+                archive.add(store.get_path(file_hash), f"files/{file_hash[:2]}/{file_hash}")
                 told(done, len(files))
         file.flush()
         os.fsync(file.fileno())
@@ -172,7 +172,7 @@ def _check_database(path: Path, copy: Path) -> frozenset[str]:
             if connection.execute("PRAGMA integrity_check(1)").fetchall() != [("ok",)]:
                 raise DamagedBackup(path, DATABASE)
         with open_sqlite(copy) as database:
-            if not database.revision():
+            if not database.read_revision():
                 raise NotABackup(path)
             database.upgrade()
             return database.do(list_required_files)

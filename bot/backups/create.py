@@ -47,7 +47,7 @@ def back_up(
             known = current.read(list_known_files)
         files = _list_intact(store, sorted(known), told)
         size = copy.stat().st_size + sum(
-            store.path_of(file_hash).stat().st_size for file_hash in files
+            store.get_path(file_hash).stat().st_size for file_hash in files
         )
         if measure_free(folder) < size + reserve:
             needed = copy.stat().st_size + size + reserve

@@ -44,11 +44,11 @@ def copy_rows(source: Engine, target: Engine, told: Told, tables: Sequence[Table
             raise DatabaseInUse(target.url.render_as_string(hide_password=True))
         whole = sum(_count(reading, table) for table in tables)
         done = 0
-        with _in_any_order(writing):
+        with _defer_foreign_keys(writing):
             for table in tables:
                 writing.execute(table.delete())
-                for rows in _rows(reading, table):
-                    writing.execute(_into(writing, table), rows)
+                for rows in _read_rows(reading, table):
+                    writing.execute(_make_insert(writing, table), rows)
                     done += len(rows)
                     told(done, whole)
         if writing.dialect.name == "postgresql":
@@ -77,7 +77,7 @@ def _count(connection: Connection, table: Table) -> int:
     return connection.execute(select(func.count()).select_from(table)).scalar_one()
 
 
-def _rows(connection: Connection, table: Table) -> Iterator[Sequence[dict[str, Any]]]:
+def _read_rows(connection: Connection, table: Table) -> Iterator[Sequence[dict[str, Any]]]:
     """Yield a table's rows in batches. JSON is read as text, to keep JSON null apart from NULL."""
     wanted = [
         cast(column, Text).label(column.name) if _is_json(column) else column for column in table.c
@@ -87,7 +87,7 @@ def _rows(connection: Connection, table: Table) -> Iterator[Sequence[dict[str, A
         yield [dict(row) for row in rows]
 
 
-def _into(connection: Connection, table: Table) -> Any:
+def _make_insert(connection: Connection, table: Table) -> Any:
     values: dict[str, Any] = {}
     for column in table.c:
         if not _is_json(column):
@@ -104,7 +104,7 @@ def _is_json(column: Any) -> bool:
 
 
 @contextmanager
-def _in_any_order(connection: Connection) -> Iterator[None]:
+def _defer_foreign_keys(connection: Connection) -> Iterator[None]:
     """Postpone foreign key checks, so that the block can insert rows in any order."""
     if connection.dialect.name == "sqlite":
         connection.execute(text("PRAGMA defer_foreign_keys=ON"))

@@ -25,7 +25,7 @@ from bot.config import Config
 from bot.database import Database
 from bot.settings.installation_folder import is_in_installation
 from bot.system.refusals import NotABackup
-from bot.system.tool_folders import path_exists
+from bot.system.tool_folders import is_existing_path
 from models.shared.audit import Audit, write_audit_entry
 
 MARK_LENGTH = 8
@@ -82,7 +82,7 @@ def claim_mark(database: Database, config: Config, now: datetime) -> str:
 
 def _is_mark_stored(session: Session, config: Config) -> bool:
     stored = load_stored_mark(session)
-    if stored is None or not path_exists(stored.files_dir):
+    if stored is None or not is_existing_path(stored.files_dir):
         return False
     return stored.mark == find_mark(session, config)
 
@@ -105,9 +105,9 @@ def list_cluster_signs(session: Session) -> list[str]:
 
 
 def _is_copy(stored: StoredMark, config: Config) -> bool:
-    if not path_exists(stored.files_dir):
+    if not is_existing_path(stored.files_dir):
         return False
-    return not (path_exists(config.files_dir) and stored.files_dir.samefile(config.files_dir))
+    return not (is_existing_path(config.files_dir) and stored.files_dir.samefile(config.files_dir))
 
 
 @cache

@@ -23,7 +23,7 @@ from bot.config import Config
 from bot.database import Database
 from bot.files.store import write_durably
 from bot.system.logs import log_error
-from bot.system.tool_folders import path_exists
+from bot.system.tool_folders import is_existing_path
 from models.admin.actions.restored_logins import end_logins, list_logins
 from models.people.queries.standing_logins import Login
 from models.shared.audit import Audit
@@ -95,7 +95,7 @@ def note_sign_outs_of_command(config: Config, database: Database, now: datetime)
     """
     try:
         mark = database.read(partial(find_mark, config=config))
-        if path_exists(_locate_notes(config.backup_dir, mark)):
+        if is_existing_path(_locate_notes(config.backup_dir, mark)):
             _write_notes(config, database, (), now)
     except OSError as error:
         log_error("sign-outs", error)

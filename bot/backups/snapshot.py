@@ -13,7 +13,7 @@ from sqlmodel.sql.sqltypes import UTCDateTime
 from bot.backups.archive import DATABASE, is_damage, open_sqlite
 from bot.backups.database_copy import Told, copy_rows
 from bot.backups.temp_folders import make_scratch
-from bot.database import NEWEST, Database, alembic_config
+from bot.database import NEWEST, Database, make_alembic_config
 from bot.system.refusals import BusyDatabase, DamagedDatabase, NewerDatabase
 
 
@@ -73,15 +73,15 @@ def _copy_sqlite(source: Path, path: Path) -> None:
 def _copy_postgresql(database: Database, path: Path, told: Told) -> None:
     from alembic import command  # loads slowly, and SQLite does without
 
-    revision = database.revision()
+    revision = database.read_revision()
     if not revision:
         return
     if revision > NEWEST:
         raise NewerDatabase(revision, NEWEST)
     with open_sqlite(path) as copied:
-        command.upgrade(alembic_config(copied.url), revision)
+        command.upgrade(make_alembic_config(copied.url), revision)
         copy_rows(database.engine, copied.engine, told, _read_tables(copied.engine))
-    if database.revision() != revision:  # migrated meanwhile: the copy may lack columns
+    if database.read_revision() != revision:  # migrated meanwhile: the copy may lack columns
         raise BusyDatabase
 
 

@@ -12,7 +12,7 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 
 _PREFIX = ".thidua-"
 _LOCK = "lock"
@@ -47,7 +47,7 @@ def _looks_abandoned(folder: Path) -> bool:
     if folder.is_symlink() or not all(map(_OWN_FILE.fullmatch, names)):
         return False
     has_data = any(not name.startswith(_LOCK) for name in names)
-    return has_data or system_clock().timestamp() - folder.stat().st_mtime > _SECONDS_TO_LOCK
+    return has_data or read_system_clock().timestamp() - folder.stat().st_mtime > _SECONDS_TO_LOCK
 
 
 @contextmanager

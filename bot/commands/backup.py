@@ -54,7 +54,7 @@ def _write(path: Path | None) -> None:
         folder = Path() if os.access(".", os.W_OK | os.X_OK) else config.backup_dir
         path = folder / f"thidua-{convert_to_local(read_time()):%Y-%m-%d-%H%M%S}.tar"
     with open_database(config) as database:
-        if not database.revision():
+        if not database.read_revision():
             raise NoDatabaseYet(config.sqlite_path or Path("DATABASE_URL"))
         with show_progress(t("Copying")) as progress:
             file_count, missing = back_up(config, database, path, progress)
@@ -147,7 +147,7 @@ def restore(
             )
 
 
-def _database(url: str) -> str:
+def _open_database(url: str) -> str:
     from bot.config import normalize_database_url, resolve_sqlite_path
 
     try:
@@ -160,7 +160,9 @@ def _database(url: str) -> str:
 def move(
     to: Annotated[
         str,
-        typer.Argument(help="The new DATABASE_URL; its database is empty.", callback=_database),
+        typer.Argument(
+            help="The new DATABASE_URL; its database is empty.", callback=_open_database
+        ),
     ],
 ) -> None:
     """Copy everything into another database, as from SQLite to PostgreSQL. Stop the bot first."""

@@ -283,28 +283,28 @@ def doctor() -> None:
 
 
 @files.command("sweep")
-def files_sweep(
+def sweep_files(
     days: Annotated[int, typer.Option(min=1, help="Spare what was sent in the last days.")] = 2,
 ) -> None:
     """Delete uploaded files that nothing uses."""
     with exit_on_error(), open_migrated_database(config := load_config_or_exit()) as database:
         from bot.files.store import Store
-        from bot.timing.clock import system_clock
+        from bot.timing.clock import read_system_clock
         from models.schema import list_known_files
 
         known = database.read(list_known_files)
-        now = system_clock()
+        now = read_system_clock()
         swept = Store(config.files_dir).sweep(known, now - timedelta(days=days))
     t = get_translator()
     print_line(t("%(count)s files deleted.", count=swept))
 
 
 @files.command("report")
-def files_report() -> None:
+def report_files() -> None:
     """Show the disk space that each cluster and year uses, and how much is free."""
     config = load_config_or_exit(storage_only=True)
     with exit_on_error(), open_migrated_database(config, read_only=True) as database:
-        from bot.commands.disk_report import disk_report
+        from bot.commands.disk_report import write_disk_report
 
-        for line in disk_report(database, config, get_translator()):
+        for line in write_disk_report(database, config, get_translator()):
             print_line(line)

@@ -14,10 +14,10 @@ from markupsafe import Markup
 from bot.commands.cluster_import_preview import (
     advise_removal,
     describe_added_units,
+    describe_known_unit,
+    describe_left_out_unit,
+    describe_people,
     format_seat,
-    left_out_line,
-    people_lines,
-    unit_line,
 )
 from bot.commands.terminal import err, get_translator, print_line
 from bot.database import Database
@@ -58,7 +58,7 @@ class Take:
     same_people: bool
     same_units: bool
 
-    def files(self, database: Database, read: Sequence[Data], now: datetime) -> None:
+    def import_files(self, database: Database, read: Sequence[Data], now: datetime) -> None:
         """Import each cluster, first printing who joins, moves and leaves."""
         for data in read:
             database.read(partial(refuse_outdated, roster=read_roster(data)))
@@ -74,12 +74,16 @@ class Take:
             if same:
                 changes = database.read(partial(look, same_people=True))
             _print_units_left_out(database, data, today, t)
-            for line in people_lines(changes, t) if changes else ():
+            for line in describe_people(changes, t) if changes else ():
                 print_line(f"{code}: {line}")
             added = partial(describe_added_units, roster=roster, today=today, t=t)
             for line in database.read(added):
                 print_line(f"{code}: {line}")
-            if self.check or code in refused or not (self.yes or _agreed(code, changes, t)):
+            if (
+                self.check
+                or code in refused
+                or not (self.yes or _confirm_lost_seats(code, changes, t))
+            ):
                 print_line(t("%(code)s: nothing changed", code=code))
                 continue
             before = database.read(partial(find_beginning, code=code))
@@ -102,7 +106,7 @@ def _print_units_left_out(database: Database, data: Data, today: date, t: Transl
 
     entries = {unit["code"]: unit for unit in stored["units"]}
     for unit_code, name in left_out:
-        print_line(f"{code}: {left_out_line(unit_code, name, t)}")
+        print_line(f"{code}: {describe_left_out_unit(unit_code, name, t)}")
         print_line(f"{code}: {advise_removal(entries[unit_code], t)}", to=err)
 
 
@@ -131,14 +135,18 @@ def read_again_if_stored(
     return read_cluster(path, t, replace(defaults, stored=stored, unjoined_codes=unjoined))
 
 
-def _asked(question: Markup) -> bool:
+def _ask_yes_or_no(question: Markup) -> bool:
     return typer.confirm(str(question.unescape()))
 
 
-def _agreed(code: str, changes: PeopleChanges | None, t: Translator) -> bool:
+def _confirm_lost_seats(code: str, changes: PeopleChanges | None, t: Translator) -> bool:
     """Ask for confirmation if somebody would lose a seat. A script is not asked."""
     loses = changes is not None and (changes.ends or changes.moves)
-    return not loses or not sys.stdin.isatty() or _asked(t("%(code)s: is that right?", code=code))
+    return (
+        not loses
+        or not sys.stdin.isatty()
+        or _ask_yes_or_no(t("%(code)s: is that right?", code=code))
+    )
 
 
 def ask_about_shared_units(
@@ -154,14 +162,16 @@ def ask_about_shared_units(
     wrong = []
     answers: dict[tuple[str, str], bool] = {}
     refused = set[str]()
-    for code, unit in _known(database, files):
-        print_line(f"{code}: {unit_line(unit, t)}")
+    for code, unit in _list_known_units(database, files):
+        print_line(f"{code}: {describe_known_unit(unit, t)}")
         if not unit.elsewhere or sure or look:
             continue
         about = (unit.code, unit.name)
         if sys.stdin.isatty():
             if about not in answers:
-                answers[about] = _asked(t("%(code)s: is that one and the same unit?", code=code))
+                answers[about] = _ask_yes_or_no(
+                    t("%(code)s: is that one and the same unit?", code=code)
+                )
             if not answers[about]:
                 print_line(t("%(code)s: give the unit another code in this file.", code=code))
                 refused.add(code)
@@ -179,7 +189,7 @@ def ask_about_shared_units(
     return frozenset(refused)
 
 
-def _known(database: Database, files: Sequence[Data]) -> Iterator[tuple[str, KnownUnit]]:
+def _list_known_units(database: Database, files: Sequence[Data]) -> Iterator[tuple[str, KnownUnit]]:
     """Yield each unit known from the database or an earlier file, with its cluster's code."""
     before: dict[str, tuple[str, str]] = {}
     for data in files:
@@ -200,7 +210,7 @@ def ask_if_names_corrected(code: str, changes: PeopleChanges | None, t: Translat
         return False
     for entry, held in changes.alike:
         print_line(f"{code}: {held.name} → {format_seat(entry, t)}")
-    return _asked(
+    return _ask_yes_or_no(
         t(
             "%(code)s: are these the same people, with their names corrected? Otherwise others "
             "take over",

@@ -16,7 +16,7 @@ from models.people.tables import Cluster, Membership, Unit
 from models.year.queries.affected_periods import list_affected_periods
 
 
-def people_lines(changes: PeopleChanges, t: Translator) -> Iterator[str]:
+def describe_people(changes: PeopleChanges, t: Translator) -> Iterator[str]:
     """Yield a line for each person whom the import affects, or whom the file omits."""
     former = {id(entry): held for entry, held in changes.alike}
     for entry, held in changes.corrected:
@@ -57,7 +57,7 @@ def format_seat(seat: PersonEntry | StoredMandate, t: Translator) -> str:
     return f"{seat.name} ({seat.unit or t('no unit')}, {seat.role})"
 
 
-def left_out_line(code: str, name: str, t: Translator) -> str:
+def describe_left_out_unit(code: str, name: str, t: Translator) -> str:
     """Describe a member unit that the cluster's file omits."""
     line = t(
         "not in the file, stays a member: %(code)s, “%(name)s”; to end it, name it there with a "
@@ -79,7 +79,7 @@ def advise_removal(unit: Mapping[str, Any], t: Translator) -> str:
     return str(line.unescape())
 
 
-def unit_line(unit: KnownUnit, t: Translator) -> str:
+def describe_known_unit(unit: KnownUnit, t: Translator) -> str:
     """Describe a known unit that the import renames or shares with another cluster."""
     names = {"code": unit.code, "old": unit.before, "new": unit.name}
     others = ", ".join(unit.elsewhere)

@@ -17,11 +17,11 @@ from models.scoring.tables import Evidence, Period, Sheet
 MEGABYTE = 10**6
 
 
-def disk_report(database: Database, config: Config, t: Translator) -> list[str]:
+def write_disk_report(database: Database, config: Config, t: Translator) -> list[str]:
     """List the size of each cluster's evidence by year, largest first, then the totals."""
     store = Store(config.files_dir)
     sizes = {path.name: path.stat().st_size for path in store.root.glob("??/*")}
-    evidence = database.read(_evidence)
+    evidence = database.read(_map_evidence)
     known = database.read(list_known_files)
     of = {
         where: sum(sizes.get(file_hash, 0) for file_hash in files)
@@ -31,7 +31,7 @@ def disk_report(database: Database, config: Config, t: Translator) -> list[str]:
     lines = [
         t(
             "%(mb)s MB  %(cluster)s, evidence of %(year)s: %(count)s files",
-            mb=_megabytes(of[where]),
+            mb=_format_megabytes(of[where]),
             cluster=where[0],
             year=where[1],
             count=len(evidence[where]),
@@ -46,24 +46,24 @@ def disk_report(database: Database, config: Config, t: Translator) -> list[str]:
         *lines,
         t(
             "%(mb)s MB  other papers: %(count)s files",
-            mb=_megabytes(sum(papers)),
+            mb=_format_megabytes(sum(papers)),
             count=len(papers),
         ),
         t(
             "%(mb)s MB  belong to nothing: %(count)s files (thidua files sweep)",
-            mb=_megabytes(sum(stray)),
+            mb=_format_megabytes(sum(stray)),
             count=len(stray),
         ),
         t(
             "%(mb)s MB  all files; allowed are %(most)s; %(free)s MB are free on the disk",
-            mb=_megabytes(sum(sizes.values())),
+            mb=_format_megabytes(sum(sizes.values())),
             most=f"{most:g} GB" if most else "∞",
-            free=_megabytes(free),
+            free=_format_megabytes(free),
         ),
     ]
 
 
-def _evidence(session: Session) -> dict[tuple[str, int], set[str]]:
+def _map_evidence(session: Session) -> dict[tuple[str, int], set[str]]:
     """Map each cluster code and year to the hashes of its evidence files."""
     query = (
         select(Cluster.code, Period.year, Evidence.sha256)
@@ -78,5 +78,5 @@ def _evidence(session: Session) -> dict[tuple[str, int], set[str]]:
     return hashes
 
 
-def _megabytes(size: int) -> str:
+def _format_megabytes(size: int) -> str:
     return f"{size / MEGABYTE:.1f}".rjust(8)

@@ -101,23 +101,23 @@ async def run_checks() -> list[Finding]:
             Finding(t("folder"), good=False, said=describe_endangered(folder))
             for folder in list_endangered_folders()
         ),
-        _disk(config),
-        database := _database(config),
+        _check_disk(config),
+        database := _check_database(config),
         _check_folder(t("files"), config.files_dir, "FILES_DIR"),
-        _keys(config),
+        _check_keys(config),
         *(_open_votes_keys(config) if database.good else ()),
-        *_backups(config, has_database=database.good),
-        *await _page(config),
+        *_check_backups(config, has_database=database.good),
+        *await _check_page(config),
         *_push_contact(config),
         *_describe_outbound_proxy(),
-        *await _telegram(config, clock),
+        *await _check_telegram(config, clock),
         *await _check_notifiers(config, clock),
         _describe_clock(clock),
-        *(_proofs(config) if database.good else ()),
+        *(_check_real_messages(config) if database.good else ()),
     ]
 
 
-def _disk(config: Config) -> Finding:
+def _check_disk(config: Config) -> Finding:
     free = measure_database_and_disk(config).free
     return Finding(
         t("disk"),
@@ -138,7 +138,7 @@ def _check_folder(what: str, folder: Path, setting: str) -> Finding:
     return Finding(what, good, said, mend)
 
 
-def _keys(config: Config) -> Finding:
+def _check_keys(config: Config) -> Finding:
     """Check that KEYS_DIR is writable and separate from everything that is backed up."""
     keys = config.keys_dir.resolve()
     if not (writing := _check_folder(t("keys"), config.keys_dir, "KEYS_DIR")).good:
@@ -200,14 +200,14 @@ def _open_votes_keys(config: Config) -> list[Finding]:
     ]
 
 
-def _database(config: Config) -> Finding:
+def _check_database(config: Config) -> Finding:
     if config.sqlite_path and not config.sqlite_path.exists():
         said = t("none yet at %(path)s", path=config.sqlite_path)
         mend = t("`thidua migrate` begins one; if yours lies elsewhere: thidua --home FOLDER")
         return Finding(t("database"), good=False, said=said, mend=mend)
     try:
         with closing(Database(config.database_url)) as database:
-            revision = database.revision()
+            revision = database.read_revision()
             if revision == NEWEST and not database.is_sqlite:
                 from bot.commands.multi_process_checks import check_folders, check_pooling
 
@@ -237,7 +237,7 @@ def _database(config: Config) -> Finding:
     return Finding(t("database"), current, message, t("run `thidua migrate`"))
 
 
-def _backups(config: Config, *, has_database: bool) -> list[Finding]:
+def _check_backups(config: Config, *, has_database: bool) -> list[Finding]:
     """Check that BACKUP_DIR is writable, and this installation's newest backup recent and whole."""
     if not config.backup_keep:
         return []
@@ -260,7 +260,7 @@ def _backups(config: Config, *, has_database: bool) -> list[Finding]:
     return [Finding(t("backup"), good, said, mend)]
 
 
-async def _page(config: Config) -> list[Finding]:
+async def _check_page(config: Config) -> list[Finding]:
     """Check that people can open the page. It may be local only if a bot is set up."""
     if not config.web_listen:
         return []
@@ -308,7 +308,7 @@ def _is_listening(config: Config) -> bool:
     return False
 
 
-async def _telegram(config: Config, clock: ServiceClock) -> list[Finding]:
+async def _check_telegram(config: Config, clock: ServiceClock) -> list[Finding]:
     fault = partial(Finding, t("token"), good=False)
     if config.telegram_token is None and config.web_listen:
         by_page = Finding(t("token"), good=True, said=t("none: people use the web app"))
@@ -464,7 +464,7 @@ async def examine_zalo_webhook(notifiers: Mapping[AddressKind, Notifier]) -> lis
     return [Finding(t("Zalo's webhook"), outcome == WEBHOOK_OK, outcome, mend)] if outcome else []
 
 
-def _proofs(config: Config) -> list[Finding]:
+def _check_real_messages(config: Config) -> list[Finding]:
     """Say of each channel whether real messages have gone out and come back."""
     names = {kind.value: t(name) for kind, (name, _) in NOTIFIER_NAMES.items()}
     names |= {"telegram": "Telegram", "push": t("Browser notifications")}

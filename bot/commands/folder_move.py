@@ -77,7 +77,7 @@ def relocate_installation(source: Path, target: Path, told: Told) -> None:
             config = read_config(source, STORAGE)
             journal = _plan(config, source, target)
             _refuse_if_postgresql_is_served(config)
-            with _hold_database(config.placed(source).sqlite_path):
+            with _hold_database(config.resolve_paths(source).sqlite_path):
                 _copy_originals(journal, target / _INCOMING, told)
                 write_durably(journal_path, journal.model_dump_json().encode())
                 _replace_originals(journal, target)

@@ -58,12 +58,12 @@ Make = Callable[[Mapping[str, Any]], bytes]
 
 def _give(data: Mapping[str, Any], form: Format | None, output: Path | None, make: Make) -> None:
     """Print a document as YAML, or write it into a new file."""
-    from bot.files.import_export import as_yaml, is_workbook
+    from bot.files.import_export import is_workbook, to_yaml
 
     chosen = form or (Format.XLSX if output and is_workbook(output) else Format.YAML)
     if output is None and chosen is Format.XLSX:
         raise OSError("A workbook cannot be printed: give --output FILE.xlsx")
-    content = make(data) if chosen is Format.XLSX else as_yaml(data)
+    content = make(data) if chosen is Format.XLSX else to_yaml(data)
     if output is None:
         typer.echo(content.decode(), nl=False)
     else:
@@ -79,7 +79,7 @@ def _write(path: Path, content: bytes) -> None:
 
 
 @clusters.command("import")
-def cluster_import(
+def import_cluster_files(
     paths: Annotated[
         list[Path], typer.Argument(help="YAML files or workbooks (.xlsx), or folders of them.")
     ],
@@ -132,11 +132,11 @@ def cluster_import(
                 for path, data in zip(files, read, strict=True)
             ]
             take = Take(yes=yes, check=check, same_people=same_people, same_units=same_units)
-            take.files(database, read, now)
+            take.import_files(database, read, now)
 
 
 @clusters.command("export")
-def cluster_export(
+def export_cluster_file(
     code: Annotated[str, typer.Argument(help="The cluster's code.")],
     year: Year = None,
     form: Form = None,
@@ -154,7 +154,7 @@ def cluster_export(
 
 
 @clusters.command("template")
-def cluster_template(path: Template) -> None:
+def write_cluster_template(path: Template) -> None:
     """Make a file to start a cluster from: a sample, with instructions."""
     language = load_config_or_exit(storage_only=True).language
     with exit_on_error():
@@ -165,7 +165,7 @@ def cluster_template(path: Template) -> None:
 
 
 @criteria.command("check")
-def criteria_check(path: Document, year: FileYear = None) -> None:
+def check_criteria_file(path: Document, year: FileYear = None) -> None:
     """Check a criteria table: every fault at once, each with its line or cell and what to do.
 
     Of a table of the cluster's own shape it says what is still to be settled.
@@ -188,7 +188,7 @@ def criteria_check(path: Document, year: FileYear = None) -> None:
 
 
 @criteria.command("import")
-def criteria_import(
+def import_criteria_file(
     path: Document,
     cluster: Cluster,
     *,
@@ -217,7 +217,7 @@ def criteria_import(
 
         t = translator(config.language)
         today = get_local_date(now)
-        ask = _choice if sys.stdin.isatty() else None
+        ask = _ask_choice if sys.stdin.isatty() else None
         with open_migrated_database(config) as database:
             chosen = database.do(
                 lambda session: choose_criteria_year(session, cluster, year, today)
@@ -235,7 +235,7 @@ def criteria_import(
     _say_version(cluster, row)
 
 
-def _choice(question: str, answers: Sequence[str]) -> int:
+def _ask_choice(question: str, answers: Sequence[str]) -> int:
     """Ask a multiple-choice question at the terminal; return the answer's index."""
     print_line(question)
     for at, answer in enumerate(answers, 1):
@@ -247,7 +247,7 @@ def _choice(question: str, answers: Sequence[str]) -> int:
 
 
 @criteria.command("adopt")
-def criteria_adopt(cluster: Cluster, year: TableYear = None) -> None:
+def adopt_criteria_table(cluster: Cluster, year: TableYear = None) -> None:
     """Mark the year's newest table as adopted: periods opened from now on use it."""
     config = load_config_or_exit()
     now = read_time()
@@ -262,7 +262,7 @@ def criteria_adopt(cluster: Cluster, year: TableYear = None) -> None:
 
 
 @criteria.command("export")
-def criteria_export(
+def export_criteria_file(
     cluster: Cluster, year: TableYear = None, form: Form = None, output: Output = None
 ) -> None:
     """Print the year's adopted table as YAML, or write it into a file."""
@@ -277,7 +277,7 @@ def criteria_export(
 
 
 @criteria.command("template")
-def criteria_template(path: Template, year: FileYear = None) -> None:
+def write_criteria_template(path: Template, year: FileYear = None) -> None:
     """Make a file to start a criteria table from: a sample, with instructions."""
     language = load_config_or_exit(storage_only=True).language
     with exit_on_error():
@@ -289,7 +289,7 @@ def criteria_template(path: Template, year: FileYear = None) -> None:
 
 
 @criteria.command("copy")
-def criteria_copy(
+def copy_criteria_table(
     cluster: Cluster,
     from_year: Annotated[int, typer.Argument()],
     to_year: Annotated[int, typer.Argument()],
@@ -298,12 +298,12 @@ def criteria_copy(
     config = load_config_or_exit()
     now = read_time()
     with exit_on_error(), open_migrated_database(config) as database:
-        from bot.files.cluster_lookup import cluster_by_code
+        from bot.files.cluster_lookup import load_cluster_by_code
         from models.criteria.actions import copy_year
 
         row = database.do(
             lambda session: copy_year(
-                session, cluster_by_code(session, cluster).id, from_year, to_year, now
+                session, load_cluster_by_code(session, cluster).id, from_year, to_year, now
             )
         )
     _say_version(cluster, row)

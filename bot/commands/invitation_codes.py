@@ -12,7 +12,7 @@ from sqlmodel import Session, select
 from bot.commands.terminal import get_translator, print_line, print_warning, read_time
 from bot.config import Config
 from bot.database import Database
-from bot.files.cluster_lookup import cluster_by_code
+from bot.files.cluster_lookup import load_cluster_by_code
 from bot.telegram.bot_name import read_bot_name
 from handlers.people.invitation_view import list_invitation_links
 from handlers.people.representatives_view import name_unnamed_leader
@@ -51,7 +51,7 @@ def create_invitations(
     def work(session: Session) -> list[InvitedPerson]:
         made: list[InvitedPerson] = []
         for code in codes:
-            cluster = cluster_by_code(session, code)
+            cluster = load_cluster_by_code(session, code)
             unnamed = partial(name_unnamed_leader, locale=cluster.locale)
             add_seats_to_invite(session, cluster, whom, unnamed, now)
             made += invite_people(
@@ -59,7 +59,7 @@ def create_invitations(
             )
         return made
 
-    codes = database.read(lambda session: _codes(session, asked.clusters))
+    codes = database.read(lambda session: _list_cluster_codes(session, asked.clusters))
     if not paths:
         return database.do(work)
     from bot.commands.invitation_files import (  # what makes files loads slowly
@@ -93,9 +93,9 @@ def print_invitations(made: Sequence[InvitedPerson], config: Config) -> None:
         )
 
 
-def _codes(session: Session, wanted: Sequence[str]) -> list[str]:
+def _list_cluster_codes(session: Session, wanted: Sequence[str]) -> list[str]:
     """Return the codes of the wanted clusters, or of all in use. Raises LookupError."""
     if wanted:
-        return [cluster_by_code(session, code).code for code in dict.fromkeys(wanted)]
+        return [load_cluster_by_code(session, code).code for code in dict.fromkeys(wanted)]
     in_use = select(Cluster.code).filter_by(archived_at=None)
     return sorted(session.exec(in_use).all(), key=make_sort_key)

@@ -16,7 +16,7 @@ from bot.key_places.moving import (
     move_keys_out,
 )
 from bot.system.refusals import KeyMissing, KeyOfOriginal, KeyOfOtherUser
-from bot.system.tool_folders import path_exists
+from bot.system.tool_folders import is_existing_path
 from models.shared.refusals import Refusal
 from models.voting.queries.running.interruptions import NEEDS_KEY
 from models.voting.tables import Motion
@@ -52,7 +52,7 @@ def list_key_faults(session: Session, keys_dir: Path) -> list[Refusal]:
 
 
 def _find_key_fault(keys_dir: Path, seal: str) -> Refusal | None:
-    if path_exists(keys_dir / f"{seal}.key"):
+    if is_existing_path(keys_dir / f"{seal}.key"):
         return None
     state = None
     try:

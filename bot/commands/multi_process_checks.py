@@ -108,7 +108,7 @@ def _write_mark(folder: Path) -> str:
 
 def _count_missing_files(session: Session, folder: Path) -> int:
     store = Store(folder)
-    return sum(not store.path_of(file_hash).exists() for file_hash in list_required_files(session))
+    return sum(not store.get_path(file_hash).exists() for file_hash in list_required_files(session))
 
 
 def _count_missing_keys(session: Session, folder: Path) -> int:

@@ -57,13 +57,13 @@ def status() -> None:
     now = read_time()
     with exit_on_error(), open_migrated_database(config, read_only=True) as database:
         from bot.backups.nightly import find_newest_backup
-        from bot.commands.status import describe_backup, status_lines
+        from bot.commands.status import describe_backup, write_status_lines
         from bot.storage.disk_space import measure_database_and_disk, measure_folder
         from models.installation_status import load_overview
 
         state = database.read(lambda session: load_overview(session, now))
         t = get_translator()
-        for line in status_lines(
+        for line in write_status_lines(
             state, measure_database_and_disk(config), measure_folder(config.files_dir), t
         ):
             print_line(line)

@@ -27,7 +27,7 @@ class PersonRequest:
 
     def tell(self, name: str, messages: int) -> None:
         """Print the person's details and messages; if several match, omit the messages."""
-        dossiers = self._found(name, brief=True)
+        dossiers = self._load_matches(name, brief=True)
         t = get_translator()
         for dossier in dossiers:
             for line in describe_person(
@@ -48,7 +48,7 @@ class PersonRequest:
             build_personal_workbook,  # loads slowly
         )
 
-        one = self._one(name)
+        one = self._load_only_match(name)
         t = get_translator()
         with path.open("xb") as file:
             path.chmod(0o600)
@@ -57,7 +57,7 @@ class PersonRequest:
 
     def forget(self, name: str, *, yes: bool) -> None:
         """Print what must be retained, ask for confirmation, and delete the rest."""
-        one = self._one(name)
+        one = self._load_only_match(name)
         t = get_translator()
         print_line(Markup("{}  #{}").format(one.name, one.person_id).unescape())
         print_line(describe_retained_data(one, t).unescape())
@@ -82,15 +82,15 @@ class PersonRequest:
                 )
             )
 
-    def _one(self, name: str) -> PersonalData:
-        dossiers = self._found(name)
+    def _load_only_match(self, name: str) -> PersonalData:
+        dossiers = self._load_matches(name)
         if len(dossiers) > 1:
             t = get_translator()
             known = ", ".join(f"#{dossier.person_id} {dossier.name}" for dossier in dossiers)
             raise LookupError(str(t("Several people are called so: %(known)s", known=known)))
         return dossiers[0]
 
-    def _found(self, name: str, *, brief: bool = False) -> list[PersonalData]:
+    def _load_matches(self, name: str, *, brief: bool = False) -> list[PersonalData]:
         ids = self.database.read(partial(find_people_by_name, words=name))[:SHOWN_AT_MOST]
         look = partial(load_personal_data, now=self.now, brief=brief)
         dossiers = [self.database.read(partial(look, person_id=person_id)) for person_id in ids]

@@ -36,7 +36,7 @@ def record_export(
 ) -> None:
     """Write a year's record into a file, with the program that checks it beside it."""
     with exit_on_error():
-        from bot.files.cluster_lookup import cluster_by_code
+        from bot.files.cluster_lookup import load_cluster_by_code
         from handlers.record.record import read_verifier_source, serialize_export
         from handlers.record.record_view import VERIFIER, name_export
         from models.record.rules import SHORT
@@ -45,7 +45,7 @@ def record_export(
         with open_database_for_reading() as database:
             content = database.read(
                 lambda session: export_record(
-                    session, cluster_by_code(session, cluster), year, read_time()
+                    session, load_cluster_by_code(session, cluster), year, read_time()
                 )
             )
         path = output or Path(name_export(cluster, year))

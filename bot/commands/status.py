@@ -10,7 +10,7 @@ from handlers.toolkit.i18n import Translator
 from models.installation_status import Overview
 
 
-def status_lines(overview: Overview, disk: Room, files: int, t: Translator) -> Iterator[str]:
+def write_status_lines(overview: Overview, disk: Room, files: int, t: Translator) -> Iterator[str]:
     """Yield a line for each cluster, then lines on queues, failures and disk space."""
     for cluster in overview.clusters:
         yield t(
@@ -35,9 +35,9 @@ def status_lines(overview: Overview, disk: Room, files: int, t: Translator) -> I
         "Waiting: %(updates)s presses and texts%(first)s, %(letters)s messages%(second)s, "
         "%(cards)s screens, %(rings)s short texts",
         updates=overview.updates_waiting,
-        first=_since(overview.updates_since, t),
+        first=_format_since(overview.updates_since, t),
         letters=overview.letters_waiting,
-        second=_since(overview.letters_since, t),
+        second=_format_since(overview.letters_since, t),
         cards=overview.cards_waiting,
         rings=overview.rings_waiting,
     ).unescape()
@@ -59,9 +59,9 @@ def status_lines(overview: Overview, disk: Room, files: int, t: Translator) -> I
         ).unescape()
     yield t(
         "Disk: %(free)s free; database %(database)s, files %(files)s",
-        free=_size(disk.free),
-        database="–" if disk.database is None else _size(disk.database),
-        files=_size(files),
+        free=_format_size(disk.free),
+        database="–" if disk.database is None else _format_size(disk.database),
+        files=_format_size(files),
     ).unescape()
 
 
@@ -75,11 +75,11 @@ def describe_backup(config: Config, newest: NightlyBackup | None, t: Translator)
     return at if newest.complete else t("%(at)s, but files were missing in FILES_DIR", at=at)
 
 
-def _since(moment: datetime | None, t: Translator) -> str:
+def _format_since(moment: datetime | None, t: Translator) -> str:
     return str(t(" (since %(at)s)", at=t.moment(moment))) if moment else ""
 
 
-def _size(count: int) -> str:
+def _format_size(count: int) -> str:
     """Format a number of bytes in MB, or in GB from 1,000 MB."""
     million = count / 1e6
     return f"{million / 1000:.1f} GB" if million >= 1000 else f"{million:.1f} MB"  # noqa: PLR2004

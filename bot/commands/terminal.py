@@ -154,7 +154,7 @@ def open_migrated_database(
     from bot.database import NEWEST
 
     with open_database(config, begin=begin) as database:
-        if "" < database.revision() < NEWEST:
+        if "" < database.read_revision() < NEWEST:
             from bot.backups.snapshot import open_with_newest_schema
             from bot.commands.startup_checks import migrate_unless_served
 
@@ -192,7 +192,7 @@ def open_database(config: Config, *, begin: bool = False) -> Iterator[Database]:
         t = get_translator()
         print_line(t("A new database: %(path)s", path=path), to=err)
     with closing(Database(config.database_url)) as database:
-        if path is None and not database.revision():
+        if path is None and not database.read_revision():
             _refuse_second_database()
         yield database
 
@@ -230,7 +230,7 @@ def exit_on_error() -> Iterator[None]:
     try:
         yield
     except Exception as error:
-        lines, summary = _said(error)
+        lines, summary = _split_error(error)
         if not summary:
             raise
         for line in lines:
@@ -239,7 +239,7 @@ def exit_on_error() -> Iterator[None]:
         raise typer.Exit(1) from None
 
 
-def _said(error: Exception) -> tuple[list[str], str]:
+def _split_error(error: Exception) -> tuple[list[str], str]:
     """Return an error's detail lines and its summary; both are empty for a bug."""
     from sqlalchemy.exc import SQLAlchemyError
 
@@ -251,7 +251,7 @@ def _said(error: Exception) -> tuple[list[str], str]:
     t = get_translator()
     match error:
         case FaultyFileError():
-            return error.lines, _outcome(error, t)
+            return error.lines, _word_outcome(error, t)
         case NoCriteria():
             return [], str(t("There is no adopted criteria table for %(year)s.", year=error.year))
         case Refusal():
@@ -285,7 +285,7 @@ def _describe_error(error: Exception, t: Translator) -> str:
     return str(error)
 
 
-def _outcome(error: FaultyFileError, t: Translator) -> str:
+def _word_outcome(error: FaultyFileError, t: Translator) -> str:
     from bot.system.refusals import UnsettledError
 
     if isinstance(error, UnsettledError):

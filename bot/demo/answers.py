@@ -36,29 +36,29 @@ def _lead(best: Answer, rng: Random) -> Answer:
     return replace(best, actual=Decimal(rng.choice(("104", "108.5", "112"))))
 
 
-def _level(_: Answer, rng: Random) -> Answer:
+def _pick_level(_: Answer, rng: Random) -> Answer:
     return Answer(tier=rng.choice((1, 1, 2)))
 
 
-def _events(best: Answer, rng: Random) -> Answer:
+def _pick_events(best: Answer, rng: Random) -> Answer:
     reach = best.count or 0
     return Answer(count=rng.choice((reach, reach, max(reach - 1, 0))))
 
 
-def _violations(best: Answer, rng: Random) -> Answer:
+def _pick_violations(best: Answer, rng: Random) -> Answer:
     return Answer(counts={code: rng.choice((0, 0, 0, 1)) for code in best.counts})
 
 
-def _now_and_then(_: Answer, rng: Random) -> Answer:
+def _pick_rare_count(_: Answer, rng: Random) -> Answer:
     return Answer(count=rng.choice((0, 0, 1)))
 
 
 _LIKELY: Mapping[RuleKind, Callable[[Answer, Random], Answer]] = {
     RuleKind.PROPORTIONAL: _share,
     RuleKind.TARGET_LEADER: _lead,
-    RuleKind.TIERED: _level,
-    RuleKind.COUNT: _events,
-    RuleKind.SUBTRACT: _violations,
-    RuleKind.BONUS: _now_and_then,
-    RuleKind.DEDUCTION: _now_and_then,
+    RuleKind.TIERED: _pick_level,
+    RuleKind.COUNT: _pick_events,
+    RuleKind.SUBTRACT: _pick_violations,
+    RuleKind.BONUS: _pick_rare_count,
+    RuleKind.DEDUCTION: _pick_rare_count,
 }

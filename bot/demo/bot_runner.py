@@ -52,7 +52,7 @@ class DemoBot:
         await self.app.accept(updates)
 
     @asynccontextmanager
-    async def running(self, url: str, ways: DemoChannels) -> AsyncIterator[App]:
+    async def run_during_block(self, url: str, ways: DemoChannels) -> AsyncIterator[App]:
         """Run the app during a block; `url` is the playground's."""
         telegram = make_bot(DEFAULT_TOKEN, url)
         stop = asyncio.Event()

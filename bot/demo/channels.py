@@ -66,7 +66,7 @@ async def run_pages_mail_and_zalo(
     post = mail_server.LocalMailServer(clock)
     platform = BotPlatform(clock, TOKEN)
     office = AccountPlatform(clock, APP, SECRET, KEY, government=True)
-    app = OaApp(APP, SECRET, KEY, office.first_refresh_token())
+    app = OaApp(APP, SECRET, KEY, office.issue_first_refresh_token())
     transport = httpx.ASGITransport(office.app)
     account = OfficialAccount(
         app=app,
@@ -79,7 +79,7 @@ async def run_pages_mail_and_zalo(
     came = {AddressKind.MAIL: post.arrivals, AddressKind.ZALO_BOT: platform.arrivals}
     came[AddressKind.ZALO_OA] = office.arrivals
     async with AsyncExitStack() as stack:
-        port = await stack.enter_async_context(post.listening())
+        port = await stack.enter_async_context(post.listen())
         notifiers: dict[AddressKind, Notifier] = {
             AddressKind.MAIL: Mail(MailServer("127.0.0.1", port, SENDER, security="none")),
             AddressKind.ZALO_BOT: ZaloBot(TOKEN, "http://zalo", httpx.ASGITransport(platform.app)),
@@ -95,11 +95,11 @@ async def run_pages_mail_and_zalo(
             world.windows[persona.user_id] = window
             return window
 
-        for persona, note in zip(cast.at_conference(), AT_CONFERENCE.values(), strict=True):
+        for persona, note in zip(cast.list_at_conference(), AT_CONFERENCE.values(), strict=True):
             window = await open_window(persona, note)
             await database.run(partial(pages.add_account, persona.seat.speaker.person_id, window))
             await database.run(partial(_enter_hall, persona, window, clock))
-        for persona in cast.by_page():
+        for persona in cast.list_on_page():
             kind = BY_PAGE[persona.seat.key]
             window = await open_window(persona, persona.seat.note, WAYS[kind])
             bound = (
@@ -107,7 +107,7 @@ async def run_pages_mail_and_zalo(
                 if kind is AddressKind.MAIL
                 else persona.seat.speaker.name
             )
-            window.arrived = partial(came[kind].of, bound)
+            window.arrived = partial(came[kind].list_messages, bound)
             if kind is AddressKind.ZALO_BOT:
                 window.write = partial(platform.write, bound)
                 window.group = _open_group(platform, window, bound)
@@ -131,7 +131,9 @@ def _open_group(platform: BotPlatform, window: Window, person: str) -> Window:
         platform.write_in_group(GROUP, person, f"@{BOT_NAME} {text}")
 
     platform.groups.add(GROUP)
-    return replace(window, way=GROUP, arrived=partial(platform.arrivals.of, GROUP), write=write)
+    return replace(
+        window, way=GROUP, arrived=partial(platform.arrivals.list_messages, GROUP), write=write
+    )
 
 
 def _link_group(cluster_id: int, clock: Clock, session: Session) -> None:
@@ -159,7 +161,7 @@ def _write_later(
 async def open_pages(cast: Cast, accept: Accept, clock: Clock) -> None:
     """Send /start for each page persona, so that their first screen is ready."""
     began = int(clock().timestamp() * 1000) << 20
-    for number, persona in enumerate((*cast.at_conference(), *cast.by_page())):
+    for number, persona in enumerate((*cast.list_at_conference(), *cast.list_on_page())):
         who = {"id": persona.user_id, "first_name": "", "is_bot": False, "language_code": "vi"}
         message = {"message_id": 1, "text": "/start", "from": who}
         message["chat"] = {"id": persona.user_id, "type": "private"}

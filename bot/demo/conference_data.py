@@ -33,15 +33,15 @@ CHANGED = {
 """Unit -> item -> the appraiser's points and reason."""
 
 
-def _on(day: int, hour: int, minute: int = 0, month: int = 11) -> datetime:
+def _make_moment(day: int, hour: int, minute: int = 0, month: int = 11) -> datetime:
     return datetime(2026, month, day, hour, minute, tzinfo=ZONE).astimezone(UTC)
 
 
 KIND = MeetingKind.PREPARATORY
-CALLED, BEGINS = _on(29, 9, month=10), _on(9, 8)
+CALLED, BEGINS = _make_moment(29, 9, month=10), _make_moment(9, 8)
 """When the preparatory meeting was called, and when it began: half an hour ago."""
 MEETING: Changes = {
-    MeetingField.ENDS: _on(9, 11, 30),
+    MeetingField.ENDS: _make_moment(9, 11, 30),
     MeetingField.PLACE: "Hội trường Ủy ban nhân dân tỉnh Quảng Ninh",
     MeetingField.PROGRAMME: (
         "8:00 Thông qua kết quả chấm điểm của các tỉnh\n"
@@ -51,25 +51,25 @@ MEETING: Changes = {
     ),
 }
 COMES = InvitationAnswer(Reply.COMES)
-ROLL_FROM = _on(9, 7, 20)
-LATE, LATE_AT = "Ninh Bình", _on(9, 8, 21)
+ROLL_FROM = _make_moment(9, 7, 20)
+LATE, LATE_AT = "Ninh Bình", _make_moment(9, 8, 21)
 """The unit that arrived after the first votes, and has not read the notice on secret ballots."""
 
 SOURCE = "Quy chế hoạt động của Cụm thi đua"
-ASKED_FROM = _on(5, 9)
-ASKED_UNTIL = _on(6, 16)
+ASKED_FROM = _make_moment(5, 9)
+ASKED_UNTIL = _make_moment(6, 16)
 ASKED_TITLE = "Lấy ý kiến về quy chế hoạt động của Cụm năm 2027"
 ASKED = "Thông qua dự thảo quy chế hoạt động và tiêu chí bình xét của Cụm năm 2027"
 AGAINST = "Bắc Ninh"
 """The unit that voted against the draft rules."""
 
-PREPARED = _on(6, 16, 30)
-FIRST_FROM, FIRST_UNTIL = _on(9, 8, 5), _on(9, 8, 20)
+PREPARED = _make_moment(6, 16, 30)
+FIRST_FROM, FIRST_UNTIL = _make_moment(9, 8, 5), _make_moment(9, 8, 20)
 """The times of the votes already counted: on the table, the flag and the first certificate."""
 FIRST = 3
 DOUBTED = (3, "Thái Nguyên")
 """A motion's place on the agenda, and the one unit that votes against it."""
-NOW_FROM, NOW_UNTIL = _on(9, 8, 24), _on(9, 10, 30)
+NOW_FROM, NOW_UNTIL = _make_moment(9, 8, 24), _make_moment(9, 10, 30)
 """The times of the votes open when the demo begins: second certificate, next year's head."""
 NOW = 2
 WAITED_FOR = (HEAD, DEPUTY, LATE)

@@ -16,7 +16,7 @@ _PAPER = (252, 251, 247)
 
 def generate_scan(store: Store, name: str) -> Upload:
     """Generate and store a scanned page, as PDF or PNG by its name, which also varies its look."""
-    image = _page(sum(name.encode()))
+    image = _draw_page(sum(name.encode()))
     out = io.BytesIO()
     image.save(out, "PDF" if name.endswith(".pdf") else "PNG")
     file = inspect_upload(name, out.getvalue())
@@ -24,7 +24,7 @@ def generate_scan(store: Store, name: str) -> Upload:
     return file
 
 
-def _page(seed: int) -> Image.Image:
+def _draw_page(seed: int) -> Image.Image:
     """Draw grey lines and a red seal that look like an official page."""
     image = Image.new("RGB", _SIDES, _PAPER)
     draw = ImageDraw.Draw(image)

@@ -21,7 +21,7 @@ from bot.demo.bot_runner import BEGINS, DemoBot
 from bot.demo.channels import begin_zalo_chats, open_pages, run_pages_mail_and_zalo
 from bot.demo.clock_controls import connect_clock_controls
 from bot.demo.cluster import (
-    all_answered,
+    has_answered_all,
     link_groups,
     mark_personas_reachable,
     open_chats,
@@ -77,7 +77,7 @@ async def play_demo(
             database.upgrade()
             return prepare_demo(database, store, keys, world, clock())
 
-        with _giving_way():
+        with _switch_threads_sooner():
             cast = await run_unless_stopped(stop, begin)
         gc.freeze()
         if cast:
@@ -85,7 +85,7 @@ async def play_demo(
 
 
 @contextmanager
-def _giving_way() -> Iterator[None]:
+def _switch_threads_sooner() -> Iterator[None]:
     """Have a busy thread hand over the interpreter sooner, so that the tour stays quick."""
     interval = sys.getswitchinterval()
     sys.setswitchinterval(interval / 25)
@@ -135,7 +135,7 @@ async def _play(
     await adopt_language(world, database)  # it may have been chosen during the preparation
     async with (
         run_pages_mail_and_zalo(world, cast, database, bot.store, bot.keys, bot.accept) as ways,
-        bot.running(url, ways) as app,
+        bot.run_during_block(url, ways) as app,
     ):
         begin_zalo_chats(world)
         world.language_changed.append(partial(_write_in_zalo_again, world))
@@ -144,13 +144,13 @@ async def _play(
         await app.settle()  # this Monday's digest lies above the cards
         open_chats(world, cast)
         await open_pages(cast, app.accept, clock)
-        await _until_answered(app, world, cast)
+        await _wait_until_answered(app, world, cast)
         await asyncio.sleep(
             MIN_READING_TIME.total_seconds()
         )  # pressed sooner, it would be a second tap
         link_groups(world, cast)
-        world.open_with(cast.first())
-        people = ",".join(str(person) for person in cast.first())
+        world.open_with(cast.list_first_pages())
+        people = ",".join(str(person) for person in cast.list_first_pages())
         out.print(
             f"Ready to be explored freely, after the tour: {url}/#people={people}",
             highlight=False,
@@ -164,10 +164,10 @@ async def _write_in_zalo_again(world: World) -> None:
     begin_zalo_chats(world)
 
 
-async def _until_answered(app: App, world: World, cast: Cast) -> None:
+async def _wait_until_answered(app: App, world: World, cast: Cast) -> None:
     """Wait, for about 20 seconds at most, until the bot has answered everybody."""
     for _ in range(400):
-        if all_answered(world, cast):
+        if has_answered_all(world, cast):
             break
         await asyncio.sleep(0.05)
     await app.settle()

@@ -20,7 +20,7 @@ from bot.key_places.ballot_key_store import KeyStore
 from bot.playground.server import serve
 from bot.playground.telegram.formatting import normalize_entities
 from bot.playground.telegram.state import World
-from bot.playground.telegram.user_actions import new_group
+from bot.playground.telegram.user_actions import create_group
 from bot.system.signals import listen_for_stop
 from bot.timing.clock import MovableClock
 from handlers.people.invitation_view import list_invitation_links
@@ -54,7 +54,7 @@ async def run_empty_demo(port: int, language: str, out: Console) -> None:
         page_servers = await stack.enter_async_context(AsyncExitStack())
         pages = Pages(page_servers, world, database, bot.store, bot.keys, bot.accept)
         ways = DemoChannels(pages.channel, {}, await pages.open_for_links())
-        app = await stack.enter_async_context(bot.running(url, ways))
+        app = await stack.enter_async_context(bot.run_during_block(url, ways))
         stack.push_async_exit(page_servers)  # open pages must not outlast the database
 
         connect_clock_controls(world, app)
@@ -70,7 +70,7 @@ async def _open_chats(world: World, database: Database) -> None:
     """Add the people and their group, and put the start link into the first one's chat."""
     t = translator(world.language)
     people = [world.add_person(name, None, world.language) for name in NAMES[world.language]]
-    new_group(world, t("Our group"), people, bot_admin=True)
+    create_group(world, t("Our group"), people, bot_admin=True)
 
     make_code = partial(make_start_code, now=world.clock() + LINK_LASTS, rng=SystemRandom())
     code = await database.run(make_code)

@@ -67,7 +67,7 @@ class Pages:
             mails=True,
             store=self._store,
             has_zalo=True,
-        ).app()
+        ).make_app()
 
     async def open_for_links(self) -> str:
         """Return the address for the links in messages, at which nobody is signed in.
@@ -103,7 +103,7 @@ class Pages:
                 me = await self._database.run(lambda x: access.find_actor(x, user_id, today))
                 if me is None:
                     return None
-                name = self._world.person(user_id).first_name
+                name = self._world.get_person(user_id).first_name
                 window = await self.open_window(PAGE_NUMBERS + 8 * user_id, name)
                 await self._database.run(partial(self.add_account, me.person_id, window))
                 self._of_telegram[user_id] = window

@@ -85,13 +85,13 @@ class DemoSeat:
     def note(self) -> str:
         """The caption in the picker and on the phone: role, what to try first, and unit."""
         where = self.unit.short_name if self.unit else self.cluster.standing_body
-        role = self._role()
+        role = self._get_role()
         cluster = _SAID.get(self.cluster.code, "Khối")
         if not role.endswith("khối"):  # it says so already
             where = f"{where} ({cluster})"
         return " · ".join(filter(None, (role, TRY_FIRST.get(self.key), where)))
 
-    def _role(self) -> str:
+    def _get_role(self) -> str:
         bloc = self.cluster.kind is ClusterKind.KHOI
         offices = self.unit.offices if self.unit else frozenset()
         if self.speaker.role is Role.LEADER and Office.HEAD in offices:
@@ -120,36 +120,36 @@ class Cast:
 
     personas: tuple[Persona, ...]
 
-    def first(self) -> list[int]:
+    def list_first_pages(self) -> list[int]:
         """Return the ids of the pages open at the start: the conference's and an officer's."""
-        return [persona.user_id for persona in (*self.at_conference(), self.by_page()[0])]
+        return [persona.user_id for persona in (*self.list_at_conference(), self.list_on_page()[0])]
 
-    def at_conference(self) -> list[Persona]:
+    def list_at_conference(self) -> list[Persona]:
         """Return the page accounts of `AT_CONFERENCE`."""
         return [
-            Persona(PAGE_NUMBERS + 8 * number, self.who(PROVINCES, unit).seat)
+            Persona(PAGE_NUMBERS + 8 * number, self.get_leader(PROVINCES, unit).seat)
             for number, unit in enumerate(AT_CONFERENCE, len(BY_PAGE) + 1)
         ]
 
-    def by_page(self) -> list[Persona]:
+    def list_on_page(self) -> list[Persona]:
         """List the personas who use only a browser."""
         return [persona for persona in self.personas if persona.seat.key in BY_PAGE]
 
-    def by_telegram(self) -> list[Persona]:
+    def list_in_telegram(self) -> list[Persona]:
         """List the personas who use the playground's Telegram."""
         return [persona for persona in self.personas if persona.seat.key not in BY_PAGE]
 
-    def leading(self) -> list[Persona]:
+    def list_leading(self) -> list[Persona]:
         """List the Telegram personas who are in `TRY_FIRST`."""
-        return [persona for persona in self.by_telegram() if persona.seat.key in TRY_FIRST]
+        return [persona for persona in self.list_in_telegram() if persona.seat.key in TRY_FIRST]
 
-    def of(self, cluster: str) -> list[Persona]:
+    def list_in_cluster(self, cluster: str) -> list[Persona]:
         """List the personas of a cluster."""
         return [persona for persona in self.personas if persona.seat.cluster.code == cluster]
 
-    def who(self, cluster: str, unit: str) -> Persona:
+    def get_leader(self, cluster: str, unit: str) -> Persona:
         """Return a unit's leader. Raises LookupError if there is none."""
-        for persona in self.of(cluster):
+        for persona in self.list_in_cluster(cluster):
             if persona.seat.key == (cluster, unit, Role.LEADER):
                 return persona
         raise LookupError(unit)
@@ -160,14 +160,14 @@ def invite_and_join_everybody(
 ) -> Cast:
     """Invite everybody and join them at `begun`, except those who keep a code to try."""
     personas = []
-    for seat in _seats(session, get_local_date(now)):
+    for seat in _list_seats(session, get_local_date(now)):
         if seat.key in BY_PAGE:
             user_id = PAGE_NUMBERS + 8 * (1 + list(BY_PAGE).index(seat.key))
         else:
             user_id = world.add_person(seat.speaker.name, note=seat.note)
         if seat.cluster.code == OTHER or seat.key[1] == NEVER_JOINED:
             code = mandates.create_invitation(session, None, seat.speaker.mandate_id, now, rng)
-            world.person(user_id).note += f" · mã tham gia {code}"
+            world.get_person(user_id).note += f" · mã tham gia {code}"
         else:
             personas.append(take_seat(session, user_id, seat, begun, rng))
     # They joined long before the story begins, so nobody is told of it now.
@@ -186,7 +186,7 @@ def take_seat(
     return Persona(user_id, seat)
 
 
-def _seats(session: Session, today: date) -> list[DemoSeat]:
+def _list_seats(session: Session, today: date) -> list[DemoSeat]:
     """List the demo's seats in the picker's order.
 
     They are everybody in Cụm 10, the bloc's leaders and observer, the provinces' leaders, and the
@@ -194,21 +194,21 @@ def _seats(session: Session, today: date) -> list[DemoSeat]:
     """
     order = list(TRY_FIRST)
     seats = [
-        *_of_roles(list_seats(session, CLUSTER, today), Role.LEADER, Role.OFFICER),
-        *_of_roles(list_seats(session, BLOC, today), Role.LEADER, Role.OBSERVER),
-        *_of_roles(list_seats(session, PROVINCES, today), Role.LEADER),
+        *_filter_by_roles(list_seats(session, CLUSTER, today), Role.LEADER, Role.OFFICER),
+        *_filter_by_roles(list_seats(session, BLOC, today), Role.LEADER, Role.OBSERVER),
+        *_filter_by_roles(list_seats(session, PROVINCES, today), Role.LEADER),
         *_heads(list_seats(session, OTHER, today)),
     ]
     return sorted(seats, key=lambda s: order.index(s.key) if s.key in TRY_FIRST else len(order))
 
 
-def _of_roles(seats: Iterator[DemoSeat], *roles: Role) -> list[DemoSeat]:
+def _filter_by_roles(seats: Iterator[DemoSeat], *roles: Role) -> list[DemoSeat]:
     return [seat for seat in seats if seat.speaker.role in roles]
 
 
 def _heads(seats: Iterator[DemoSeat]) -> list[DemoSeat]:
     """Select the leader of the head unit."""
-    leaders = _of_roles(seats, Role.LEADER)
+    leaders = _filter_by_roles(seats, Role.LEADER)
     return [seat for seat in leaders if seat.unit is not None and Office.HEAD in seat.unit.offices]
 
 

@@ -45,41 +45,41 @@ class Month:
     period_id: int = 0
     """The period's id; 0 until it is opened."""
 
-    def ago(self, days: int, minutes: int = 0) -> datetime:
+    def count_back(self, days: int, minutes: int = 0) -> datetime:
         """Return the time `days` before the demo begins, plus `minutes`."""
         return self.now - timedelta(days=days) + timedelta(minutes=minutes)
 
     @property
     def cluster_id(self) -> int:
         """The id of the cluster."""
-        return self.cast.who(self.cluster, self.head_unit).seat.cluster.id
+        return self.cast.get_leader(self.cluster, self.head_unit).seat.cluster.id
 
-    def leaders(self) -> Iterator[tuple[str, Persona]]:
+    def list_leaders(self) -> Iterator[tuple[str, Persona]]:
         """Yield each unit's short name and leader, in the order of the cast."""
-        for persona in self.cast.of(self.cluster):
+        for persona in self.cast.list_in_cluster(self.cluster):
             if persona.seat.unit is not None:
                 yield persona.seat.unit.short_name, persona
 
-    def leader(self, session: Session, unit: str, now: datetime) -> Actor:
+    def load_leader(self, session: Session, unit: str, now: datetime) -> Actor:
         """Return the Actor of a unit's leader on that day."""
-        return load_persona_actor(session, self.cast.who(self.cluster, unit), now)
+        return load_persona_actor(session, self.cast.get_leader(self.cluster, unit), now)
 
-    def unit(self, name: str) -> int:
+    def get_unit_id(self, name: str) -> int:
         """Return the id of the unit with this short name."""
-        return self.cast.who(self.cluster, name).unit_id
+        return self.cast.get_leader(self.cluster, name).unit_id
 
-    def head(self, session: Session, now: datetime) -> Actor:
+    def load_head(self, session: Session, now: datetime) -> Actor:
         """Return the head's Actor on that day."""
-        return self.leader(session, self.head_unit, now)
+        return self.load_leader(session, self.head_unit, now)
 
-    def appraiser(self, session: Session, unit: str, now: datetime) -> Actor:
+    def load_appraiser(self, session: Session, unit: str, now: datetime) -> Actor:
         """Return who appraises a unit: the head, or the deputy for the head's own unit."""
         who = self.deputy_unit if unit == self.head_unit else self.head_unit
-        return self.leader(session, who, now)
+        return self.load_leader(session, who, now)
 
-    def sheet(self, session: Session, unit: str) -> int:
+    def load_sheet_id(self, session: Session, unit: str) -> int:
         """Return the id of a unit's sheet."""
-        sheet_id = find_sheet_id(session, self.period_id, self.unit(unit))
+        sheet_id = find_sheet_id(session, self.period_id, self.get_unit_id(unit))
         if sheet_id is None:
             raise LookupError(unit)
         return sheet_id
@@ -87,14 +87,14 @@ class Month:
 
 def open_month(session: Session, month: Month, opened: int, due: int) -> Month:
     """Open the year-end period `opened` days ago, with its deadline `due` days ago."""
-    now = month.ago(opened)
+    now = month.count_back(opened)
     period_id = period_act.open_period(
         session,
-        month.head(session, now),
+        month.load_head(session, now),
         month.cluster_id,
         get_local_date(now).year,
         PeriodCode.YEAR_END,
-        compute_day_end(get_local_date(month.ago(due))),
+        compute_day_end(get_local_date(month.count_back(due))),
         period_act.DEFAULT_GRACE_DAYS,
         now,
     )
@@ -103,10 +103,10 @@ def open_month(session: Session, month: Month, opened: int, due: int) -> Month:
 
 def hand_in(session: Session, month: Month, days: int, declared: Typed, proven: Proven) -> None:
     """Fill in every unit's sheet, attach its evidence and submit it, `days` days ago."""
-    for number, (unit, leader) in enumerate(month.leaders()):
-        now = month.ago(days, 25 * number)
+    for number, (unit, leader) in enumerate(month.list_leaders()):
+        now = month.count_back(days, 25 * number)
         me = load_persona_actor(session, leader, now)
-        sheet_id = month.sheet(session, unit)
+        sheet_id = month.load_sheet_id(session, unit)
         open_sheet = access.load_own_sheet(session, me, sheet_id, get_local_date(now))
         view = load_sheet_details(session, open_sheet, now)
         answers = declared[unit]
@@ -121,10 +121,10 @@ def hand_in(session: Session, month: Month, days: int, declared: Typed, proven: 
 
 def appraise_sheets(session: Session, month: Month, days: int, changed: Changed) -> None:
     """Appraise every sheet and send its unit the result, `days` days ago."""
-    for number, (unit, _) in enumerate(month.leaders()):
-        now = month.ago(days, 20 * number)
-        me = month.appraiser(session, unit, now)
-        sheet_id = month.sheet(session, unit)
+    for number, (unit, _) in enumerate(month.list_leaders()):
+        now = month.count_back(days, 20 * number)
+        me = month.load_appraiser(session, unit, now)
+        sheet_id = month.load_sheet_id(session, unit)
         for code, (points, why) in changed.get(unit, {}).items():
             appraisal.change_item(session, me, sheet_id, code, points, why, None, now)
         appraisal.agree_rest(session, me, sheet_id, "", now)

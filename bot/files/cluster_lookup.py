@@ -5,7 +5,7 @@ from sqlmodel import Session, col, select
 from models.people.tables import Cluster
 
 
-def cluster_by_code(session: Session, code: str) -> Cluster:
+def load_cluster_by_code(session: Session, code: str) -> Cluster:
     """Return the cluster with this code. Raises LookupError, which lists the known codes."""
     cluster = session.exec(select(Cluster).where(Cluster.code == code)).first()
     if cluster is None:

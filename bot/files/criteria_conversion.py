@@ -84,7 +84,7 @@ def convert_own_table(
                 review = Workers().run(review_file, rows, corrections, year)
                 return note_open_rows(written.data, review)
         if doubt is None or ask is None:
-            raise UnsettledError(_questions(transcript, t))
+            raise UnsettledError(_list_questions(transcript, t))
         answers = (*answers, _answer(transcript, doubt, t, ask))
 
 
@@ -136,7 +136,7 @@ def report_import(
     return report + [describe_proposal(rule, t) for rule in list_proposals(data)]
 
 
-def _questions(transcript: OpenTranscript, t: Translator) -> list[str]:
+def _list_questions(transcript: OpenTranscript, t: Translator) -> list[str]:
     doubts = transcript.draft.doubts if transcript.draft else ()
     return [_join_lines(format_question(transcript, doubt, t)) for doubt in doubts]
 

@@ -12,7 +12,7 @@ from typing import Any
 import yaml
 from sqlmodel import Session, col, select
 
-from bot.files.cluster_lookup import cluster_by_code
+from bot.files.cluster_lookup import load_cluster_by_code
 from bot.files.criteria_conversion import Ask, ClosingYear, convert_own_table
 from bot.files.inspection import TEXT_SUFFIXES, inspect_upload
 from bot.files.roster_year import apply_beginning, find_present_year
@@ -101,7 +101,7 @@ def read_cluster(
 
     With `defaults`, a roster may leave out all but the cluster's name, its units and its head.
     """
-    with _naming_file(path, t):
+    with _name_file_in_refusals(path, t):
         content = _read_limited(path)
         refuse_other_kinds(content)
     if content.startswith(_ZIP) and not is_workbook(path):
@@ -113,8 +113,8 @@ def read_cluster(
 
     complete = partial(_complete_if_needed, defaults=defaults)
     if is_workbook(path):
-        return _from_workbook(path, read_roster_workbook, check_roster, t, complete)
-    return _from_yaml(path, check_roster, t, complete)
+        return _load_from_workbook(path, read_roster_workbook, check_roster, t, complete)
+    return _load_from_yaml(path, check_roster, t, complete)
 
 
 def _complete_if_needed(data: Any, defaults: RosterDefaults | None) -> Any:
@@ -159,7 +159,7 @@ def read_criteria(
     too: `ask` resolves its ambiguities, and its grades and honours come from the table `before`.
     It is for `year`, or else this year, unless its heading names this year, the next or `closing`.
     """
-    with _naming_file(path, t):
+    with _name_file_in_refusals(path, t):
         content = _read_limited(path)
         if today and (kind := find_own_kind(content, path.suffix.lower())):
             data = convert_own_table(content, kind, t, today, before, ask, path.name, year, closing)
@@ -170,8 +170,8 @@ def read_criteria(
             return data
         refuse_other_kinds(content)
     if is_workbook(path):
-        return _from_workbook(path, read_criteria_workbook, check_table, t)
-    return _from_yaml(path, check_table, t, assign_unique_codes)
+        return _load_from_workbook(path, read_criteria_workbook, check_table, t)
+    return _load_from_yaml(path, check_table, t, assign_unique_codes)
 
 
 def read_sample_criteria() -> dict[str, Any]:
@@ -185,7 +185,7 @@ def _read_limited(path: Path) -> bytes:
 
 
 @contextmanager
-def _naming_file(path: Path, t: Translator) -> Iterator[None]:
+def _name_file_in_refusals(path: Path, t: Translator) -> Iterator[None]:
     """Turn a refusal into a FaultyFileError that names the file."""
     try:
         yield
@@ -215,7 +215,7 @@ def _is_criteria_yaml(content: bytes) -> bool:
     return decoded is not None and _YAML_KEY.search(decoded.text) is not None
 
 
-def _from_yaml(
+def _load_from_yaml(
     path: Path, check: Check, t: Translator, ready: Callable[[Any], Any] = lambda data: data
 ) -> dict[str, Any]:
     """Load a YAML file, transform its data with `ready`, and validate it with `check`."""
@@ -225,14 +225,14 @@ def _from_yaml(
     if faults:
         raise FaultyFileError(
             [
-                f"{path}:{document.line(fault.path)}: {describe_fault(fault, t).striptags()}"
+                f"{path}:{document.find_line(fault.path)}: {describe_fault(fault, t).striptags()}"
                 for fault in faults
             ]
         )
     return dict(data)
 
 
-def _from_workbook(
+def _load_from_workbook(
     path: Path,
     read: Callable[[bytes], WorkbookDocument],
     check: Check,
@@ -242,10 +242,11 @@ def _from_workbook(
     """Read a workbook, transform its data with `ready`, and validate it with `check`."""
     document = read(_read_limited(path))
     document = replace(document, data=ready(document.data))
-    faults = document.every_fault(check)
+    faults = document.list_faults(check)
     if faults:
         lines = [
-            describe_cell_fault(document.line(fault.path), fault, t).striptags() for fault in faults
+            describe_cell_fault(document.find_line(fault.path), fault, t).striptags()
+            for fault in faults
         ]
         raise FaultyFileError([f"{path}: {line}" for line in lines])
     return dict(document.data)
@@ -269,7 +270,7 @@ def import_cluster(
 
 def count_members(session: Session, code: str, year: int, today: date) -> int:
     """Count a cluster's members on that day of a year which is nearest to today."""
-    cluster = cluster_by_code(session, code)
+    cluster = load_cluster_by_code(session, code)
     day = min(
         max(today, cluster.year_kind.get_first_day(year)), cluster.year_kind.get_last_day(year)
     )
@@ -280,7 +281,7 @@ def import_criteria(
     session: Session, code: str, data: dict[str, Any], now: datetime, *, adopted: bool
 ) -> CriteriaSet:
     """Add a version of a cluster's table, adopted at once if asked."""
-    cluster = cluster_by_code(session, code)
+    cluster = load_cluster_by_code(session, code)
     version = add_version(session, cluster.id, data, now)
     if adopted:
         adopt_version(session, version, now)
@@ -289,12 +290,12 @@ def import_criteria(
 
 def load_latest_criteria(session: Session, code: str, year: int) -> Mapping[str, Any]:
     """Return the cluster's table of this or the latest earlier year; empty if there is none."""
-    return load_latest_content(session, cluster_by_code(session, code).id, year)
+    return load_latest_content(session, load_cluster_by_code(session, code).id, year)
 
 
 def load_closing_year(session: Session, code: str, today: date) -> ClosingYear:
     """Load the year of the cluster's current review, which in January may be last year."""
-    year = find_year(session, cluster_by_code(session, code).id, today)
+    year = find_year(session, load_cluster_by_code(session, code).id, today)
     return ClosingYear(year, load_latest_criteria(session, code, year))
 
 
@@ -305,7 +306,7 @@ def choose_criteria_year(session: Session, code: str, given: int | None, today: 
     """
     if given:
         return given
-    cluster_id = cluster_by_code(session, code).id
+    cluster_id = load_cluster_by_code(session, code).id
     present = find_present_year(session, cluster_id, today)
     table = select(CriteriaSet.id).filter_by(cluster_id=cluster_id, year=present)
     return present if session.exec(table).first() else find_year(session, cluster_id, today)
@@ -313,12 +314,12 @@ def choose_criteria_year(session: Session, code: str, given: int | None, today: 
 
 def choose_year(session: Session, code: str, given: int | None, today: date) -> int:
     """Return the year that a command was given, or else the cluster's present one."""
-    return given or find_present_year(session, cluster_by_code(session, code).id, today)
+    return given or find_present_year(session, load_cluster_by_code(session, code).id, today)
 
 
 def adopt_newest(session: Session, code: str, year: int, now: datetime) -> CriteriaSet:
     """Adopt the year's newest version. Raises NoCriteria if the year has none."""
-    cluster = cluster_by_code(session, code)
+    cluster = load_cluster_by_code(session, code)
     newest = session.exec(
         select(CriteriaSet)
         .where(CriteriaSet.cluster_id == cluster.id, CriteriaSet.year == year)
@@ -332,16 +333,16 @@ def adopt_newest(session: Session, code: str, year: int, now: datetime) -> Crite
 
 def export_roster_data(session: Session, code: str, year: int) -> dict[str, Any]:
     """Return the cluster's roster in the format of an import."""
-    return build_roster(session, cluster_by_code(session, code), year)
+    return build_roster(session, load_cluster_by_code(session, code), year)
 
 
 def export_criteria_data(session: Session, code: str, year: int) -> dict[str, Any]:
     """Return the year's adopted table. Raises NoCriteria if there is none."""
-    cluster = cluster_by_code(session, code)
+    cluster = load_cluster_by_code(session, code)
     return dict(read_table_document(load_current_criteria(session, cluster.id, year)))
 
 
-def as_yaml(data: Mapping[str, Any]) -> bytes:
+def to_yaml(data: Mapping[str, Any]) -> bytes:
     """Serialize a document as YAML in UTF-8."""
     text = yaml.safe_dump(dict(data), allow_unicode=True, sort_keys=False, width=100)
     return text.encode()

@@ -55,12 +55,12 @@ def inspect_upload(name: str, content: bytes, caption: str = "") -> Upload:
         family: UploadKind = "docx" if old == "doc" else "xlsx"
         return _upload(name, family, f".{old}", content, caption)
     refuse_other_kinds(content)
-    kinds, extension = _kinds(content)
+    kinds, extension = _detect_kinds(content)
     if "application/pdf" in kinds:
         _check_pdf(content)
         return _upload(name, "pdf", ".pdf", content, caption)
     if content.startswith(b"PK\x03\x04"):
-        kind = _office_kind(content)
+        kind = _detect_office_kind(content)
         return _upload(name, kind, f".{kind}", content, caption)
     for mime, decoder in PICTURES.items():
         if mime in kinds:
@@ -93,7 +93,7 @@ def _is_binary(content: bytes) -> bool:
 def _upload(name: str, kind: UploadKind, extension: str, content: bytes, caption: str) -> Upload:
     sha256 = hashlib.sha256(content).hexdigest()
     return Upload(
-        name=safe_name(name, extension),
+        name=make_safe_name(name, extension),
         kind=kind,
         size=len(content),
         sha256=sha256,
@@ -102,7 +102,7 @@ def _upload(name: str, kind: UploadKind, extension: str, content: bytes, caption
     )
 
 
-def _kinds(content: bytes) -> tuple[frozenset[str], str]:
+def _detect_kinds(content: bytes) -> tuple[frozenset[str], str]:
     """Return the content's possible MIME types and likeliest extension; empty if unknown."""
     import puremagic  # its table of kinds takes a megabyte, and only uploads need it
 
@@ -116,7 +116,7 @@ def _kinds(content: bytes) -> tuple[frozenset[str], str]:
     return frozenset(kinds), matches[0].extension if matches else ""
 
 
-def safe_name(name: str, extension: str) -> str:
+def make_safe_name(name: str, extension: str) -> str:
     """Strip folders and invisible characters from a file name; give it the true extension."""
     text = unicodedata.normalize("NFC", name.replace("\\", "/").rpartition("/")[2])
     # Categories C: control characters, and marks that would turn "fdp.exe" around.
@@ -145,7 +145,7 @@ def _check_pdf(content: bytes) -> None:
 # -- Word and Excel ---------------------------------------------------------------------------
 
 
-def _office_kind(content: bytes) -> UploadKind:
+def _detect_office_kind(content: bytes) -> UploadKind:
     """Tell a Word package from an Excel one, refusing macros and ZIP bombs."""
     _check_directory(content)
     try:

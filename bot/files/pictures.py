@@ -37,14 +37,14 @@ def clean_picture(content: bytes, decoder: str) -> tuple[str, bytes]:
             # Before it is turned: that takes a copy.
             image.thumbnail((SIDE_LIMIT, SIDE_LIMIT), Image.Resampling.LANCZOS)
             upright = ImageOps.exif_transpose(image)
-            return _encode(_on_white(upright), lossless=decoder in ("PNG", "GIF"))
+            return _encode(_flatten_on_white(upright), lossless=decoder in ("PNG", "GIF"))
     except Image.DecompressionBombError, Image.DecompressionBombWarning:
         raise ImageTooLarge(limit) from None
     except OSError, SyntaxError, ValueError, EOFError:
         raise FileDamaged from None
 
 
-def _on_white(image: Image.Image) -> Image.Image:
+def _flatten_on_white(image: Image.Image) -> Image.Image:
     """Flatten the first frame of a picture onto a white background."""
     if not image.has_transparency_data:
         return image.convert("L" if image.mode in ("1", "L") else "RGB")

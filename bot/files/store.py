@@ -34,7 +34,7 @@ class Store:
         Raises StoreFull, or OSError if the disk is full or not writable.
         """
         name = hashlib.sha256(content).hexdigest()
-        path = self.path_of(name)
+        path = self.get_path(name)
         if _holds(path, content):
             os.utime(path)  # for `sweep` it is new again: its row may not be committed yet
             return name
@@ -49,7 +49,7 @@ class Store:
                 raise
         return name
 
-    def taken(self) -> int:
+    def sum_sizes(self) -> int:
         """Return the total size of the stored files in bytes."""
         return sum(path.stat().st_size for path in self.root.glob("??/*"))
 
@@ -62,7 +62,7 @@ class Store:
         if not self._most:
             return
         if self._taken is None or self._taken + size > self._most:
-            self._taken = self.taken()
+            self._taken = self.sum_sizes()
         if self._taken + size > self._most:
             raise StoreFull
         self._taken += size
@@ -70,7 +70,7 @@ class Store:
     def get(self, sha256: str) -> bytes:
         """Return a file's content. Raises FileLost if it is missing or damaged."""
         try:
-            content = self.path_of(sha256).read_bytes()
+            content = self.get_path(sha256).read_bytes()
         except FileNotFoundError:
             raise FileLost from None
         if hashlib.sha256(content).hexdigest() != sha256:
@@ -90,7 +90,7 @@ class Store:
                     swept += 1
         return swept
 
-    def path_of(self, sha256: str) -> Path:
+    def get_path(self, sha256: str) -> Path:
         """Return the path for a hash. Raises FileLost if the hash is malformed."""
         if not _HASH.fullmatch(sha256):
             raise FileLost

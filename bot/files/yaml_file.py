@@ -39,12 +39,12 @@ class Document:
     _root: yaml.Node | None = None
     _first_line: int = 1
 
-    def line(self, path: Place) -> int:
+    def find_line(self, path: Place) -> int:
         """Return the line, from 1, of the value at `path`, or of its nearest ancestor."""
         line = self._first_line
         node = self._root
         for step in path:
-            node, line = _step(node, step, line)
+            node, line = _find_child(node, step, line)
         return line
 
 
@@ -55,25 +55,25 @@ def load_yaml(source: Path | str | bytes) -> Document:
     could be parsed. Raises OSError if the file cannot be read.
     """
     try:
-        text = _text(source)
-        faulty = _bomb(text)
-        return faulty or _document(text)
+        text = _read_text(source)
+        faulty = _refuse_bomb(text)
+        return faulty or _parse_document(text)
     except UnicodeError:
-        return _unreadable("yaml_not_utf8")
+        return _make_unreadable_document("yaml_not_utf8")
     except _TooLarge:
-        return _unreadable("yaml_too_large", limit=str(LARGEST // 1024))
+        return _make_unreadable_document("yaml_too_large", limit=str(LARGEST // 1024))
     except yaml.MarkedYAMLError as error:
-        if plain := _without_web_marks(text):
+        if plain := _strip_web_marks(text):
             return load_yaml(plain)
         mark = error.problem_mark or error.context_mark
         line = mark.line + 1 if mark else 1
-        return _unreadable("yaml_syntax", line, problem=error.problem or "")
+        return _make_unreadable_document("yaml_syntax", line, problem=error.problem or "")
     except yaml.reader.ReaderError as error:
         line = text.encode()[: error.position].count(b"\n") + 1
-        return _unreadable("yaml_syntax", line, problem=error.reason)
+        return _make_unreadable_document("yaml_syntax", line, problem=error.reason)
 
 
-def _without_web_marks(text: str) -> str:
+def _strip_web_marks(text: str) -> str:
     """Remove no-break spaces or code fences from pasted text; return "" if it has neither."""
     if _NO_BREAK in text:  # YAML does not count it as white space
         return text.replace(_NO_BREAK, " ")
@@ -85,7 +85,7 @@ class _TooLarge(Exception):  # noqa: N818 - it never leaves this module
     """The document is larger than LARGEST."""
 
 
-def _text(source: Path | str | bytes) -> str:
+def _read_text(source: Path | str | bytes) -> str:
     if isinstance(source, Path):
         with source.open("rb") as file:
             source = file.read(LARGEST + 1)
@@ -98,7 +98,7 @@ def _text(source: Path | str | bytes) -> str:
     return decoded.text
 
 
-def _unreadable(code: str, line: int | None = None, **params: str) -> Document:
+def _make_unreadable_document(code: str, line: int | None = None, **params: str) -> Document:
     if line is not None:
         params["line"] = str(line)
     return Document(None, (Fault((), code, params),), _first_line=line or 1)
@@ -133,30 +133,30 @@ for _tag, _shape, _beginnings in (
     )
 
 
-def _bomb(text: str) -> Document | None:
+def _refuse_bomb(text: str) -> Document | None:
     """Return a faulty document if the text has aliases or is nested too deeply, else None."""
     depth = 0
     for event in yaml.parse(text, Loader=_Loader):
         line = event.start_mark.line + 1 if event.start_mark else 1
         if isinstance(event, yaml.AliasEvent):
-            return _unreadable("yaml_alias", line)
+            return _make_unreadable_document("yaml_alias", line)
         if isinstance(event, yaml.CollectionStartEvent):
             depth += 1
         elif isinstance(event, yaml.CollectionEndEvent):
             depth -= 1
         if depth > DEEPEST:
-            return _unreadable("yaml_too_deep", line, limit=str(DEEPEST))
+            return _make_unreadable_document("yaml_too_deep", line, limit=str(DEEPEST))
     return None
 
 
-def _document(text: str) -> Document:
+def _parse_document(text: str) -> Document:
     loader = _Loader(text)
     try:
         root = loader.get_single_node()
         data = None if root is None else loader.construct_document(root)
     finally:
         loader.dispose()
-    return Document(_unquoted(data), tuple(_repeated(root, ())), root)
+    return Document(_convert_strings(data), tuple(_find_repeated_keys(root, ())), root)
 
 
 _DAYS = frozenset({"from", "to", "until", "due"})
@@ -170,19 +170,19 @@ _CHOSEN = frozenset({"kind", "status", "office", "role", "effect", "verifier", "
 """Keys whose value is one of a few words, and is normalized: “Khối” and “khoi.” become khoi."""
 
 
-def _unquoted(data: Any) -> Any:
+def _convert_strings(data: Any) -> Any:
     """Convert strings to the dates, integers or fixed words that their keys expect.
 
     Programs that write YAML quote them, and people also write dates as in a workbook: 31/12/2026.
     """
     if isinstance(data, list):
-        return [_unquoted(child) for child in data]
+        return [_convert_strings(child) for child in data]
     if not isinstance(data, dict):
         return data
-    return {key: _meant(key, _unquoted(value)) for key, value in data.items()}
+    return {key: _convert_string(key, _convert_strings(value)) for key, value in data.items()}
 
 
-def _meant(key: object, value: Any) -> Any:
+def _convert_string(key: object, value: Any) -> Any:
     if not isinstance(value, str):
         return value
     if key in _DAYS:
@@ -193,21 +193,21 @@ def _meant(key: object, value: Any) -> Any:
     return int(digits) if key in _WHOLE and re.fullmatch(r"[0-9]{1,9}", digits) else value
 
 
-def _repeated(node: yaml.Node | None, path: Place) -> Iterator[Fault]:
+def _find_repeated_keys(node: yaml.Node | None, path: Place) -> Iterator[Fault]:
     """Yield a fault for each duplicate key, which would silently replace the earlier one."""
     if isinstance(node, yaml.SequenceNode):
         for index, child in enumerate(node.value):
-            yield from _repeated(child, (*path, index))
+            yield from _find_repeated_keys(child, (*path, index))
     elif isinstance(node, yaml.MappingNode):
         seen = set()
         for key, value in node.value:
             if key.value in seen:
                 yield Fault((*path, key.value), "yaml_duplicate_key", {"key": key.value})
             seen.add(key.value)
-            yield from _repeated(value, (*path, key.value))
+            yield from _find_repeated_keys(value, (*path, key.value))
 
 
-def _step(node: yaml.Node | None, step: str | int, line: int) -> tuple[yaml.Node | None, int]:
+def _find_child(node: yaml.Node | None, step: str | int, line: int) -> tuple[yaml.Node | None, int]:
     """Return the child node at `step` and its line, or None and `line` if there is none."""
     if isinstance(node, yaml.SequenceNode) and step in range(len(node.value)):
         child = node.value[int(step)]

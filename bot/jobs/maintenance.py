@@ -75,7 +75,7 @@ class Upkeep:
         """Resume unfinished work, make up for the absence, and redraw cards for today."""
         await self._record_bot_account()
         # Without its lock, other processes would take this one's first heartbeat for a crash.
-        await self._database.in_thread(self._liveness.hold_lock)
+        await self._database.run_in_thread(self._liveness.hold_lock)
         await self.presence.record_start()
         await self.recover_abandoned_work()
         await self.start_new_day()
@@ -125,7 +125,7 @@ class Upkeep:
 
     async def recover_abandoned_work(self) -> None:
         """Resume the cards, leases and updates that a crash or another process left."""
-        await self._database.in_thread(self._liveness.hold_lock)
+        await self._database.run_in_thread(self._liveness.hold_lock)
         await self._database.run(self._recover_from_crashes)
         for delivery in await self._database.run(self._claim_undelivered_cards):
             self._card_sender.deliver(delivery)

@@ -9,7 +9,7 @@ from bot.database import TRANSIENT, Database
 from bot.sending.channel import ChannelError
 from bot.sending.outbox import LEASE, take_lease
 from bot.system.signals import sleep_unless_stopped
-from bot.timing.clock import Clock, system_clock
+from bot.timing.clock import Clock, read_system_clock
 
 RENEW_SECONDS = LEASE.total_seconds() / 3
 Step = Callable[[], Awaitable[object]]
@@ -22,7 +22,7 @@ class ReceiverLease:
     database: Database | None = None
     channel: str = ""
     holder: str = ""
-    clock: Clock = system_clock
+    clock: Clock = read_system_clock
 
     async def run(self, receive: Step, stand_by: Step, stop: asyncio.Event) -> None:
         """Run `receive` while the lease is ours, and else repeat `stand_by`, until told to stop."""

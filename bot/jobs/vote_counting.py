@@ -53,7 +53,7 @@ class VoteCounter:
         for motion_id in motion_ids:
             if not now < self._retry_at.get(motion_id, now) <= now + RETRY_AFTER:
                 counted += await self._count_vote(motion_id, now)
-        await self._database.in_thread(self._destroy_unused_keys)
+        await self._database.run_in_thread(self._destroy_unused_keys)
         return counted
 
     async def _watch_keys(self, now: datetime) -> None:
@@ -106,11 +106,11 @@ class VoteCounter:
     def _destroy_unused_keys(self) -> None:
         """Destroy the keys of votes that have ended, and of openings that were rolled back."""
         self._keys.sweep(PARTIAL_KEY_GRACE)
-        here = self._keys.seals()
+        here = self._keys.list_seals()
         if not here:
             return
         known = self._database.read(partial(_load_states_by_seal, seals=here))
-        lost = set(self._keys.seals(UNKNOWN_KEY_GRACE)) - known.keys()
+        lost = set(self._keys.list_seals(UNKNOWN_KEY_GRACE)) - known.keys()
         ended = {seal for seal, state in known.items() if state is not MotionState.OPEN}
         for seal in sorted(ended | lost):
             try:

@@ -37,7 +37,7 @@ from bot.key_places.key_files import (
     shred,
     write_note,
 )
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from models.voting.ballot_sealing import KeyLost, KeyState, StoreAway
 
 _SEAL = re.compile(r"[0-9a-f]{32}")
@@ -97,7 +97,7 @@ class KeyStore:
         Raises KeyLost, StoreAway.
         """
         box = SealedBox(PrivateKey(self._read(seal, "key")))
-        return [_opened(box, envelope) for envelope in envelopes]
+        return [_open_envelope(box, envelope) for envelope in envelopes]
 
     def destroy(self, seal: str) -> None:
         """Overwrite and delete a vote's keys. Repeating it is harmless. Raises StoreAway."""
@@ -109,12 +109,12 @@ class KeyStore:
         except OSError as error:
             raise StoreAway from error
 
-    def seals(self, aged: timedelta = timedelta(0)) -> list[str]:
+    def list_seals(self, aged: timedelta = timedelta(0)) -> list[str]:
         """List the seals whose keys are at least `aged` old; none if the folder is missing.
 
         Age is measured by the system clock, not by the bot's, which a demo may move.
         """
-        before = system_clock().timestamp() - aged.total_seconds()
+        before = read_system_clock().timestamp() - aged.total_seconds()
         seal_names = set[str]()
         with suppress(OSError):  # one that was just destroyed, or the folder is away
             for path in self._list_files("*.*"):
@@ -125,7 +125,7 @@ class KeyStore:
 
     def sweep(self, aged: timedelta) -> None:
         """Delete the partial key files, at least `aged` old, that a killed process left."""
-        before = system_clock().timestamp() - aged.total_seconds()
+        before = read_system_clock().timestamp() - aged.total_seconds()
         with suppress(OSError):
             for path in self._list_files(".*"):
                 if _HALF_WRITTEN.fullmatch(path.name) and path.stat().st_mtime <= before:
@@ -136,7 +136,7 @@ class KeyStore:
     def make_tokens(self, seal: str, about: str, choices: Collection[str]) -> Mapping[str, str]:
         """Map each choice to an opaque token for its button. Raises KeyLost, StoreAway."""
         key = self._read(seal, "veil")
-        return {choice: _token(key, about, choice) for choice in choices}
+        return {choice: _make_token(key, about, choice) for choice in choices}
 
     def encrypt_choice(self, seal: str, plain: bytes) -> bytes:
         """Pad and encrypt a screen that shows an uncast choice. Raises KeyLost, StoreAway."""
@@ -204,13 +204,13 @@ class KeyStore:
             return False
 
 
-def _opened(box: SealedBox[PrivateKey], envelope: bytes) -> bytes | None:
+def _open_envelope(box: SealedBox[PrivateKey], envelope: bytes) -> bytes | None:
     try:
         return bytes(box.decrypt(envelope))
     except CryptoError, ValueError, TypeError:
         return None
 
 
-def _token(key: bytes, about: str, choice: str) -> str:
+def _make_token(key: bytes, about: str, choice: str) -> str:
     made = hmac.digest(key, f"{about}\n{choice}".encode(), hashlib.sha256)[:TOKEN_BYTES]
     return base64.urlsafe_b64encode(made).decode()

@@ -14,7 +14,7 @@ from bot.files.store import write_durably
 from bot.key_places.key_files import PRIVATE, make_place
 from bot.settings.installation_folder import is_in_installation
 from bot.system.state_folder import lasts_as_long, locate_state_folder
-from bot.system.tool_folders import path_exists
+from bot.system.tool_folders import is_existing_path
 
 _STORED = "state-folder.json"
 _MOST_LOSSES = 2
@@ -59,7 +59,7 @@ def judge_state_folder(config: Config) -> Choice:
 
     earlier = read_choice(config)
     losses = 0
-    if earlier and earlier.state == state and not path_exists(state):
+    if earlier and earlier.state == state and not is_existing_path(state):
         losses = earlier.losses + earlier.is_used
     return Choice(state=state, is_used=losses < _MOST_LOSSES, losses=losses)
 

@@ -20,7 +20,7 @@ from bot.key_places.key_files import (
     write_note,
 )
 from bot.system.logs import log_error
-from bot.system.tool_folders import path_exists
+from bot.system.tool_folders import is_existing_path
 
 _SEAL_PATTERN = "[0-9a-f]" * 32
 
@@ -66,7 +66,7 @@ def move_keys_in(keys_dir: Path) -> None:
             for path in _list_own_files(keys_dir, seal):
                 write_durably(keys_dir / path.name, path.read_bytes())
                 shred_duplicate(path)
-            if path_exists(keys_dir / f"{seal}.key"):
+            if is_existing_path(keys_dir / f"{seal}.key"):
                 locate_note(keys_dir, seal).unlink()
 
 
@@ -96,7 +96,7 @@ def _list_own_files(keys_dir: Path, seal: str) -> list[Path]:
 
 
 def _list_files(folder: Path, seal: str) -> list[Path]:
-    return list(filter(path_exists, (folder / f"{seal}.{kind}" for kind in KINDS)))
+    return list(filter(is_existing_path, (folder / f"{seal}.{kind}" for kind in KINDS)))
 
 
 def _list_seals(keys_dir: Path, ending: str) -> list[str]:

@@ -28,7 +28,7 @@ from bot.sending.channel import (
     convert_network_error,
 )
 from bot.system.logs import LOG
-from bot.timing.clock import Clock, system_clock
+from bot.timing.clock import Clock, read_system_clock
 
 TIMEOUT = 15.0
 BUSY_SECONDS = 300.0
@@ -123,7 +123,7 @@ class Mail:
     pause = 0.5
     contact = ""
 
-    def __init__(self, server: MailServer, clock: Clock = system_clock) -> None:
+    def __init__(self, server: MailServer, clock: Clock = read_system_clock) -> None:
         self._server = server
         self._clock = clock
         self._refused_at: datetime | None = None
@@ -136,7 +136,7 @@ class Mail:
 
         message = await asyncio.to_thread(build_mail, self._server, notification)
         try:
-            await asyncio.to_thread(self._with_server, lambda wire: wire.send_message(message))
+            await asyncio.to_thread(self._run_on_server, lambda wire: wire.send_message(message))
         except LoginRefused as error:
             self._refused_at = self._clock()
             self._refusal = error.words
@@ -145,7 +145,7 @@ class Mail:
 
     async def check_connection(self) -> str:
         """Go through a delivery up to the recipient, and leave before anything is sent."""
-        await asyncio.to_thread(self._with_server, self._probe)
+        await asyncio.to_thread(self._run_on_server, self._probe)
         return f"{self._server.host} takes mail from {self._server.sender}"
 
     def _probe(self, wire: smtplib.SMTP) -> None:
@@ -164,9 +164,9 @@ class Mail:
     async def stop(self) -> None:
         """Do nothing: no connection stays open."""
 
-    def _with_server[T](self, work: Callable[[smtplib.SMTP], T]) -> T:
+    def _run_on_server[T](self, work: Callable[[smtplib.SMTP], T]) -> T:
         try:
-            wire = self._connected()
+            wire = self._connect()
             try:
                 return work(wire)
             finally:
@@ -184,7 +184,7 @@ class Mail:
                 raise NotConfigured(words) from None
             raise failure from None
 
-    def _connected(self) -> smtplib.SMTP:
+    def _connect(self) -> smtplib.SMTP:
         from bot.network.outbound_proxy import make_ssl_context
 
         wire = self._open_connection()
@@ -244,7 +244,7 @@ def _convert_error(
 ) -> ChannelError:
     """Convert an SMTP error to a ChannelError, without its text, which may hold the address."""
     if isinstance(error, smtplib.SMTPRecipientsRefused):
-        return _of_address(*next(iter(error.recipients.values())))
+        return _convert_recipient_refusal(*next(iter(error.recipients.values())))
     if isinstance(error, smtplib.SMTPServerDisconnected):
         return convert_network_error(error)
 
@@ -264,7 +264,7 @@ def _convert_error(
     return NotConfigured(message)
 
 
-def _of_address(code: int, words: bytes) -> ChannelError:
+def _convert_recipient_refusal(code: int, words: bytes) -> ChannelError:
     """Convert the refusal of a recipient to a ChannelError.
 
     Servers report their own faults at RCPT too, so only an unknown recipient is unreachable.

@@ -21,7 +21,7 @@ from bot.sending.channel import (
     VapidKey,
     convert_network_error,
 )
-from bot.timing.clock import Clock, system_clock
+from bot.timing.clock import Clock, read_system_clock
 from models.people.rules.push_endpoints import is_known_endpoint
 
 if TYPE_CHECKING:
@@ -121,7 +121,7 @@ class WebPusher:
         )
         now = self._clock().timestamp()
         # The library adds this to the PC's own time, and its constructor takes no correction.
-        sealer.expiration = 2 * TOKEN_SECONDS + round(now - system_clock().timestamp())
+        sealer.expiration = 2 * TOKEN_SECONDS + round(now - read_system_clock().timestamp())
         sealed = sealer.get(json.dumps(dict(message.payload), ensure_ascii=False), target)
         headers = {name: str(value) for name, value in sealed.headers.items()}
         service = (urlsplit(message.endpoint).hostname, key.public_pem)

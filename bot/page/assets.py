@@ -32,7 +32,7 @@ def _hash_assets() -> str:
     return hashlib.sha256(b"\0".join(_read_assets().values())).hexdigest()[:12]
 
 
-def asset_url(name: str) -> str:
+def make_asset_url(name: str) -> str:
     """Return the address under which browsers may keep a file for good."""
     return f"/look/{_hash_assets()}/{name}"
 

@@ -36,7 +36,7 @@ async def serve_download(request: Request, shelf: Shelf, visits: Visits, clock: 
     """Answer with the file that has this unguessable key."""
     key = request.path_params["key"]
     name = request.path_params["name"]
-    within = None if await visits.who(request) else WITHOUT_COOKIE
+    within = None if await visits.find_chat(request) else WITHOUT_COOKIE
     content = await asyncio.to_thread(shelf.get, key, clock(), within)
     if content is None:
         raise ExpiredFileError

@@ -75,7 +75,7 @@ class Talk:
         def open_screen(session: Session) -> TabDelivery:
             self._visits.replace_inherited_token(session, request)
             turn = self._reader.make_turn(session, request)
-            return work(self._make_screens(turn, BrowserKey(self._visits.token(request))))
+            return work(self._make_screens(turn, BrowserKey(self._visits.read_token(request))))
 
         shown = await self._database.run(open_screen)
         asked = await self._door.asks_pin(request, {"to": route})
@@ -133,7 +133,7 @@ class Talk:
 
     async def submit(self, request: Request, chat: int, posted: Posted) -> Response:
         """Pass a form through the inbox, and answer with the screen that it leads to."""
-        key = BrowserKey(self._visits.token(request))
+        key = BrowserKey(self._visits.read_token(request))
         ids = await self._pass_to_inbox(request, chat, posted)
 
         def read(turn: Turn) -> tuple[Replies, TabDelivery | str]:
@@ -165,8 +165,8 @@ class Talk:
 
     async def _pass_to_inbox(self, request: Request, chat: int, posted: Posted) -> list[int]:
         """Have a form's updates handled, and return their ids."""
-        key = BrowserKey(self._visits.token(request))
-        browser = {"device": self._visits.device(request), "reply_key": key.public}
+        key = BrowserKey(self._visits.read_token(request))
+        browser = {"device": self._visits.identify_device(request), "reply_key": key.public}
         put = partial(self._page.came.put, now=self._clock())
         file_keys = [await asyncio.to_thread(put, content) for _, content in posted.files]
         updates = to_updates(posted, chat, browser, file_keys, read_chosen_language(request))
@@ -186,7 +186,7 @@ class Talk:
             if await self._database.run(partial(is_complete, update_id=last)):
                 return
 
-    async def news(self, request: Request) -> Response:
+    async def serve_news(self, request: Request) -> Response:
         """Answer as soon as the tab would show something else, or after a while with nothing."""
         ticket, seen = _read_seen(request)
         now = asyncio.get_running_loop().time
@@ -229,7 +229,7 @@ class Talk:
         self, request: Request, topics: Collection[str], seen: TabVersion, seconds: float
     ) -> Counter[str] | None:
         changes = self._page.changes
-        token = self._visits.token(request)
+        token = self._visits.read_token(request)
         with suppress(TimeoutError):
             async with asyncio.timeout(seconds):
                 return await changes.wait_for_counts(topics, seen.changes, request, token)
@@ -249,16 +249,16 @@ class Talk:
             if watch:
                 return watch.topics
             turn = self._reader.make_turn(session, request, chat)
-            key = BrowserKey(self._visits.token(request))
+            key = BrowserKey(self._visits.read_token(request))
             return self._make_screens(turn, key).list_topics(seen.route)
 
         return await self._database.run(read)
 
     def _name_subject(self, request: Request, version: TabVersion) -> tuple[str, ...]:
-        return self._visits.token(request), str(version)
+        return self._visits.read_token(request), str(version)
 
     async def _read[T](self, request: Request, work: Callable[[Screens], T]) -> T:
-        key = BrowserKey(self._visits.token(request))
+        key = BrowserKey(self._visits.read_token(request))
         return await self._reader.run(request, lambda turn: work(self._make_screens(turn, key)))
 
     def _make_screens(self, turn: Turn, key: BrowserKey) -> Screens:

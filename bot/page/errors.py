@@ -9,7 +9,7 @@ from bot.database import TRANSIENT
 from bot.page.rendering import chat_html
 from bot.page.signing_in.language_choice import read_chosen_language
 from bot.page.signing_in.visitor_cookies import respond_with_html
-from bot.system.logs import log_error, new_reference
+from bot.system.logs import generate_reference, log_error
 from handlers.toolkit.i18n import Translator, choose_translator
 from models.shared.refusals import FileTooLarge, Refusal, UnknownButton
 
@@ -70,7 +70,7 @@ def _report(error: Exception, t: Translator) -> tuple[int, Markup]:
         return UNAVAILABLE, t(
             "The server is temporarily unavailable. Please reload in a few minutes."
         )
-    reference = new_reference()
+    reference = generate_reference()
     log_error("page", error, reference)
     return 500, t(
         "Something went wrong. Please give the administrator this code: %(code)s.", code=reference

@@ -33,7 +33,7 @@ class Previews:
         self._workers = Workers()
         self._slots = asyncio.Semaphore(AT_ONCE)
 
-    def routes(self) -> list[Route]:
+    def list_routes(self) -> list[Route]:
         """Return the route of the pictures."""
         return [Route("/xem/{sha256}", self.show)]
 

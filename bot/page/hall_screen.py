@@ -47,12 +47,12 @@ class Hall:
         self._visits = Visits(database, clock)
         self._tries = WrongTries(database, clock, sleep)
 
-    def routes(self) -> list[Route]:
+    def list_routes(self) -> list[Route]:
         """Return the routes of the hall screen."""
         return [
             Route(PATH, self.show),
             Route(PATH, self.enter, methods=["POST"]),
-            Route(f"{PATH}/moi", self.news),
+            Route(f"{PATH}/moi", self.serve_news),
         ]
 
     async def show(self, request: Request) -> Response:
@@ -69,17 +69,19 @@ class Hall:
             character for character in typed if character.isascii() and character.isalnum()
         )
         if await self._database.run(partial(self._find_topics, code=code)) is None:
-            waited = await self._tries.wrong(get_client_address(request))
+            waited = await self._tries.count_wrong_try(get_client_address(request))
             return self._ask(request, is_wrong=True, typed=typed, status=422 if waited else 429)
         if self._visits.is_insecure(request):
             return respond_with_html(
-                render_missing_cookie_page(self._visits.words(request), Arrival(), insecure=True)
+                render_missing_cookie_page(
+                    self._visits.choose_translator(request), Arrival(), insecure=True
+                )
             )
         response = RedirectResponse(PATH, 303)
         self._visits.hand_hall_code(request, response, code)
         return response
 
-    async def news(self, request: Request) -> Response:
+    async def serve_news(self, request: Request) -> Response:
         """Answer with the screen's content once it may have changed, or at the next heartbeat."""
         code = self._visits.get_hall_code(request)
         seen = request.query_params.get("seen", "")
@@ -101,7 +103,7 @@ class Hall:
     def _ask(
         self, request: Request, *, is_wrong: bool, typed: str = "", status: int = 200
     ) -> Response:
-        t = self._visits.words(request)
+        t = self._visits.choose_translator(request)
         error = t("This code is wrong, expired or revoked.") if is_wrong else ""
         return respond_with_html(
             render_template("hall/entry.html", t, path=PATH, error=error, typed=typed), status

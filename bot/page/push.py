@@ -26,7 +26,7 @@ class PushRoutes:
     def __init__(self, reader: PageReader) -> None:
         self._reader = reader
 
-    def routes(self) -> list[Route]:
+    def list_routes(self) -> list[Route]:
         """Return the routes."""
         return [
             Route("/bao", self._tell_key),

@@ -34,7 +34,7 @@ def roll_back_afterwards(session: Session) -> Iterator[None]:
 
 
 @contextmanager
-def reading_snapshot(session: Session) -> Iterator[None]:
+def begin_snapshot(session: Session) -> Iterator[None]:
     """Begin a transaction that sees one moment and reads nothing twice. Its work must not write."""
     with ExitStack() as stack:
         if session.get_bind().dialect.name == "sqlite":
@@ -56,7 +56,9 @@ class PageReader:
 
     def identify(self, session: Session, request: Request) -> int:
         """Return the chat that the browser is signed in to. Raises SignedOutError."""
-        chat = devices.find_signed_in_account(session, self._visits.token(request), self.clock())
+        chat = devices.find_signed_in_account(
+            session, self._visits.read_token(request), self.clock()
+        )
         if chat is None:
             raise SignedOutError
         return chat
@@ -66,7 +68,7 @@ class PageReader:
     ) -> Turn:
         """Return the turn of the browser's person; `chat` is given if it is identified already."""
         who = chat or self.identify(session, request)
-        device = self._visits.device(request)
+        device = self._visits.identify_device(request)
         language = read_chosen_language(request)
         event = Event("tap", who, private=True, user_id=who, language=language, device=device)
         return self._page.dispatcher.make_read_only_turn(session, event, now or self.clock())

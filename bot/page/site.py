@@ -67,13 +67,19 @@ class Site:
         self._address = address
         self._visits = Visits(database, clock)
         self._door = Door(
-            database, clock, sleep, self._said, self._pressed, mails=mails, has_zalo=has_zalo
+            database,
+            clock,
+            sleep,
+            self._submit_first_text,
+            self._submit_waiting_press,
+            mails=mails,
+            has_zalo=has_zalo,
         )
         self._reader = PageReader(database, page, clock)
         self._hall = Hall(database, page.changes, clock, sleep)
         self._talk = Talk(database, page, accept, clock, self._door)
 
-    def app(self) -> ASGIApp:
+    def make_app(self) -> ASGIApp:
         """Create the ASGI application with all routes, behind the security middleware."""
         download = partial(
             serve_download, shelf=self._page.out, visits=self._visits, clock=self._clock
@@ -82,13 +88,13 @@ class Site:
             Route("/bam", self._talk.post, methods=["POST"]),
             Route("/gui", self._talk.post, methods=["POST"]),
             Route("/da-xem", self._talk.note_seen_letters, methods=["POST"]),
-            Route("/moi", self._talk.news),
+            Route("/moi", self._talk.serve_news),
             Route("/", self._talk.show),
             Route("/s/{route:path}", self._talk.show),
-            *self._door.routes(),
-            *self._hall.routes(),
+            *self._door.list_routes(),
+            *self._hall.list_routes(),
             *self._more_routes,
-            *PushRoutes(self._reader).routes(),
+            *PushRoutes(self._reader).list_routes(),
             Route("/f/{key}/{name:path}", download),
             Route("/look/{name}", serve_asset),
             Route("/look/{hash}/{name}", serve_asset),
@@ -98,7 +104,7 @@ class Site:
         if self._store:
             send = self._talk.send_text
             grids = Grids(self._database, self._reader, self._store, self._visits, self._page, send)
-            routes += grids.routes()
+            routes += grids.list_routes()
         return Starlette(
             routes=routes,
             middleware=[
@@ -113,13 +119,15 @@ class Site:
             return Response(status_code=401)
         if request.method == "POST":
             return RedirectResponse("/", 303)
-        return await self._door.entry(request)
+        return await self._door.show_code_form(request)
 
-    async def _said(self, chat: int, text: str, language: str) -> None:
+    async def _submit_first_text(self, chat: int, text: str, language: str) -> None:
         """Submit the first text of a person who is signing in and has no cookie yet."""
         await self._talk.take(to_updates(Posted({}, text), chat, {}, (), language))
 
-    async def _pressed(self, request: Request, chat: int, marks: Mapping[str, str]) -> Response:
+    async def _submit_waiting_press(
+        self, request: Request, chat: int, marks: Mapping[str, str]
+    ) -> Response:
         """Submit the press that had to wait for a PIN."""
         return await self._talk.submit(request, chat, Posted(marks))
 

@@ -9,7 +9,7 @@ import segno
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from markupsafe import Markup
 
-from bot.page.assets import asset_url
+from bot.page.assets import make_asset_url
 from handlers.home.main_menu import SECTIONS
 from handlers.toolkit.i18n import Translator
 
@@ -43,7 +43,9 @@ def _render_constant(template: str, t: Translator, /, **values: Hashable) -> Mar
     return render_template(template, t, **values)
 
 
-ENVIRONMENT.globals.update(asset_url=asset_url, sections=SECTIONS, render_constant=_render_constant)
+ENVIRONMENT.globals.update(
+    asset_url=make_asset_url, sections=SECTIONS, render_constant=_render_constant
+)
 
 
 def draw_qr_code(link: str) -> Markup:

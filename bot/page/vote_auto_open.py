@@ -21,7 +21,7 @@ from bot.database import TRANSIENT, Database
 from bot.network.browser_key import BrowserKey
 from bot.page.channel import PageChannel
 from bot.page.errors import FRAGMENT
-from bot.page.read_only_requests import PageReader, reading_snapshot
+from bot.page.read_only_requests import PageReader, begin_snapshot
 from bot.page.screens import Screens, TabDelivery, TabVersion
 from bot.page.signing_in.sign_in import must_enter_pin
 from bot.page.signing_in.visitor_cookies import Visits
@@ -87,12 +87,12 @@ class TabFollower:
             return [None] * len(tabs)
 
     def _read_all(self, session: Session, tabs: Sequence[_Tab]) -> list[NewVote]:
-        with reading_snapshot(session):
+        with begin_snapshot(session):
             now = self._clock()
             return [self._read_one(session, tab, now) for tab in tabs]
 
     def _read_one(self, session: Session, tab: _Tab, now: datetime) -> NewVote:
-        token = self._visits.token(tab.request)
+        token = self._visits.read_token(tab.request)
         chat = devices.find_chat(session, token, now)
         if chat is None:  # signed out while it waited; refreshing the tab will say so
             return None

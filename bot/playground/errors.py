@@ -12,7 +12,7 @@ class ApiError(Exception):
         self.description = description
         self.parameters = parameters
 
-    def body(self) -> dict[str, Any]:
+    def to_body(self) -> dict[str, Any]:
         """Return the JSON body of the error response."""
         body: dict[str, Any] = {
             "ok": False,
@@ -36,7 +36,7 @@ class PlaygroundError(Exception):
         self.status = status
 
 
-def bad_request(reason: str) -> ApiError:
+def make_bad_request(reason: str) -> ApiError:
     """Build Telegram's error 400."""
     return ApiError(400, f"Bad Request: {reason}")
 
@@ -51,6 +51,6 @@ def make_conflict_error(reason: str) -> ApiError:
     return ApiError(409, f"Conflict: {reason}")
 
 
-def too_many(seconds: int) -> ApiError:
+def make_flood_error(seconds: int) -> ApiError:
     """Build Telegram's error 429, which asks the bot to wait `seconds`."""
     return ApiError(429, f"Too Many Requests: retry after {seconds}", retry_after=seconds)

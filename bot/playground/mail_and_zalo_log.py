@@ -30,6 +30,6 @@ class ArrivedMessage:
 class Arrivals(list[ArrivedMessage]):
     """The messages of all addresses, oldest first."""
 
-    def of(self, address: str) -> list[ArrivedMessage]:
+    def list_messages(self, address: str) -> list[ArrivedMessage]:
         """List the messages of one address."""
         return [arrival for arrival in self if arrival.address == address]

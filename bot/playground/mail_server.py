@@ -47,7 +47,7 @@ class LocalMailServer:
         self._talks = set[asyncio.Task[Any]]()
 
     @contextlib.asynccontextmanager
-    async def listening(self, port: int = 0) -> AsyncIterator[int]:
+    async def listen(self, port: int = 0) -> AsyncIterator[int]:
         """Serve on loopback for the length of a block, yielding the port."""
         server = await asyncio.start_server(self._talk, "127.0.0.1", port, limit=LARGEST)
         try:
@@ -137,12 +137,14 @@ class _Talk:
         if word == b"MAIL" and not self._known:
             return "530 5.7.0 authentication required"
         if word == b"DATA" and self._recipients:
-            return await self._data()
+            return await self._take_data()
         if word in (b"MAIL", b"RSET"):
             self._recipients = []
         if word == b"AUTH":
             return self._log_in(rest)
-        return self._recipient(rest) if word == b"RCPT" else FIXED.get(word, "503 5.5.1 not now")
+        return (
+            self._take_recipient(rest) if word == b"RCPT" else FIXED.get(word, "503 5.5.1 not now")
+        )
 
     def _log_in(self, rest: bytes) -> str:
         kind, _, proof = rest.partition(b" ")
@@ -153,7 +155,7 @@ class _Talk:
         self._known = kind.upper() == b"PLAIN" and self._server.knows(user, password)
         return "235 2.7.0 welcome" if self._known else "535 5.7.8 who are you?"
 
-    def _recipient(self, rest: bytes) -> str:
+    def _take_recipient(self, rest: bytes) -> str:
         match = _PATH.match(rest)
         address = match[1].decode() if match else ""
         if answer := self._server.refusals.get(address):
@@ -161,7 +163,7 @@ class _Talk:
         self._recipients.append(address)
         return "250 2.1.5 ok"
 
-    async def _data(self) -> str:
+    async def _take_data(self) -> str:
         await self._say("354 go on")
         lines = []
         while (line := await self._reader.readuntil(b"\r\n")) != b".\r\n":

@@ -26,7 +26,7 @@ from bot.playground.bot_api.endpoints import BotSide, FileSide
 from bot.playground.bot_api.params import Json
 from bot.playground.errors import PlaygroundError
 from bot.playground.page_api.control_endpoints import StageEndpoints
-from bot.playground.page_api.json_responses import json_reply
+from bot.playground.page_api.json_responses import respond_with_json
 from bot.playground.page_api.other_channels import set_sign_in_cookies
 from bot.playground.page_api.user_endpoints import PeopleSide
 from bot.playground.telegram.state import World
@@ -60,7 +60,7 @@ class LocalOnly:
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Let local requests through."""
         if scope["type"] == "http" and not _is_local(scope):
-            refusal = json_reply({"error": "Only this machine may come in."}, 403)
+            refusal = respond_with_json({"error": "Only this machine may come in."}, 403)
             await refusal(scope, receive, send)
             return
         await self.app(scope, receive, send)
@@ -93,7 +93,7 @@ def create_app(world: World, first_routes: Sequence[BaseRoute]) -> Starlette:
         *StageEndpoints(world).routes,
         Route("/", partial(_index, world)),
         Route("/explore", partial(_index, world)),
-        Route("/waiting", partial(_waiting, world)),
+        Route("/waiting", partial(_show_waiting_page, world)),
         Mount("/page", StaticFiles(directory=PAGE, check_dir=False)),
     ]
     return Starlette(
@@ -114,7 +114,7 @@ def _listen_to_webhook_replies(world: World, bot_side: BotSide) -> None:
     world.updates.delivery.on_reply = run
 
 
-async def _waiting(world: World, _: Request) -> Response:
+async def _show_waiting_page(world: World, _: Request) -> Response:
     """Show a self-refreshing page until the demo is ready, then redirect to it."""
     if not world.preparing:
         people = ",".join(map(str, world.opened))
@@ -137,7 +137,7 @@ async def _index(world: World, request: Request) -> Response:
     if world.preparing:
         return RedirectResponse("/waiting", 303)
     if not (PAGE / "index.html").exists():
-        return json_reply({"error": "The page is not here."}, 404)
+        return respond_with_json({"error": "The page is not here."}, 404)
     answer = HTMLResponse(_read_page("index.html", world), headers={"Cache-Control": "no-cache"})
     set_sign_in_cookies(answer, world.windows)
     return answer
@@ -145,7 +145,7 @@ async def _index(world: World, request: Request) -> Response:
 
 async def _refuse(_: Request, error: Exception) -> Response:
     status = error.status if isinstance(error, PlaygroundError) else 500
-    return json_reply({"error": str(error)}, status)
+    return respond_with_json({"error": str(error)}, status)
 
 
 class _Protocol(H11Protocol):
@@ -166,10 +166,10 @@ async def serve(
     """
     with bind_socket(f"127.0.0.1:{port}") as listener:
         address = f"http://127.0.0.1:{listener.getsockname()[1]}"
-        server = EmbeddedServer(_config(create_app(world, first_routes)))
+        server = EmbeddedServer(_make_config(create_app(world, first_routes)))
         task = asyncio.ensure_future(server.serve(sockets=[listener]))
         try:
-            await _until_started(server, task)
+            await _wait_until_started(server, task)
             yield address
         finally:
             server.should_exit = True
@@ -177,7 +177,7 @@ async def serve(
             await task
 
 
-def _config(app: ASGIApp) -> uvicorn.Config:
+def _make_config(app: ASGIApp) -> uvicorn.Config:
     return uvicorn.Config(
         app,
         http=_Protocol,
@@ -190,7 +190,7 @@ def _config(app: ASGIApp) -> uvicorn.Config:
     )
 
 
-async def _until_started(server: uvicorn.Server, task: asyncio.Task[None]) -> None:
+async def _wait_until_started(server: uvicorn.Server, task: asyncio.Task[None]) -> None:
     while not server.started:
         if task.done():
             await task

@@ -20,7 +20,7 @@ from bot.sending.channel import (
     RateLimited,
 )
 from bot.sending.paper_rendering import load_content
-from bot.system.logs import log_error, new_reference
+from bot.system.logs import generate_reference, log_error
 from handlers.documents.archives import pack_zip
 from handlers.toolkit import formatting
 from handlers.toolkit.i18n import Translator
@@ -90,7 +90,7 @@ class FileSender:
         except (ChannelError, TimeoutError) as error:
             log_error("file", error)
         except Exception as error:  # noqa: BLE001 - a rendering bug is reported to the person
-            reference = new_reference()
+            reference = generate_reference()
             log_error("file", error, reference)
             return partial(formatting.describe_failure, reference)
         else:

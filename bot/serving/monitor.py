@@ -40,23 +40,31 @@ def monitor_app(app: App, config: Config) -> ASGIApp:
             backup = await asyncio.to_thread(find_newest_backup, config, app.database, now)
         except DBAPIError:
             return PlainTextResponse("the database does not answer", 503)
-        lines = list(_lines(state, measure_database_and_disk(config), now.timestamp()))
-        lines += _head("jobs_stalled", "Background jobs of this process that have stalled")
+        lines = list(_write_gauges(state, measure_database_and_disk(config), now.timestamp()))
+        lines += _write_gauge_header(
+            "jobs_stalled", "Background jobs of this process that have stalled"
+        )
         lines.append(f"thidua_jobs_stalled {len(app.jobs.list_stalled_jobs())}")
-        lines += _head("channels_silent", "Channels that send, and from which nothing comes back")
+        lines += _write_gauge_header(
+            "channels_silent", "Channels that send, and from which nothing comes back"
+        )
         lines.append(f"thidua_channels_silent {len(silent)}")
-        lines += _head("channels_unheard", "Channels through which people cannot reach the bot")
+        lines += _write_gauge_header(
+            "channels_unheard", "Channels through which people cannot reach the bot"
+        )
         lines.append(f"thidua_channels_unheard {len(unheard)}")
         if backup or config.backup_keep:
             age = f"{(now - backup.made_at).total_seconds():.0f}" if backup else "+Inf"
-            lines += _head("backup_age_seconds", "Age of the newest nightly backup; +Inf if none")
+            lines += _write_gauge_header(
+                "backup_age_seconds", "Age of the newest nightly backup; +Inf if none"
+            )
             lines.append(f"thidua_backup_age_seconds {age}")
         return Response("\n".join(lines) + "\n", media_type=FORMAT)
 
     return Starlette(routes=[*list_health_routes(app.is_ready), Route("/metrics", metrics)])
 
 
-def _lines(state: Overview, disk: Room, now: float) -> Iterator[str]:
+def _write_gauges(state: Overview, disk: Room, now: float) -> Iterator[str]:
     """Yield the lines of a Prometheus gauge for each figure of the overview and the disk."""
     for name, description, field in (
         ("units", "Member units", "units"),
@@ -65,7 +73,7 @@ def _lines(state: Overview, disk: Room, now: float) -> Iterator[str]:
         ("people_joined", "Of these, who has joined", "joined"),
         ("people_invited", "Who holds an unused code", "invited"),
     ):
-        yield from _head(name, description)
+        yield from _write_gauge_header(name, description)
         for cluster in state.clusters:
             yield f'thidua_{name}{{cluster="{cluster.code}"}} {getattr(cluster, field)}'
 
@@ -89,10 +97,10 @@ def _lines(state: Overview, disk: Room, now: float) -> Iterator[str]:
         ("database_bytes", "Size of the SQLite database", disk.database),
     ):
         if value is not None:
-            yield from _head(name, description)
+            yield from _write_gauge_header(name, description)
             yield f"thidua_{name} {value}"
 
 
-def _head(name: str, description: str) -> Iterator[str]:
+def _write_gauge_header(name: str, description: str) -> Iterator[str]:
     yield f"# HELP thidua_{name} {description}"
     yield f"# TYPE thidua_{name} gauge"

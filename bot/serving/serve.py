@@ -41,7 +41,7 @@ from bot.system.signals import limit_time_to_stop, listen_for_stop, sleep_unless
 from bot.telegram.bot_name import note_bot_name
 from bot.telegram.interface import Callbacks, WebhookEndpoint
 from bot.telegram.trial import TelegramTrial
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from bot.timing.scheduler import repeat_every
 from bot.timing.service_clock import ServiceClock, forget_service_time
 from bot.wiring.app import App
@@ -77,10 +77,10 @@ def make_callbacks(app: App) -> Callbacks:
     lease = ReceiverLease(app.database, "telegram", app.holder, app.clock)
     return Callbacks(
         accept=accept,
-        on_alive=app.on_alive,
+        on_alive=app.note_telegram_answer,
         is_ready=app.is_ready,
-        on_telegram=app.on_telegram,
-        on_token=app.on_token,
+        on_telegram=app.use_telegram,
+        on_token=app.note_token_validity,
         on_receiving=report,
         clock=app.clock,
         lease=lease,
@@ -108,7 +108,7 @@ def schedule_silence_alarm(app: App, config: Config) -> SilenceAlarm:
 def schedule_preloading(app: App) -> None:
     """Have the app build the indexes for typed requests, outside the database's thread."""
     preload = partial(asyncio.to_thread, preload_indexes, get_local_date(app.clock()))
-    soon = DateTrigger(system_clock() + PRELOAD_AFTER, timezone="UTC")
+    soon = DateTrigger(read_system_clock() + PRELOAD_AFTER, timezone="UTC")
     app.jobs.add_job("preload", preload, soon)
 
 
@@ -116,7 +116,7 @@ def _make_noting_callbacks(app: App, config: Config) -> Callbacks:
     """Return the app's callbacks, which also note the bot's name once Telegram has answered."""
 
     def on_telegram(telegram: Channel | None) -> None:
-        app.on_telegram(telegram)
+        app.use_telegram(telegram)
         if telegram is not None:
             note_bot_name(config, telegram.username)
 
@@ -171,7 +171,7 @@ async def _greet(app: App, config: Config, telegram: Connection | None, welcome:
         log_error("start", error)
 
 
-async def _started(app: App, stop: asyncio.Event) -> bool:
+async def _start_with_retries(app: App, stop: asyncio.Event) -> bool:
     """Start the app, retrying while the database is unavailable; False if stopped first."""
     while not stop.is_set():
         try:
@@ -184,7 +184,7 @@ async def _started(app: App, stop: asyncio.Event) -> bool:
     return False
 
 
-async def _monitored(stack: AsyncExitStack, app: App, config: Config) -> None:
+async def _serve_monitoring(stack: AsyncExitStack, app: App, config: Config) -> None:
     """Serve the monitoring endpoints until the stack closes; a port in use is only logged."""
     try:
         listener = bind_socket(config.monitor_listen)
@@ -288,7 +288,7 @@ async def _serve(
                     url = await stack.enter_async_context(
                         serve_page(
                             add_webhooks(
-                                site.app(), select_webhook_channels(config, notifiers), door
+                                site.make_app(), select_webhook_channels(config, notifiers), door
                             ),
                             page,
                             config.web_listen,
@@ -303,8 +303,8 @@ async def _serve(
                         raise
                     log_error("page", error)
             if config.monitor_listen:
-                await _monitored(stack, app, config)
-            if await _started(app, stop):
+                await _serve_monitoring(stack, app, config)
+            if await _start_with_retries(app, stop):
                 schedule_silence_alarm(app, config)
                 schedule_preloading(app)
                 lease = ReceiverLease(database, AddressKind.ZALO_BOT.value, app.holder, clock)

@@ -13,10 +13,10 @@ from pathlib import Path
 
 from bot.system.tool_folders import (
     find_own_tool_folder,
+    is_existing_path,
     is_tool_folder,
     list_tool_folders,
     locate_user_folder,
-    path_exists,
 )
 from handlers.documents.text_files import UTF_8, DecodedText, decode_text
 
@@ -42,14 +42,14 @@ def find_default_installation_folder() -> Path:
     here = Path.cwd()
     if "DATABASE_URL" in os.environ:  # set up by its environment, as containers are
         return here
-    candidates = [here, *_around_the_program()]
+    candidates = [here, *_list_default_folders()]
     folder = next(filter(is_lived_in, candidates), None)
     return folder or next(iter(_list_left_with_tools()), candidates[-1])
 
 
 def choose_safe_home() -> Path:
     """Return a folder that no tool deletes; if possible, one that is searched by default."""
-    safe = [folder for folder in _around_the_program() if not is_tool_folder(folder)]
+    safe = [folder for folder in _list_default_folders() if not is_tool_folder(folder)]
     return safe[-1] if safe else locate_user_folder()
 
 
@@ -62,7 +62,7 @@ def list_endangered_folders() -> list[Path]:
 
 def is_lived_in(folder: Path) -> bool:
     """Tell whether a folder holds an installation."""
-    return any(path_exists(folder / trace) for trace in TRACES)
+    return any(is_existing_path(folder / trace) for trace in TRACES)
 
 
 def is_in_installation(path: Path) -> bool:
@@ -72,7 +72,7 @@ def is_in_installation(path: Path) -> bool:
 
 def is_relocating(folder: Path) -> bool:
     """Tell whether a move into this folder has been begun and not finished."""
-    return path_exists(folder / RELOCATION_JOURNAL)
+    return is_existing_path(folder / RELOCATION_JOURNAL)
 
 
 def is_chosen() -> bool:
@@ -81,7 +81,7 @@ def is_chosen() -> bool:
     return (
         named
         or is_lived_in(find_installation_folder())
-        or find_installation_folder() in _around_the_program()
+        or find_installation_folder() in _list_default_folders()
     )
 
 
@@ -95,8 +95,8 @@ def find_overlooked_database() -> Path | None:
     """Return a database in one of the usual places, unless the operator has named the place."""
     if HOME in os.environ or "DATABASE_URL" in os.environ:
         return None
-    folders = (Path.cwd(), *_around_the_program(), *_list_left_with_tools())
-    return next(filter(path_exists, (folder / DATABASE for folder in folders)), None)
+    folders = (Path.cwd(), *_list_default_folders(), *_list_left_with_tools())
+    return next(filter(is_existing_path, (folder / DATABASE for folder in folders)), None)
 
 
 def decode_env_file(folder: Path) -> DecodedText | None:
@@ -135,7 +135,7 @@ def _read_env_file_language(folder: Path) -> str:
     return values[-1].strip("'\"") if values else ""
 
 
-def _around_the_program() -> list[Path]:
+def _list_default_folders() -> list[Path]:
     """List the default data folders of this program; a new installation uses the last one."""
     source = Path(__file__).parents[2]
     clone = [source] if (source / "pyproject.toml").is_file() else []
@@ -154,6 +154,8 @@ def _list_left_with_tools() -> list[Path]:
         return []
     own = own.resolve()
     others = [
-        folder for folder in list_tool_folders() if folder != own and path_exists(folder / DATABASE)
+        folder
+        for folder in list_tool_folders()
+        if folder != own and is_existing_path(folder / DATABASE)
     ]
     return [own, *others] if is_lived_in(own) else others

@@ -71,7 +71,7 @@ def log_turn(kind: str, route: str, milliseconds: float) -> None:
     LOG.info("turn kind=%s route=%s ms=%.1f", kind or "-", route or "-", milliseconds)
 
 
-def new_reference() -> str:
+def generate_reference() -> str:
     """Generate the code that identifies a bug in the log and to the person who met it."""
     return uuid.uuid4().hex[:8].upper()
 

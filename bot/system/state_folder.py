@@ -6,7 +6,7 @@ import tempfile
 from pathlib import Path
 from typing import NamedTuple
 
-from bot.system.tool_folders import path_exists
+from bot.system.tool_folders import is_existing_path
 
 _MOUNTS = Path("/proc/self/mountinfo")
 _PASSING_SYSTEMS = frozenset({"tmpfs", "ramfs", "overlay", "aufs", "fuse.fuse-overlayfs"})
@@ -29,7 +29,7 @@ def locate_state_folder() -> Path | None:
             return named / "thidua"
 
     home = Path(os.path.expanduser("~"))  # noqa: PTH111 - `Path.home` raises for a user without one
-    return home / ".local/state/thidua" if home.is_absolute() and path_exists(home) else None
+    return home / ".local/state/thidua" if home.is_absolute() and is_existing_path(home) else None
 
 
 def lasts_as_long(folder: Path, other: Path) -> bool:
@@ -50,9 +50,9 @@ def _find_mount(path: Path) -> _Mount | None:
 
 def _list_mounts() -> list[_Mount]:
     """List Linux's mounts; none on other systems."""
-    if not path_exists(_MOUNTS):
+    if not is_existing_path(_MOUNTS):
         return []
-    is_in_container = any(map(path_exists, _CONTAINER_SIGNS))
+    is_in_container = any(map(is_existing_path, _CONTAINER_SIGNS))
     mounts = []
     for line in os.fsdecode(_MOUNTS.read_bytes()).splitlines():
         place, _, source = line.partition(" - ")

@@ -15,7 +15,7 @@ def find_own_tool_folder() -> Path | None:
     if sys.prefix == sys.base_prefix:
         return None
     environment = Path(sys.prefix)
-    has_receipt = any(path_exists(environment / name) for name in _RECEIPTS)
+    has_receipt = any(is_existing_path(environment / name) for name in _RECEIPTS)
     return environment.parent if has_receipt or _is_in_cache(environment.parent) else None
 
 
@@ -24,7 +24,11 @@ def list_tool_folders() -> list[Path]:
     own = find_own_tool_folder()
     caches = [*_read_folders("UV_CACHE_DIR"), *(own.parents if own else ())]
     folders = [*([own] if own else []), *_read_folders("UV_TOOL_DIR")]
-    for pipx_home in (*_read_folders("PIPX_HOME"), _user() / ".local/pipx", _user() / "pipx"):
+    for pipx_home in (
+        *_read_folders("PIPX_HOME"),
+        _find_user_folder() / ".local/pipx",
+        _find_user_folder() / "pipx",
+    ):
         folders += [pipx_home / "venvs", pipx_home / ".cache"]
     for base in _list_base_folders():
         caches += [base / "uv", base / "uv/cache"]
@@ -33,7 +37,7 @@ def list_tool_folders() -> list[Path]:
         folders += filter(_is_cache, [base / "pipx", base / "pipx/pipx/Cache"])
     for cache in filter(_is_cache, caches):  # the numbers change with uv's version
         folders += [*cache.glob("archive-v*"), *cache.glob("environments-v*/*")]
-    return list(dict.fromkeys(folder.resolve() for folder in folders if path_exists(folder)))
+    return list(dict.fromkeys(folder.resolve() for folder in folders if is_existing_path(folder)))
 
 
 def is_tool_folder(folder: Path) -> bool:
@@ -46,21 +50,23 @@ def locate_user_folder() -> Path:
     """Return the folder for the data of a program that a tool has installed."""
     if sys.platform == "win32":
         # Not AppData: the Microsoft Store's Python redirects it into a folder that goes with it.
-        return _user() / "thidua-data"
+        return _find_user_folder() / "thidua-data"
     if sys.platform == "darwin":
-        return _user() / "Library/Application Support/thidua"
-    return next(iter(_read_folders("XDG_DATA_HOME")), _user() / ".local/share") / "thidua"
+        return _find_user_folder() / "Library/Application Support/thidua"
+    return (
+        next(iter(_read_folders("XDG_DATA_HOME")), _find_user_folder() / ".local/share") / "thidua"
+    )
 
 
-def path_exists(path: Path) -> bool:
+def is_existing_path(path: Path) -> bool:
     """Tell whether a path exists; unlike `Path.exists`, say no where this user may not look."""
     return os.path.exists(path)  # noqa: PTH110
 
 
 def _is_cache(folder: Path) -> bool:
-    return path_exists(folder / _CACHE_TAG) or folder in (
-        _user() / ".cache",
-        _user() / "Library/Caches",
+    return is_existing_path(folder / _CACHE_TAG) or folder in (
+        _find_user_folder() / ".cache",
+        _find_user_folder() / "Library/Caches",
     )
 
 
@@ -72,7 +78,7 @@ def _list_base_folders() -> list[Path]:
     """List where programs keep a user's data and caches on Linux, macOS and Windows."""
     usual = (".local/share", ".cache", "Library/Application Support", "Library/Caches")
     named = _read_folders("XDG_DATA_HOME", "XDG_CACHE_HOME", "APPDATA", "LOCALAPPDATA")
-    return [*named, *(_user() / folder for folder in usual)]
+    return [*named, *(_find_user_folder() / folder for folder in usual)]
 
 
 def _read_folders(*variables: str) -> list[Path]:
@@ -81,6 +87,6 @@ def _read_folders(*variables: str) -> list[Path]:
     return [path for path in paths if path.is_absolute()]
 
 
-def _user() -> Path:
+def _find_user_folder() -> Path:
     """Return the user's folder. `Path.home` raises for a container's user who has none."""
     return Path(os.path.expanduser("~"))  # noqa: PTH111

@@ -138,7 +138,7 @@ def read_retry_after(error: RetryAfter) -> float:
     return wait.total_seconds() if isinstance(wait, timedelta) else float(wait)
 
 
-async def _content(file: File) -> bytes:
+async def _fetch_content(file: File) -> bytes:
     """Download a file from Telegram, or read it from the disk of a `--local` Bot API server.
 
     Raises NotConfigured if such a server offers the file in neither way.
@@ -254,7 +254,7 @@ class Telegram:
         """Send one picture, or an album of up to ten."""
         with translate_errors():
             if len(photos) == 1:
-                await self._photo(chat, photos[0])
+                await self._send_as_photo(chat, photos[0])
                 return
             album = [
                 InputMediaPhoto(content, str(caption) or None, ParseMode.HTML, filename=name)
@@ -262,7 +262,7 @@ class Telegram:
             ]
             await self.bot.send_media_group(chat, album, read_timeout=SEND_SECONDS)
 
-    async def _photo(self, chat: int, photo: Photo) -> None:
+    async def _send_as_photo(self, chat: int, photo: Photo) -> None:
         name, content, caption = photo
         await self.bot.send_photo(
             chat,
@@ -281,7 +281,7 @@ class Telegram:
                 telegram_file = await self.bot.get_file(file)
                 if (telegram_file.file_size or 0) > LARGEST_FILE:
                     raise FileTooLarge(LARGEST_FILE >> 20)
-                content = await _content(telegram_file)
+                content = await _fetch_content(telegram_file)
         except ChannelError as error:
             cause = error.__cause__
             endless = isinstance(cause and cause.__cause__, AnswerTooLargeError)

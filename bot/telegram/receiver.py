@@ -50,7 +50,7 @@ class Poller:
         pause = FIRST_PAUSE
         while True:
             try:
-                await self._once()
+                await self._poll_once()
                 pause = FIRST_PAUSE
             except (InvalidToken, Conflict) as error:
                 LOG.error("polling refused: %s", type(error).__name__)
@@ -66,7 +66,7 @@ class Poller:
                 await asyncio.sleep(pause)
                 pause = min(pause * 2, LONGEST_PAUSE)
 
-    async def _once(self) -> None:
+    async def _poll_once(self) -> None:
         if self._has_webhook:  # another program has set it
             await self._bot.delete_webhook()
             self._has_webhook = False
@@ -94,7 +94,9 @@ class Poller:
         return [get_raw_update(update) for update in updates]
 
 
-def webhook_app(accept: Accept, secret: str, is_ready: Callable[[], Awaitable[bool]]) -> Starlette:
+def make_webhook_app(
+    accept: Accept, secret: str, is_ready: Callable[[], Awaitable[bool]]
+) -> Starlette:
     """Create the application of webhook mode: `/telegram` for updates, `/live` and `/ready`."""
 
     async def receive(request: Request) -> Response:

@@ -135,13 +135,13 @@ async def _read(answer: aiohttp.ClientResponse) -> bytes:
 
 
 @lru_cache
-def _total_timeout(wait: float) -> aiohttp.ClientTimeout:
+def _make_total_timeout(wait: float) -> aiohttp.ClientTimeout:
     """Return one overall timeout for a short call: further timers cost as much as its payload."""
     return aiohttp.ClientTimeout(total=wait, sock_connect=CONNECT_SECONDS)
 
 
 @lru_cache
-def _idle_timeout(wait: float) -> aiohttp.ClientTimeout:
+def _make_idle_timeout(wait: float) -> aiohttp.ClientTimeout:
     """Return the timeouts for a file, which may take any time as long as data keeps arriving."""
     return aiohttp.ClientTimeout(
         total=None, connect=FREE_SECONDS, sock_connect=CONNECT_SECONDS, sock_read=wait
@@ -151,15 +151,15 @@ def _idle_timeout(wait: float) -> aiohttp.ClientTimeout:
 def _build_options(data: RequestData | None, wait: float) -> dict[str, Any]:
     """Return a request's body, headers and timeout, as aiohttp's keyword arguments."""
     if data is None:
-        return {"timeout": _idle_timeout(wait)}
+        return {"timeout": _make_idle_timeout(wait)}
     if not data.contains_files:
         # `json_payload` would escape each Vietnamese letter to six bytes, and a form to nine.
         body = json.dumps(data.parameters, ensure_ascii=False).encode()
-        return {"data": body, "headers": _JSON, "timeout": _total_timeout(wait)}
+        return {"data": body, "headers": _JSON, "timeout": _make_total_timeout(wait)}
     form = aiohttp.FormData(data.json_parameters, quote_fields=False)
     for name, (file_name, content, kind) in (data.multipart_data or {}).items():
         form.add_field(name, cast("bytes", content), filename=file_name, content_type=kind)
-    return {"data": form, "timeout": _idle_timeout(wait)}
+    return {"data": form, "timeout": _make_idle_timeout(wait)}
 
 
 _JSON = {"Content-Type": "application/json"}

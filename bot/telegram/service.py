@@ -20,7 +20,7 @@ from bot.system.signals import sleep_unless_stopped
 from bot.system.supervisor import supervise
 from bot.telegram.channel import Telegram, read_retry_after
 from bot.telegram.interface import Callbacks, TokenUnknownError, WebhookEndpoint, WebhookState
-from bot.telegram.receiver import Poller, webhook_app
+from bot.telegram.receiver import Poller, make_webhook_app
 from bot.turns.events import ALLOWED_UPDATES
 from handlers.home.help_view import list_commands
 from handlers.toolkit.i18n import LOCALES, translator
@@ -133,12 +133,12 @@ async def set_commands(bot: Bot) -> None:
 async def connect_and_poll(bot: Bot, callbacks: Callbacks, stop: asyncio.Event) -> None:
     """Connect, remove any webhook, and receive updates by long polling until told to stop."""
     await callbacks.on_receiving(Receiving.POLLING, "")
-    if await _heard(bot, callbacks, stop):
+    if await _await_answer(bot, callbacks, stop):
         source = TelegramSource(bot, "", callbacks, stop)
         await callbacks.lease.run(lambda: source.poll(stop), source.check, stop)
 
 
-async def _heard(bot: Bot, callbacks: Callbacks, stop: asyncio.Event) -> bool:
+async def _await_answer(bot: Bot, callbacks: Callbacks, stop: asyncio.Event) -> bool:
     """Wait until Telegram answers, and report a late connection; False if stopped first."""
     late = not Telegram(bot).username
     if not await initialise_with_retries(bot, stop):
@@ -148,7 +148,9 @@ async def _heard(bot: Bot, callbacks: Callbacks, stop: asyncio.Event) -> bool:
     return True
 
 
-async def _told(bot: Bot, stop: asyncio.Event, how: Callable[[], Awaitable[object]]) -> bool:
+async def _register_delivery(
+    bot: Bot, stop: asyncio.Event, how: Callable[[], Awaitable[object]]
+) -> bool:
     """Register the delivery method with retries, then the menu; False if stopped first."""
     if not await _retry(how, stop):
         return False
@@ -175,7 +177,7 @@ async def poll_updates(bot: Bot, callbacks: Callbacks, stop: asyncio.Event) -> N
         log_error("confirm", error)
 
 
-def webhook_secret(token: str) -> str:
+def derive_webhook_secret(token: str) -> str:
     """Derive the webhook's secret from the token, so that all processes have the same one."""
     return hmac.new(token.encode(), b"webhook secret", hashlib.sha256).hexdigest()
 
@@ -188,10 +190,10 @@ async def serve_and_register_webhook(
     While Telegram cannot deliver there, the bot is polled instead.
     """
     source = TelegramSource(bot, f"{url.rstrip('/')}/telegram", callbacks, stop)
-    app = webhook_app(source.accept, webhook_secret(bot.token), callbacks.is_ready)
+    app = make_webhook_app(source.accept, derive_webhook_secret(bot.token), callbacks.is_ready)
 
     async def watch_webhook() -> None:
-        if await _heard(bot, callbacks, stop):
+        if await _await_answer(bot, callbacks, stop):
             watch = WebhookWatch("Telegram", source, callbacks.clock, callbacks.on_receiving)
             await callbacks.lease.run(lambda: watch.run(stop, WATCH_SECONDS), source.check, stop)
 
@@ -233,14 +235,14 @@ class TelegramSource:
             try:
                 await self._bot.set_webhook(
                     self._url,
-                    secret_token=webhook_secret(self._bot.token),
+                    secret_token=derive_webhook_secret(self._bot.token),
                     allowed_updates=list(ALLOWED_UPDATES),
                     max_connections=40,
                 )
             except BadRequest as error:
                 fault = error.message
 
-        if await _told(self._bot, self._stop, set_webhook) and not fault:
+        if await _register_delivery(self._bot, self._stop, set_webhook) and not fault:
             LOG.info("webhook at %s as @%s", urlparse(self._url).netloc, self._bot.username)
         return fault
 
@@ -269,6 +271,6 @@ class TelegramSource:
 
     async def poll(self, stop: asyncio.Event) -> None:
         """Delete the webhook, and poll until told to stop."""
-        if await _told(self._bot, stop, self._bot.delete_webhook):
+        if await _register_delivery(self._bot, stop, self._bot.delete_webhook):
             LOG.info("polling as @%s", self._bot.username)
             await poll_updates(self._bot, self._callbacks, stop)

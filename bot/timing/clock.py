@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta
 Clock = Callable[[], datetime]
 
 
-def system_clock() -> datetime:
+def read_system_clock() -> datetime:
     """Return the system time as an aware datetime in UTC."""
     return datetime.now(UTC)  # noqa: TID251 - the one place that reads the time
 
@@ -17,7 +17,7 @@ class MovableClock:
     It keeps ticking. Moving it back is allowed, as a host's clock may step back.
     """
 
-    def __init__(self, source: Clock = system_clock) -> None:
+    def __init__(self, source: Clock = read_system_clock) -> None:
         self._source = source
         self._offset = timedelta()
 

@@ -19,7 +19,7 @@ from apscheduler.triggers.date import DateTrigger
 
 from bot.system.logs import LOG, log_error
 from bot.system.supervisor import supervise
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 
 Job = Callable[[], Awaitable[object]]
 PeriodicJob = tuple[Job, BaseTrigger]
@@ -112,7 +112,7 @@ class Scheduler:
     def bring_forward(self, *names: str) -> None:
         """Run these periodic jobs now, and from then on by their triggers."""
         for name in names:
-            self._scheduler.modify_job(name, next_run_time=system_clock())
+            self._scheduler.modify_job(name, next_run_time=read_system_clock())
 
     def start(self) -> None:
         """Start running jobs."""
@@ -170,7 +170,7 @@ class Scheduler:
 
     def _measure_clock_offset(self) -> float:
         """Return a number that changes only when the jobs' clock steps or the machine sleeps."""
-        return (system_clock() + self.get_correction()).timestamp() - monotonic()
+        return (read_system_clock() + self.get_correction()).timestamp() - monotonic()
 
     def _notice_clock_step(self) -> None:
         before = self._clock_offset
@@ -193,7 +193,7 @@ class Scheduler:
 
     def _correct_run_times(self) -> None:
         """Bring forward the runs that are further off than their trigger allows."""
-        now = system_clock()
+        now = read_system_clock()
         for job in self._scheduler.get_jobs():
             latest = job.trigger.get_next_fire_time(None, now)
             if latest is not None and job.next_run_time > latest:

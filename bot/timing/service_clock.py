@@ -14,7 +14,7 @@ from pathlib import Path
 from time import monotonic
 
 from bot.system.logs import LOG
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 
 NOTE = "clock"
 TOLERANCE = timedelta(minutes=2)
@@ -62,9 +62,9 @@ class ServiceClock:
         self._first_dissent: _Answer | None = None
         """The earliest of the answers in a row that agree on a very different time."""
         self._skipped: tuple[datetime, datetime] | None = None
-        self._pc_offset = system_clock().timestamp() - monotonic()
+        self._pc_offset = read_system_clock().timestamp() - monotonic()
         self._load_note()
-        self._guess_correction(system_clock())
+        self._guess_correction(read_system_clock())
 
     def __call__(self) -> datetime:
         """Return the corrected time as an aware datetime in UTC."""
@@ -72,7 +72,7 @@ class ServiceClock:
 
     def read_pc(self) -> datetime:
         """Return the PC's own time. If it has stepped or slept, the correction is in doubt."""
-        now = system_clock()
+        now = read_system_clock()
         before = self._pc_offset
         self._pc_offset = now.timestamp() - monotonic()
         if abs(self._pc_offset - before) > JITTER.total_seconds():

@@ -45,8 +45,8 @@ from bot.sending.outbox_sender import LetterSender, RateLimiter
 from bot.sending.paper_rendering import store_paper
 from bot.sending.write_batch import GATHER_SECONDS, BatchWriter
 from bot.storage.disk_space import is_full
-from bot.system.logs import log_error, log_turn, new_reference
-from bot.timing.clock import Clock, system_clock
+from bot.system.logs import generate_reference, log_error, log_turn
+from bot.timing.clock import Clock, read_system_clock
 from bot.timing.scheduler import Job, PeriodicJob, Scheduler, repeat_every
 from bot.timing.service_clock import FRESH_FOR
 from bot.turns import inbox
@@ -117,9 +117,9 @@ class App:
         telegram: Channel | None,
         store: Store,
         keys: KeyStore,
-        clock: Clock = system_clock,
+        clock: Clock = read_system_clock,
         rng: Random | None = None,
-        machine: Clock = system_clock,
+        machine: Clock = read_system_clock,
         pace: RateLimiter | None = None,
         gather: float = GATHER_SECONDS,
         holder: str = "",
@@ -348,17 +348,17 @@ class App:
         async with self.presence.attend():
             return await self.counting.count_due_votes()
 
-    def on_telegram(self, telegram: Channel | None) -> None:
+    def use_telegram(self, telegram: Channel | None) -> None:
         """Use Telegram once it has answered; None if it did not at the start."""
         self.ways.telegram = telegram
         if telegram is not None:
             self.upkeep.force_daily_redraw()  # cards may have been drawn without the bot's name
 
-    def on_alive(self) -> None:
+    def note_telegram_answer(self) -> None:
         """Note that Telegram has answered, and that nothing waits there."""
         self.presence.note_answer("telegram")
 
-    def on_token(self, valid: bool) -> None:
+    def note_token_validity(self, valid: bool) -> None:
         """Note whether Telegram accepts the bot's token."""
         self._token_is_valid = valid
 
@@ -389,7 +389,7 @@ class App:
         async with self.presence.attend():
             for channel in channels:
                 await self.presence.hear(channel)
-            written = self.database.soon(partial(self.database.do, write))
+            written = self.database.run_soon(partial(self.database.do, write))
             if self.database.is_sqlite:  # their turns come next, and are committed with them
                 for lane in filter(None, map(get_lane_id, raws)):
                     self.lanes.schedule_update(lane)
@@ -402,7 +402,7 @@ class App:
         """Handle a lane's next update and start its effects; False if there was none."""
         began = time.perf_counter()
         fetched = self._fetched.get(lane)
-        outcome = await self.database.soon(partial(self._run_turn, lane, self.clock(), fetched))
+        outcome = await self.database.run_soon(partial(self._run_turn, lane, self.clock(), fetched))
         self._fetched.pop(lane, None)
         if outcome is None:
             return False
@@ -452,7 +452,7 @@ class App:
 
     def _show_error(self, update_id: int, bug: BaseException, now: datetime) -> Effects | None:
         """Log a bug and report it on the home screen or a bare one; if both fail, go on."""
-        reference = new_reference()
+        reference = generate_reference()
         log_error("turn", bug, reference)
         apologise = partial(
             self.dispatcher.show_error, update_id=update_id, reference=reference, now=now

@@ -67,7 +67,7 @@ class Tokens:
         self._under_way = set[asyncio.Task[str]]()
         self._alone = asyncio.Lock()
 
-    async def access(self, dead: str = "") -> str:
+    async def get_access_token(self, dead: str = "") -> str:
         """Return a valid access token other than `dead`, which Zalo has just rejected.
 
         Raises ChannelUnavailable, NotConfigured.
@@ -76,17 +76,17 @@ class Tokens:
         if token is not None and self._is_good(token, dead):
             return token.access
         # Shielded: the new tokens must be stored even if the caller is cancelled.
-        task = asyncio.create_task(self._newer(dead))
+        task = asyncio.create_task(self._await_newer_token(dead))
         self._under_way.add(task)
         task.add_done_callback(self._under_way.discard)
         return await asyncio.shield(task)
 
-    async def _newer(self, dead: str) -> str:
+    async def _await_newer_token(self, dead: str) -> str:
         """Renew the token, or wait for the process that is renewing it, and return it."""
         for _ in range(TRIES):
             async with self._alone:
                 if await self._database.run(self._take):
-                    return await self._renewed(dead)
+                    return await self._renew_token(dead)
             await asyncio.sleep(LEASE.total_seconds() / TRIES)
             token = await self._database.run(self._read)
             if token is not None and self._is_good(token, dead):
@@ -107,7 +107,7 @@ class Tokens:
     def _take(self, session: Session) -> bool:
         return take_lease(session, RENEWING, self._holder, self._clock())
 
-    async def _renewed(self, dead: str) -> str:
+    async def _renew_token(self, dead: str) -> str:
         """Renew the token unless another process just has, and release the lease."""
         try:
             token = await self._database.run(self._read)

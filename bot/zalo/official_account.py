@@ -158,10 +158,10 @@ class OfficialAccount:
     async def _call(self, method: str, path: str, body: Any = None) -> dict[str, Any]:
         """Call the API and return its JSON; if the token is rejected, retry with a new one."""
         try:
-            token = await self._tokens.access()
+            token = await self._tokens.get_access_token()
             reply = await self._request(method, path, body, token)
             if reply.get("error") in DEAD_TOKEN:
-                token = await self._tokens.access(dead=token)
+                token = await self._tokens.get_access_token(dead=token)
                 reply = await self._request(method, path, body, token)
         except ChannelUnavailable as error:
             self.calls.note_error(CallError(path, error.code), DIRECTIONS.get(path))
@@ -199,7 +199,7 @@ class OfficialAccount:
             try:
                 if not self.contact:
                     LOG.info("Zalo account %s", await self.check_connection())
-                await self._tokens.access()
+                await self._tokens.get_access_token()
             except NotConfigured as error:
                 LOG.error("bells kind=zalo-oa: %s", error.words)
                 await asyncio.sleep(RENEWED_EVERY)
@@ -252,10 +252,12 @@ class OfficialAccount:
     async def _act_on(self, event: dict[str, Any], door: Doorway) -> None:
         name = event.get("event_name")
         if name == "unfollow":
-            await door.left(AddressKind.ZALO_OA, read_id(get_json_path(event, "follower", "id")))
+            await door.unlink_address(
+                AddressKind.ZALO_OA, read_id(get_json_path(event, "follower", "id"))
+            )
         elif name == "user_withdraw":
             who = event.get("user_id") or get_json_path(event, "sender", "id")
-            await door.left(AddressKind.ZALO_OA, read_id(who))
+            await door.unlink_address(AddressKind.ZALO_OA, read_id(who))
         elif message := read_event(event):
             trial = ZaloTrial(message.kind, self, door)
             if reply := await trial.pass_on(message):

@@ -46,7 +46,7 @@ class ZaloSource:
         has_sent = proof.sent_at is not None and proof.sent_at > since
         is_recent = timedelta() <= now - since < (TEST_AFTER_SENDING if has_sent else TEST_EVERY)
         is_working = self._bot.receiving is not None  # a test before a count may have failed
-        if is_recent and is_working and not await run(partial(_lost_a_code, since, now)):
+        if is_recent and is_working and not await run(partial(_has_lost_code, since, now)):
             return None
         try:
             outcome = await self._bot.test_webhook()
@@ -67,7 +67,7 @@ class ZaloSource:
         return fault
 
 
-def _lost_a_code(since: datetime, now: datetime, session: Session) -> bool:
+def _has_lost_code(since: datetime, now: datetime, session: Session) -> bool:
     """Say whether a code that was to be sent to the bot has run out unused in this time."""
     personal = col(NotificationAddress.code_until)
     of_group = col(ZaloGroup.code_until)

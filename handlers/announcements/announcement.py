@@ -275,7 +275,7 @@ def _load_editable(turn: Turn, announcement_id: int) -> Announced:
 
 def _get_pending_text(turn: Turn, announcement_id: int, step: str, key: str) -> str:
     """Return the text that was typed for this step of this announcement, or an empty string."""
-    return turn.kept_text(key) if turn.kept.get(step) == announcement_id else ""
+    return turn.get_kept_text(key) if turn.kept.get(step) == announcement_id else ""
 
 
 @on.show("announce.correct", holds=describe_kept_text("text"))

@@ -45,7 +45,7 @@ class AnnouncementDraft:
         """Whether the draft has neither a text nor a file."""
         return not self.said and not self.sha256
 
-    def kept(self) -> Mapping[str, Any]:
+    def to_kept(self) -> Mapping[str, Any]:
         """Serialize the draft for the screen to keep."""
         return {
             "cluster": self.cluster_id,
@@ -85,7 +85,7 @@ def _make_draft_screen(
         route=route,
         asks=pack("announce.typed", cluster_id) if asks else "",
         takes=pack("announce.take", cluster_id) if asks else "",
-        kept=draft.kept(),
+        kept=draft.to_kept(),
     )
 
 

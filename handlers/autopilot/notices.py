@@ -69,7 +69,7 @@ def write_acting_head_notice(turn: Turn, params: Mapping[str, Any]) -> Screen | 
     unit, _ = map_unit_names(turn.session, [term.unit_id], turn.today)[term.unit_id]
     is_head = access.holds_right(turn.me, seat.cluster_id, Right.RUN)
     return view.render_acting_head(
-        seat, unit, turn.this_year(seat.cluster_id), turn.t, is_head=is_head
+        seat, unit, turn.get_current_year(seat.cluster_id), turn.t, is_head=is_head
     )
 
 

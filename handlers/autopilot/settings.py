@@ -38,7 +38,7 @@ def _confirm_change(turn: Turn, cluster_id: int) -> Screen:
 @on.act("autopilot.postpone", idempotent=True, light=True)
 def postpone_scoring(turn: Turn, cluster_id: int, year: int, code: str, at: datetime) -> Screen:
     """Let self-scoring open on a later day."""
-    if abs(year - turn.this_year(cluster_id)) > 1:
+    if abs(year - turn.get_current_year(cluster_id)) > 1:
         raise UnknownButton
     postpone_opening(turn.session, turn.me, cluster_id, year, parse_review_code(code), at, turn.now)
     return _confirm_change(turn, cluster_id)

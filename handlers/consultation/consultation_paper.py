@@ -45,8 +45,8 @@ def build_comments_paper(
     paper = Official(
         to_paper_text(t("Comments on the draft: %(document)s", document=name)), head.issuer
     )
-    paper.head(format_letterhead(head, t))
-    paper.title(kind, to_paper_text(t("Draft: %(document)s", document=name)))
+    paper.add_letterhead(format_letterhead(head, t))
+    paper.add_title(kind, to_paper_text(t("Draft: %(document)s", document=name)))
     answered = sum(unit.unit_id in consultation.heard for unit in consultation.units)
     paper.say(
         to_paper_text(
@@ -63,7 +63,7 @@ def build_comments_paper(
     if agreeing := _list_agreeing_units(consultation):
         paper.say(to_paper_text(t("Agreeing to the whole: %(units)s.", units=t.joined(agreeing))))
     if consultation.comments:
-        paper.table(
+        paper.add_table(
             [
                 Column(to_paper_text(t("No.")), 1.2, centred=True),
                 Column(to_paper_text(t("Article, clause")), 2.2),
@@ -82,7 +82,7 @@ def build_comments_paper(
                 for number, comment in enumerate(consultation.in_order, start=1)
             ],
         )
-    paper.signatures(list_signers(head, t))
+    paper.add_signatures(list_signers(head, t))
     return paper
 
 
@@ -177,17 +177,17 @@ def build_draft_paper(consultation: ConsultationState, head: Letterhead, t: Tran
     paper = Official(
         to_paper_text(name_document(consultation.kind, consultation.year, t)), head.issuer
     )
-    paper.head(format_letterhead(head, t))
-    paper.title(kind, subject)
+    paper.add_letterhead(format_letterhead(head, t))
+    paper.add_title(kind, subject)
     for article in articles:
         for row in filter(None, article.above.split("\n")):
-            paper.heading(row)
+            paper.add_heading(row)
         first, _, rest = format_article(article).partition("\n")
         if article.label and rest:
-            paper.point(first, sticky=True)
+            paper.add_point(first, sticky=True)
         elif first:
             paper.say(first)
         for row in filter(None, rest.split("\n")):
             paper.say(row)
-    paper.signatures(list_signers(head, t))
+    paper.add_signatures(list_signers(head, t))
     return paper

@@ -50,7 +50,7 @@ OFFERED_DAYS = (3, 7, 10, 15, 20, 30)
 def ask_document_kind(turn: Turn, cluster_id: int, year: int | None = None) -> Screen:
     """Ask which document is drafted, for this year or the next."""
     access.require_right(turn.me, cluster_id, Right.RUN)
-    this_year = turn.this_year(cluster_id)
+    this_year = turn.get_current_year(cluster_id)
     next_year = this_year + 1
     if year is None:
         year = find_year_to_plan(turn.session, cluster_id, turn.today)
@@ -74,7 +74,7 @@ def open_consultation(turn: Turn, cluster_id: int, year: int, kind: ConsultedKin
     state = find_consultation(turn.session, cluster_id, year, kind, turn.today)
     if state and state.drafts:
         return show_consultation(turn, state.consultation_id)
-    if abs(year - turn.this_year(cluster_id)) > 1:
+    if abs(year - turn.get_current_year(cluster_id)) > 1:
         raise UnknownButton
     state, draft = _load_unsent(turn, _start_draft(turn, cluster_id, year, kind))
     if not draft.articles:

@@ -84,11 +84,11 @@ def read_criteria_workbook(content: bytes) -> WorkbookDocument:
     read_form(reader, INFORMATION, data)
     _read_evidence(reader, data)
     for sheet, path in LISTS:
-        if entries := reader.entries(sheet, path):
+        if entries := reader.read_entries(sheet, path):
             _set_at_path(data, path, entries)
-    tree.owned(TIERS, lambda _: "tiers")
-    tree.owned(VIOLATIONS, _name_violations_key)
-    return reader.document(assign_unique_codes(data), {**KIND_WORDS})
+    tree.assign_rows(TIERS, lambda _: "tiers")
+    tree.assign_rows(VIOLATIONS, _name_violations_key)
+    return reader.to_document(assign_unique_codes(data), {**KIND_WORDS})
 
 
 def _set_at_path(data: dict[str, Any], path: Path, value: Any) -> None:
@@ -106,17 +106,17 @@ def _name_violations_key(node: Mapping[str, Any]) -> str:
 def _read_evidence(reader: WorkbookReader, data: dict[str, Any]) -> None:
     """Read the kinds of evidence into `data`, keyed by their code."""
     by_code: dict[str, Any] = {}
-    for row in reader.rows(EVIDENCE, ("evidence_types",)):
+    for row in reader.read_rows(EVIDENCE, ("evidence_types",)):
         values = dict(row.values)
         code = values.pop("code", None)
         name = str(code or row.at)
         path: Path = ("evidence_types", name)
         if code is None or name in by_code:
-            reader.row(EVIDENCE, row, (*path, row.at))
+            reader.note_row(EVIDENCE, row, (*path, row.at))
             kind = "missing_key" if code is None else "duplicate_code"
-            reader.wrong((*path, row.at, "code"), kind, key="Mã", value=name)
+            reader.note_fault((*path, row.at, "code"), kind, key="Mã", value=name)
             continue
-        reader.row(EVIDENCE, row, path)
+        reader.note_row(EVIDENCE, row, path)
         by_code[name] = values
     if by_code:
         data["evidence_types"] = by_code
@@ -156,7 +156,7 @@ class _Tree:
 
     def read(self, data: dict[str, Any]) -> None:
         """Put the tree into `data`; a row that has no place in it is a fault."""
-        nodes = [_read_node(row) for row in self.reader.rows(ITEMS, ("sections",))]
+        nodes = [_read_node(row) for row in self.reader.read_rows(ITEMS, ("sections",))]
         near: dict[str, _Node] = {}
         for node in nodes:
             if node.parent in near:
@@ -168,47 +168,47 @@ class _Tree:
                 near[code] = node
         tops = [node for node in nodes if self._is_top(node)]
         for node in tops:
-            self._top(node, data)
+            self._place_top_row(node, data)
         for node in nodes:
             if node.path is None and node.parent:
-                self._misplaced(node)
+                self._note_misplaced(node)
 
     def _is_top(self, node: _Node) -> bool:
         """Whether a row heads a part; otherwise it is put under its parent, if it has one."""
-        parent = self._parent(node) if node.parent else None
+        parent = self._find_parent(node) if node.parent else None
         if parent is not None and parent is not node and parent.may_hold:
             parent.children.append(node)
         return not node.parent
 
-    def _parent(self, node: _Node) -> _Node | None:
+    def _find_parent(self, node: _Node) -> _Node | None:
         return self.above.get(id(node)) or self.nodes.get(node.parent)
 
-    def _top(self, node: _Node, data: dict[str, Any]) -> None:
+    def _place_top_row(self, node: _Node, data: dict[str, Any]) -> None:
         part = PARTS.get(str(node.kind))
         if part is not None and part in data:
-            self.reader.lost(ITEMS, node.row, "kind", "xlsx_part_twice", "")
+            self.reader.note_stray_row(ITEMS, node.row, "kind", "xlsx_part_twice", "")
         elif part is not None:
             data[part] = node.data
-            self._below(node, (part,))
+            self._place_rows_below(node, (part,))
         elif node.kind in (None, RuleKind.GROUP):
             sections = data.setdefault("sections", [])
-            self._below(node, ("sections", len(sections)))
+            self._place_rows_below(node, ("sections", len(sections)))
             sections.append(node.data)
         else:
-            self.reader.lost(ITEMS, node.row, "parent", "xlsx_parent_missing", "")
+            self.reader.note_stray_row(ITEMS, node.row, "parent", "xlsx_parent_missing", "")
 
-    def _below(self, node: _Node, path: Path) -> None:
+    def _place_rows_below(self, node: _Node, path: Path) -> None:
         """Give every row below its path. Not by recursion: a file may be as deep as it likes."""
         waiting: list[tuple[_Node, Path]] = [(node, path)]
         while waiting:
             node, node.path = waiting.pop()
-            self.reader.row(ITEMS, node.row, node.path, _map_nested_columns(node.kind))
+            self.reader.note_row(ITEMS, node.row, node.path, _map_nested_columns(node.kind))
             for index, child in enumerate(node.children):
                 node.data.setdefault(node.holds, []).append(child.data)
                 waiting.append((child, (*node.path, node.holds, index)))
 
-    def _misplaced(self, node: _Node) -> None:
-        parent = self._parent(node)
+    def _note_misplaced(self, node: _Node) -> None:
+        parent = self._find_parent(node)
         if parent is None:
             code = "xlsx_parent_unknown"
         elif not parent.may_hold:
@@ -217,20 +217,20 @@ class _Tree:
             code = "xlsx_parent_circle"
         else:
             return  # its parent has no place: that is told there
-        self.reader.lost(ITEMS, node.row, "parent", code, node.parent)
+        self.reader.note_stray_row(ITEMS, node.row, "parent", code, node.parent)
 
     def _goes_round(self, node: _Node) -> bool:
         """Whether going up from a row leads back to it."""
         passed: set[int] = set()
-        ancestor = self._parent(node)
+        ancestor = self._find_parent(node)
         while ancestor is not None and id(ancestor) not in passed:
             if ancestor is node:
                 return True
             passed.add(id(ancestor))
-            ancestor = self._parent(ancestor) if ancestor.parent else None
+            ancestor = self._find_parent(ancestor) if ancestor.parent else None
         return False
 
-    def _owner(self, code: str, sheet: Listing) -> _Node | None:
+    def _find_owner(self, code: str, sheet: Listing) -> _Node | None:
         """The item of that code; where others have it too, the only one that has such a list."""
         candidates = self.owners.get(code, [])
         lists = {"tiers"} if sheet is TIERS else {"violations", "item_deductions"}
@@ -244,17 +244,17 @@ class _Tree:
             return None  # each part has its own: which one is meant cannot be told
         return having[0] if having else next(iter(candidates), None)
 
-    def owned(self, sheet: Listing, key_of: Any) -> None:
+    def assign_rows(self, sheet: Listing, key_of: Any) -> None:
         """Give each row of a list to the item whose code stands in it."""
-        for row in self.reader.rows(sheet, (sheet.title,)) if self.nodes else ():
+        for row in self.reader.read_rows(sheet, (sheet.title,)) if self.nodes else ():
             values = dict(row.values)
             owner = values.pop("owner", "")
-            node = self._owner(str(owner), sheet)
+            node = self._find_owner(str(owner), sheet)
             if node is None or node.path is None:
-                self.reader.lost(sheet, row, "owner", "xlsx_owner_unknown", owner)
+                self.reader.note_stray_row(sheet, row, "owner", "xlsx_owner_unknown", owner)
                 continue
             entries = node.data.setdefault(key_of(node.data), [])
-            self.reader.row(sheet, row, (*node.path, key_of(node.data), len(entries)))
+            self.reader.note_row(sheet, row, (*node.path, key_of(node.data), len(entries)))
             entries.append(values)
 
 

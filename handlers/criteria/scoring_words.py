@@ -29,7 +29,7 @@ def describe_scoring(item: Item, code: str, t: Translator) -> Markup:
 def explain_scoring(state: ItemState, t: Translator) -> Markup:
     """Describe how the item is scored, and what its violations cost."""
     count = len(state.item.violations)
-    basis = get_kind_view(state.item).basis(state, t)
+    basis = get_kind_view(state.item).explain_points(state, t)
     return join_lines(basis, *(describe_violation(state.item, index, t) for index in range(count)))
 
 

@@ -58,10 +58,10 @@ class Paper:
         core.title = title
         core.author = author
         core.comments = ""
-        self._style(locale)
-        self._page()
+        self._set_up_style(locale)
+        self._set_up_page()
 
-    def _style(self, locale: str) -> None:
+    def _set_up_style(self, locale: str) -> None:
         style = self.document.styles["Normal"]
         style.font.name = FONT
         style.font.size = BODY
@@ -80,7 +80,7 @@ class Paper:
             settings.append(compat)
         compat.insert(0, OxmlElement("w:doNotExpandShiftReturn"))
 
-    def _page(self) -> None:
+    def _set_up_page(self) -> None:
         """Set up A4, with the page number in the top margin of all pages but the first."""
         section = self.document.sections[0]
         section.page_width = Cm(21)
@@ -108,7 +108,7 @@ class Paper:
 
     def head(self, data: Mapping[str, Any]) -> None:
         """Write the letterhead: issuer and number at left; state, motto and date at right."""
-        left, right = self._halves(6.4, 9.6)
+        left, right = self._add_borderless_row(6.4, 9.6)
         first = left.paragraphs[0]
         if data["parent"]:
             _write(first, data["parent"], SMALL, align=CENTRE)
@@ -141,7 +141,7 @@ class Paper:
 
     def point(self, text: str, value: str = "", *, bold: bool = True, sticky: bool = False) -> None:
         """Write a numbered point with its value; `sticky` keeps it with what follows."""
-        line = self._body()
+        line = self._add_body_line()
         _write(line, text, self.size, bold=bold)
         if value:
             _write(line, f" {value}", self.size)
@@ -151,7 +151,7 @@ class Paper:
         self, text: str, *, before_signing: bool = False, italic: bool = False, sticky: bool = False
     ) -> None:
         """Write a paragraph; the last one stays on the page of the signatures."""
-        line = self._body()
+        line = self._add_body_line()
         _write(line, text, self.size, italic=italic)
         line.paragraph_format.keep_with_next = before_signing or sticky
         line.paragraph_format.keep_together = before_signing
@@ -159,7 +159,7 @@ class Paper:
     def blank(self, lines: int) -> None:
         """Write dotted lines to be filled in by hand."""
         for _ in range(lines):
-            line = self._body()
+            line = self._add_body_line()
             line.paragraph_format.first_line_indent = Cm(0)
             stops = line.paragraph_format.tab_stops
             stops.add_tab_stop(WIDTH, WD_TAB_ALIGNMENT.RIGHT, WD_TAB_LEADER.DOTS)
@@ -172,7 +172,7 @@ class Paper:
         line.paragraph_format.space_before = Pt(6)
         line.add_run().add_picture(BytesIO(content), width=Cm(width))
 
-    def _body(self) -> Paragraph:
+    def _add_body_line(self) -> Paragraph:
         line = self.document.add_paragraph()
         line.alignment = JUSTIFIED
         shape = line.paragraph_format
@@ -199,7 +199,7 @@ class Paper:
         self.document.paragraphs[-1].paragraph_format.space_after = Pt(6)
         titles = [column["title"] for column in columns]
         for number, row in enumerate([titles, *rows]):
-            self._row(table, columns, row, top=number == 0)
+            self._add_row(table, columns, row, top=number == 0)
             if number and row_height:
                 table.rows[-1].height = Cm(row_height)
             is_kept = number == 0 if may_break else number < len(rows) <= WHOLE
@@ -212,7 +212,7 @@ class Paper:
             gap.keep_with_next = True
 
     @staticmethod
-    def _row(
+    def _add_row(
         table: Table, columns: Sequence[Mapping[str, Any]], row: Sequence[str], *, top: bool
     ) -> None:
         add_row: Callable[[], _Row] = table.add_row  # python-docx gives it no types
@@ -237,9 +237,9 @@ class Paper:
         gap.paragraph_format.keep_with_next = True
         pairs = [signers[start : start + 2] for start in range(0, len(signers), 2)]
         # LibreOffice keeps no two tables on one page, but it never splits a row that holds them.
-        frame = self._halves(16)[0] if len(pairs) > 1 else None
+        frame = self._add_borderless_row(16)[0] if len(pairs) > 1 else None
         for pair in pairs:
-            cells = self._halves(8, 8, within=frame)
+            cells = self._add_borderless_row(8, 8, within=frame)
             self._below_signers = cells[0]
             for cell, signer in zip(cells, pair, strict=False):
                 # All names stand on one line.
@@ -255,14 +255,16 @@ class Paper:
     ) -> None:
         """Write the parties two abreast, `height` cm each, and the signers below, on one page."""
         self.document.paragraphs[-1].paragraph_format.keep_with_next = True
-        [frame] = self._halves(16)
+        [frame] = self._add_borderless_row(16)
         for start in range(0, len(parties), 2):
-            cells = self._halves(8, 8, within=frame)
+            cells = self._add_borderless_row(8, 8, within=frame)
             frame.tables[-1].rows[0].height = Cm(height)
             for cell, party in zip(cells, parties[start : start + 2], strict=False):
                 _write_party(cell, party)
         if signers:
-            for cell, signer in zip(self._halves(8, 8, within=frame), signers, strict=False):
+            for cell, signer in zip(
+                self._add_borderless_row(8, 8, within=frame), signers, strict=False
+            ):
                 _write_signer(cell, signer, SMALL, high=True)
         # Word needs a paragraph after each table; at full height these would overfill the page.
         for gap in (*frame.paragraphs, self.document.add_paragraph()):
@@ -272,7 +274,7 @@ class Paper:
         """Write the recipients at left and the one signer at right."""
         gap = self.document.add_paragraph()
         gap.paragraph_format.keep_with_next = True
-        left, right = self._halves(8, 8)
+        left, right = self._add_borderless_row(8, 8)
         _write(left.paragraphs[0], title, SMALL, bold=True, italic=True)
         for recipient in lines:
             _write(left.add_paragraph(), recipient, TINY)
@@ -314,14 +316,14 @@ class Paper:
             line = footer.add_paragraph() if footer.paragraphs[0].text else footer.paragraphs[0]
             _write(line, text, FOOT, align=CENTRE)
 
-    def content(self) -> bytes:
+    def to_bytes(self) -> bytes:
         """Return the bytes of the file."""
         written = BytesIO()
         self.document.save(written)
         with ZipFile(written) as saved:  # without the time of saving: same words, same bytes
             return pack_zip(((name, saved.read(name)) for name in saved.namelist()), ZIP_DEFLATED)
 
-    def _halves(self, *widths: float, within: _Cell | None = None) -> tuple[_Cell, ...]:
+    def _add_borderless_row(self, *widths: float, within: _Cell | None = None) -> tuple[_Cell, ...]:
         """Add a row of cells without borders."""
         table = (within or self.document).add_table(rows=1, cols=len(widths))
         _set_widths(table, widths)

@@ -46,23 +46,25 @@ class Official:
     optional_blanks: int = 0
     """How many of its dotted places the paper is ready without, since only a pen can fill them."""
 
-    def head(self, data: Data) -> None:
+    def add_letterhead(self, data: Data) -> None:
         """Add the letterhead: issuer and number at left; state, motto, place and date at right."""
         self._add("head", data=convert_to_json_value(data))
 
-    def compact(self) -> None:
+    def set_compact(self) -> None:
         """Set what follows tightly, so that a short paper fits one page; a PDF is set so anyway."""
         self._add("compact")
 
-    def title(self, kind: str, subject: str) -> None:
+    def add_title(self, kind: str, subject: str) -> None:
         """Add the title: the kind of paper, and its subject."""
         self._add("title", kind=kind, subject=subject)
 
-    def heading(self, text: str) -> None:
+    def add_heading(self, text: str) -> None:
         """Add the heading of a part."""
         self._add("heading", text=text)
 
-    def point(self, text: str, value: str = "", *, bold: bool = True, sticky: bool = False) -> None:
+    def add_point(
+        self, text: str, value: str = "", *, bold: bool = True, sticky: bool = False
+    ) -> None:
         """Add a numbered point with its value; `sticky` keeps it with what follows."""
         self._add("point", text=text, value=value, bold=bold, sticky=sticky)
 
@@ -72,17 +74,17 @@ class Official:
             self.blocks[-1][1]["sticky"] = True
         self._add("say", text=text, before_signing=before_signing, italic=italic)
 
-    def basis(self, texts: Sequence[str], t: Translator) -> None:
+    def add_basis(self, texts: Sequence[str], t: Translator) -> None:
         """Add the legal texts that the paper is based on (*căn cứ*)."""
         for number, text in enumerate(texts, start=1):
             end = ";" if number < len(texts) else "."
             self.say(to_paper_text(t("Pursuant to %(text)s", text=text)) + end, italic=True)
 
-    def blank(self, lines: int) -> None:
+    def add_blank_lines(self, lines: int) -> None:
         """Add dotted lines to be filled in by hand."""
         self._add("blank", lines=lines)
 
-    def table(
+    def add_table(
         self, columns: Sequence[Column], rows: Sequence[Sequence[str]], *, may_break: bool = False
     ) -> None:
         """Add a table with borders; a few rows stay on one page unless it `may_break`."""
@@ -90,15 +92,15 @@ class Official:
         titled = [replace(column, title=to_paper_text(column.title)) for column in columns]
         self._add("table", columns=titled, rows=cells, may_break=may_break)
 
-    def picture(self, sha256: str) -> None:
+    def add_picture(self, sha256: str) -> None:
         """Add a picture of the file store."""
         self._add("picture", sha256=sha256)
 
-    def signatures(self, signers: Sequence[Mapping[str, Any]]) -> None:
+    def add_signatures(self, signers: Sequence[Mapping[str, Any]]) -> None:
         """Add the signers, two side by side, all on one page."""
         self._add("signatures", signers=[dict(signer) for signer in signers])
 
-    def joint_signatures(
+    def add_joint_signatures(
         self, parties: Sequence[tuple[str, str]], signers: Sequence[Mapping[str, Any]]
     ) -> None:
         """Add blocks to sign and seal, two abreast, and up to two signers below, all on one page.
@@ -112,29 +114,29 @@ class Official:
             height=PARTY_HEIGHT,
         )
 
-    def recipients(self, title: str, lines: Sequence[str]) -> None:
+    def add_recipients(self, title: str, lines: Sequence[str]) -> None:
         """Add the list of recipients (*nơi nhận*)."""
         self._add("recipients", title=title, lines=list(lines))
 
-    def closing(self, title: str, lines: Sequence[str], signer: Mapping[str, Any]) -> None:
+    def add_closing(self, title: str, lines: Sequence[str], signer: Mapping[str, Any]) -> None:
         """Add the recipients at left and the one signer at right."""
         self._add("closing", title=title, lines=list(lines), signer=dict(signer))
 
-    def centred(self, text: str) -> None:
+    def add_centred_line(self, text: str) -> None:
         """Add a centred line, such as *Kính gửi*."""
         self._add("centred", text=text)
 
-    def annex(self, title: str, subject: str) -> None:
+    def begin_annex(self, title: str, subject: str) -> None:
         """Begin an annex (*phụ lục*) on a new page; its pages are counted on their own."""
         self._add("annex", title=title, subject=subject)
 
-    def facts(self, facts: Sequence[tuple[str, str]]) -> None:
+    def add_facts(self, facts: Sequence[tuple[str, str]]) -> None:
         """Add numbered points of a label and a value; one without a value is left out."""
         known = [(label, value) for label, value in facts if value]
         for number, (label, value) in enumerate(known, start=1):
-            self.point(f"{number}. {to_paper_text(label)}:", f"{value.removesuffix('.')}.")
+            self.add_point(f"{number}. {to_paper_text(label)}:", f"{value.removesuffix('.')}.")
 
-    def foot(self, text: str) -> None:
+    def add_footer(self, text: str) -> None:
         """Add a line in small letters at the foot of every page."""
         self._add("foot", text=text)
 
@@ -152,9 +154,9 @@ def add_audit_annex(
     """Append what serves checking, not signing: (heading, notes). Empty parts are left out."""
     filled = [(heading, notes) for heading, notes in parts if notes]
     if filled:
-        paper.annex(t("Annex"), t("INFORMATION FOR CHECKING"))
+        paper.begin_annex(t("Annex"), t("INFORMATION FOR CHECKING"))
     for number, (heading, notes) in enumerate(filled, start=1):
-        paper.heading(f"{number}. {to_paper_text(heading)}")
+        paper.add_heading(f"{number}. {to_paper_text(heading)}")
         for note in notes:
             paper.say(f"- {note}" if len(notes) > 1 else note)
 
@@ -239,7 +241,7 @@ def _write_docx(data: Mapping[str, Any]) -> bytes:
         getattr(written, given.pop("block"))(**given)
     if "footnote" in data:
         written.foot(data["footnote"])
-    return written.content()
+    return written.to_bytes()
 
 
 def _convert_columns(given: Mapping[str, Any]) -> dict[str, Any]:

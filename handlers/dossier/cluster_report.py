@@ -70,8 +70,8 @@ def build_cluster_report_paper(
     subject = format_report_subject(cluster_report.half, t)
     params = {"cluster": report.cluster_name, "subject": subject[:1].lower() + subject[1:]}
     paper = Official(subject, head.issuer)
-    paper.head(format_letterhead(head, t))
-    paper.title(t("REPORT"), subject)
+    paper.add_letterhead(format_letterhead(head, t))
+    paper.add_title(t("REPORT"), subject)
     paper.say(t("%(cluster)s reports on its %(subject)s as follows:", **params))
 
     def bind(write: Callable[..., None], *more: object) -> Callable[[Official], None]:
@@ -102,7 +102,7 @@ def build_cluster_report_paper(
         paper.say(t("This report replaces the one %(cited)s.", cited=replaced))
     closing = t("This is the report of %(cluster)s on its %(subject)s./.", **params)
     paper.say(closing, before_signing=True)
-    paper.closing(t("Recipients:"), list_recipients(head, t), list_signers(head, t)[1])
+    paper.add_closing(t("Recipients:"), list_recipients(head, t), list_signers(head, t)[1])
     return paper
 
 
@@ -116,9 +116,9 @@ def _add_sections(paper: Official, sections: Sequence[Section], *, is_main: bool
             continue
         number += 1
         if is_main:
-            paper.heading(f"{format_roman(number)}. {to_paper_text(title)}")
+            paper.add_heading(f"{format_roman(number)}. {to_paper_text(title)}")
         else:
-            paper.point(f"{number}. {to_paper_text(title)}")
+            paper.add_point(f"{number}. {to_paper_text(title)}")
         paper.blocks += text.blocks
 
 
@@ -135,7 +135,7 @@ def _quote_unit_reports(paper: Official, report: ClusterReport, part: str) -> No
         if unit.handed_in_at and (text := getattr(unit.words, part)):
             quotes.setdefault(fold_text(text), (text, []))[1].append(unit.unit_name)
     for text, names in quotes.values():
-        paper.point(f"- {join_unit_names_for_report(names)}:", _end_sentence(text), bold=False)
+        paper.add_point(f"- {join_unit_names_for_report(names)}:", _end_sentence(text), bold=False)
 
 
 def _write_own_part(paper: Official, own: OwnParts | None, detail: PaperDetail) -> None:
@@ -146,7 +146,7 @@ def _write_own_part(paper: Official, own: OwnParts | None, detail: PaperDetail) 
     for paragraph in paragraphs:
         paper.say(paragraph if paragraph[-1] in ".!?…:;" else f"{paragraph}.")
     if not paragraphs and detail is not PaperDetail.ACHIEVEMENTS:  # the data have results, too
-        paper.blank(_BLANK_LINES)
+        paper.add_blank_lines(_BLANK_LINES)
 
 
 def _list_contents(paper: Official, contents: Sequence[AgreementItem]) -> None:
@@ -247,7 +247,7 @@ def _write_tasks(paper: Official, report: ClusterReport, t: Translator) -> None:
             Column(t("Plan"), 3.2, centred=True),
             Column(t("Units that reached it, of those that reported"), 3.8, centred=True),
         ]
-        paper.table(columns, rows)
+        paper.add_table(columns, rows)
     annexes = number_annexes(report)
     units = [x for x in report.units if x.handed_in_at and not x.empty]
     if units:
@@ -263,7 +263,7 @@ def _write_tasks(paper: Official, report: ClusterReport, t: Translator) -> None:
             sentences.append(
                 to_paper_text(t("Its report is enclosed as Annex %(number)s.", number=annex))
             )
-        paper.point(f"- {unit.unit_name}:", " ".join(sentences), bold=False)
+        paper.add_point(f"- {unit.unit_name}:", " ".join(sentences), bold=False)
 
 
 def number_annexes(report: ClusterReport) -> dict[int, int]:

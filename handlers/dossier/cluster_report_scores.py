@@ -64,7 +64,7 @@ def write_scores_by_criteria_part(paper: Official, table: ScoreTable, t: Transla
             paper.say(basis)
         for part in sections:
             name = to_sentence_case(t.pick(part.name_vi, part.name_en).rstrip(".:"))
-            paper.point(f"- {name}:", _describe_part(part, results[part.code], t), bold=False)
+            paper.add_point(f"- {name}:", _describe_part(part, results[part.code], t), bold=False)
     if criteria.bonus and (given := [x for x in results[criteria.bonus.code] if x[1]]):
         names, best = _name_best(given)
         sentence = t(
@@ -111,7 +111,7 @@ def write_movement_scores(paper: Official, table: ScoreTable, t: Translator) -> 
         lead = t("Of the units with points by criterion, those on movements stand as follows:")
     paper.say(lead)
     for item, results in items:
-        paper.point(f"- {_name_item(item, t)}:", _describe_part(item, results, t), bold=False)
+        paper.add_point(f"- {_name_item(item, t)}:", _describe_part(item, results, t), bold=False)
 
 
 def describe_weakest_criteria(table: ScoreTable, t: Translator) -> str:
@@ -205,7 +205,7 @@ def write_ranking(
         None, [source, _describe_leaders(table, t), *score_table_words.list_departures(table, t)]
     ):
         paper.say(remark)
-    paper.table(*_tabulate(table, before, mid_year, t))
+    paper.add_table(*_tabulate(table, before, mid_year, t))
     if unscored := [row.name for row in table.rows if row.final is None]:
         paper.say(
             t(

@@ -34,7 +34,7 @@ from models.year.queries.half_years import find_dossier_sent_day
 
 def _read_dossier(turn: Turn, cluster_id: int, year: int) -> DossierState:
     access.get_seat(turn.me, cluster_id)
-    if abs(year - turn.this_year(cluster_id)) > 1 and not find_dossier_sent_day(
+    if abs(year - turn.get_current_year(cluster_id)) > 1 and not find_dossier_sent_day(
         turn.session, cluster_id, year
     ):
         raise UnknownButton

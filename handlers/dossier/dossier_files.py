@@ -109,7 +109,7 @@ class DossierSnapshot:
     drafts: dict[PaperKind, Sequence[File]] = field(default_factory=dict, init=False, compare=False)
     """The costly papers that have been drafted from it. They are in the cluster's language."""
 
-    def head(self, code: str = "") -> Letterhead:
+    def make_letterhead(self, code: str = "") -> Letterhead:
         """Return the letterhead for a paper of that type, with the number that the head gave."""
         number = self.details.values[_NUMBERS[code]] if code in _NUMBERS else ""
         return build_letterhead(self.issuer, self.dated, code, number)
@@ -123,7 +123,7 @@ class DossierSnapshot:
     def find_replaced_number(self, code: str) -> str:
         """Return the whole number of the sent paper of that type; nothing if it had none."""
         number = self.details.sent_numbers.get(_NUMBERS[code], "")
-        return complete_number(number, self.head(code).sign)
+        return complete_number(number, self.make_letterhead(code).sign)
 
     @property
     def fingerprint(self) -> str:
@@ -385,7 +385,7 @@ def draft_all_dossier_papers(turn: Turn, snapshot: DossierSnapshot) -> tuple[Fil
         contents.append((to_plain_text(name_paper(paper.kind, t)), "\n".join(names)))
     corrects = dossier.editions[-1] if dossier.editions else None
     contents_paper = dossier_papers.build_contents_paper(
-        contents, dossier.year, snapshot.head(), t, corrects
+        contents, dossier.year, snapshot.make_letterhead(), t, corrects
     )
     return make_deferred_paper_file("00_muc-luc.docx", contents_paper, t, turn.now), *parts
 
@@ -422,7 +422,11 @@ def _draft_costly_paper(
         return [_draft_cluster_report(turn, snapshot)]
     then = replace(turn, now=snapshot.at)
     if paper.kind is PaperKind.SCORES:
-        return [make_table_file(then, snapshot.table, snapshot.head())] if snapshot.table else ()
+        return (
+            [make_table_file(then, snapshot.table, snapshot.make_letterhead())]
+            if snapshot.table
+            else ()
+        )
     minutes, *earlier = (_draft_minutes(then, snapshot, ref) for ref in paper.refs)
     # Both meetings may be on one day, which is all that their names differ by.
     named = (replace(x, name=x.name.replace(".docx", "_tru-bi.docx")) for x in earlier)
@@ -438,7 +442,7 @@ def _draft_minutes(turn: Turn, snapshot: DossierSnapshot, meeting_id: int) -> Fi
 def _draft_cluster_report(turn: Turn, snapshot: DossierSnapshot) -> File:
     number = snapshot.find_replaced_number(report_names.CODE)
     own = OwnParts(snapshot.details.values, snapshot.replaces, number)
-    head = snapshot.head(report_names.CODE)
+    head = snapshot.make_letterhead(report_names.CODE)
     # The versions that stored no dossier did not ask the head for any part of the report.
     return draft_report(
         turn, snapshot.report, head, snapshot.table, None if snapshot.dossier.as_sent else own
@@ -451,7 +455,7 @@ def _draft_proposals(turn: Turn, snapshot: DossierSnapshot, kind: PaperKind) -> 
     proposals = snapshot.report.proposals
     t = turn.t
     if kind is PaperKind.PROPOSALS:
-        head = snapshot.head(dossier_papers.CODE)  # it cites the submission's number
+        head = snapshot.make_letterhead(dossier_papers.CODE)  # it cites the submission's number
         paper = dossier_papers.build_proposals_paper(
             proposals, snapshot.report.honours, snapshot.table, dossier.year, head, t
         )
@@ -462,7 +466,7 @@ def _draft_proposals(turn: Turn, snapshot: DossierSnapshot, kind: PaperKind) -> 
             _list_basis(turn, snapshot),
             [to_plain_text(name_paper(other, t)).lower() for other in others],
             dossier.year,
-            snapshot.head(dossier_papers.CODE),
+            snapshot.make_letterhead(dossier_papers.CODE),
             t,
             replaces=snapshot.replaces,
             replaced_number=snapshot.find_replaced_number(dossier_papers.CODE),

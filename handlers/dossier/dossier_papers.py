@@ -48,11 +48,11 @@ def build_submission_paper(
     """Write the submission: its grounds, who is proposed for what, and the enclosures."""
     subject = to_paper_text(t("On proposals for honours in %(year)s", year=year))
     paper = Official(subject, head.issuer)
-    paper.head(format_letterhead(head, t))
-    paper.compact()
-    paper.title(t("SUBMISSION"), subject)
-    paper.centred(t("To: %(unit)s", unit=head.parent or BLANK * 4))
-    paper.basis(basis, t)
+    paper.add_letterhead(format_letterhead(head, t))
+    paper.set_compact()
+    paper.add_title(t("SUBMISSION"), subject)
+    paper.add_centred_line(t("To: %(unit)s", unit=head.parent or BLANK * 4))
+    paper.add_basis(basis, t)
     paper.say(_state_grounds(proposals, year, head.issuer, t))
     for line in format_proposal_lines(proposals, t):
         paper.say(line)
@@ -67,7 +67,7 @@ def build_submission_paper(
     closing = t("%(cluster)s respectfully submits this for consideration./.", cluster=head.issuer)
     paper.say(closing, before_signing=True)
     copies = [to_paper_text(t("- As above;")), *list_recipients(replace(head, parent=""), t)]
-    paper.closing(t("Recipients:"), copies, list_signers(head, t)[1])
+    paper.add_closing(t("Recipients:"), copies, list_signers(head, t)[1])
     return paper
 
 
@@ -106,9 +106,9 @@ def build_proposals_paper(
     ranks |= {row.unit_id: row.rank for row in table.rows} if table else {}
     by_rank = sorted(proposals, key=lambda proposal: ranks[proposal.unit_id] or math.inf)
     paper = Official(subject, head.issuer)
-    paper.title(t("LIST"), subject)
+    paper.add_title(t("LIST"), subject)
     enclosed = t("(Enclosed with Submission No. %(number)s)", number=format_paper_number(head))
-    paper.centred(enclosed)
+    paper.add_centred_line(enclosed)
     columns = [
         Column(t("No."), 1.3, centred=True),
         Column(t("Unit"), 4.5),
@@ -128,7 +128,7 @@ def build_proposals_paper(
         ]
         for number, proposal in enumerate(by_rank, start=1)
     ]
-    paper.table(columns, rows)
+    paper.add_table(columns, rows)
     for note in score_table_words.explain_run_offs(table, t) if table else ():
         paper.say(note)
     for departure in score_table_words.list_departures(table, t) if table else ():
@@ -137,7 +137,7 @@ def build_proposals_paper(
         paper.say(left)
     total = t.n("The list has %(count)s proposal.", "The list has %(count)s proposals.", len(rows))
     paper.say(total, before_signing=True)
-    paper.signatures(list_signers(head, t))
+    paper.add_signatures(list_signers(head, t))
     return paper
 
 
@@ -174,15 +174,15 @@ def build_contents_paper(
     """Write the table of contents from (name, file) pairs. A missing paper has no file."""
     subject = to_paper_text(t("Dossier of proposals for honours %(year)s", year=year))
     paper = Official(subject, head.issuer)
-    paper.title(t("CONTENTS"), subject)
-    paper.centred(head.issuer)
+    paper.add_title(t("CONTENTS"), subject)
+    paper.add_centred_line(head.issuer)
     if corrects:
-        paper.centred(describe_correction(corrects, t))
+        paper.add_centred_line(describe_correction(corrects, t))
     columns = [
         Column(t("No."), 1.4, centred=True),
         Column(t("Paper"), 7),
         Column(t("File"), 7.6),
     ]
     rows = [[str(n), name, file or BLANK] for n, (name, file) in enumerate(papers, start=1)]
-    paper.table(columns, rows)
+    paper.add_table(columns, rows)
     return paper

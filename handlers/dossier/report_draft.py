@@ -41,7 +41,7 @@ _NUMBERS = {
 def load_half_year_review(turn: Turn, cluster_id: int, year: int, code: str) -> HalfYear:
     """Return the review that a button names, for the head of its year."""
     access.require_right(turn.me.grant_review_chair_rights(year, code), cluster_id, Right.RUN, year)
-    is_known = abs(year - turn.this_year(cluster_id)) <= 1 or list_sent_dossiers(
+    is_known = abs(year - turn.get_current_year(cluster_id)) <= 1 or list_sent_dossiers(
         turn.session, cluster_id, [year]
     )
     if code not in _NUMBERS or not is_known:

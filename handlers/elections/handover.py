@@ -78,7 +78,7 @@ def _offer_next_year(turn: Turn, cluster_id: int, year: int, head_id: int) -> Bu
     is_head = holds_right(turn.me, cluster_id, Right.RUN) and speaks_for(
         turn.me, cluster_id, head_id
     )
-    if not is_head or year + 1 < turn.this_year(cluster_id):
+    if not is_head or year + 1 < turn.get_current_year(cluster_id):
         return None
     label = turn.t("Calendar for %(year)s", year=year + 1)
     return button(label, "calendar.show", cluster_id, year + 1, style="primary")
@@ -91,7 +91,7 @@ def confirm_successor(turn: Turn, cluster_id: int, year: int, unit_id: int) -> S
     outlook = _load_outlook(turn, cluster_id, year)
     if not outlook.takes_successor or unit_id not in outlook.units:
         return show_handover(turn, cluster_id, year)
-    days = compute_usual_term(year, turn.today, turn.year_kind(cluster_id))
+    days = compute_usual_term(year, turn.today, turn.get_year_kind(cluster_id))
     deputy_id = find_staying_deputy(turn.session, cluster_id, unit_id, days, turn.today)
     deputy = outlook.units.get(deputy_id, "") if deputy_id else ""
     head = (unit_id, outlook.units[unit_id])
@@ -182,7 +182,7 @@ def invite_successor(turn: Turn, handover_id: int) -> Screen:
     state = _load_state(turn, handover_id)
     people = list_representatives(session, state.cluster_id, turn.today, unit_id=state.incoming_id)
     person = next(speaker for speaker in people if speaker.mandate_id == mandate_id)
-    links = find_ways_in(turn).links(code)
+    links = find_ways_in(turn).make_links(code)
     message = format_invitation(person, state.incoming, code, links, turn.now + VALID_FOR, t)
     return add_invitation(_show_list(turn, handover_id), message, t)
 

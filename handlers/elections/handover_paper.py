@@ -31,8 +31,8 @@ def draft_handover_minutes(state: HandoverMinutes, t: Translator) -> Official:
         t("Handover of the duties of %(office)s, %(year)s", year=state.year, **params)
     )
     paper = Official(subject, head.issuer)
-    paper.head(format_letterhead(head, t))
-    paper.title(t("MINUTES"), subject)
+    paper.add_letterhead(format_letterhead(head, t))
+    paper.add_title(t("MINUTES"), subject)
     opening = t(
         "On %(day)s the two parties confirmed the handover of the duties of %(office)s of "
         "%(cluster)s, as follows:",
@@ -40,8 +40,8 @@ def draft_handover_minutes(state: HandoverMinutes, t: Translator) -> Official:
         **params,
     )
     paper.say(opening)
-    paper.heading(t("I. THE PARTIES"))
-    paper.facts(
+    paper.add_heading(t("I. THE PARTIES"))
+    paper.add_facts(
         [
             (t("Handing over"), describe_member(state.giver, t)),
             (
@@ -50,7 +50,7 @@ def draft_handover_minutes(state: HandoverMinutes, t: Translator) -> Official:
             ),
         ]
     )
-    paper.heading(t("II. WHAT IS HANDED OVER"))
+    paper.add_heading(t("II. WHAT IS HANDED OVER"))
     columns = [
         Column(t("No."), 1.3, centred=True),
         Column(t("Content"), 9.7),
@@ -62,13 +62,13 @@ def draft_handover_minutes(state: HandoverMinutes, t: Translator) -> Official:
     ]
     for _ in range(EMPTY_ROWS):
         rows.append([str(len(rows) + 1), "", ""])
-    paper.table(columns, rows, may_break=True)
+    paper.add_table(columns, rows, may_break=True)
     closing = t(
         "Both parties have checked and confirmed the above. These minutes are made in two copies, "
         "one for each party./."
     )
     paper.say(closing, before_signing=True)
-    paper.signatures(
+    paper.add_signatures(
         [
             make_signer(t("THE PARTY HANDING OVER"), state.giver),
             make_signer(t("THE PARTY TAKING OVER"), state.taker),

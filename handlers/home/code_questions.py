@@ -117,7 +117,7 @@ def recall_confirmation(turn: Turn) -> Screen | None:
         if state is None:
             raise InvitationOver
         return _recall_question(turn, state)
-    if code_hash := turn.kept_text("way"):
+    if code_hash := turn.get_kept_text("way"):
         offer = logins.recall_offer(turn.session, turn.chat_id, code_hash, turn.now, turn.today)
         return confirm_login(turn, offer) if offer else None
     return None

@@ -38,7 +38,7 @@ def take_answer(turn: Turn) -> Screen:
     draft = load_draft(turn.session, turn.chat_id, turn.today)
     if draft is None or start_codes.holds_start_code(turn.session, turn.text):
         return take_code(turn)
-    field = FIRST_CLUSTER.missing(draft)
+    field = FIRST_CLUSTER.find_missing_field(draft)
     if field is None:
         return show_home(turn).with_notice(turn.t("Nothing has been done yet."))
 
@@ -51,7 +51,7 @@ def take_answer(turn: Turn) -> Screen:
     answer = find_choice(turn.text, choices) if choices else turn.text
     if answer is None:
         return _take_more_units(turn, draft, asks_for_unit=field.name in ("head", "deputy"))
-    return _save_draft(turn, FIRST_CLUSTER.answered(draft, field.name, answer, turn.now))
+    return _save_draft(turn, FIRST_CLUSTER.apply_answer(draft, field.name, answer, turn.now))
 
 
 def _take_more_units(turn: Turn, draft: ClusterDraft, *, asks_for_unit: bool) -> Screen:
@@ -87,13 +87,13 @@ def choose_answer(turn: Turn, name: str, place: int) -> Screen:
     answers = list(map_choices(name, draft, turn.today, turn.t))
     if not 0 <= place < len(answers):
         raise UnknownButton
-    return _save_draft(turn, FIRST_CLUSTER.answered(draft, name, answers[place], turn.now))
+    return _save_draft(turn, FIRST_CLUSTER.apply_answer(draft, name, answers[place], turn.now))
 
 
 @on.act("start.change", light=True)
 def ask_again(turn: Turn, name: str) -> Screen:
     """Drop an answer, so that its question comes again."""
-    field = FIRST_CLUSTER.field(name)
+    field = FIRST_CLUSTER.get_field(name)
     return _save_draft(turn, replace(_require_draft(turn), **{field.name: ""}))
 
 
@@ -103,7 +103,7 @@ def create_first_cluster(turn: Turn) -> Screen:
     if turn.is_seated:
         return show_home(turn)  # pressed twice
     draft = _require_draft(turn)
-    if FIRST_CLUSTER.missing(draft):
+    if FIRST_CLUSTER.find_missing_field(draft):
         return show_home(turn)
 
     new = describe_new_cluster(draft, turn.today)

@@ -21,7 +21,7 @@ from models.people.tables import Office
 
 def render_draft(draft: ClusterDraft, today: date, t: Translator, *, by_zalo: bool) -> Screen:
     """Ask the next question, or else read the answers back. That is her home screen for now."""
-    field = FIRST_CLUSTER.missing(draft)
+    field = FIRST_CLUSTER.find_missing_field(draft)
     if field is None:
         return _render_read_back(draft, today, t)
     if field.name == "name":

@@ -86,7 +86,7 @@ def take_typed_decision(turn: Turn, proposal_id: int) -> Screen:
 @on.show("honours.deciding", holds=describe_kept_text("decision"))
 def confirm_decision(turn: Turn, proposal_id: int) -> Screen:
     """Read back the decision that the screen keeps, or ask for one."""
-    text = turn.kept_text("decision")
+    text = turn.get_kept_text("decision")
     return (
         _read_back_decision(turn, proposal_id, text)
         if text
@@ -97,7 +97,7 @@ def confirm_decision(turn: Turn, proposal_id: int) -> Screen:
 @on.act("honours.award")
 def record_award(turn: Turn, proposal_id: int) -> Screen:
     """Record that the honour was awarded by the decision on screen."""
-    text = turn.kept_text("decision")
+    text = turn.get_kept_text("decision")
     if not text:  # a second press: the first one has recorded it
         return show_proposal(turn, proposal_id)
     act.record_award(turn.session, turn.me, proposal_id, parse_decision(text, turn.today), turn.now)
@@ -131,7 +131,7 @@ def ask_rejection_reason(turn: Turn, proposal_id: int) -> Screen:
 @on.show("honours.back", holds=describe_kept_text("why"))
 def ask_withdrawal_reason(turn: Turn, proposal_id: int) -> Screen:
     """Ask why the proposal is withdrawn, or show the reason that the screen keeps."""
-    reason = turn.kept_text("why") if turn.kept.get("withdraw") == proposal_id else ""
+    reason = turn.get_kept_text("why") if turn.kept.get("withdraw") == proposal_id else ""
     if reason:
         return _preview_withdrawal(turn, proposal_id, reason)
     return view.ask_withdrawal_reason(_load_proposal(turn, proposal_id, Right.RUN), turn.t)
@@ -168,7 +168,7 @@ def withdraw_proposal(turn: Turn, proposal_id: int) -> Screen:
     """Withdraw the proposal with the reason on screen, or ask for the consent that this needs."""
     if turn.kept.get("withdraw") != proposal_id:  # a second press
         return show_proposal(turn, proposal_id)
-    withdraw_honour(turn.session, turn.me, proposal_id, turn.kept_text("why"), turn.now)
+    withdraw_honour(turn.session, turn.me, proposal_id, turn.get_kept_text("why"), turn.now)
     notice = turn.t("✅ Recorded. The unit is being told.")
     return show_proposal(turn, proposal_id).with_notice(notice)
 

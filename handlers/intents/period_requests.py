@@ -69,7 +69,7 @@ def _read_named_period(facts: Facts, sentence: Sentence) -> tuple[int, str] | No
     turn = facts.turn
     if code == PeriodCode.YEAR_END:
         year = year or find_closing_year(turn.session, facts.cluster, turn.today)
-    return year or turn.this_year(facts.cluster), code
+    return year or turn.get_current_year(facts.cluster), code
 
 
 def link_named_period(

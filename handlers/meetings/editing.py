@@ -180,7 +180,7 @@ def save_form(turn: Turn, meeting_id: int) -> Screen:
     _, state = load_editable_meeting(turn, meeting_id)
     before = replace(state, **view.read_pending_changes(meeting_id, turn.kept))
     optional = MAY_BE_EMPTY if state.is_draft else ()
-    draft, errors = MEETING.filled(before, turn.filled, turn.now, optional)
+    draft, errors = MEETING.apply_fields(before, turn.filled, turn.now, optional)
     changes = {
         part: getattr(draft, part)
         for part in MeetingField
@@ -207,7 +207,7 @@ def save_field(turn: Turn, meeting_id: int, part: MeetingField) -> Screen:
     _, state = load_editable_meeting(turn, meeting_id)
     changes = view.read_pending_changes(meeting_id, turn.kept)
     draft = replace(state, **changes)
-    changes[part] = MEETING.field(part).read(turn.text, draft, turn.now)
+    changes[part] = MEETING.get_field(part).read(turn.text, draft, turn.now)
     if not state.is_draft:
         return _preview_changes(turn, meeting_id, changes)
     return _save_changes(turn, state, changes)

@@ -99,7 +99,7 @@ def ask_field(
 ) -> Screen:
     """Ask for one field, showing its current value."""
     meeting_id = state.meeting_id
-    field = MEETING.field(part)
+    field = MEETING.get_field(part)
     current_value = changes.get(part, getattr(state, part))
     layout = Layout(
         t(field.label),
@@ -172,7 +172,7 @@ def _make_offer_rows(
 def _list_changes(state: MeetingState, changes: Changes, t: Translator) -> tuple[Entry, ...]:
     entries = []
     for part in sorted(changes, key=_ORDER.index):
-        label = t(MEETING.field(part).label)
+        label = t(MEETING.get_field(part).label)
         new = format_meeting_field(changes[part], t)
         old = t("Previously: %(when)s", when=format_meeting_field(getattr(state, part), t))
         entry = (

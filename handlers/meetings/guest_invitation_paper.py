@@ -16,9 +16,9 @@ CODE = "GM"
 def build_guest_invitation(state: MeetingState, head: Letterhead, t: Translator) -> bytes:
     """Build the Word invitation that the head signs. Other guests are written in by hand."""
     paper = Official(to_paper_text(t("Invitation")), head.issuer)
-    paper.head(format_letterhead(head, t))
-    paper.title(t("INVITATION"), state.title)
-    paper.centred(t("To: %(unit)s", unit=head.parent or BLANK * 4))
+    paper.add_letterhead(format_letterhead(head, t))
+    paper.add_title(t("INVITATION"), state.title)
+    paper.add_centred_line(t("To: %(unit)s", unit=head.parent or BLANK * 4))
     paper.say(
         t(
             "%(cluster)s respectfully invites a representative to attend: %(title)s.",
@@ -31,13 +31,13 @@ def build_guest_invitation(state: MeetingState, head: Letterhead, t: Translator)
         (t("Place:"), state.place or BLANK * 4),
         (t("Programme:"), "" if state.programme else BLANK * 4),
     ):
-        paper.point(name, to_paper_text(value))
+        paper.add_point(name, to_paper_text(value))
     for line in state.programme.splitlines():
         paper.say(line)
     courtesy = t("The presence of the guests is the cluster's honour./.")
     paper.say(courtesy, before_signing=True)
     recipients = [t("- As above;"), t("- Kept: registry.")]
-    paper.closing(
+    paper.add_closing(
         t("Recipients:"),
         [to_paper_text(recipient) for recipient in recipients],
         list_signers(head, t)[1],

@@ -211,9 +211,9 @@ def read_substitute_form(
     texts = dict(turn.filled)
     if not texts.get("title"):  # it may follow the name, after a comma
         texts["name"], _, texts["title"] = map(str.strip, texts.get("name", "").partition(","))
-    draft, errors = ANSWER.filled(AnswerDraft(), texts, turn.now)
+    draft, errors = ANSWER.apply_fields(AnswerDraft(), texts, turn.now)
     if errors or not draft.name:
-        missing = None if draft.name else ANSWER.field("name")
+        missing = None if draft.name else ANSWER.get_field("name")
         form = ask_substitute(turn, meeting_id, unit_id=unit_id)
         return add_missing_notice(add_form_faults(form, texts, errors, turn.t), missing, turn.t)
     state, own = _load_answerable(turn, meeting_id, unit_id)
@@ -241,12 +241,12 @@ def read_substitute_name(
 ) -> Screen:
     """Read the typed name, and ask for the title unless it follows (“Lê An, Phó Giám đốc”)."""
     name, title = split_name_and_title(turn.text)
-    draft = ANSWER.answered(AnswerDraft(), "name", name, turn.now)
+    draft = ANSWER.apply_answer(AnswerDraft(), "name", name, turn.now)
     state, own = _load_answerable(turn, meeting_id, unit_id)
     if not title:
         return view.ask_field(state, own, "title", draft, turn.t)
     return view.confirm_invitation_answer(
-        state, own, ANSWER.answered(draft, "title", title, turn.now), turn.t
+        state, own, ANSWER.apply_answer(draft, "title", title, turn.now), turn.t
     )
 
 
@@ -264,7 +264,7 @@ def read_substitute_title(
     turn: Turn, meeting_id: int, _version: int = 0, unit_id: int | None = None
 ) -> Screen:
     """Read the substitute's typed title, and ask for confirmation."""
-    draft = ANSWER.answered(_read_draft(turn, meeting_id), "title", turn.text, turn.now)
+    draft = ANSWER.apply_answer(_read_draft(turn, meeting_id), "title", turn.text, turn.now)
     state, own = _load_answerable(turn, meeting_id, unit_id)
     return view.confirm_invitation_answer(state, own, draft, turn.t)
 
@@ -300,7 +300,7 @@ def preview_absence_excuse(
     turn: Turn, meeting_id: int, _version: int = 0, unit_id: int | None = None
 ) -> Screen:
     """Read the typed excuse, and ask for confirmation."""
-    draft = ANSWER.answered(AnswerDraft(), "why", turn.text, turn.now)
+    draft = ANSWER.apply_answer(AnswerDraft(), "why", turn.text, turn.now)
     state, own = _load_answerable(turn, meeting_id, unit_id)
     return view.confirm_invitation_answer(state, own, draft, turn.t)
 

@@ -187,7 +187,7 @@ def ask_field(
     people: Sequence[Speaker] = (),
 ) -> Screen:
     """Ask for one field of the answer; an optional one can be skipped. `people` become buttons."""
-    field = ANSWER.field(part)
+    field = ANSWER.get_field(part)
     args = _list_invitation_args(state, own)
     named = collect(bool(draft.name) and _make_substitute_entry(draft, t))
     hints = {"name": t("Full name"), "title": t("Position"), "why": t("Reason")}

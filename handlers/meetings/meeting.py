@@ -218,7 +218,7 @@ def read_cancellation_reason(turn: Turn, meeting_id: int) -> Screen:
 @on.show("meeting.cancelling", holds=describe_kept_text("why"))
 def confirm_cancellation(turn: Turn, meeting_id: int) -> Screen:
     """Show the confirmation again, with the reason that the screen stores."""
-    return _confirm_with_reason(turn, meeting_id, clean_reason(turn.kept_text("why")))
+    return _confirm_with_reason(turn, meeting_id, clean_reason(turn.get_kept_text("why")))
 
 
 def _confirm_with_reason(turn: Turn, meeting_id: int, reason_text: str) -> Screen:
@@ -229,7 +229,7 @@ def _confirm_with_reason(turn: Turn, meeting_id: int, reason_text: str) -> Scree
 @on.act("meeting.cancelled")
 def cancel_meeting(turn: Turn, meeting_id: int) -> Screen:
     """Cancel the meeting with the reason on screen. A second press changes nothing."""
-    act.cancel_meeting(turn.session, turn.me, meeting_id, turn.kept_text("why"), turn.now)
+    act.cancel_meeting(turn.session, turn.me, meeting_id, turn.get_kept_text("why"), turn.now)
     notice = turn.t("🚫 The meeting has been cancelled. Everybody invited is being told.")
     return show_meeting(turn, meeting_id).with_notice(notice)
 

@@ -354,7 +354,7 @@ def render_meeting_change_letter(
         body=t(
             "%(cluster)s has changed the %(parts)s of <b>%(title)s</b>.",
             cluster=state.cluster_name,
-            parts=t.joined([t(MEETING.field(part).mention) for part in parts]),
+            parts=t.joined([t(MEETING.get_field(part).mention) for part in parts]),
             title=state.title,
         ),
         entries=collect(

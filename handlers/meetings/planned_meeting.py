@@ -28,7 +28,7 @@ def call_planned_meeting(
 ) -> Markup:
     """Invite the units if the screen keeps a venue, and say so. Nobody is invited twice."""
     session = turn.session
-    venue = turn.kept_text(VENUE)
+    venue = turn.get_kept_text(VENUE)
     if not venue:
         return NO_WORDS
     lock_year(session, cluster_id, conference.year)
@@ -62,7 +62,7 @@ def reschedule_calendar_step(
 
     starts_at = compute_meeting_start(at)
     if step is YearStep.SIGNING and (link := calendar.get_conference(step).link):
-        venue = turn.kept_text(VENUE)
+        venue = turn.get_kept_text(VENUE)
         move_called_meeting(turn.session, turn.me, link.ref, starts_at, venue, turn.now)
         notice = turn.t("✅ The meeting has been changed. The units are being notified.")
     elif step is YearStep.SIGNING:

@@ -34,7 +34,7 @@ def send_delegate_code(turn: Turn, meeting_id: int, unit_id: int) -> Screen:
     people = list_representatives(session, cluster_id, turn.today, unit_id=unit_id)
     delegate = next(person for person in people if person.mandate_id == mandate_id)
     unit_name, _ = map_unit_names(session, [unit_id], turn.today)[unit_id]
-    links = find_ways_in(turn).links(code)
+    links = find_ways_in(turn).make_links(code)
     message = format_invitation(delegate, unit_name, code, links, turn.now + VALID_FOR, t)
     rows = tuple(row for row in screen.rows if get_route_name(row[0].to) != "invited.code")
     notice = t("Forward this code only to %(name)s.", name=delegate.name)

@@ -124,7 +124,7 @@ def preview_pledge(turn: Turn, movement_id: int, unit_id: int) -> Screen:
 @on.show("movement.joining", holds=describe_kept_text("pledge"))
 def redraw_pledge(turn: Turn, movement_id: int, unit_id: int) -> Screen:
     """Show the unconfirmed pledge again, or ask for one."""
-    if pledge := turn.kept_text("pledge"):
+    if pledge := turn.get_kept_text("pledge"):
         return questions_view.confirm_join(
             *_load_to_join(turn, movement_id, unit_id), pledge, turn.t
         )
@@ -134,7 +134,7 @@ def redraw_pledge(turn: Turn, movement_id: int, unit_id: int) -> Screen:
 @on.act("movement.register")
 def register_unit_for_movement(turn: Turn, movement_id: int, unit_id: int) -> Screen:
     """Register the unit with the previewed pledge."""
-    pledge = turn.kept_text("pledge")
+    pledge = turn.get_kept_text("pledge")
     if not pledge:  # a second press
         return show_movement(turn, movement_id)
     act.register_unit(turn.session, turn.me, movement_id, unit_id, pledge, turn.now)
@@ -213,7 +213,7 @@ def preview_end_reason(turn: Turn, movement_id: int) -> Screen:
 @on.show("movement.ending", holds=describe_kept_text("why"))
 def redraw_end_reason(turn: Turn, movement_id: int) -> Screen:
     """Show the unconfirmed reason again, or ask for one."""
-    reason = turn.kept_text("why")
+    reason = turn.get_kept_text("why")
     return _confirm_end(turn, movement_id, reason) if reason else ask_end_reason(turn, movement_id)
 
 
@@ -226,7 +226,7 @@ def _confirm_end(turn: Turn, movement_id: int, reason: str) -> Screen:
 @on.act("movement.ended")
 def end_movement(turn: Turn, movement_id: int) -> Screen:
     """End the movement with the previewed reason."""
-    act.end_movement(turn.session, turn.me, movement_id, turn.kept_text("why"), turn.now)
+    act.end_movement(turn.session, turn.me, movement_id, turn.get_kept_text("why"), turn.now)
     notice = turn.t("⏹ The movement has been ended. Everybody is being told.")
     return show_movement(turn, movement_id).with_notice(notice)
 
@@ -271,7 +271,7 @@ def _load_draft(turn: Turn, cluster_id: int) -> MovementDraft:
     """Return the person's unsent draft, or a new one. Members may draft a proposal."""
     if not list_own_unit_ids(turn.me, cluster_id):
         access.require_right(turn.me, cluster_id, Right.RUN)
-    theme = load_theme(turn.session, cluster_id, turn.this_year(cluster_id))
+    theme = load_theme(turn.session, cluster_id, turn.get_current_year(cluster_id))
     unsent = movement_draft_view.read_draft(turn.kept, cluster_id)
     return unsent or MovementDraft(cluster_id, turn.draft_id, theme)
 
@@ -284,7 +284,7 @@ def open_draft(turn: Turn, cluster_id: int) -> Screen:
 
 def _show_next_step(turn: Turn, draft: MovementDraft) -> Screen:
     """Ask for the first missing field, or preview the complete draft."""
-    if field := MOVEMENT.missing(draft):
+    if field := MOVEMENT.find_missing_field(draft):
         return _ask_for(turn, draft, field)
     name = access.get_seat(turn.me, draft.cluster_id).cluster_name
     if not holds_right(turn.me, draft.cluster_id, Right.RUN):
@@ -297,8 +297,8 @@ def _show_next_step(turn: Turn, draft: MovementDraft) -> Screen:
 def edit_field(turn: Turn, cluster_id: int, field_name: str) -> Screen:
     """Ask for one field of the draft again; required fields come first."""
     draft = _load_draft(turn, cluster_id)
-    field = MOVEMENT.field(field_name)
-    if MOVEMENT.missing(draft) and not field.needed:
+    field = MOVEMENT.get_field(field_name)
+    if MOVEMENT.find_missing_field(draft) and not field.needed:
         return _show_next_step(turn, draft)
     return _ask_for(turn, draft, field)
 
@@ -313,11 +313,13 @@ def _ask_for(turn: Turn, draft: MovementDraft, field: Field[MovementDraft]) -> S
 def save_form(turn: Turn, cluster_id: int) -> Screen:
     """Put the page's form into the draft; show it again if a field is invalid."""
     before = _load_draft(turn, cluster_id)
-    draft, errors = MOVEMENT.filled(before, turn.filled, turn.now, empty=("theme",))
+    draft, errors = MOVEMENT.apply_fields(before, turn.filled, turn.now, empty=("theme",))
     if draft.starts != before.starts:
         draft = _update_default_theme(turn, draft)
     if not errors:
-        return add_missing_notice(_show_next_step(turn, draft), MOVEMENT.missing(draft), turn.t)
+        return add_missing_notice(
+            _show_next_step(turn, draft), MOVEMENT.find_missing_field(draft), turn.t
+        )
     form = movement_draft_view.render_form(draft, next(iter(errors)), turn.today, turn.t)
     return add_form_faults(form, turn.filled, errors, turn.t)
 
@@ -327,7 +329,7 @@ def save_form(turn: Turn, cluster_id: int) -> Screen:
 def save_field(turn: Turn, cluster_id: int, field_name: str, suggestion: str = "") -> Screen:
     """Put a pressed suggestion, or else the typed text, into one field of the draft."""
     draft = _load_draft(turn, cluster_id)
-    draft = MOVEMENT.answered(draft, field_name, suggestion or turn.text, turn.now)
+    draft = MOVEMENT.apply_answer(draft, field_name, suggestion or turn.text, turn.now)
     if field_name == "starts":
         draft = _update_default_theme(turn, draft)
     return _show_next_step(turn, draft)
@@ -337,7 +339,7 @@ def save_field(turn: Turn, cluster_id: int, field_name: str, suggestion: str = "
 def choose_report_days(turn: Turn, cluster_id: int, quarterly: bool) -> Screen:
     """Set quarterly reports or a single one; the dates would not fit into a button."""
     offers = list_suggested_answers(
-        MOVEMENT.field("reports"), _load_draft(turn, cluster_id), turn.today, turn.t
+        MOVEMENT.get_field("reports"), _load_draft(turn, cluster_id), turn.today, turn.t
     )
     return save_field(turn, cluster_id, "reports", offers[0 if quarterly else -1].text)
 
@@ -345,7 +347,7 @@ def choose_report_days(turn: Turn, cluster_id: int, quarterly: bool) -> Screen:
 def _update_default_theme(turn: Turn, draft: MovementDraft) -> MovementDraft:
     """Use the theme of the movement's first year, unless the head has typed another."""
     theme_in = partial(load_theme, turn.session, draft.cluster_id)
-    year_of = turn.year_kind(draft.cluster_id).get_year
+    year_of = turn.get_year_kind(draft.cluster_id).get_year
     if draft.starts and draft.theme == theme_in(year_of(turn.today)):
         return replace(draft, theme=theme_in(year_of(draft.starts)))
     return draft
@@ -374,7 +376,7 @@ def propose_movement(turn: Turn, cluster_id: int, draft_id: str) -> Screen:
 
 def _load_complete_draft(turn: Turn, cluster_id: int, draft_id: str) -> MovementDraft:
     draft = movement_draft_view.read_draft(turn.kept, cluster_id)
-    if draft is None or draft.draft_id != draft_id or MOVEMENT.missing(draft):
+    if draft is None or draft.draft_id != draft_id or MOVEMENT.find_missing_field(draft):
         raise UnknownButton
     return draft
 

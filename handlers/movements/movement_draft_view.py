@@ -84,21 +84,21 @@ def ask_field(
 
 
 def _make_back_button(draft: MovementDraft, t: Translator) -> Button:
-    if MOVEMENT.missing(draft):
+    if MOVEMENT.find_missing_field(draft):
         return back_button(t, "movement.list", draft.cluster_id)
     return button(t("◀️ Back to the overview"), "movement.preview", draft.cluster_id, role="back")
 
 
 def render_form(draft: MovementDraft, asked: str, today: date, t: Translator) -> Screen:
     """Render the fields as a form for the page; optional ones follow the required ones."""
-    is_complete = not MOVEMENT.missing(draft)
+    is_complete = not MOVEMENT.find_missing_field(draft)
     names = [
         name
         for name, field in MOVEMENT.fields.items()
         if is_complete or field.needed or getattr(draft, name)
     ]
     return compose(
-        Layout(t("New movement"), footnote=t(MOVEMENT.field("name").hint)),
+        Layout(t("New movement"), footnote=t(MOVEMENT.get_field("name").hint)),
         make_rows(_make_back_button(draft, t)),
         route=pack("movement.ask", draft.cluster_id, asked),
         kept=serialize_draft(draft),
@@ -192,7 +192,7 @@ def _list_day_off_warnings(draft: MovementDraft, today: date, t: Translator) -> 
     for name, days in (("register", [draft.register]), ("reports", draft.reports)):
         yield from list_warnings(
             [_warn_of_day_off(day, t) for day in days if day and day >= today],
-            t("Change: %(field)s", field=t(MOVEMENT.field(name).label)),
+            t("Change: %(field)s", field=t(MOVEMENT.get_field(name).label)),
             pack("movement.ask", draft.cluster_id, name),
         )
 

@@ -33,7 +33,7 @@ class WaysIn:
     language: str = ""
     """The language of the invitations, where they all have the same."""
 
-    def links(self, code: str, language: str = "") -> list[str]:
+    def make_links(self, code: str, language: str = "") -> list[str]:
         """Return the links that open the invitation with this code, in its language."""
         return list_invitation_links(
             code, self.page, self.bot_name, self.zalo, language or self.language
@@ -75,7 +75,7 @@ def build_invitations_workbook(made: Sequence[InvitedPerson], ways: WaysIn) -> b
             "role": str(role_name(invitee.speaker.role, t)),
             "code": invitee.code,
             "until": get_last_valid_day(invitee.until),
-            "link": "\n".join(ways.links(invitee.code, invitee.locale)),
+            "link": "\n".join(ways.make_links(invitee.code, invitee.locale)),
             "message": format_plain_invitation(invitee, ways),
         }
         for invitee in made
@@ -98,7 +98,7 @@ def build_invitations_text(made: Sequence[InvitedPerson], ways: WaysIn) -> bytes
 def format_plain_invitation(person: InvitedPerson, ways: WaysIn) -> str:
     """Format the message that is forwarded to one person, without markup."""
     t = choose_translator(cluster=person)
-    links = ways.links(person.code, person.locale)
+    links = ways.make_links(person.code, person.locale)
     text = format_invitation(person.speaker, person.place, person.code, links, person.until, t)
     purpose = t(
         "%(cluster)s invites you to take part in self-scoring and voting online.",

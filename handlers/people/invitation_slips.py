@@ -33,7 +33,7 @@ def build_invitation_slips(made: Sequence[InvitedPerson], ways: WaysIn, now: dat
 
 def _make_slip(invitee: InvitedPerson, ways: WaysIn) -> Data:
     t = choose_translator(cluster=invitee)
-    links = ways.links(invitee.code, invitee.locale)
+    links = ways.make_links(invitee.code, invitee.locale)
     name = invitee.speaker.name
     return {
         "place": invitee.place,
@@ -52,7 +52,7 @@ def _make_slip(invitee: InvitedPerson, ways: WaysIn) -> Data:
 
 def _explain_slip(ways: WaysIn, t: Translator) -> Markup:
     """Say how to use the QR code, which holds the first link, and name the other bots."""
-    links = ways.links("")
+    links = ways.make_links("")
     if not links:
         return Markup()
     first, *others = (link.partition("://")[2].partition("?")[0] for link in links)

@@ -26,22 +26,22 @@ PLAIN_ROSTER = Listing(
 def read_plain_roster(reader: WorkbookReader) -> WorkbookDocument:
     """Read the sheet into a roster that `complete_roster` can complete."""
     data: dict[str, Any] = {"cluster": {}, "units": [], "offices": [], "people": []}
-    for row in reader.rows(PLAIN_ROSTER, ("units",)):
+    for row in reader.read_rows(PLAIN_ROSTER, ("units",)):
         values = row.values
         if "cluster" in values:
             name = data["cluster"].setdefault("name", values["cluster"])
             if name != values["cluster"]:
-                reader.lost(PLAIN_ROSTER, row, "cluster", "xlsx_line_twice", "Cluster")
+                reader.note_stray_row(PLAIN_ROSTER, row, "cluster", "xlsx_line_twice", "Cluster")
         data["cluster"] |= {key: values[key] for key in ("year_kind", "next") if key in values}
         if values and values.keys() <= {"cluster", "year_kind", "next"}:
             continue
 
         unit = values.get("name")
-        reader.row(PLAIN_ROSTER, row, ("units", len(data["units"])))
+        reader.note_row(PLAIN_ROSTER, row, ("units", len(data["units"])))
         data["units"].append({"name": unit})
         if "office" in values:
-            reader.row(PLAIN_ROSTER, row, ("offices", len(data["offices"])))
+            reader.note_row(PLAIN_ROSTER, row, ("offices", len(data["offices"])))
             data["offices"].append({"unit": unit, "office": values["office"]})
         if "person" in values:
             data["people"].append({"unit": unit, "name": values["person"]})
-    return reader.document(data, _OFFICE_WORDS)
+    return reader.to_document(data, _OFFICE_WORDS)

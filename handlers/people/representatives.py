@@ -209,7 +209,7 @@ def invite_person(turn: Turn, mandate_id: int) -> Screen:
 
 def _format_invitation(turn: Turn, speaker: Speaker, place: str, code: str) -> Markup:
     """Format the message that is forwarded to the invited person."""
-    links = find_ways_in(turn).links(code)
+    links = find_ways_in(turn).make_links(code)
     return format_invitation(speaker, place, code, links, turn.now + VALID_FOR, turn.t)
 
 

@@ -233,13 +233,13 @@ def read_roster_workbook(content: bytes) -> WorkbookDocument:
 
     data: dict[str, Any] = {}
     read_form(reader, CLUSTER, data)
-    data["units"] = reader.entries(UNITS, ("units",))
+    data["units"] = reader.read_entries(UNITS, ("units",))
     _read_former_names(reader, data["units"])
     for sheet, key in _LISTS:
-        entries = reader.entries(sheet, (key,))
+        entries = reader.read_entries(sheet, (key,))
         if entries or key not in _MAY_BE_MISSING:
             data[key] = entries
-    return reader.document(data, {**OFFICE_WORDS, **ROLE_WORDS})
+    return reader.to_document(data, {**OFFICE_WORDS, **ROLE_WORDS})
 
 
 def _read_former_names(reader: WorkbookReader, units: list[dict[str, Any]]) -> None:
@@ -247,14 +247,14 @@ def _read_former_names(reader: WorkbookReader, units: list[dict[str, Any]]) -> N
     index_by_code = {
         str(unit.get("code")): index for index, unit in reversed(list(enumerate(units)))
     }
-    for row in reader.rows(FORMER_NAMES, (FORMER_NAMES.title,)):
+    for row in reader.read_rows(FORMER_NAMES, (FORMER_NAMES.title,)):
         values = dict(row.values)
         owner = values.pop("owner", "")
         index = index_by_code.get(str(owner))
         if index is None:
-            reader.lost(FORMER_NAMES, row, "owner", "xlsx_owner_unknown", owner)
+            reader.note_stray_row(FORMER_NAMES, row, "owner", "xlsx_owner_unknown", owner)
             continue
         names = units[index].setdefault("former_names", [])
         path = ("units", index, "former_names", len(names))
-        reader.row(FORMER_NAMES, row, path)
+        reader.note_row(FORMER_NAMES, row, path)
         names.append(values)

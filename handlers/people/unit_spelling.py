@@ -20,7 +20,7 @@ TYPED = "unit_name"
 
 def read_kept_unit_name(turn: Turn) -> str:
     """Return the typed name that the screen stores."""
-    typed = turn.kept_text(TYPED)
+    typed = turn.get_kept_text(TYPED)
     if not typed:
         raise UnknownButton
     return typed

@@ -199,7 +199,7 @@ def redraw_reservation_or_refusal(
     turn: Turn, agreement_id: int, unit_id: int, signed: bool
 ) -> Screen:
     """Show the unconfirmed reservation or reason again, or ask for one."""
-    remark = turn.kept_text("agreement-word")
+    remark = turn.get_kept_text("agreement-word")
     if not remark:
         return ask_reservation_or_refusal(turn, agreement_id, unit_id, signed)
     agreement = _load_agreement(turn, agreement_id)
@@ -213,7 +213,7 @@ def sign_or_decline_agreement(
     turn: Turn, agreement_id: int, unit_id: int, signed: bool, text_hash: str
 ) -> Screen:
     """Sign with the previewed reservation, or decline with the previewed reason."""
-    remark = turn.kept_text("agreement-word")
+    remark = turn.get_kept_text("agreement-word")
     if not remark:  # a second press
         return show_agreement(turn, agreement_id)
     if _load_agreement(turn, agreement_id).replaced:

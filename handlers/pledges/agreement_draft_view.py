@@ -45,7 +45,7 @@ class AgreementDraft:
     place: str = ""
     """The place name for the letterhead, if the head was asked for it."""
 
-    def kept(self) -> dict[str, Any]:
+    def to_kept(self) -> dict[str, Any]:
         """Serialize the draft for the screen to keep."""
         sign_by = self.sign_by.isoformat() if self.sign_by else ""
         header = [self.cluster_id, self.year, self.draft_id, sign_by]
@@ -115,7 +115,7 @@ def render_draft(
         route=pager.route,
         asks=pack("agreement.typed", *args) if is_asking else "",
         takes=pack("agreement.word", *args),
-        kept=draft.kept(),
+        kept=draft.to_kept(),
     )
 
 
@@ -128,7 +128,7 @@ def ask_further_contents(draft: AgreementDraft, t: Translator) -> Screen:
         route=pack("agreement.more", *args),
         asks=pack("agreement.typed", *args),
         takes=pack("agreement.word", *args),
-        kept=draft.kept(),
+        kept=draft.to_kept(),
     )
 
 
@@ -168,7 +168,7 @@ def ask_clause_to_edit(draft: AgreementDraft, page: int, t: Translator) -> Scree
     )
     layout = Layout(t("Which content is to be edited?"), entries=entries)
     rows = make_rows(*pager.turning, back_button(t, "agreement.new", *args))
-    return compose(layout, rows, route=pager.route, kept=draft.kept())
+    return compose(layout, rows, route=pager.route, kept=draft.to_kept())
 
 
 def make_clause_entry(number: int, content: AgreementItem, to: str, t: Translator) -> Entry:
@@ -199,7 +199,7 @@ def ask_clause_wording(draft: AgreementDraft, number: int, t: Translator) -> Scr
         rows,
         route=pack("agreement.content", *args, number),
         asks=pack("agreement.changed", *args, number),
-        kept=draft.kept(),
+        kept=draft.to_kept(),
     )
 
 
@@ -220,7 +220,7 @@ def ask_signing_deadline(
     rows = make_rows(*split_into_rows(days, 2), back_button(t, "agreement.new", *args))
     route = pack("agreement.date", *args)
     asks = pack("agreement.dated", *args)
-    return compose(layout, rows, route=route, asks=asks, kept=draft.kept())
+    return compose(layout, rows, route=route, asks=asks, kept=draft.to_kept())
 
 
 def ask_place(draft: AgreementDraft, t: Translator) -> Screen:
@@ -241,7 +241,7 @@ def ask_place(draft: AgreementDraft, t: Translator) -> Screen:
     rows = make_rows(onward, back_button(t, "agreement.new", *args))
     route = pack("agreement.place", *args)
     asks = pack("agreement.placed", *args)
-    return compose(layout, rows, route=route, asks=asks, kept=draft.kept())
+    return compose(layout, rows, route=route, asks=asks, kept=draft.to_kept())
 
 
 def _describe_place(draft: AgreementDraft, t: Translator) -> str:
@@ -288,7 +288,7 @@ def _compose_sending(draft: AgreementDraft, layout: Layout, main: Button, t: Tra
         and button(t("Change the place name"), "agreement.place", *args, role="link"),
         button(t("◀️ Back to the text"), "agreement.new", *args, role="back"),
     )
-    return compose(layout, rows, route=pack("agreement.sending", *args), kept=draft.kept())
+    return compose(layout, rows, route=pack("agreement.sending", *args), kept=draft.to_kept())
 
 
 def render_still_consulted(

@@ -32,9 +32,9 @@ def build_agreement_paper(
     paper = Official(
         to_paper_text(t("Emulation agreement %(year)s", year=agreement.year)), head.issuer
     )
-    paper.head(format_letterhead(head, t))
-    paper.title(to_paper_text(t("EMULATION AGREEMENT %(year)s", year=agreement.year)), subject)
-    paper.basis(basis, t)
+    paper.add_letterhead(format_letterhead(head, t))
+    paper.add_title(to_paper_text(t("EMULATION AGREEMENT %(year)s", year=agreement.year)), subject)
+    paper.add_basis(basis, t)
     paper.say(_write_preamble(agreement, head, venue, t))
     for number, content in enumerate(agreement.contents, start=1):
         paper.say(f"{number}. {content.sentence}")
@@ -50,7 +50,7 @@ def build_agreement_paper(
             answered[t.moment(unit.at)].append(unit.name)
     confirmations = [f"{moment}: {'; '.join(names)}." for moment, names in answered.items()]
     code = to_paper_text(t("Code of the text: %(code)s", code=agreement.text_hash[:16]))
-    paper.foot(" ".join([f"{code}.", *codes]))
+    paper.add_footer(" ".join([f"{code}.", *codes]))
     add_audit_annex(paper, [(t("When the answers were recorded"), confirmations)], t)
     return paper
 
@@ -76,14 +76,14 @@ def _add_remarks(paper: Official, units: Sequence[UnitWord], t: Translator) -> N
     """Add the reservations and the reasons not to sign, which may not fit a signature's block."""
     remarking = [unit for unit in units if unit.said]
     if remarking:
-        paper.heading(t("Remarks of individual units"))
+        paper.add_heading(t("Remarks of individual units"))
     for unit in remarking:
         remark = (
             t("Reservation: %(said)s", said=unit.said)
             if unit.signed
             else t("Does not sign: %(why)s", why=unit.said)
         )
-        paper.point(f"{unit.name}.", remark)
+        paper.add_point(f"{unit.name}.", remark)
 
 
 def _add_signatures(
@@ -97,7 +97,7 @@ def _add_signatures(
     parties = [(unit.name, to_paper_text(_describe_signature(unit, t))) for unit in units]
     pages = split_into_rows(parties, UNITS_PER_PAGE)
     for number, page in enumerate(pages, start=1):
-        paper.joint_signatures(page, signers if number == len(pages) else ())
+        paper.add_joint_signatures(page, signers if number == len(pages) else ())
 
 
 def _describe_signature(unit: UnitWord, t: Translator) -> str:

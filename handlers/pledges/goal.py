@@ -24,8 +24,8 @@ from models.shared.refusals import UnknownButton
 
 def _load_goals(turn: Turn, cluster_id: int, year: int | None) -> GoalsState:
     """Load a year's targets, by default this year's; refuse years that are not adjacent."""
-    year = turn.this_year(cluster_id) if year is None else year
-    if abs(year - turn.this_year(cluster_id)) > 1:
+    year = turn.get_current_year(cluster_id) if year is None else year
+    if abs(year - turn.get_current_year(cluster_id)) > 1:
         raise UnknownButton
     return load_goals(turn.session, turn.me, cluster_id, year, turn.now)
 

@@ -49,8 +49,8 @@ from models.year.rules.steps import YearStep
 
 def _load_registrations(turn: Turn, cluster_id: int, year: int | None) -> RegistrationState:
     """Load a year's registrations, by default this year's; refuse years that are not adjacent."""
-    year = turn.this_year(cluster_id) if year is None else year
-    if abs(year - turn.this_year(cluster_id)) > 1:
+    year = turn.get_current_year(cluster_id) if year is None else year
+    if abs(year - turn.get_current_year(cluster_id)) > 1:
         raise UnknownButton
     return load_registrations(turn.session, turn.me, cluster_id, year, turn.now)
 

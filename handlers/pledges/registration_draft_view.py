@@ -48,7 +48,7 @@ class RegistrationDraft:
         """The ids of cluster, year and unit, with which its payloads begin."""
         return self.cluster_id, self.year, self.unit_id
 
-    def kept(self) -> dict[str, Any]:
+    def to_kept(self) -> dict[str, Any]:
         """Serialize the draft for the screen to keep."""
         contents = {
             "titles": list(self.titles),
@@ -121,7 +121,7 @@ def ask_intended_honours(
         rows,
         route=pager.route,
         asks=pack("registration.titled", *draft.at),
-        kept=draft.kept(),
+        kept=draft.to_kept(),
     )
 
 
@@ -170,7 +170,7 @@ def ask_targets(
         route=pager.route,
         asks=pack("registration.typed", *draft.at),
         expects="text",
-        kept=draft.kept(),
+        kept=draft.to_kept(),
     )
 
 
@@ -186,7 +186,7 @@ def ask_target(draft: RegistrationDraft, number: int, t: Translator) -> Screen:
         rows,
         route=pack("registration.target", *args),
         asks=pack("registration.changed", *args),
-        kept=draft.kept(),
+        kept=draft.to_kept(),
     )
 
 
@@ -205,7 +205,7 @@ def ask_change_reason(draft: RegistrationDraft, t: Translator) -> Screen:
         make_rows(back_button(t, "registration.targets", *draft.at)),
         route=pack("registration.why", *draft.at),
         asks=pack("registration.reason", *draft.at),
-        kept=draft.kept(),
+        kept=draft.to_kept(),
     )
 
 
@@ -259,4 +259,6 @@ def confirm_sending(
         button(label, "registration.put", *draft.at, draft.draft_id, style="primary"),
         button(t("◀️ Back to the targets"), "registration.targets", *draft.at, role="back"),
     )
-    return compose(layout, rows, route=pack("registration.sending", *draft.at), kept=draft.kept())
+    return compose(
+        layout, rows, route=pack("registration.sending", *draft.at), kept=draft.to_kept()
+    )

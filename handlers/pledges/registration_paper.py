@@ -23,15 +23,15 @@ def build_registration_paper(
     paper = Official(
         to_paper_text(t("Registrations for %(year)s", year=registration.year)), head.issuer
     )
-    paper.head(format_letterhead(head, t))
+    paper.add_letterhead(format_letterhead(head, t))
     subject = to_paper_text(
         t("Year %(year)s, %(cluster)s", year=registration.year, cluster=registration.cluster_name)
     )
-    paper.title(to_paper_text(t("SUMMARY OF REGISTRATIONS")), subject)
+    paper.add_title(to_paper_text(t("SUMMARY OF REGISTRATIONS")), subject)
     confirmed = [
         (unit, text) for unit in registration.units if (text := unit.confirmed) and any(text.said)
     ]
-    paper.heading(to_paper_text(t("Titles and awards")))
+    paper.add_heading(to_paper_text(t("Titles and awards")))
     columns = [
         Column(to_paper_text(t("No.")), 1.4, centred=True),
         Column(to_paper_text(t("Unit")), 6),
@@ -41,10 +41,10 @@ def build_registration_paper(
         [str(number), unit.name, "; ".join(text.titles)]
         for number, (unit, text) in enumerate(confirmed, start=1)
     ]
-    paper.table(columns, rows)
+    paper.add_table(columns, rows)
     if any(text.targets for _, text in confirmed):
-        paper.heading(to_paper_text(t("Targets of the units")))
-        paper.table(
+        paper.add_heading(to_paper_text(t("Targets of the units")))
+        paper.add_table(
             [
                 Column(to_paper_text(t("Unit")), 4),
                 Column(to_paper_text(t("Content")), 6.4),
@@ -58,7 +58,7 @@ def build_registration_paper(
             ],
         )
     if late := list(_describe_late_changes(registration, t)):
-        paper.heading(to_paper_text(t("Changed after the day for registering")))
+        paper.add_heading(to_paper_text(t("Changed after the day for registering")))
         for change in late:
             paper.say(change)
     typed = {unit.unit_id for unit, _ in confirmed}
@@ -81,7 +81,7 @@ def build_registration_paper(
         ),
         before_signing=True,
     )
-    paper.signatures(list_signers(head, t))
+    paper.add_signatures(list_signers(head, t))
     return paper
 
 

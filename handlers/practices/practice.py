@@ -55,7 +55,7 @@ def export_commended_practices(turn: Turn, cluster_id: int, file_format: str) ->
     access.get_seat(turn.me, cluster_id)
     year = find_closing_year(turn.session, cluster_id, turn.today)
     if not list_cluster_practices(turn.session, cluster_id, turn.today, commended_in=year):
-        year = turn.this_year(cluster_id)
+        year = turn.get_current_year(cluster_id)
     rows = list_cluster_practices(turn.session, cluster_id, turn.today, commended_in=year)
     head = load_letterhead(turn.session, cluster_id, turn.today, year=year)
     suffix = "docx" if file_format == "docx" else "pdf"
@@ -149,7 +149,7 @@ def _load_draft(turn: Turn, cluster_id: int) -> PracticeDraft:
 
 def _show_next_step(turn: Turn, draft: PracticeDraft) -> Screen:
     """Ask for the first missing field, or preview the complete draft."""
-    if field := PRACTICE.missing(draft):
+    if field := PRACTICE.find_missing_field(draft):
         return _ask_for(turn, draft, field)
     unit_id = find_own_unit(turn.me, draft.cluster_id) or 0
     name, _ = map_unit_names(turn.session, [unit_id], turn.today)[unit_id]
@@ -171,22 +171,24 @@ def open_draft(turn: Turn, cluster_id: int) -> Screen:
 @on.show("practice.ask")
 def edit_field(turn: Turn, cluster_id: int, field_name: str) -> Screen:
     """Ask for one field of the draft again."""
-    return _ask_for(turn, _load_draft(turn, cluster_id), PRACTICE.field(field_name))
+    return _ask_for(turn, _load_draft(turn, cluster_id), PRACTICE.get_field(field_name))
 
 
 @on.text("practice.typed", kind=OwnDraft())
 def save_field(turn: Turn, cluster_id: int, field_name: str) -> Screen:
     """Put the typed text into one field of the draft."""
-    draft = PRACTICE.answered(_load_draft(turn, cluster_id), field_name, turn.text, turn.now)
+    draft = PRACTICE.apply_answer(_load_draft(turn, cluster_id), field_name, turn.text, turn.now)
     return _show_next_step(turn, draft)
 
 
 @on.form("practice.filled")
 def save_form(turn: Turn, cluster_id: int) -> Screen:
     """Put the page's form into the draft; show it again if a field is invalid."""
-    draft, errors = PRACTICE.filled(_load_draft(turn, cluster_id), turn.filled, turn.now)
+    draft, errors = PRACTICE.apply_fields(_load_draft(turn, cluster_id), turn.filled, turn.now)
     if not errors:
-        return add_missing_notice(_show_next_step(turn, draft), PRACTICE.missing(draft), turn.t)
+        return add_missing_notice(
+            _show_next_step(turn, draft), PRACTICE.find_missing_field(draft), turn.t
+        )
     form = view.render_form(draft, next(iter(errors)), turn.today, turn.t)
     return add_form_faults(form, turn.filled, errors, turn.t)
 
@@ -211,7 +213,7 @@ def publish_practice(turn: Turn, cluster_id: int, draft_id: str) -> Screen:
     practice_id = find_practice_by_key(turn.session, make_draft_key(turn.me, draft_id))
     if practice_id is None:
         draft = view.read_draft(turn.kept, cluster_id)
-        if draft is None or draft.draft_id != draft_id or PRACTICE.missing(draft):
+        if draft is None or draft.draft_id != draft_id or PRACTICE.find_missing_field(draft):
             raise UnknownButton
         practice_id = act.share_practice(
             turn.session, turn.me, cluster_id, draft.to_tell(), turn.now

@@ -219,7 +219,7 @@ def ask_field(draft: PracticeDraft, field: Field[PracticeDraft], t: Translator) 
     args = (draft.cluster_id, field.name)
     back = (
         _make_list_button(draft.cluster_id, t)
-        if PRACTICE.missing(draft)
+        if PRACTICE.find_missing_field(draft)
         else button(t("◀️ Back to the overview"), "practice.new", draft.cluster_id, role="back")
     )
     layout = Layout(

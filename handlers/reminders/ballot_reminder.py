@@ -66,7 +66,7 @@ def _put_ballot_last(
 
 def render_reminded_ballot(turn: Turn, ballot: BallotState, line: RollLine) -> Screen:
     """Render a reminder's ballot for a chat without buttons. Its heading gives the deadline."""
-    paper = BallotPaper(turn, _leave_out_objections(ballot), line).choosing()
+    paper = BallotPaper(turn, _leave_out_objections(ballot), line).render_choosing()
     layout = replace(paper.layout or Layout("", body=paper.text), due="")
     return replace(paper, text=layout.to_text(), layout=layout)
 

@@ -32,7 +32,7 @@ from models.year.queries.half_years import HalfYear
 
 def _check_half(turn: Turn, cluster_id: int, year: int, code: PeriodCode) -> HalfYear:
     """Return a review of the person's cluster; refuse one beyond last year and next year."""
-    if abs(year - turn.this_year(cluster_id)) > 1 or code not in REVIEWS:
+    if abs(year - turn.get_current_year(cluster_id)) > 1 or code not in REVIEWS:
         raise UnknownButton
     return HalfYear(cluster_id, year, code)
 
@@ -105,7 +105,7 @@ def show_report(
     turn: Turn, cluster_id: int, year: int, code: PeriodCode, unit_id: int, last_part: str = ""
 ) -> Screen:
     """Show a unit's report; typed text is added to `last_part`, the one that was just written."""
-    last_part = last_part and REPORT.field(last_part).name
+    last_part = last_part and REPORT.get_field(last_part).name
     overview = _load_reports(turn, cluster_id, year, code)
     return _render_report(turn, overview, overview.get_unit(unit_id), last_part)
 
@@ -167,7 +167,7 @@ def show_report_section(
     """Show one part of a report; on the page, its own unit gets a form with all parts."""
     overview = _load_reports(turn, cluster_id, year, code)
     report = overview.get_unit(unit_id)
-    name = REPORT.field(part).name
+    name = REPORT.get_field(part).name
     if turn.by_page and unit_id in overview.mine and overview.sent_on is None:
         return view.render_form(report, name, turn.today, turn.t)
     return view.render_report_section(overview, report, name, page, turn.t)
@@ -177,7 +177,7 @@ def _read_part(
     turn: Turn, cluster_id: int, year: int, code: PeriodCode, unit_id: int, part: str
 ) -> str:
     report = _load_reports(turn, cluster_id, year, code).get_unit(unit_id)
-    return str(getattr(report.words, REPORT.field(part).name))
+    return str(getattr(report.words, REPORT.get_field(part).name))
 
 
 @on.text("report.typed", kind=OwnDraft(_read_part, is_long=True, is_content=True))
@@ -216,7 +216,7 @@ def save_form(turn: Turn, cluster_id: int, year: int, code: PeriodCode, unit_id:
     """Save the parts that were changed in the page's form; a refused text stays in its field."""
     report = _load_reports(turn, cluster_id, year, code).get_unit(unit_id)
     optional = [name for name, field in REPORT.fields.items() if not field.needed]
-    parts, errors = REPORT.filled(report.words, turn.filled, turn.now, optional)
+    parts, errors = REPORT.apply_fields(report.words, turn.filled, turn.now, optional)
     for name in REPORT.fields:
         text = getattr(parts, name)
         if text == getattr(report.words, name):

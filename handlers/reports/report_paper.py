@@ -19,25 +19,25 @@ def render_unit_report(report: ReportState, t: Translator) -> bytes:
     head = Letterhead(report.unit_name, sign=CODE, dated=day)
     subject_line = format_report_subject(report.half, t)
     paper = Official(subject_line, report.unit_name)
-    paper.head(format_letterhead(head, t))
-    paper.title(to_paper_text(t("REPORT")), subject_line)
-    paper.centred(to_paper_text(t("To: %(unit)s", unit=report.cluster_name)))
+    paper.add_letterhead(format_letterhead(head, t))
+    paper.add_title(to_paper_text(t("REPORT")), subject_line)
+    paper.add_centred_line(to_paper_text(t("To: %(unit)s", unit=report.cluster_name)))
     known = report.known  # a report leaves out what is still to be done
     state = known.state if known.points is not None else None
     for line in list_known_facts(replace(known, state=state, signed=known.signed or None), t):
         paper.say(f"- {to_paper_text(line)}.")
     for number, field in enumerate(REPORT.fields.values(), start=1):
         label = to_plain_text(t(field.label))
-        paper.heading(f"{format_roman(number)}. {label.upper()}")
+        paper.add_heading(f"{format_roman(number)}. {label.upper()}")
         if text := getattr(report.words, field.name):
             for row in text.splitlines():
                 paper.say(row)
         else:
-            paper.blank(3)
+            paper.add_blank_lines(3)
     paper.say(to_paper_text(t("This is the report of %(cluster)s./.", cluster=report.unit_name)),
               before_signing=True)  # fmt: skip
     signer = {"for": "", "as": to_paper_text(t("HEAD OF THE UNIT")), "name": BLANK * 3}
     recipients = [to_paper_text(t("- %(council)s (for reporting);", council=report.cluster_name)),
             to_paper_text(t("- Kept: registry."))]  # fmt: skip
-    paper.closing(to_paper_text(t("Recipients:")), recipients, signer)
+    paper.add_closing(to_paper_text(t("Recipients:")), recipients, signer)
     return render_docx(paper, t)

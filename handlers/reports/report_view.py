@@ -87,7 +87,7 @@ def render_report(
     """
     args = (*reports.half, report.unit_id)
     is_editable = report.unit_id in reports.mine and reports.sent_on is None
-    missing = REPORT.missing(report.words) if is_editable and not report.sha256 else None
+    missing = REPORT.find_missing_field(report.words) if is_editable and not report.sha256 else None
     is_due = report.is_missing and reports.sent_on is None
     layout = replace(
         _lay_out_heading(report, t),
@@ -226,7 +226,7 @@ def render_report_section(
 ) -> Screen:
     """Show one part in full, page by page; its unit can type a replacement."""
     args = (*reports.half, report.unit_id)
-    field = REPORT.field(name)
+    field = REPORT.get_field(name)
     is_editable = report.unit_id in reports.mine and reports.sent_on is None
     part_text = getattr(report.words, name)
     pager = select_page(split_into_pages(part_text), page, 1, "report.part", *args, name)

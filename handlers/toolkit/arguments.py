@@ -17,11 +17,11 @@ PageNumber = Annotated[int, "never negative"]
 
 _Reader = Callable[[Turn, int], object]
 _READERS: dict[object, _Reader] = {
-    int: Turn.number,
-    str: Turn.word,
-    datetime: Turn.moment,
-    bool: lambda turn, position: turn.number(position) == 1,
-    PageNumber: Turn.page_at,
+    int: Turn.read_number,
+    str: Turn.read_word,
+    datetime: Turn.read_moment,
+    bool: lambda turn, position: turn.read_number(position) == 1,
+    PageNumber: Turn.read_page_number,
 }
 
 
@@ -79,6 +79,6 @@ def _choose_reader(annotation: Any) -> _Reader:
 
 def _read_member(choices: type[StrEnum], turn: Turn, position: int) -> StrEnum:
     try:
-        return choices(turn.word(position))
+        return choices(turn.read_word(position))
     except ValueError:
         raise UnknownButton from None

@@ -82,24 +82,24 @@ class Form[Draft: Any]:
     def __init__(self, *fields: Field[Draft]) -> None:
         self.fields = {field.name: field for field in fields}
 
-    def field(self, name: str) -> Field[Draft]:
+    def get_field(self, name: str) -> Field[Draft]:
         """Return the field of that name. Raises UnknownButton if there is none."""
         if name not in self.fields:
             raise UnknownButton
         return self.fields[name]
 
-    def missing(self, draft: Draft) -> Field[Draft] | None:
+    def find_missing_field(self, draft: Draft) -> Field[Draft] | None:
         """Return the next required field that has no answer."""
         empty = (field for field in self.fields.values() if not getattr(draft, field.name))
         return next((field for field in empty if field.needed), None)
 
-    def answered(self, draft: Draft, name: str, text: str, now: datetime) -> Draft:
+    def apply_answer(self, draft: Draft, name: str, text: str, now: datetime) -> Draft:
         """Return the draft with a field's typed answer, and with what follows from it."""
-        field = self.field(name)
+        field = self.get_field(name)
         answer = field.read(text, draft, now)
         return field.follows(replace(draft, **{name: answer}), get_local_date(now))
 
-    def filled(
+    def apply_fields(
         self, draft: Draft, texts: Mapping[str, str], now: datetime, empty: Iterable[str] = ()
     ) -> tuple[Draft, dict[str, Refusal]]:
         """Return the draft with a page's changed fields, and the refusals of those not taken.
@@ -119,7 +119,7 @@ class Form[Draft: Any]:
                     draft = replace(draft, **{name: "" if isinstance(old, str) else None})
                 continue
             try:
-                draft = self.answered(draft, name, text, now)
+                draft = self.apply_answer(draft, name, text, now)
             except Refusal as refusal:
                 refusals[name] = refusal
         return draft, refusals

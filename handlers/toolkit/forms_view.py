@@ -69,7 +69,7 @@ def list_field_entries(
     for key, answer in answers.items():
         excerpt = to_plain_text(" ".join(answer.split()), EXCERPT)
         action = t("Edit") if answer else t("Add")
-        entries.append(fact(t(form.field(key).label), excerpt, pack(name, *args, key), action))
+        entries.append(fact(t(form.get_field(key).label), excerpt, pack(name, *args, key), action))
     return tuple(entries)
 
 
@@ -89,7 +89,7 @@ def list_page_fields(
 ) -> tuple[screen.InputField, ...]:
     """Convert these fields and their answers for the page; `asked` gets the focus."""
     return tuple(
-        _convert_field(form.field(name), draft, today, t, asked=name == asked) for name in names
+        _convert_field(form.get_field(name), draft, today, t, asked=name == asked) for name in names
     )
 
 

@@ -159,7 +159,7 @@ class Translator:
 
     def points(self, value: Decimal) -> str:
         """Format points with up to two decimals and no trailing zeros: "985,5", "1.000"."""
-        return self._number(value, "#,##0.##")
+        return self._format_number(value, "#,##0.##")
 
     def percent(self, part: int, whole: int) -> str:
         """Format a whole percentage, rounded down so that only all is 100%; of nothing, 0%."""
@@ -233,7 +233,7 @@ class Translator:
             return Markup(format_list(escaped, locale=locale))  # noqa: S704 - escaped above
         return format_list(listed, locale=locale)
 
-    def _number(self, value: Decimal, pattern: str) -> str:
+    def _format_number(self, value: Decimal, pattern: str) -> str:
         """Format a number rounded half up, like all points; Babel would round half to even."""
         unsigned_zero = round_points(value) + 0
         return _format_number(unsigned_zero, pattern, self.locale)

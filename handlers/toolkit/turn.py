@@ -129,13 +129,13 @@ class Turn:
         """The date in Vietnam."""
         return get_local_date(self.now)
 
-    def year_kind(self, cluster_id: int) -> YearKind:
+    def get_year_kind(self, cluster_id: int) -> YearKind:
         """Return the kind of year of one of the actor's clusters. Raises NotYourCluster."""
         return get_year_kind(self.me, cluster_id)
 
-    def this_year(self, cluster_id: int) -> int:
+    def get_current_year(self, cluster_id: int) -> int:
         """Return today's year in one of the actor's clusters. Raises NotYourCluster."""
-        return self.year_kind(cluster_id).get_year(self.today)
+        return self.get_year_kind(cluster_id).get_year(self.today)
 
     @property
     def written(self) -> datetime:
@@ -187,35 +187,35 @@ class Turn:
             raise FileNotExpected
         return self.upload
 
-    def number(self, position: int) -> int:
+    def read_number(self, position: int) -> int:
         """Return an integer argument. Raises UnknownButton if it is missing or malformed."""
-        word = self.word(position)
+        word = self.read_word(position)
         if not _NUMBER.fullmatch(word):
             raise UnknownButton
         return int(word)
 
-    def page_at(self, position: int) -> int:
+    def read_page_number(self, position: int) -> int:
         """Return the page number at this position of the arguments; 0 if it is missing."""
-        return max(self.number(position), 0) if len(self.args) > position else 0
+        return max(self.read_number(position), 0) if len(self.args) > position else 0
 
-    def word(self, position: int) -> str:
+    def read_word(self, position: int) -> str:
         """Return a string argument. Raises UnknownButton if it is missing."""
         if position >= len(self.args):
             raise UnknownButton
         return self.args[position]
 
-    def moment(self, position: int) -> datetime:
+    def read_moment(self, position: int) -> datetime:
         """Return a datetime argument. Raises UnknownButton if it is missing or malformed."""
-        moment = decode_moment(self.word(position))
+        moment = decode_moment(self.read_word(position))
         if moment is None:
             raise UnknownButton
         return moment
 
-    def answer(self, position: int) -> str:
+    def read_answer(self, position: int) -> str:
         """Return the suggested answer that a button carries at this position, or the typed text."""
         return self.args[position] if len(self.args) > position else self.text
 
-    def kept_text(self, name: str) -> str:
+    def get_kept_text(self, name: str) -> str:
         """Return a text from the unconfirmed input; empty if there is none."""
         return str(self.kept.get(name, ""))
 

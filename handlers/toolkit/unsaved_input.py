@@ -69,7 +69,7 @@ def describe_kept_text(*keys: str) -> Describer:
     """Return the describer of a screen that keeps what was typed under these keys."""
 
     def describe(turn: Turn) -> UnsavedInput | None:
-        texts = (turn.kept_text(key) for key in keys)
+        texts = (turn.get_kept_text(key) for key in keys)
         return describe_text(", ".join(filter(None, texts)), turn.t)
 
     return describe

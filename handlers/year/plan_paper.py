@@ -40,12 +40,12 @@ def build_plan_paper(
 ) -> Official:
     """Build the plan: legal basis, theme, each step with its day, and the head's signature."""
     paper = Official(to_paper_text(t("Plan %(year)s", year=calendar.year)), head.issuer)
-    paper.head(format_letterhead(head, t))
+    paper.add_letterhead(format_letterhead(head, t))
     subject = t(
         "Emulation of %(cluster)s in %(year)s", cluster=calendar.cluster_name, year=calendar.year
     )
-    paper.title(to_paper_text(t("PLAN")), to_paper_text(subject))
-    paper.basis(basis, t)
+    paper.add_title(to_paper_text(t("PLAN")), to_paper_text(subject))
+    paper.add_basis(basis, t)
     opening = t(
         "%(cluster)s sets out its plan for %(year)s as follows:",
         cluster=calendar.cluster_name,
@@ -54,9 +54,9 @@ def build_plan_paper(
     paper.say(to_paper_text(opening))
     parts = map(format_roman, count(1))
     if calendar.theme:
-        paper.heading(f"{next(parts)}. {to_paper_text(t('THEME'))}")
+        paper.add_heading(f"{next(parts)}. {to_paper_text(t('THEME'))}")
         paper.say(f"“{calendar.theme}”")
-    paper.heading(f"{next(parts)}. {to_paper_text(t('WHAT IS DONE, AND WHEN'))}")
+    paper.add_heading(f"{next(parts)}. {to_paper_text(t('WHAT IS DONE, AND WHEN'))}")
     columns = [
         Column(to_paper_text(t("No.")), 1.2, centred=True),
         Column(to_paper_text(t("Content")), 8.4),
@@ -75,17 +75,17 @@ def build_plan_paper(
         ]
         for number, state in enumerate(_list_planned(calendar), start=1)
     ]
-    paper.table(columns, rows)
+    paper.add_table(columns, rows)
     if warning:
         paper.say(to_paper_text(warning).removeprefix("⚠️ "))
-    paper.heading(f"{next(parts)}. {to_paper_text(t('HOW IT IS CARRIED OUT'))}")
+    paper.add_heading(f"{next(parts)}. {to_paper_text(t('HOW IT IS CARRIED OUT'))}")
     closing = t(
         "The units carry out this plan. Whoever meets with difficulties tells the %(head)s, who "
         "sees to them.",
         head=office_name(Office.HEAD, calendar.kind, t),
     )
     paper.say(to_paper_text(closing), before_signing=True)
-    paper.closing(
+    paper.add_closing(
         to_paper_text(t("Recipients:")), list_recipients(head, t), list_signers(head, t)[1]
     )
     return paper

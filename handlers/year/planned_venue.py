@@ -55,4 +55,4 @@ def load_planned_venue(turn: Turn, calendar: YearCalendar, step: YearStep) -> Pl
     """Load the venue of a conference whose dates are read back."""
     link = calendar.get_conference(step).link
     called = load_meeting(turn.session, turn.me, link.ref).place if link else None
-    return PlannedVenue(turn.kept_text(VENUE), called)
+    return PlannedVenue(turn.get_kept_text(VENUE), called)

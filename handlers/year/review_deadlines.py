@@ -110,7 +110,7 @@ def ask_which_conference(
 
     is_new = can_correct_beginning(turn.session, cluster_id, turn.today)
     screen = view.ask_which_conference(cluster_id, conferences, at, due_at, turn.t, is_new=is_new)
-    return replace(screen, kept=PlannedVenue(turn.kept_text(VENUE), None).kept)
+    return replace(screen, kept=PlannedVenue(turn.get_kept_text(VENUE), None).kept)
 
 
 def list_reviews(turn: Turn, cluster_id: int, day: date) -> list[YearConference]:

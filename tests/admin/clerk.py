@@ -21,7 +21,7 @@ NAME, CODE = "Cụm thi đua số 7", "cum-thi-dua-so-7"
 @contextlib.asynccontextmanager
 async def served(stage, folder, **settings):
     """The stage's page with the administrator's pages, at a free port; its URL."""
-    stage.config = Config(_env_file=None, **settings).placed(folder)
+    stage.config = Config(_env_file=None, **settings).resolve_paths(folder)
     stage.wires = []
     database, clock = stage.database, stage.clock
     visits, contacts = AdminVisits(database, clock), stage.app.dispatcher.notifier_contacts
@@ -30,7 +30,7 @@ async def served(stage, folder, **settings):
         database, stage.page, stage.app.accept, stage.keys, clock,
         store=stage.store, more_routes=list_admin_routes(services),has_zalo=False,
     )  # fmt: skip
-    async with serve_page(site.app(), stage.page, "127.0.0.1:0") as url:
+    async with serve_page(site.make_app(), stage.page, "127.0.0.1:0") as url:
         yield url
         for wire in stage.wires:
             await wire.aclose()

@@ -11,7 +11,7 @@ from bot.config import Config
 from bot.playground.mail_server import LocalMailServer
 from bot.playground.zalo.bot_platform import BotPlatform
 from bot.settings.stored_settings import GROUPS, locate_group, read_groups
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from bot.zalo.zalo_bot import ZaloBot
 from models.people.tables import Account, AddressKind, NotificationAddress
 from tests.admin.clerk import Clerk, served
@@ -30,7 +30,7 @@ async def save(admin, group, **values):
 
 async def test_mail_is_saved_only_once_it_works_and_its_password_is_never_shown(admin):
     config = admin.stage.config
-    async with LocalMailServer(system_clock, "thidua", PASSWORD).listening() as port:
+    async with LocalMailServer(read_system_clock, "thidua", PASSWORD).listen() as port:
         mail = MAIL | {"smtp_port": str(port), "smtp_user": "thidua"}
         await save(admin, "mail", **mail, smtp_password=f"{PASSWORD}x")
         assert "Chưa lưu" in admin.words
@@ -85,7 +85,7 @@ async def test_the_address_is_tried_and_invitations_link_to_it(admin):
 
 
 async def test_a_zalo_bot_is_asked_who_it_is(admin, monkeypatch):
-    transport = httpx.ASGITransport(BotPlatform(admin.stage.clock, "17:good").app)
+    transport = httpx.ASGITransport(BotPlatform(admin.stage.clock, "17:good").make_app)
 
     def imitated(config, *_):
         token = config.zalo_bot_token.get_secret_value()
@@ -132,7 +132,7 @@ async def test_the_environment_decides_a_whole_group(stage, tmp_path):
 
     assert "chỉ sửa được trên máy chủ" in admin.words
     assert stage.config.with_stored().smtp_user == ""
-    assert Config(_env_file=None).placed(tmp_path).with_stored().smtp_user == "x"
+    assert Config(_env_file=None).resolve_paths(tmp_path).with_stored().smtp_user == "x"
 
 
 async def test_the_running_program_takes_settings_up_and_outlives_a_revoked_token(tmp_path):
@@ -152,7 +152,7 @@ async def test_the_running_program_takes_settings_up_and_outlives_a_revoked_toke
         await save(admin, "telegram", telegram_token=programs.TOKEN)
         await said(program, "polling as @")
 
-        async with LocalMailServer(system_clock).listening() as mail:
+        async with LocalMailServer(read_system_clock).listen() as mail:
             await save(admin, "mail", **MAIL, smtp_port=str(mail))
         locate_group(tmp_path / "keys", "telegram").write_text('{"telegram_token": "revoked"}')
         await said(program, "does not know the token")
@@ -170,8 +170,8 @@ async def test_the_running_program_takes_settings_up_and_outlives_a_revoked_toke
 
 
 async def test_mail_counts_as_connected_once_the_code_of_a_trial_mail_is_typed(admin):
-    server = LocalMailServer(system_clock)
-    async with server.listening() as port:
+    server = LocalMailServer(read_system_clock)
+    async with server.listen() as port:
         await save(admin, "mail", **MAIL, smtp_port=str(port))
         assert "Chưa kiểm chứng" in admin.words
 

@@ -5,7 +5,7 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 from alembic import command
 
-from bot.database import alembic_config
+from bot.database import make_alembic_config
 from models.dossier.queries.cluster_report import load_cluster_report
 from models.meetings.actions.meeting import cancel_meeting
 from models.meetings.actions.paper_conference import mark_conference_held
@@ -124,7 +124,7 @@ def test_a_meeting_that_counted_as_held_stays_so_at_the_upgrade(either_stage, ho
     meeting = Gathering(stage)
     began = datetime.now(UTC) - timedelta(hours=hours)  # migrations read the system's clock
     stage.do(lambda s: s.get_one(Meeting, meeting.id).sqlmodel_update({"starts_at": began}))
-    config = alembic_config(stage.url)
+    config = make_alembic_config(stage.url)
     command.downgrade(config, "0093")
 
     command.upgrade(config, "head")

@@ -7,7 +7,7 @@ import pytest
 from alembic import command
 from sqlmodel import update
 
-from bot.database import Database, alembic_config
+from bot.database import Database, make_alembic_config
 from bot.jobs.calendar_run import CalendarJob
 from models.admin.actions.clusters import set_archived
 from models.autopilot.actions.opening import postpone_opening
@@ -138,7 +138,7 @@ async def test_a_cluster_that_never_chose_a_date_is_asked_for_one(stage):
 
 def test_an_upgraded_cluster_has_not_agreed_to_openings(either_url):
     with closing(Database(either_url)) as database:
-        command.downgrade(alembic_config(database.url), "0084")
+        command.downgrade(make_alembic_config(database.url), "0084")
         database.upgrade()
         cluster = database.do(lambda session: session.get_one(Cluster, 1))
 

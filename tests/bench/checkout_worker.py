@@ -23,7 +23,7 @@ from bot.files.import_export import import_cluster, import_criteria
 from bot.files.store import Store
 from bot.key_places.ballot_key_store import KeyStore
 from bot.playground.telegram.state import World
-from bot.timing.clock import MovableClock, system_clock
+from bot.timing.clock import MovableClock, read_system_clock
 from handlers.toolkit.turn import Turn
 from models.people import access
 from models.people.actions.signing_in import devices
@@ -76,7 +76,7 @@ def open_sheets(url, count, table=None, first=1):
 
     The accounts are written directly: going through the invitations would take twice as long.
     """
-    now, tokens = system_clock(), {}
+    now, tokens = read_system_clock(), {}
     today = get_local_date(now)
     table = (table or read_sample()) | {"year": today.year}
     due = compute_day_end(today + timedelta(days=14))
@@ -107,13 +107,13 @@ def open_sheets(url, count, table=None, first=1):
 
 def skip_announcements(session):
     """Leave the program no backlog from the set-up."""
-    session.execute(update(Letter).values(state=LetterState.SENT, sent_at=system_clock()))
+    session.execute(update(Letter).values(state=LetterState.SENT, sent_at=read_system_clock()))
     session.execute(delete(Mark))
 
 
 def make_stage(url):
     stage = Stage(url)
-    stage.moment = system_clock()  # the program's own
+    stage.moment = read_system_clock()  # the program's own
     return stage
 
 
@@ -162,7 +162,7 @@ def measure_work(database, work):
 
 def enter_all_hands(url, chat, motion_id, size):
     """Return the work of "all remaining hands": of its action alone, and of the whole press."""
-    desk, now = open_desk(url, chat), system_clock()
+    desk, now = open_desk(url, chat), read_system_clock()
 
     def try_action(session):
         me = access.find_actor(session, chat, get_local_date(now))
@@ -194,10 +194,10 @@ def play_demo(url, folder):
     with closing(Database(url, durable=False)) as database:
         people = demo.prepare_demo(database, files, keys, World(MovableClock()), demo.BEGINS)
     readers = {
-        "head during scoring": people.who(personas.CLUSTER, "Cục Thuế"),
-        "member during scoring": people.who(personas.CLUSTER, "Cục Hải quan"),
-        "head during a vote": people.who(personas.PROVINCES, "Quảng Ninh"),
-        "member during a vote": people.who(personas.PROVINCES, "Ninh Bình"),
+        "head during scoring": people.get_leader(personas.CLUSTER, "Cục Thuế"),
+        "member during scoring": people.get_leader(personas.CLUSTER, "Cục Hải quan"),
+        "head during a vote": people.get_leader(personas.PROVINCES, "Quảng Ninh"),
+        "member during a vote": people.get_leader(personas.PROVINCES, "Ninh Bình"),
     }
     return demo.BEGINS, {name: reader.user_id for name, reader in readers.items()}
 

@@ -12,7 +12,7 @@ from sqlmodel import select
 
 from bot.database import Database
 from bot.files.import_export import SAMPLES, import_cluster, import_criteria, read_criteria
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from handlers.toolkit.i18n import translator
 from models.people import access
 from models.people.actions import joining as invitation_act
@@ -78,7 +78,7 @@ def read_sample():
 
 def fill(database, people, *, letters=False, table=None):
     """Clusters for so many people; the invitations to self-scoring wait, if asked."""
-    now = system_clock()
+    now = read_system_clock()
     year = get_local_date(now).year
     table = (table or read_sample()) | {"year": year}
     rng = Random(10)  # noqa: S311 - codes of nobody

@@ -11,7 +11,7 @@ from sqlmodel import select
 
 from bot.database import Database
 from bot.page.signing_in.visitor_cookies import name_plain_http_cookie
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from models.people import access
 from models.people.actions.signing_in import devices
 from models.people.tables import PAGE_NUMBERS, Account
@@ -94,7 +94,7 @@ def give_pages(url, people):
     database = Database(url)
 
     def work(session):
-        now, tokens = system_clock(), {}
+        now, tokens = read_system_clock(), {}
         sheets = {sheet.unit_id: sheet.id for sheet in session.exec(select(Sheet)).all()}
         query = select(Account).order_by(Account.user_id.desc()).limit(people)
         for account in session.exec(query).all():

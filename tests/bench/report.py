@@ -9,7 +9,7 @@ from statistics import median
 
 import psycopg
 
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from tests.databases import POSTGRES
 
 BEGIN, END = "<!-- figures: written by python -m tests.bench --write -->", "<!-- end of figures -->"
@@ -72,7 +72,8 @@ def machine(ours):
             shown = connection.execute("SHOW server_version").fetchone()[0]
         databases += f", PostgreSQL {shown.split()[0]}"
     return _text(
-        f"Taken on {system_clock().date().isoformat()}: a virtual machine with {cores} cores that "
+        f"Taken on {read_system_clock().date().isoformat()}: a virtual machine "
+        f"with {cores} cores that "
         "playground, load, bot and database share; "
         f"Python {platform.python_version()}, {libraries}; {databases}."
     )

@@ -13,7 +13,7 @@ from statistics import median, quantiles
 from telegram import Bot, User
 
 from bot.database import Database
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from bot.turns import inbox
 from bot.turns.dispatch import Dispatcher
 from bot.turns.outcome import TurnRefused
@@ -32,7 +32,7 @@ ITEMS = 42
 class Desk:
     """One person's presses, taken turn by turn."""
 
-    def __init__(self, url, person=LANE, clock=system_clock):
+    def __init__(self, url, person=LANE, clock=read_system_clock):
         self.database, self.person, self.clock = Database(url), person, clock
         self.dispatcher = Dispatcher(
             offline_bot(),

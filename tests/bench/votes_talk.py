@@ -11,7 +11,7 @@ from sqlmodel import select
 
 from bot.database import Database
 from bot.key_places.ballot_key_store import KeyStore
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from models.people.tables import Cluster
 from models.shared.messaging_tables import Card, Letter, LetterState
 from models.voting.rules.motion import MotionKind
@@ -69,7 +69,7 @@ class Ground:
 
     def fill(self):
         """Clusters by the actions; nobody is written to, they all come by themselves."""
-        database, now, motions = Database(self.url), system_clock(), []
+        database, now, motions = Database(self.url), read_system_clock(), []
         for number in range(-(-self.count // UNITS)):
             code, first = f"v{number}", FIRST_USER + number * UNITS
 
@@ -89,7 +89,7 @@ class Ground:
 
     def quiet(self, session):
         """No letters; the first cluster has a group, which shows how far its vote is."""
-        now = system_clock()
+        now = read_system_clock()
         session.execute(update(Letter).values(state=LetterState.SENT, sent_at=now))
         cluster = session.exec(select(Cluster).where(Cluster.code == "v0")).one()
         cluster.group_chat_id = self.group

@@ -59,6 +59,6 @@ def called_from(place, monkeypatch, *settings):
     elsewhere.mkdir()
     monkeypatch.chdir(elsewhere)
     monkeypatch.setattr(
-        "bot.settings.installation_folder._around_the_program", lambda: list(settings)
+        "bot.settings.installation_folder._list_default_folders", lambda: list(settings)
     )
     return elsewhere

@@ -3,7 +3,7 @@
 import pytest
 
 from bot.playground.telegram.update_builder import queue_message_update
-from bot.playground.telegram.user_actions import new_group, press_button, send_user_text
+from bot.playground.telegram.user_actions import create_group, press_button, send_user_text
 from tests.remembered import remembered_conversation
 
 LINK = "🔗 Gắn nhóm này với cụm"
@@ -18,7 +18,7 @@ class Group:
         if stage.by_page:
             pytest.skip("groups are Telegram's")
         self.chat = stage.world.chats[
-            new_group(stage.world, "Nhóm của cụm", members, bot_admin=bot_admin)
+            create_group(stage.world, "Nhóm của cụm", members, bot_admin=bot_admin)
         ]
 
     async def says(self, phone, text, reply_to=None):
@@ -39,7 +39,7 @@ class Group:
         """A press with a payload of one's own making."""
         body = {
             "id": self.stage.world.open_query(phone.person, self.chat),
-            "from": phone.person.user(),
+            "from": phone.person.to_user(),
             "message": self.posts[-1].data,
             "chat_instance": "1",
             "data": data,

@@ -7,7 +7,7 @@ import pytest
 
 from bot.key_places.ballot_key_store import KeyStore
 from bot.settings.installation_folder import DATABASE, HOME
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from tests.secrecy.town import VotingInstallation, letters
 
 CHOICES = ("o0", "o0", "o0", "o1", "o1")
@@ -34,7 +34,7 @@ def home(empty_template, tmp_path, monkeypatch):
 def visit(folder, keys):
     town = VotingInstallation(f"sqlite:///{folder / DATABASE}", keys, keys=lambda same: same)
     town.rng.seed()
-    town.now = system_clock()
+    town.now = read_system_clock()
     return closing(town)
 
 

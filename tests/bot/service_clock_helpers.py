@@ -22,7 +22,7 @@ class Pc:
         self.time = time or MovableClock(lambda: MONDAY)
         self.folder = folder
         self.error = self.slept = timedelta()
-        monkeypatch.setattr("bot.timing.service_clock.system_clock", self.read)
+        monkeypatch.setattr("bot.timing.service_clock.read_system_clock", self.read)
         monkeypatch.setattr("bot.timing.service_clock.monotonic", self.tick)
 
     def read(self):

@@ -194,7 +194,7 @@ def test_a_half_written_key_is_swept_after_an_hour(keys):
     os.utime(half, (time.time() - 7200,) * 2)
     keys.sweep(HOUR)
     assert not half.exists()
-    assert keys.seals() == [NAME]
+    assert keys.list_seals() == [NAME]
 
 
 async def test_a_key_whose_opening_never_came_to_be_goes_after_an_hour(town):
@@ -210,16 +210,18 @@ async def test_a_key_whose_opening_never_came_to_be_goes_after_an_hour(town):
     town.open(motion_id)
     await town.tick()
     mine = town.motion(motion_id).seal
-    assert town.keys.seals() == sorted([NAME, OTHER, mine])
+    assert town.keys.list_seals() == sorted([NAME, OTHER, mine])
 
     age_all(town.keys.root, days=60)
     await town.tick()
-    assert town.keys.seals() == sorted([NAME, OTHER, mine])  # another database's vote may be open
+    assert town.keys.list_seals() == sorted(
+        [NAME, OTHER, mine]
+    )  # another database's vote may be open
 
     age_all(town.keys.root, days=62)
     await town.tick()
 
-    assert town.keys.seals() == [mine]
+    assert town.keys.list_seals() == [mine]
 
 
 def age_all(folder, *, days):

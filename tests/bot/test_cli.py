@@ -31,7 +31,7 @@ from bot.network.web_server import bind_socket
 from bot.playground.server import serve
 from bot.playground.telegram.state import DEFAULT_TOKEN, World
 from bot.telegram.bot_name import note_bot_name
-from bot.timing.clock import MovableClock, system_clock
+from bot.timing.clock import MovableClock, read_system_clock
 from models.criteria.rules.comparison import normalize_value
 from models.criteria.tables import CriteriaSet
 from models.people.tables import Invitation, Mandate
@@ -361,7 +361,7 @@ def test_a_folder_gives_its_workbooks_but_not_the_locks_beside_them(place):
 
 def count_seated(place):
     """The sample's substitute serves two months only, and the commands live on today's date."""
-    today = get_local_date(system_clock())
+    today = get_local_date(read_system_clock())
     seats = rows(place, select(Mandate))
     return sum(seat.from_on <= today <= (seat.to_on or today) for seat in seats)
 
@@ -379,7 +379,7 @@ def test_invitations_are_printed_once_and_kept_as_hashes(filled):
 def test_links_are_printed_only_with_the_name_of_the_tokens_own_bot(filled, monkeypatch):
     monkeypatch.setattr("bot.telegram.channel.make_bot", lambda *_: pytest.fail("no network"))
     monkeypatch.setenv("TELEGRAM_TOKEN", "123:first")
-    note_bot_name(Config(_env_file=None).placed(filled), "river_bot")
+    note_bot_name(Config(_env_file=None).resolve_paths(filled), "river_bot")
     code, *_, link = run("invite", CLUSTER).stdout.splitlines()[0].split("  ")
     assert link == f"https://t.me/river_bot?start={code.replace('-', '')}"
 
@@ -653,11 +653,11 @@ def test_env_and_data_belong_to_one_folder_wherever_the_command_is_called(place,
     assert load_config().files_dir == place / "kept"
     monkeypatch.delenv("THIDUA_HOME")
     monkeypatch.setattr(
-        "bot.settings.installation_folder._around_the_program", lambda: [place]
+        "bot.settings.installation_folder._list_default_folders", lambda: [place]
     )  # its .venv lies there
     assert "Phạm Thanh Sơn" in run("invite", CLUSTER).stdout
     monkeypatch.chdir(place)  # as the released version wanted it
-    monkeypatch.setattr("bot.settings.installation_folder._around_the_program", list)
+    monkeypatch.setattr("bot.settings.installation_folder._list_default_folders", list)
     assert "Phạm Thanh Sơn" in run("invite", CLUSTER, "--all").stdout
     assert list(elsewhere.iterdir()) == []
 

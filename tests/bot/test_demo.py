@@ -77,10 +77,10 @@ async def the_provinces_wait_for_three_votes(played):
     for motion in motions[4:6]:
         assert len(played.rows(Envelope, motion_id=motion.id)) == 6
     for unit in WAITED_FOR:
-        phone = Phone(played, played.cast.who(PROVINCES, unit).user_id)
+        phone = Phone(played, played.cast.get_leader(PROVINCES, unit).user_id)
         await phone.send("/start")
         assert phone.buttons[0] == "Bỏ phiếu", "what comes next is the first button"
-    assert len(played.keys.seals()) == 2, "nothing is left of the keys of what is decided"
+    assert len(played.keys.list_seals()) == 2, "nothing is left of the keys of what is decided"
 
 
 async def the_right_four_of_eight_are_reminded(played):
@@ -110,7 +110,7 @@ async def the_right_four_of_eight_are_reminded(played):
 
 
 async def the_heads_home_card_leads_to_the_whole_year(played):
-    head = Phone(played, played.cast.who(CLUSTER, "Cục Thuế").user_id)
+    head = Phone(played, played.cast.get_leader(CLUSTER, "Cục Thuế").user_id)
     await head.send("/start")
     assert head.buttons[0] == "Nhắc 4 đơn vị", "what comes next is the first button"
     for label, text in (

@@ -87,7 +87,7 @@ async def press_on_page(visitor, rng):
 async def reply_in_zalo(visitor, rng):
     zalo = visitor.helper.zalo
     for _ in range(PRESSES_IN_A_ROW):
-        keys = [*(await zalo.glance()).options, "menu", "submit", "P2"]
+        keys = [*(await zalo.read_last_message()).options, "menu", "submit", "P2"]
         await zalo.type(rng.choice(keys).replace("_", " "))
 
 

@@ -157,11 +157,11 @@ async def test_a_post_for_a_topic_that_is_gone_still_reaches_the_group(stage, re
 async def test_an_anonymous_admin_gets_public_answers_and_is_taken_for_nobody(stage):
     head, group = await linked(stage)
     private = list(head.texts)
-    await group.gets(head, "/ketqua", sender_chat=group.chat.json())
+    await group.gets(head, "/ketqua", sender_chat=group.chat.to_json())
 
     assert "Chưa có kết quả" in group.last
 
-    await group.gets(head, "/bieuquyet Họp ngày 9/12?", sender_chat=group.chat.json())
+    await group.gets(head, "/bieuquyet Họp ngày 9/12?", sender_chat=group.chat.to_json())
 
     assert "việc này trong tin nhắn riêng" in group.last
     assert head.texts == private
@@ -182,6 +182,6 @@ async def test_groups_have_the_command_menu():
     world = World()
     async with serve(world) as url, make_bot(DEFAULT_TOKEN, url) as bot:
         await set_commands(bot)
-    menu = world.profile.commands_for(-1, private=False, language="vi")
+    menu = world.profile.list_commands(-1, private=False, language="vi")
 
     assert {"bieuquyet", "ketqua"} <= {command["command"] for command in menu}

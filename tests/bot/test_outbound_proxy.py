@@ -18,7 +18,7 @@ from bot.config import Config, find_proxy_host, load_config
 from bot.network.outbound_proxy import find_proxy, make_ssl_context
 from bot.notifications.push import WebPusher
 from bot.sending.channel import ChannelUnavailable
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from bot.zalo.access_tokens import OaApp
 from bot.zalo.official_account import OfficialAccount
 from bot.zalo.zalo_bot import ZaloBot
@@ -70,7 +70,7 @@ def test_the_authority_may_be_named_in_the_env_file(monkeypatch, tmp_path):
 
 async def test_a_socks_proxy_is_passed_by_and_stops_no_client(monkeypatch, caplog):
     monkeypatch.setenv("ALL_PROXY", "socks5://127.0.0.1:1080")
-    pusher = WebPusher("https://thidua.example.vn", "", system_clock)
+    pusher = WebPusher("https://thidua.example.vn", "", read_system_clock)
 
     assert not pusher._client.is_closed
 

@@ -58,7 +58,7 @@ async def press(phone, card, data):
     query = phone.stage.world.open_query(phone.person, phone.chat)
     body = {
         "id": query,
-        "from": phone.person.user(),
+        "from": phone.person.to_user(),
         "message": post.data,
         "chat_instance": "1",
         "data": data,
@@ -120,7 +120,9 @@ async def test_waiting_drawings_of_one_card_are_shown_as_one_edit(stage):
         await press(phone, card, f"sheet.step:{sheet}:7:{version + 1} 0:{version}")
     await stage.app.accept(await stage.pull())
     await stage.app.settle()
-    edits = [row for row in stage.world.calls.after(before) if row["method"] == "editMessageText"]
+    edits = [
+        row for row in stage.world.calls.list_after(before) if row["method"] == "editMessageText"
+    ]
 
     assert len(edits) < 15
     assert "(20)" in " ".join(phone.buttons)

@@ -21,7 +21,7 @@ from bot.playground.zalo.bot_platform import BotPlatform
 from bot.telegram.channel import make_bot
 from bot.telegram.interface import Callbacks
 from bot.telegram.service import Connection
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from bot.zalo.incoming import Doorway
 from bot.zalo.service import receive_zalo_messages
 from bot.zalo.zalo_bot import ZaloBot
@@ -71,7 +71,7 @@ async def poll_telegram(url, lease, taken, answers):
         lambda _: None,
         on_token=lambda _valid: None,
         on_receiving=report_nowhere,
-        clock=system_clock,
+        clock=read_system_clock,
         lease=UNRIVALLED,
     )
     connection = Connection(make_bot(DEFAULT_TOKEN, url))
@@ -82,12 +82,12 @@ async def poll_telegram(url, lease, taken, answers):
 
 
 async def test_one_process_polls_telegram_until_it_dies(database, caplog):
-    world, by_first, by_second, answers = World(system_clock), [], [], []
-    person = world.person(world.add_person("An"))
+    world, by_first, by_second, answers = World(read_system_clock), [], [], []
+    person = world.get_person(world.add_person("An"))
     first, second = (ReceiverLease(database, "telegram", uuid4().hex) for _ in range(2))
 
     async def write(text):
-        send_user_text(world, person, world.chat_for(person), text)
+        send_user_text(world, person, world.get_chat(person), text)
         await sees(lambda: not world.updates.pending)
 
     async with serve(world) as url, AsyncExitStack() as survivor:
@@ -105,7 +105,7 @@ async def test_one_process_polls_telegram_until_it_dies(database, caplog):
 
 async def test_one_process_polls_zalo_until_it_dies(database, monkeypatch):
     monkeypatch.setattr("bot.zalo.polls.POLL_SECONDS", (30,))
-    zalo, door = BotPlatform(system_clock, TOKEN), Doorway(database, system_clock, "")
+    zalo, door = BotPlatform(read_system_clock, TOKEN), Doorway(database, read_system_clock, "")
     first, second = (ReceiverLease(database, "zalo-bot", uuid4().hex) for _ in range(2))
 
     @asynccontextmanager
@@ -125,7 +125,7 @@ async def test_one_process_polls_zalo_until_it_dies(database, monkeypatch):
 
         release_dead_holders(database, second)
         zalo.write("a", "chào")
-        await sees(lambda: len(zalo.arrivals.of("a")) == 2)
+        await sees(lambda: len(zalo.arrivals.list_messages("a")) == 2)
 
 
 async def test_the_holder_goes_on_without_its_database_and_yields_to_a_successor(database):

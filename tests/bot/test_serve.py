@@ -15,7 +15,7 @@ from bot.playground.server import serve
 from bot.playground.telegram.state import DEFAULT_TOKEN, World
 from bot.playground.zalo.bot_platform import BotPlatform
 from bot.serving import serve as server
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from bot.timing.service_clock import ServiceClock
 from bot.zalo.zalo_bot import ZaloBot
 from models.shared.messaging_tables import HEARTBEAT, Lease
@@ -44,7 +44,7 @@ async def run_server(stage, folder, monkeypatch, platform, **settings):
         welcomed.append(now)
 
     printers = Welcome(print_link=welcome, print_code=lambda *_: None)
-    serving = server._serve(None, printers, config.placed(folder), stop, bind_socket)
+    serving = server._serve(None, printers, config.resolve_paths(folder), stop, bind_socket)
     task = asyncio.create_task(serving)
     try:
         await sees(lambda: started or task.done())
@@ -81,12 +81,12 @@ async def test_zalos_letters_go_out_without_the_web_app(stage, tmp_path, monkeyp
 
 @pytest.mark.parametrize("chat", ["telegram", "zalo", ""])
 async def test_the_time_is_corrected_before_anything_is_stored(stage, tmp_path, monkeypatch, chat):
-    pc = Pc(monkeypatch, tmp_path / "keys", system_clock)
+    pc = Pc(monkeypatch, tmp_path / "keys", read_system_clock)
     pc.error = WRONG
     pc.start_clock()
     pc.error = -WRONG
-    stage.do(lambda session: session.add(Restore(at=system_clock() + WRONG, lost_from=MONDAY)))
-    platform = BotPlatform(system_clock, TOKEN)
+    stage.do(lambda session: session.add(Restore(at=read_system_clock() + WRONG, lost_from=MONDAY)))
+    platform = BotPlatform(read_system_clock, TOKEN)
     async with serve(World()) as url:
         settings = {
             "telegram": {"telegram_token": DEFAULT_TOKEN, "telegram_api_url": url},
@@ -99,5 +99,7 @@ async def test_the_time_is_corrected_before_anything_is_stored(stage, tmp_path, 
             [heartbeat] = stage.rows(Lease, name=HEARTBEAT)
 
     times = (*welcomed, heartbeat.until, ServiceClock(pc.folder)())
-    assert [round((time - system_clock()) / WRONG) for time in times] == [0 if chat else -1] * 3
-    assert (stage.rows(Restore)[0].at <= system_clock()) is bool(chat)
+    assert [round((time - read_system_clock()) / WRONG) for time in times] == [
+        0 if chat else -1
+    ] * 3
+    assert (stage.rows(Restore)[0].at <= read_system_clock()) is bool(chat)

@@ -107,7 +107,7 @@ def test_a_running_clock_does_not_move_when_the_pcs_is_mended(pc, error):
     scheduler = Scheduler(partial(steps.append, "step"))
     scheduler.get_correction = clock.get_correction
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr("bot.timing.scheduler.system_clock", pc.read)
+        patch.setattr("bot.timing.scheduler.read_system_clock", pc.read)
         patch.setattr("bot.timing.scheduler.monotonic", pc.tick)
         scheduler._notice_clock_step()
         steps.clear()

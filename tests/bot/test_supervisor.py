@@ -24,7 +24,7 @@ from bot.system.supervisor import supervise
 from bot.telegram import service as telegram
 from bot.telegram.interface import WebhookEndpoint
 from bot.telegram.receiver import Poller
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from bot.timing.scheduler import Scheduler, repeat_every
 from bot.turns.inbox import Lanes
 from bot.zalo.ordered_worker import work_in_order
@@ -114,7 +114,7 @@ async def test_a_cancelled_task_ends_even_if_its_clean_up_fails(caplog):
 
 @pytest.mark.parametrize("step", ["listen", "fetch_update", "_read_messages"])
 async def test_zalo_is_polled_again(fail_once, caplog, step):
-    platform = BotPlatform(system_clock, "1")
+    platform = BotPlatform(read_system_clock, "1")
     bot = ZaloBot("1", "http://zalo", httpx.ASGITransport(platform.app))
     door = SlowDoorway(0)
     fail_once(bot, step)
@@ -136,7 +136,7 @@ async def test_zalo_is_polled_again(fail_once, caplog, step):
 async def test_zalo_is_polled_again_after_tls_breaks(
     tmp_path, monkeypatch, caplog, damage, is_in_body
 ):
-    vote = BotPlatform(system_clock, "1").compose("lan", "P1")
+    vote = BotPlatform(read_system_clock, "1").compose("lan", "P1")
     polls = []
 
     async def answer(request):
@@ -190,7 +190,7 @@ async def test_zalos_worker_takes_the_job_after_a_cancelled_one():
 async def test_polling_in_place_of_a_webhook_begins_again(caplog):
     refuse = AsyncMock(return_value="refused")
     source = SimpleNamespace(register=refuse, check=refuse, poll=make_flaky_work())
-    watch = WebhookWatch("Zalo", source, system_clock, AsyncMock())
+    watch = WebhookWatch("Zalo", source, read_system_clock, AsyncMock())
 
     for _ in range(FAILURES):
         await watch.look()
@@ -243,7 +243,7 @@ async def test_the_web_server_answers_again(fail_once, caplog, step):
 
 async def test_a_waiting_page_still_hears_of_its_change(stage, fail_once, monkeypatch, caplog):
     monkeypatch.setattr("bot.page.long_polling.SWEEP_SECONDS", 0)
-    changes = Changes(stage.database, clock=system_clock)
+    changes = Changes(stage.database, clock=read_system_clock)
     fail_once(changes, "_look")
     request = SimpleNamespace(headers={}, receive=asyncio.Future)
 

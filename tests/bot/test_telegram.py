@@ -22,7 +22,7 @@ from bot.telegram.channel import make_bot, translate_errors
 from bot.telegram.interface import Callbacks, TokenUnknownError, WebhookEndpoint
 from bot.telegram.receiver import Poller
 from bot.telegram.service import Connection
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from bot.turns.events import parse_event
 from tests.inprocess import InProcess
 
@@ -156,10 +156,10 @@ async def test_at_the_start_telegram_is_not_asked_sooner_than_it_allows(monkeypa
 async def test_a_webhook_that_another_program_sets_is_deleted_again(monkeypatch):
     monkeypatch.setattr("bot.telegram.receiver.LONGEST_PAUSE", 0)
     world, taken = World(), asyncio.Queue()
-    person = world.person(world.add_person("An"))
+    person = world.get_person(world.add_person("An"))
     world.updates.delivery.outage = "no such host"
     world.updates.set_webhook(WebhookSettings("https://other.example/hook"))
-    send_user_text(world, person, world.chat_for(person), "/start")
+    send_user_text(world, person, world.get_chat(person), "/start")
     bot = Bot(DEFAULT_TOKEN, request=InProcess(world), get_updates_request=InProcess(world))
     polling = asyncio.create_task(Poller(bot, taken.put, lambda: None).run())
     [update] = await asyncio.wait_for(taken.get(), 60)
@@ -178,7 +178,7 @@ async def test_with_a_revoked_token_the_bot_is_not_ready(stage, receive):
     stop, app = asyncio.Event(), stage.app
 
     def on_token(valid):
-        app.on_token(valid)
+        app.note_token_validity(valid)
         stop.set()
 
     assert await app.is_ready()
@@ -192,10 +192,10 @@ async def test_with_a_revoked_token_the_bot_is_not_ready(stage, receive):
                 app.accept,
                 app.on_alive,
                 app.is_ready,
-                app.on_telegram,
+                app.use_telegram,
                 on_token,
                 on_receiving=report_nowhere,
-                clock=system_clock,
+                clock=read_system_clock,
                 lease=UNRIVALLED,
             ),
             stop,
@@ -203,14 +203,14 @@ async def test_with_a_revoked_token_the_bot_is_not_ready(stage, receive):
         await bot.shutdown()
 
     assert not await app.is_ready()
-    app.on_token(valid=True)
+    app.note_token_validity(valid=True)
     assert await app.is_ready()
 
 
 async def test_a_bad_moment_at_the_start_is_outlasted_and_the_first_update_finds_us(monkeypatch):
     monkeypatch.setattr(service, "RETRY_SECONDS", 0.05)
     world, stop, taken = World(), asyncio.Event(), []
-    person = world.person(world.add_person("An"))
+    person = world.get_person(world.add_person("An"))
 
     async def accept(raws):
         taken.extend(raws)
@@ -226,7 +226,7 @@ async def test_a_bad_moment_at_the_start_is_outlasted_and_the_first_update_finds
         lambda _: None,
         on_token=lambda _valid: None,
         on_receiving=report_nowhere,
-        clock=system_clock,
+        clock=read_system_clock,
         lease=UNRIVALLED,
     )
     async with serve(world) as url:
@@ -237,7 +237,7 @@ async def test_a_bad_moment_at_the_start_is_outlasted_and_the_first_update_finds
             {"method": "setWebhook", "error_code": 502},
         ):
             world.faults.order({**fault, "times": 1})
-        send_user_text(world, person, world.chat_for(person), "/start")
+        send_user_text(world, person, world.get_chat(person), "/start")
         connection = Connection(make_bot(DEFAULT_TOKEN, url))
         await connection.greet_first(callbacks)
         listener = bind_socket("127.0.0.1:0")

@@ -128,7 +128,9 @@ def test_the_demo_cluster_keeps_the_offices_of_its_news():
 def test_a_fault_of_a_sample_is_told_with_its_line():
     text = CLUSTERS[0].read_text("utf-8").replace("office: head", "office: chief")
     document = load_yaml(text)
-    fault_lines = {fault.code: document.line(fault.path) for fault in check_roster(document.data)}
+    fault_lines = {
+        fault.code: document.find_line(fault.path) for fault in check_roster(document.data)
+    }
     lines = text.splitlines()
 
     assert "office: chief" in lines[fault_lines["unknown_choice"] - 1]

@@ -63,9 +63,9 @@ def test_an_item_counts_nothing_until_it_is_answered(state):
 @pytest.mark.parametrize("locale", ["vi", "en"])
 def test_an_item_asks_and_whatever_it_offers_is_an_answer(state, locale):
     t, view = translator(locale), view_of_item(state.item)
-    offers = [offer for row in view.offers(state, t) for offer in row]
+    offers = [offer for row in view.list_offers(state, t) for offer in row]
     answers = [parse_answer(state.item, offer.typed) for offer in offers]
 
-    assert view.question(state, t)
+    assert view.word_question(state, t)
     assert all(is_complete(state.item, answer) for answer in answers)
     assert len({offer.label for offer in offers}) == len(offers)

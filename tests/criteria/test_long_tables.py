@@ -156,7 +156,7 @@ def test_a_workbook_may_number_its_rows_anew_in_each_part():
     book.save(official)
     document = read_criteria_workbook(official.getvalue())
 
-    assert document.every_fault(check_table) == []
+    assert document.list_faults(check_table) == []
     assert [item.code for item in read_table(document.data).items] == ["I.1", "I.2", "II.1", "II.2"]
 
 

@@ -81,7 +81,7 @@ def test_origins_and_open_bonuses_survive_the_workbook():
     }
     back = read_criteria_workbook(write_criteria_workbook(data))
 
-    assert not back.every_fault(check_table)
+    assert not back.list_faults(check_table)
     assert back.data["origins"] == data["origins"]
     assert read_table(back.data) == read_table(data)
 

@@ -8,7 +8,7 @@ import pytest
 from alembic import command
 from openpyxl import Workbook
 
-from bot.database import alembic_config
+from bot.database import make_alembic_config
 from bot.files.criteria_conversion import convert_own_table
 from bot.system.refusals import UnsettledError
 from handlers.toolkit.i18n import translator
@@ -224,8 +224,8 @@ async def test_an_earlier_versions_import_keeps_its_table_and_corrections(
         row.answers = json.dumps(answers)
 
     stage.do(store_as_before)
-    command.downgrade(alembic_config(stage.database.url), "0107")
-    command.upgrade(alembic_config(stage.database.url), "head")
+    command.downgrade(make_alembic_config(stage.database.url), "0107")
+    command.upgrade(make_alembic_config(stage.database.url), "head")
     await head.tap_data("transcript.show:1")
     await head.tap(CONFIRM)
 

@@ -66,15 +66,15 @@ def _document(content, read):
 def found(content, read=read_criteria_workbook, check=check_table):
     """Every fault as (cell, code)."""
     document = _document(content, read)
-    return [(document.line(fault.path), fault.code) for fault in document.every_fault(check)]
+    return [(document.find_line(fault.path), fault.code) for fault in document.list_faults(check)]
 
 
 def said(content, read=read_criteria_workbook, check=check_table, locale="vi"):
     document = _document(content, read)
     t = translator(locale)
     return [
-        str(describe_cell_fault(document.line(fault.path), fault, t).striptags())
-        for fault in document.every_fault(check)
+        str(describe_cell_fault(document.find_line(fault.path), fault, t).striptags())
+        for fault in document.list_faults(check)
     ]
 
 
@@ -85,7 +85,7 @@ def test_the_sample_table_comes_back_as_it_was():
     document = read_criteria_workbook(WRITTEN)
     shown = {key: value for key, value in TABLE.items() if key != "worked_examples"}
 
-    assert document.every_fault(check_table) == []
+    assert document.list_faults(check_table) == []
     assert normalize_value(document.data) == normalize_value(shown)
     assert read_table(document.data) == read_table(TABLE)
     assert compare_tables(TABLE, document.data).nothing
@@ -115,7 +115,7 @@ def test_every_sample_cluster_comes_back_as_it_was(path):
     data = load_yaml(path).data
     document = read_roster_workbook(build_roster_workbook(data))
 
-    assert document.every_fault(check_roster) == []
+    assert document.list_faults(check_roster) == []
     assert normalize_value(document.data) == normalize_value(data)
 
 
@@ -137,7 +137,7 @@ def test_targets_former_names_and_mergers_come_back_as_they_were():
     }
     document = read_roster_workbook(build_roster_workbook(data))
 
-    assert document.every_fault(check_roster) == []
+    assert document.list_faults(check_roster) == []
     assert normalize_value(document.data) == normalize_value(data)
 
 
@@ -193,7 +193,7 @@ def test_a_key_that_the_workbook_does_not_know_is_kept_and_named_by_the_check():
     document = read_criteria_workbook(content)
 
     assert document.data["final_score"]["novel"] == 3
-    assert [fault.code for fault in document.every_fault(check_table)] == ["unknown_key"]
+    assert [fault.code for fault in document.list_faults(check_table)] == ["unknown_key"]
 
 
 def test_texts_that_look_like_formulas_are_written_as_texts():

@@ -76,7 +76,7 @@ def test_quoted_days_and_whole_numbers_are_what_their_keys_ask_for():
     ],
 )
 def test_a_path_leads_to_its_line_or_to_the_nearest_around_it(path, line):
-    assert load_yaml(SHOWN).line(path) == line
+    assert load_yaml(SHOWN).find_line(path) == line
 
 
 def test_a_file_is_read_like_its_text(tmp_path):
@@ -84,7 +84,7 @@ def test_a_file_is_read_like_its_text(tmp_path):
     file.write_bytes("\ufefftên: Cụm 1\r\nsố: 1\r\n".encode())
 
     assert load_yaml(file).data == load_yaml(file.read_bytes()).data == {"tên": "Cụm 1", "số": 1}
-    assert load_yaml(file).line(("số",)) == 2
+    assert load_yaml(file).find_line(("số",)) == 2
 
 
 def test_a_missing_file_is_not_a_fault_of_the_document(tmp_path):
@@ -115,7 +115,7 @@ def test_a_syntax_error_is_one_fault_with_its_line(text, line):
 
     assert faults(text) == [((), "yaml_syntax", line)]
     assert document.data is None
-    assert document.line(()) == int(line)
+    assert document.find_line(()) == int(line)
 
 
 def test_keys_given_twice_are_reported_where_they_come_again():
@@ -125,7 +125,7 @@ def test_keys_given_twice_are_reported_where_they_come_again():
         (("b", 0, "c"), "yaml_duplicate_key", {"key": "c"}),
         (("a",), "yaml_duplicate_key", {"key": "a"}),
     ]
-    assert [document.line(fault.path) for fault in document.faults] == [5, 6]
+    assert [document.find_line(fault.path) for fault in document.faults] == [5, 6]
 
 
 def test_aliases_are_refused_before_they_can_grow():
@@ -163,7 +163,7 @@ def test_text_as_windows_and_web_pages_have_it_is_read(text):
 def test_text_between_the_marks_of_a_chat_keeps_its_lines():
     document = load_yaml("Đây là tệp:\n```yaml\na: 1\nb: 2\n```\nXong.")
 
-    assert (document.data, document.line(("b",))) == ({"a": 1, "b": 2}, 4)
+    assert (document.data, document.find_line(("b",))) == ({"a": 1, "b": 2}, 4)
 
 
 def test_words_of_a_choice_are_read_however_they_are_written():
@@ -191,7 +191,7 @@ def test_loading_any_text_raises_no_error(text):
     document = load_yaml(text)
 
     assert {fault.code for fault in document.faults} <= YAML_FAULT_CODES
-    assert all(document.line(fault.path) >= 1 for fault in document.faults)
+    assert all(document.find_line(fault.path) >= 1 for fault in document.faults)
 
 
 TEXTS = st.text(st.characters(exclude_categories=("Cc", "Cf", "Cs", "Cn", "Co", "Zl", "Zp")))

@@ -11,6 +11,7 @@ from docx import Document
 from docx.oxml import parse_xml
 from docx.oxml.ns import qn
 
+from handlers.documents.docx_writer import Paper
 from handlers.documents.paper_content import Column, Official, render_docx
 from handlers.toolkit.i18n import translator
 
@@ -41,24 +42,24 @@ SIGNER = {"for": "TM. TỔ KIỂM PHIẾU", "as": "TỔ TRƯỞNG", "name": "Ph�
 def every_block():
     """A paper in which each kind of block stands, in each of its ways."""
     paper = Official("Biên bản", "Cụm thi đua số 10")
-    paper.compact()
-    paper.head(HEAD)
-    paper.title("BIÊN BẢN", "Kiểm phiếu")
-    paper.centred("Kính gửi: Hội đồng Thi đua - Khen thưởng tỉnh")
-    paper.closing("Nơi nhận:", ["- Hội đồng;", "- Lưu: VT."], SIGNER)
+    paper.set_compact()
+    paper.add_letterhead(HEAD)
+    paper.add_title("BIÊN BẢN", "Kiểm phiếu")
+    paper.add_centred_line("Kính gửi: Hội đồng Thi đua - Khen thưởng tỉnh")
+    paper.add_closing("Nơi nhận:", ["- Hội đồng;", "- Lưu: VT."], SIGNER)
     parties = [("Cục Thuế", ""), ("Cục Hải quan", "Đã ký"), ("Kho bạc", "")]
-    paper.joint_signatures(parties, [SIGNER])
-    paper.annex("Phụ lục", "THÔNG TIN ĐỂ ĐỐI CHIẾU")
-    paper.heading("I. KẾT QUẢ")
-    paper.facts([("Thời gian:", "09:00"), ("Ghi chú:", "")])
-    paper.point("1. Địa điểm:", "Hội trường A.", sticky=True)
-    paper.point("2. Thảo luận")
-    paper.blank(2)
-    paper.table([Column("STT", 2, centred=True), Column("Đơn vị", 14)], [["1", "Cục Thuế"]])
+    paper.add_joint_signatures(parties, [SIGNER])
+    paper.begin_annex("Phụ lục", "THÔNG TIN ĐỂ ĐỐI CHIẾU")
+    paper.add_heading("I. KẾT QUẢ")
+    paper.add_facts([("Thời gian:", "09:00"), ("Ghi chú:", "")])
+    paper.add_point("1. Địa điểm:", "Hội trường A.", sticky=True)
+    paper.add_point("2. Thảo luận")
+    paper.add_blank_lines(2)
+    paper.add_table([Column("STT", 2, centred=True), Column("Đơn vị", 14)], [["1", "Cục Thuế"]])
     paper.say("Biên bản được lập lúc 09:00.", before_signing=True)
-    paper.signatures([SIGNER, {**SIGNER, "for": ""}])
-    paper.recipients("Nơi nhận:", ["- Hội đồng;", "- Lưu: VT."])
-    paper.foot("Nhật ký năm 2026 đến mục số 7.")
+    paper.add_signatures([SIGNER, {**SIGNER, "for": ""}])
+    paper.add_recipients("Nơi nhận:", ["- Hội đồng;", "- Lưu: VT."])
+    paper.add_footer("Nhật ký năm 2026 đến mục số 7.")
     return paper
 
 
@@ -81,12 +82,10 @@ def out_of_order(content):
 
 def test_every_kind_of_block_is_tried():
     """A new kind joins `every_block`, and with it the tests below."""
-    kinds = {name for name, attribute in vars(Official).items()
-             if callable(attribute) and not name.startswith("_")}  # fmt: skip
+    kinds = {name for name in vars(Paper) if not name.startswith("_")}
 
-    # A basis is paragraphs, and facts are points; a picture needs the file store and is tried in
-    # test_paper_layout.
-    assert {kind for kind, _ in every_block().blocks} == kinds - {"basis", "facts", "picture"}
+    # A picture needs the file store, and is tried in test_paper_layout.
+    assert {kind for kind, _ in every_block().blocks} == kinds - {"foot", "picture", "to_bytes"}
 
 
 @pytest.mark.parametrize("locale", ["vi", "en"])
@@ -112,7 +111,9 @@ def test_from_the_last_sentence_to_the_last_recipient_all_stays_on_one_page():
 
 def test_a_place_with_an_apostrophe_stays_text_in_the_letterhead():
     paper, t = Official("Giấy mời", "Cụm thi đua số 10"), translator("vi")
-    paper.head({**HEAD, "dated": t("%(place)s, %(date)s", place="Ea H'leo", date="ngày 9")})
+    paper.add_letterhead(
+        {**HEAD, "dated": t("%(place)s, %(date)s", place="Ea H'leo", date="ngày 9")}
+    )
     (letterhead,) = Document(BytesIO(render_docx(paper, t))).tables
 
     assert letterhead.cell(0, 1).paragraphs[-1].text == "Ea H'leo, ngày 9"

@@ -3,7 +3,7 @@
 import pytest
 from alembic import command
 
-from bot.database import Database, alembic_config
+from bot.database import Database, make_alembic_config
 from models.people.actions.features import set_features
 from models.people.queries.features import load_features
 from models.people.rules.features import Feature
@@ -42,7 +42,7 @@ def test_a_new_cluster_has_none(flat, tmp_path):
 
 
 def test_a_cluster_from_before_the_switches_has_all(either_url):
-    command.downgrade(alembic_config(either_url), "0039")
+    command.downgrade(make_alembic_config(either_url), "0039")
     database = Database(either_url)
     database.upgrade()
     features = database.do(lambda session: load_features(session, 1))

@@ -7,7 +7,7 @@ from alembic import command
 from alembic.script import ScriptDirectory
 from sqlalchemy import delete
 
-from bot.database import alembic_config
+from bot.database import make_alembic_config
 from models.honours.actions import honour_plan, honours
 from models.honours.tables import HonourChoice, HonourProposal, HonourState
 from models.people.tables import Cluster
@@ -283,7 +283,7 @@ def upgrade_from_votes_alone(stage, *kept):
 
 
 def migrate_again(stage, name):
-    config = alembic_config(stage.url)
+    config = make_alembic_config(stage.url)
     scripts = ScriptDirectory.from_config(config).walk_revisions()
     (script,) = (script for script in scripts if script.path.endswith(name))
     command.downgrade(config, script.down_revision)

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 from types import SimpleNamespace
 
 from bot.serving import serve
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from bot.timing.scheduler import Scheduler
 from handlers.intents import definitions
 from handlers.intents.answering import guides
@@ -53,7 +53,7 @@ async def test_a_started_server_builds_them_by_itself(monkeypatch):
     jobs = Scheduler()
     jobs.start()
 
-    serve.schedule_preloading(SimpleNamespace(jobs=jobs, clock=system_clock))
+    serve.schedule_preloading(SimpleNamespace(jobs=jobs, clock=read_system_clock))
     async with asyncio.timeout(60):
         while not any(count_builds()):  # noqa: ASYNC110 - the job tells nobody
             await asyncio.sleep(0.01)

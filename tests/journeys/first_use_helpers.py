@@ -6,7 +6,7 @@ from contextlib import asynccontextmanager
 
 from playwright.async_api import expect
 
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from bot.turns.dispatch import MIN_READING_TIME
 from tests.bench.programs import Program, free_port
 from tests.browser import SEEN_WITHIN
@@ -51,7 +51,7 @@ class Server:
         )
 
     def set_clock(self, now):
-        self._write_offset(now - system_clock())
+        self._write_offset(now - read_system_clock())
 
     def advance_clock(self, span):
         self._write_offset(self._offset + span)

@@ -50,7 +50,7 @@ class Installation:
         """Start anew, as the program does whenever its settings change."""
         await self.polling.aclose()
         await sees(lambda: not self.zalo.open_polls)
-        stage, config = self.stage, Config(_env_file=None).placed(self.folder).with_stored()
+        stage, config = self.stage, Config(_env_file=None).resolve_paths(self.folder).with_stored()
         stage.address, stage.talks_in_zalo = config.link_url, True
         stage.notifiers = create_notifiers(config, stage.database, stage.clock)
         for notifier in stage.notifiers.values():
@@ -67,7 +67,7 @@ class Installation:
         stage.site = Site(
             database, stage.page, app.accept, stage.keys, clock,
             store=stage.store, more_routes=list_admin_routes(services),has_zalo=False,
-        ).app()  # fmt: skip
+        ).make_app()  # fmt: skip
         self.door = ObservedDoorway(database, clock, stage.address, app.accept, stage.quota)
         if stage.notifiers:
             await self.polling.enter_async_context(

@@ -115,7 +115,9 @@ class ZaloUser(ChatUser):
 
     @property
     def texts(self):
-        return [x.text for x in self.installation.zalo.arrivals.of(self.name) if not x.mine]
+        return [
+            x.text for x in self.installation.zalo.arrivals.list_messages(self.name) if not x.mine
+        ]
 
     @property
     def screen(self):

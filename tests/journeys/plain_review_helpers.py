@@ -64,7 +64,7 @@ class PlainReview:
         def work(session):
             code = import_export.import_cluster(session, roster, now).code
             import_export.import_criteria(session, code, table, now, adopted=True)
-            cluster = import_export.cluster_by_code(session, code)
+            cluster = import_export.load_cluster_by_code(session, code)
             invited = invite_people(session, cluster, Whom(), now, self.stage.rng)
             in_order = sorted(invited, key=lambda person: self.roster.index(person.place))
             return [person.code for person in in_order]

@@ -208,4 +208,4 @@ class ZaloStory(ReadmeStory):
         await self.bot.wait_for_zalo_reply("group")
 
     def read_group(self):
-        return "\n".join(post.text for post in self.bot.zalo.arrivals.of("group"))
+        return "\n".join(post.text for post in self.bot.zalo.arrivals.list_messages("group"))

@@ -79,7 +79,7 @@ class RealBot:
         await self.wait_for_zalo_reply(address)
 
     async def wait_for_zalo_reply(self, chat):
-        await self.wait_for(lambda: not self.zalo.arrivals.of(chat)[-1].mine)
+        await self.wait_for(lambda: not self.zalo.arrivals.list_messages(chat)[-1].mine)
         await self.settle()
 
     def _count_received(self):

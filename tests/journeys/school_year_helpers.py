@@ -170,6 +170,7 @@ def write_transcript(zalo, people):
     for person in people:
         parts.append(f"======== {person.name}")
         parts += [
-            f"→ {x.text}" if x.mine else f"{x.text}\n----" for x in zalo.arrivals.of(person.name)
+            f"→ {x.text}" if x.mine else f"{x.text}\n----"
+            for x in zalo.arrivals.list_messages(person.name)
         ]
     return SECRETS.sub("…", "\n".join(parts)) + "\n"

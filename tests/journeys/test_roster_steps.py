@@ -6,7 +6,7 @@ from asyncio import to_thread
 
 from bot.config import load_config
 from bot.telegram.bot_name import note_bot_name
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from tests.architecture_helpers import ROOT
 from tests.bot.cli_helpers import place, run  # noqa: F401 - a fixture
 from tests.journeys.installation_helpers import install
@@ -41,7 +41,7 @@ async def test_the_head_joins_and_finds_her_criteria(empty_url, tmp_path, monkey
     async with install(empty_url, tmp_path, monkeypatch) as office:
         printed = await to_thread(run_commands)
         codes = dict(re.findall(r"(\w+ \w+)  https://t.me/river_bot\?start=(\w+)", printed))
-        office.stage.clock.set(system_clock())  # which the commands have used
+        office.stage.clock.set(read_system_clock())  # which the commands have used
         head = TelegramUser(office, "Ann Lee")
         head.phone.person.language_code = "en"
         await head.send(f"/start {codes['Water Board']}")

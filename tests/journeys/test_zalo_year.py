@@ -29,6 +29,6 @@ async def test_a_year_end_reads_as_approved(empty_url, tmp_path, monkeypatch):
         APPROVED.write_text(transcript, "utf-8")
 
     assert transcript == APPROVED.read_text("utf-8")
-    assert sum(x.mine for x in installation.zalo.arrivals.of(people[0].name)) <= 68
+    assert sum(x.mine for x in installation.zalo.arrivals.list_messages(people[0].name)) <= 68
     assert len(long) <= 0.03 * len(texts)
     assert max(len(LETTERED.findall(text)) for text in texts) == 5

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from bot.database import Database
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from models.people.outbox import enqueue_letters
 from tests.bench import programs
 from tests.bench.clients.people import gather_people
@@ -123,7 +123,7 @@ class Storm:
             await asyncio.to_thread(self._owe, number, set(people))
 
     def _owe(self, number, people):
-        now = system_clock()
+        now = read_system_clock()
 
         def work(session):
             for person in people:

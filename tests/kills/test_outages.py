@@ -11,7 +11,7 @@ from sqlalchemy import event
 from sqlalchemy.exc import DBAPIError
 
 from bot.playground.telegram.user_actions import send_user_text
-from bot.telegram.receiver import Poller, webhook_app
+from bot.telegram.receiver import Poller, make_webhook_app
 from models.shared.audit import Audit
 from models.shared.messaging_tables import Inbox
 from tests.bench.clusters import Source, name_of
@@ -135,11 +135,11 @@ async def test_a_full_disk_keeps_polling_where_it_is(at_work, stage, disk):
     types_a_lot(at_work, stage)
     with disk.full():
         with pytest.raises(DBAPIError):
-            await poller._once()
+            await poller._poll_once()
         with pytest.raises(DBAPIError):
-            await poller._once()
+            await poller._poll_once()
         held = poller._offset
-    await poller._once()
+    await poller._poll_once()
     await stage.app.settle()
 
     assert held == stage.offset
@@ -150,7 +150,7 @@ async def test_a_full_disk_keeps_polling_where_it_is(at_work, stage, disk):
 
 
 async def test_a_full_disk_makes_the_webhook_ask_for_later(at_work, stage, disk):
-    web = webhook_app(stage.app.accept, "secret", stage.app.is_ready)
+    web = make_webhook_app(stage.app.accept, "secret", stage.app.is_ready)
     types_a_lot(at_work, stage)
     raws = await stage.pull()
     headers = {"X-Telegram-Bot-Api-Secret-Token": "secret"}

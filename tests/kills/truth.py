@@ -6,7 +6,7 @@ from collections import Counter
 
 from sqlmodel import Session, col, func, select
 
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from bot.turns.dispatch import MIN_READING_TIME, Dispatcher
 from handlers.toolkit.i18n import translator
 from models.people.tables import Account
@@ -119,7 +119,7 @@ def check_card(database, person, outcome):
             return
         if plain(text) != seen["text"] or keyboard(rows) != keyboard(seen["buttons"]):
             outcome.problems.append(f"{person.id}: the card shows {seen['text']!r}, not {text!r}")
-        now = system_clock()
+        now = read_system_clock()
         dispatcher = Dispatcher(
             offline_bot(),
             None,

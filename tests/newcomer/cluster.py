@@ -79,7 +79,9 @@ class Cluster:
         self.after_acts = []
         """Checks that run whenever somebody has done something outside a meeting."""
         self._codes, self._read, self._nights = {}, Counter(), 0
-        self._config = Config(_env_file=None, public_url="https://thidua.example.vn").placed(folder)
+        self._config = Config(_env_file=None, public_url="https://thidua.example.vn").resolve_paths(
+            folder
+        )
         self._site = self._make_site()
         self.admin = self._make_user("")
 
@@ -98,7 +100,7 @@ class Cluster:
         return Site(
             database, stage.page, stage.app.accept, stage.keys, clock,
             store=stage.store, more_routes=list_admin_routes(services),has_zalo=False,
-        ).app()  # fmt: skip
+        ).make_app()  # fmt: skip
 
     async def site(self, *call):
         """Serve the page of the program that runs just now."""

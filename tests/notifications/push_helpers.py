@@ -3,7 +3,7 @@
 import contextlib
 
 from bot.notifications.push import WebPusher
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from models.people.tables import Role
 from tests.notifications.push_service import PushService
 from tests.page.visitor import Visitor, served
@@ -15,7 +15,7 @@ PAGE = "https://thidua.tinh.gov.vn"
 async def pushing(stage):
     service = PushService()
     async with service.listening() as transport:
-        stage.pusher, stage.address = WebPusher(PAGE, "", system_clock, transport), PAGE
+        stage.pusher, stage.address = WebPusher(PAGE, "", read_system_clock, transport), PAGE
         await stage.restart()
         async with served(stage) as service.url:
             yield service

@@ -6,7 +6,7 @@ import contextlib
 from aiosmtpd.smtp import SMTP, AuthResult
 
 from bot.notifications.mail import Mail, MailServer
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 
 
 class Handler:
@@ -43,7 +43,7 @@ class Logins:
 
 
 @contextlib.asynccontextmanager
-async def mailing(handler, security="none", user="", clock=system_clock, **options):
+async def mailing(handler, security="none", user="", clock=read_system_clock, **options):
     loop = asyncio.get_running_loop()
     server = await loop.create_server(lambda: SMTP(handler, hostname="mx", **options), "127.0.0.1")
     async with server:

@@ -148,14 +148,14 @@ async def test_the_doctor_has_zalo_call_the_webhook(stage):
 
 async def test_the_doctor_reports_what_keeps_telegram_from_the_webhook(stage, doctor, monkeypatch):
     world = World(stage.clock)
-    person = world.person(world.add_person("An"))
+    person = world.get_person(world.add_person("An"))
     monkeypatch.setenv("TELEGRAM_TOKEN", DEFAULT_TOKEN)
     async with serve(world) as url:
         monkeypatch.setenv("TELEGRAM_API_URL", url)
         world.updates.delivery.outage = "SSL error"
         world.updates.set_webhook(webhook := WebhookSettings("https://thidua.example.vn/telegram"))
         before = (await doctor())["Telegram's webhook"]
-        send_user_text(world, person, world.chat_for(person), "/start")
+        send_user_text(world, person, world.get_chat(person), "/start")
         await sees(lambda: webhook.last_error_date)
         after = (await doctor())["Telegram's webhook"]
 
@@ -177,7 +177,8 @@ async def test_without_telegram_the_clock_is_compared_with_zalos(
         "bot.commands.doctor.create_notifiers", lambda *_: {AddressKind.ZALO_BOT: bot}
     )
     monkeypatch.setattr(
-        "bot.timing.service_clock.system_clock", lambda: stage.clock() + timedelta(minutes=minutes)
+        "bot.timing.service_clock.read_system_clock",
+        lambda: stage.clock() + timedelta(minutes=minutes),
     )
     clock = (await doctor())["clock"]
 
@@ -255,8 +256,8 @@ async def test_refused_polls_are_a_failure_and_a_refused_menu_is_none(stage, mon
     world, stop, calls = World(), asyncio.Event(), stage.app.traffic.calls["telegram"]
     world.faults.order({"method": "setMyCommands", "error_code": 400})
     world.faults.order({"method": "getUpdates", "error_code": 409})
-    person = world.person(world.add_person("An"))
-    send_user_text(world, person, world.chat_for(person), "/start")
+    person = world.get_person(world.add_person("An"))
+    send_user_text(world, person, world.get_chat(person), "/start")
     async with serve(world) as url:
         bot = make_bot(DEFAULT_TOKEN, url, calls)
         polling = asyncio.create_task(connect_and_poll(bot, make_callbacks(stage.app), stop))

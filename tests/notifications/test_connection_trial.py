@@ -15,7 +15,7 @@ from hypothesis import strategies as st
 
 from bot.admin.connection_trial import write_report
 from bot.config import Config
-from bot.playground.telegram.user_actions import new_group, send_user_text
+from bot.playground.telegram.user_actions import create_group, send_user_text
 from bot.playground.zalo.bot_platform import BOT_ID, BOT_NAME, BotPlatform
 from bot.serving.serve import make_callbacks
 from bot.zalo.incoming import Doorway
@@ -311,7 +311,7 @@ def test_only_the_trials_words_hold_a_code(text, code):
 
 async def test_telegram_is_tried_with_a_button_and_a_group(stage, monkeypatch):
     phone, world = stage.stranger(), stage.world
-    person, group = world.person(phone.user_id), new_group(world, "Cụm 10", [phone.user_id])
+    person, group = world.get_person(phone.user_id), create_group(world, "Cụm 10", [phone.user_id])
     await stage.settle()
     stored, accept = len(stage.rows(Inbox)), make_callbacks(stage.app).accept
 
@@ -329,7 +329,7 @@ async def test_telegram_is_tried_with_a_button_and_a_group(stage, monkeypatch):
         await phone.send(text)
     await phone.tap("Bấm thử")
     send_user_text(
-        world, person, world.chat_for(person, group), re.search(r"/thu.*", phone.text)[0]
+        world, person, world.get_chat(person, group), re.search(r"/thu.*", phone.text)[0]
     )
     await receive()
 

@@ -37,7 +37,7 @@ UNITS = (MEMBER, "Cục Hải quan", "Cục Thống kê")
 @pytest.fixture
 async def server(stage):
     server = LocalMailServer(stage.clock)
-    async with server.listening() as port:
+    async with server.listen() as port:
         server.mail = Mail(MailServer("127.0.0.1", port, "bot@tinh.gov.vn", security="none"))
         yield server
 
@@ -48,7 +48,7 @@ async def run_alarm(stage, server):
     alarm = make_alarm(stage)
     await alarm.log_outages()
     await alarm.warn()
-    return [mail.text for mail in server.arrivals.of(OPERATOR)]
+    return [mail.text for mail in server.arrivals.list_messages(OPERATOR)]
 
 
 def make_alarm(stage):

@@ -28,7 +28,7 @@ ADDRESS = "van.an@tinh.gov.vn"
 async def post(stage):
     """A mail server, and the bot that hands in its mail there."""
     server = mail_server.LocalMailServer(stage.clock, "thidua", "mat khau")
-    async with server.listening() as port:
+    async with server.listen() as port:
         sender = "Thi đua tỉnh <thidua@tinh.gov.vn>"
         mail = Mail(MailServer("127.0.0.1", port, sender, "thidua", "mat khau", "none"))
         mail.pause = 0.0
@@ -62,7 +62,7 @@ async def allow_signing_in(visitor):
 
 
 def code_in(server, address=ADDRESS):
-    return server.arrivals.of(address)[-1].subject.partition(": ")[2]
+    return server.arrivals.list_messages(address)[-1].subject.partition(": ")[2]
 
 
 async def test_a_requested_reminder_is_mailed_even_at_night_without_its_words(stage, url, post):
@@ -71,7 +71,7 @@ async def test_a_requested_reminder_is_mailed_even_at_night_without_its_words(st
     await until(stage, 9, 22)
     await stage.later(seconds=GATHERED.seconds)
 
-    _code, mail = post.arrivals.of(ADDRESS)
+    _code, mail = post.arrivals.list_messages(ADDRESS)
     assert "Lời nhắc đã hẹn lúc 22:00 thứ Hai 09/11" in mail.subject
     assert "chữ ký" not in mail.subject + mail.text
     assert "mở trang" in mail.text
@@ -176,7 +176,9 @@ async def test_an_overdue_sheet_is_called_so_to_its_unit_and_to_the_head(stage, 
     await submits(stage, "Cục Thuế", role=Role.OFFICER)
     await until(stage, 25, 9)
     await stage.later(seconds=GATHERED.seconds)
-    to_unit, to_head = (post.arrivals.of(address)[-1].text for address in (ADDRESS, head_address))
+    to_unit, to_head = (
+        post.arrivals.list_messages(address)[-1].text for address in (ADDRESS, head_address)
+    )
 
     assert re.search(r"Kính nhắc: Đơn vị mình chưa nộp.* 23/11/2026 \(quá hạn 2 ngày", to_unit)
     assert "23:59 ngày 23/11/2026 (quá hạn 2 ngày) · 7 đơn vị chưa hoàn thành" in to_head

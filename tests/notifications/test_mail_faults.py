@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from aiosmtpd.smtp import AuthResult
 
-from bot.commands.status import status_lines
+from bot.commands.status import write_status_lines
 from bot.notifications.mail import LOGIN_PAUSE, Mail, MailServer
 from bot.sending.channel import (
     ChannelUnavailable,
@@ -120,7 +120,7 @@ async def test_a_fault_is_shown_to_the_operator_and_ends_when_the_server_is_mend
 
     def read_status():
         state = stage.do(lambda session: load_overview(session, stage.clock()))
-        return "\n".join(status_lines(state, Room(0, 0), 0, translator("en")))
+        return "\n".join(write_status_lines(state, Room(0, 0), 0, translator("en")))
 
     person = await with_bells(stage, AddressKind.MAIL)
     async with mailing(handler) as stage.notifiers[AddressKind.MAIL]:

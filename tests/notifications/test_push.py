@@ -16,7 +16,7 @@ from starlette.responses import Response
 from bot.backups.database_copy import move_into
 from bot.database import Database
 from bot.notifications.push import BUSY_SECONDS, read_retry_after
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from models.installation_status import load_overview
 from models.people.actions.signing_in import devices
 from models.people.queries.push import find_application_server_key
@@ -175,7 +175,9 @@ async def test_a_subscription_ends(stage, service, how):
 async def test_a_token_is_valid_by_the_corrected_clock(stage, service, monkeypatch, error):
     pc = SimpleNamespace(time=lambda: time.time() + error.total_seconds())
     monkeypatch.setattr("webpush.vapid.time", pc)
-    monkeypatch.setattr("bot.notifications.push.system_clock", lambda: system_clock() + error)
+    monkeypatch.setattr(
+        "bot.notifications.push.read_system_clock", lambda: read_system_clock() + error
+    )
     visitor = await Visitor(stage, service.url).joins("Kho bạc", role=Role.OFFICER)
 
     subscription = await subscribe(stage, service, visitor)

@@ -9,7 +9,7 @@ from bot.playground.mail_server import LocalMailServer
 from bot.playground.zalo.bot_platform import BotPlatform
 from bot.playground.zalo.official_account import AccountPlatform
 from bot.sending.channel import Notification
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from bot.wiring.notifiers import create_notifiers
 from bot.zalo.access_tokens import OaApp
 from bot.zalo.official_account import OfficialAccount
@@ -59,12 +59,12 @@ def test_a_sender_is_one_address(env, sender):
 
 
 async def test_the_doctor_hands_in_no_mail_but_tries_to_log_in(env):
-    server = LocalMailServer(system_clock, "thidua", "right")
+    server = LocalMailServer(read_system_clock, "thidua", "right")
     env("SMTP_HOST", "127.0.0.1")
     env("SMTP_SENDER", "Thi đua <thidua@tinh.gov.vn>")
     env("SMTP_SECURITY", "none")
     env("SMTP_USER", "thidua")
-    async with server.listening() as port:
+    async with server.listen() as port:
         env("SMTP_PORT", f"{port}")
         mail_findings = []
         for password in ("right", "wrong"):
@@ -82,7 +82,7 @@ async def test_the_doctor_hands_in_no_mail_but_tries_to_log_in(env):
 async def test_the_doctor_tries_both_ways_of_zalo(stage):
     bots = BotPlatform(stage.clock, "1783:right")
     oa = AccountPlatform(stage.clock, "413", "secret", "key")
-    tokens = oa.first_refresh_token(), "refresh-lost"
+    tokens = oa.issue_first_refresh_token(), "refresh-lost"
 
     async def findings(token, refresh):
         app, wire = OaApp("413", "secret", "key", refresh), httpx.ASGITransport(oa.app)
@@ -109,11 +109,11 @@ async def test_the_doctor_tries_both_ways_of_zalo(stage):
 async def test_mail_greets_by_a_name_and_takes_a_comma_in_the_senders(env, stage, monkeypatch):
     monkeypatch.setattr("socket.getfqdn", lambda: "server")
     monkeypatch.setattr("socket.gethostbyname", lambda _: "127.0.0.1")
-    server = LocalMailServer(system_clock)
+    server = LocalMailServer(read_system_clock)
     env("SMTP_HOST", "127.0.0.1")
     env("SMTP_SENDER", "Ban Thi đua, Khen thưởng <thidua@tinh.gov.vn>")
     env("SMTP_SECURITY", "none")
-    async with server.listening() as port:
+    async with server.listen() as port:
         env("SMTP_PORT", f"{port}")
         mail = create_notifiers(load_config(), stage.database, stage.clock)[AddressKind.MAIL]
         await mail.notify(Notification("an@tinh.example", "Hạn nộp", "Hạn", "1", stage.clock()))

@@ -95,18 +95,18 @@ async def test_when_zalo_falls_silent_only_the_operator_hears_of_it(either_stage
     chat = await (await start(stage)).join("Cục Thuế")
     head = stage.rows(Account)[0].person_id
     await remind_in_vain(stage, head)
-    async with server.listening() as port:
+    async with server.listen() as port:
         await add_mail(stage, port, head)
         await warn(stage)
         await stage.later(hours=1)
         await warn(stage)
 
-    (to_operator,) = server.arrivals.of(OPERATOR)
+    (to_operator,) = server.arrivals.list_messages(OPERATOR)
     assert "Bot Zalo" in to_operator.text
     assert "12/11/2026" in to_operator.text
     assert stage.rows(Letter, kind="channel-silent") == []
 
-    config = Config(_env_file=None, **SETTINGS).placed(tmp_path)
+    config = Config(_env_file=None, **SETTINGS).resolve_paths(tmp_path)
     monitor = httpx.AsyncClient(transport=httpx.ASGITransport(monitor_app(stage.app, config)))
     async with monitor, served(stage, tmp_path, **SETTINGS) as url:
         admin = await Clerk(stage, url).sign_in()
@@ -135,7 +135,7 @@ async def test_a_refused_reply_is_told_to_head_and_operator_once_a_day(stage, tm
 
     assert stage.rows(Letter, kind="channel-silent") == []
 
-    async with server.listening() as port:
+    async with server.listen() as port:
         await add_mail(stage, port, stage.rows(Account)[0].person_id)
         for _ in range(2):
             await stage.later(minutes=61)
@@ -147,7 +147,10 @@ async def test_a_refused_reply_is_told_to_head_and_operator_once_a_day(stage, tm
     async with served(stage, tmp_path, **SETTINGS) as url:
         admin = await Clerk(stage, url).sign_in()
 
-    (to_head,), (to_operator,) = server.arrivals.of(HEAD), server.arrivals.of(OPERATOR)
+    (to_head,), (to_operator,) = (
+        server.arrivals.list_messages(HEAD),
+        server.arrivals.list_messages(OPERATOR),
+    )
     assert REFUSED in to_operator.text
     assert REFUSED in admin.words
     assert REFUSED in to_head.text
@@ -187,13 +190,13 @@ async def test_the_head_is_warned_once_near_the_plans_people(either_stage, month
 async def test_the_operators_mail_is_tried_again_until_it_has_left(stage):
     server = mail_server.LocalMailServer(stage.clock)
     send_on(stage, "zalo-bot", (-9, -6, -3, 0))
-    async with server.listening() as port:
+    async with server.listen() as port:
         await add_mail(stage, port, 1)
     await warn(stage)
 
     assert not read_proof(stage, "zalo-bot").is_operator_warned
 
-    async with server.listening(port):
+    async with server.listen(port):
         await warn(stage)
 
-    assert len(server.arrivals.of(OPERATOR)) == 1
+    assert len(server.arrivals.list_messages(OPERATOR)) == 1

@@ -106,7 +106,7 @@ async def test_zalos_webhook_dies_in_the_second_week_and_comes_back(stage, zalo,
 
         await rounds.later()
         zalo.write("b", "chào")
-        await sees(lambda: len(zalo.arrivals.of("b")) == 2)
+        await sees(lambda: len(zalo.arrivals.list_messages("b")) == 2)
         admin = await Clerk(stage, url).sign_in()
         await admin.open("/cai-dat/zalo-bot")
 
@@ -206,7 +206,7 @@ class Telegram:
 
     def __init__(self, stage):
         self.world, self.taken = World(stage.clock), []
-        self.person = self.world.person(self.world.add_person("An"))
+        self.person = self.world.get_person(self.world.add_person("An"))
         self.delivery = self.world.updates.delivery
         self.delivery.first_retry = 0.01
 
@@ -216,7 +216,7 @@ class Telegram:
     async def write(self, text):
         """Return once Telegram has delivered the text, or failed to."""
         webhook, now = self.delivery.webhook, int(self.world.clock().timestamp())
-        send_user_text(self.world, self.person, self.world.chat_for(self.person), text)
+        send_user_text(self.world, self.person, self.world.get_chat(self.person), text)
         if self.delivery.outage:
             await sees(lambda: webhook.last_error_date == now)
         else:

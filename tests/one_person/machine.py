@@ -77,7 +77,11 @@ class OnePerson(RuleBasedStateMachine):
             pass
 
         stage = self.stage
-        database, clock, config = stage.database, stage.clock, Config(_env_file=None).placed(folder)
+        database, clock, config = (
+            stage.database,
+            stage.clock,
+            Config(_env_file=None).resolve_paths(folder),
+        )
         services = Services(
             config,
             database,
@@ -90,7 +94,7 @@ class OnePerson(RuleBasedStateMachine):
         return Site(
             database, stage.page, stage.app.accept, stage.keys, clock,
             sleep=never_wait, more_routes=list_admin_routes(services),has_zalo=False,
-        ).app()  # fmt: skip
+        ).make_app()  # fmt: skip
 
     def teardown(self):
         for wire in self.stage.wires:

@@ -82,7 +82,7 @@ async def test_a_connection_that_gets_no_answer_is_given_up(postgresql_url, monk
     relay.hangs = True
     async with relay.listen() as url, asyncio.timeout(60):
         with closing(Database(url)) as database, pytest.raises(OperationalError, match="timeout"):
-            await asyncio.to_thread(database.revision)
+            await asyncio.to_thread(database.read_revision)
 
 
 async def test_sigterm_ends_the_program_while_the_database_hangs(postgresql_url, tmp_path):

@@ -18,7 +18,7 @@ from playwright.async_api import expect
 from bot import __version__
 from bot.commands.cli import ServerFile
 from bot.page.guides import MANUAL
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from models.people.rules.beginning import (
     FirstStep,
     propose_beginning,
@@ -157,7 +157,7 @@ async def read_until(process, pattern):
 
 
 async def test_one_command_and_a_browser_lead_to_the_first_sheet(installed, tmp_path):
-    today = system_clock().date()
+    today = read_system_clock().date()
     first = propose_beginning(YearKind.CALENDAR, FirstStep.REVIEW, today)
     _, last_day = YearKind.CALENDAR.get_closing_season(first.year)
     conference = today + timedelta(days=45)

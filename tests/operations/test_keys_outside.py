@@ -9,7 +9,7 @@ from sqlalchemy import update
 
 from bot.key_places.ballot_key_store import KeyStore
 from bot.settings.installation_folder import HOME
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from models.shared.hearing import find_last_heartbeat
 from models.voting.tables import Motion, MotionState
 from tests.bench.programs import Program, free_port, wait_for
@@ -21,7 +21,7 @@ from tests.windows.installation import wait_until
 @contextmanager
 def serve(folder, state="state"):
     """Run the bot for a block, and kill it."""
-    port, began = free_port(), system_clock()
+    port, began = free_port(), read_system_clock()
     settings = {
         HOME: str(folder),
         "WEB_LISTEN": f"127.0.0.1:{port}",

@@ -8,7 +8,7 @@ import psycopg
 import pytest
 from alembic import command
 
-from bot.database import NEWEST, Database, alembic_config
+from bot.database import NEWEST, Database, make_alembic_config
 from bot.storage.postgresql_checks import is_any_running
 from tests.bench.programs import free_port
 from tests.bot.cli_helpers import place, run  # noqa: F401 - a fixture for every test
@@ -67,7 +67,7 @@ def test_sql_ascii_still_opens_if_the_operator_has_set_the_clients_encoding(name
     server = POSTGRES.rpartition("/")[0].replace("postgresql", "postgresql+psycopg", 1)
 
     with closing(Database(f"{server}/{name}?client_encoding=utf8")) as database:
-        assert database.revision() == ""
+        assert database.read_revision() == ""
 
 
 def test_a_user_who_may_not_create_tables_is_told_the_grant_that_helps(name, monkeypatch):
@@ -87,18 +87,18 @@ def test_a_user_who_may_not_create_tables_is_told_the_grant_that_helps(name, mon
 
 @pytest.mark.in_ci
 def test_run_migrates_only_once_the_older_process_has_ended(postgresql_url, monkeypatch):
-    command.downgrade(alembic_config(postgresql_url), SCHEMA_OF_0_9_1)
+    command.downgrade(make_alembic_config(postgresql_url), SCHEMA_OF_0_9_1)
     monkeypatch.setenv("DATABASE_URL", postgresql_url)
 
     with closing(Database(postgresql_url)) as database:
         with served(postgresql_url):
             assert all("Stop that one first" in output for output in read_refusals())
-        assert database.revision() == SCHEMA_OF_0_9_1
+        assert database.read_revision() == SCHEMA_OF_0_9_1
 
         while database.do(is_any_running):  # the server frees the lock a moment later
             time.sleep(0.02)
         assert run("run").exit_code == 0
-        assert database.revision() == NEWEST
+        assert database.read_revision() == NEWEST
 
     with served(postgresql_url):  # a process of the same version, or what a crash left of one
         assert run("run").exit_code == 0

@@ -15,7 +15,7 @@ from bot.page.signing_in.visitor_cookies import COOKIE
 from bot.playground.server import serve
 from bot.playground.telegram.state import DEFAULT_TOKEN, World
 from bot.playground.telegram.user_actions import send_user_text
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from models.scoring.tables import Evidence, Sheet
 from models.shared.messaging_tables import Inbox
 from models.voting.tables import MotionState
@@ -39,7 +39,7 @@ LARGE_PDF = sample_files.pdf() + b"\n" * 3 * 2**20
 def open_installation(url):
     """Yield a stage that shares its database, folders and time with the real program."""
     stage = Stage(url)
-    stage.moment, stage.wires = system_clock(), []
+    stage.moment, stage.wires = read_system_clock(), []
     with closing(stage.database):
         adopt_this_years_table(stage)
         yield stage
@@ -117,7 +117,7 @@ async def test_signing_in_an_upload_and_a_ballot(start_proxy, sqlite_url, tmp_pa
         await visitor.look(f"/s/ballot.show:{motion}")
         for choice in CHOICES:
             paper = await visitor.tap(choice)  # no compression may undo its padding
-            assert paper.num_bytes_downloaded == len(paper.content) > BALLOT_BLOCK
+            assert paper.num_bytes_downloaded == len(paper.to_bytes) > BALLOT_BLOCK
         assert not visitor.tree.xpath("//*[@id='unencrypted']")
         await visitor.tap("Xác nhận")
         assert len(sitting.envelopes(motion)) == 1
@@ -205,14 +205,14 @@ async def test_two_processes_on_postgresql_hold_a_vote_while_one_is_killed(
 
 
 async def test_telegrams_updates_pass_nginx_while_one_process_is_killed(postgresql_url, tmp_path):
-    world, hooks = World(system_clock), [programs.free_port(), programs.free_port()]
-    person, delivery = world.person(world.add_person("An")), world.updates.delivery
+    world, hooks = World(read_system_clock), [programs.free_port(), programs.free_port()]
+    person, delivery = world.get_person(world.add_person("An")), world.updates.delivery
     async with AsyncExitStack() as stack:
         stage = stack.enter_context(open_installation(postgresql_url))
         proxy = stack.enter_context(nginx(tmp_path, programs.free_port(), webhook_ports=hooks))
         trusting = aiohttp.ClientSession(connector=aiohttp.TCPConnector(ssl=proxy.trust))
         await stack.enter_async_context(trusting)
-        delivery._http = lambda: trusting
+        delivery._get_client = lambda: trusting
         api, running = await stack.enter_async_context(serve(world)), []
         for hook in hooks:
             program = run_program(
@@ -228,7 +228,7 @@ async def test_telegrams_updates_pass_nginx_while_one_process_is_killed(postgres
         for number in range(4):
             if number == 2:
                 running[0].kill()
-            send_user_text(world, person, world.chat_for(person), f"text {number}")
+            send_user_text(world, person, world.get_chat(person), f"text {number}")
             await sees(lambda: not world.updates.pending)
 
         assert len(stage.rows(Inbox)) == 4

@@ -10,7 +10,7 @@ from sqlalchemy import text
 
 from bot.backups.archive import DATABASE, open_sqlite
 from bot.config import load_config
-from bot.database import NEWEST, Database, alembic_config
+from bot.database import NEWEST, Database, make_alembic_config
 from tests.bot.backups.backup_helpers import flat, rows_of, vote_on  # noqa: F401 - a fixture
 from tests.bot.cli_helpers import ROSTER, place, run  # noqa: F401 - a fixture for every test
 from tests.databases import CLUSTER
@@ -32,7 +32,7 @@ READING = (
 def older(flat, monkeypatch):  # noqa: F811
     """An installation with votes and a file, whose schema is that of the previous release."""
     vote_on(flat)
-    command.downgrade(alembic_config(flat.url), SCHEMA_OF_0_3)
+    command.downgrade(make_alembic_config(flat.url), SCHEMA_OF_0_3)
     monkeypatch.setenv("DATABASE_URL", flat.url)
     monkeypatch.setenv("FILES_DIR", str(flat.store.root))
     with closing(Database(flat.url)) as database:
@@ -47,16 +47,16 @@ def test_an_older_database_is_backed_up_and_read_while_its_version_runs(older, t
         for words in (("migrate",), ("invite", CLUSTER)):
             result = run(*words)
             assert (result.exit_code, "Stop that one first" in result.stderr) == (1, True), words
-    assert older.revision() == SCHEMA_OF_0_3
+    assert older.read_revision() == SCHEMA_OF_0_3
     assert not list(tmp_path.glob(".thidua-*"))
 
     with tarfile.open("old.tar") as archive:
         (tmp_path / "held.db").write_bytes(archive.extractfile(DATABASE).read())
     with open_sqlite(tmp_path / "held.db") as held:
-        assert held.revision() == SCHEMA_OF_0_3, "or the older version could not restore it"
+        assert held.read_revision() == SCHEMA_OF_0_3, "or the older version could not restore it"
         held.upgrade()
     assert run("migrate").exit_code == 0
-    assert older.revision() == NEWEST
+    assert older.read_revision() == NEWEST
     assert rows_of(held.url) == rows_of(older.url) | {"envelope": []}
 
 
@@ -66,7 +66,10 @@ def test_no_reading_command_migrates_or_minds_other_settings(older, monkeypatch)
 
     for words in (*READING, ("move", "sqlite:///moved.db")):
         result = run(*words)
-        assert (result.exit_code, older.revision()) == (0, SCHEMA_OF_0_3), (words, result.output)
+        assert (result.exit_code, older.read_revision()) == (0, SCHEMA_OF_0_3), (
+            words,
+            result.output,
+        )
 
 
 @pytest.mark.parametrize(

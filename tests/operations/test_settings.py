@@ -14,7 +14,7 @@ from bot.commands.terminal import get_translator
 from bot.config import ConfigError, load_config
 from bot.settings.installation_folder import read_language_setting
 from bot.system.signals import listen_for_stop
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from models.shared.dates import convert_to_local
 from tests.bench.programs import ROOT, free_port
 from tests.bot.backups.backup_helpers import touch_nightly_backup
@@ -180,7 +180,7 @@ def test_doctor_and_status_tell_of_the_nightly_backup():
     assert "! backup: none yet" in run("doctor").stdout
     assert "Nightly backup: none yet" in run("status").stdout
     for hours, complete, sign in [(30, True, "✗"), (5, True, "✓"), (2, False, "✗")]:
-        made_at = convert_to_local(system_clock() - timedelta(hours=hours))
+        made_at = convert_to_local(read_system_clock() - timedelta(hours=hours))
         touch_nightly_backup(load_config(), made_at, complete=complete)
 
         assert f"{sign} backup" in run("doctor").stdout

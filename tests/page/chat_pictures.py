@@ -56,7 +56,7 @@ def open_zalo_window(bot, person):
         note="",
         way="Zalo",
         port=int(bot.server.url.rpartition(":")[2]),
-        arrived=partial(bot.zalo.arrivals.of, person.name),
+        arrived=partial(bot.zalo.arrivals.list_messages, person.name),
         write=partial(bot.zalo.write, person.name),
     )
     return number

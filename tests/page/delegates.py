@@ -7,7 +7,7 @@ import httpx
 from lxml import html
 
 from bot.page.signing_in.visitor_cookies import name_plain_http_cookie
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from tests.bench import programs
 from tests.page.reading import hidden_fields, label_of
 from tests.page.visitor import plain_client
@@ -20,7 +20,7 @@ class Server:
 
     def __init__(self, database_url, folder, start):
         self.stage = Stage(database_url)
-        self.stage.moment = system_clock()  # the program's own
+        self.stage.moment = read_system_clock()  # the program's own
         self.room = Assembly(self.stage)
         self.hall_code = self.room.make_hall_code()
         self.port = programs.free_port()

@@ -39,7 +39,7 @@ async def served(stage, address="", *, plain_http=False):
         plain_http=plain_http,
         has_zalo=any(kind in stage.notifiers for kind in ZALO_KINDS),
     )
-    async with serve_page(site.app(), stage.page, "127.0.0.1:0") as url:
+    async with serve_page(site.make_app(), stage.page, "127.0.0.1:0") as url:
         try:
             yield url
         finally:

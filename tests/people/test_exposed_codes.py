@@ -135,7 +135,7 @@ async def test_telegram_hides_no_code_in_a_caption_a_link_or_an_anonymous_messag
         "anonymous": {"text": code, "sender_chat": {"id": group.chat.id}},
     }[place]
     chat = {"id": group.chat.id, "type": "group"}
-    message = {"message_id": 900, "date": 0, "chat": chat, "from": head.person.user(), **content}
+    message = {"message_id": 900, "date": 0, "chat": chat, "from": head.person.to_user(), **content}
     await stage.app.accept([{"update_id": 1, "message": message}])
     await stage.settle()
 

@@ -83,7 +83,7 @@ def world():
 async def telegram(world):
     async with serve(world) as url, aiohttp.ClientSession() as http:
         yield Telegram(world, url, http)
-    judge_calls(world.calls.after(0))
+    judge_calls(world.calls.list_after(0))
 
 
 @pytest.fixture

@@ -8,10 +8,10 @@ from hypothesis import strategies as st
 from bot.playground.errors import ApiError
 from bot.playground.telegram.formatting import (
     TAGS,
+    count_utf16_units,
     normalize_entities,
     parse_html,
-    utf16_length,
-    utf16_slice,
+    slice_utf16,
 )
 
 SIMPLE = ["b", "i", "u", "s", "code", "pre", "blockquote", "tg-spoiler"]
@@ -24,7 +24,7 @@ def test_entities_cover_exactly_what_the_tags_enclosed(pieces):
     html = "".join(f"<{t}>{escape(s)}</{t}>" if t else escape(s) for t, s in pieces)
     text, entities = parse_html(html)
     covered = [
-        (entity["type"], utf16_slice(text, entity["offset"], entity["length"]))
+        (entity["type"], slice_utf16(text, entity["offset"], entity["length"]))
         for entity in entities
     ]
 
@@ -40,14 +40,16 @@ def test_tidying_cuts_only_outer_space_and_keeps_entities_inside(pieces):
     assert text == "".join(piece for _, piece in pieces).strip()
     assert len(entities) <= 100
     for entity in entities:
-        assert 0 <= entity["offset"] < entity["offset"] + entity["length"] <= utf16_length(text)
+        assert (
+            0 <= entity["offset"] < entity["offset"] + entity["length"] <= count_utf16_units(text)
+        )
 
 
 @given(st.text(alphabet="<>/&;=\"' abprecodspan-🎉đ#x1"))
 def test_any_text_is_parsed_or_refused_but_never_breaks(html):
     with contextlib.suppress(ApiError):
         text, entities = parse_html(html)
-        assert all(entity["offset"] < utf16_length(text) for entity in entities)
+        assert all(entity["offset"] < count_utf16_units(text) for entity in entities)
 
 
 @pytest.mark.parametrize(
@@ -72,7 +74,7 @@ def test_commands_links_mentions_and_hashtags_are_found_in_plain_text():
     _, entities = normalize_entities(text, [])
 
     assert [
-        (entity["type"], utf16_slice(text, entity["offset"], entity["length"]))
+        (entity["type"], slice_utf16(text, entity["offset"], entity["length"]))
         for entity in entities
     ] == [
         ("bot_command", "/bang"),

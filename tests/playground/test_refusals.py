@@ -212,8 +212,8 @@ async def test_in_a_group_only_an_appointed_bot_pins_and_speaks_where_others_may
 
 
 async def test_a_message_that_its_reader_has_deleted_is_edited_or_not_there(telegram, an):
-    person = telegram.world.person(an)
-    chat = telegram.world.chat_for(person)
+    person = telegram.world.get_person(an)
+    chat = telegram.world.get_chat(person)
     hidden = await telegram.bot("sendMessage", chat_id=an, text="x")
     user_actions.delete_user_message(
         telegram.world, person, chat, hidden["message_id"], for_all=False

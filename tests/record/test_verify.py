@@ -824,7 +824,7 @@ MARKED = st.text('aen\n"\\<\u0301\u0323\u0338\u00e1\u1eb9\u1ea1', max_size=6)
 @settings(deadline=None)
 @given(st.dictionaries(MARKED, MARKED | st.lists(MARKED, max_size=2), max_size=3))
 def test_it_writes_every_value_as_the_product_does(value):
-    assert verify.canonical(value) == serialize_canonically(value)
+    assert verify.serialize_canonically(value) == serialize_canonically(value)
 
 
 @settings(max_examples=150, deadline=None)

@@ -8,7 +8,7 @@ from alembic import command
 from sqlalchemy import update
 from sqlmodel import select
 
-from bot.database import Database, alembic_config
+from bot.database import Database, make_alembic_config
 from models.people.rules.features import Feature, write_features
 from models.people.tables import Cluster
 from models.reminders.rules.schedule import USUAL, change_days, change_hour, change_overdue_days
@@ -56,7 +56,7 @@ class History:
 
     def upgrade(self):
         """Return the kinds whose schedule is daily afterwards."""
-        command.downgrade(alembic_config(self.database.url), "0061")
+        command.downgrade(make_alembic_config(self.database.url), "0061")
         self.database.upgrade()
         return {row.kind for row in self.load(ScheduleSetting) if row.daily}
 

@@ -166,12 +166,12 @@ async def test_old_messages_are_not_edited_while_telegram_asks_to_wait(stage):
     stage.do(lambda s: setattr(s.get(Period, period), "stage", Stage.PUBLISHED))
     stage.do(lambda s: recheck_reminders(s, 1, stage.clock()))
     await stage.app.reminders.enqueue_due_reminders()
-    before = len(stage.world.calls.after(0))
+    before = len(stage.world.calls.list_after(0))
     fault = {"method": "editMessageText", "times": 1, "error_code": 429, "retry_after": 1}
     stage.world.faults.order(fault)
 
     assert await stage.app.reminders.edit_outdated_letters() == 0
-    assert len(stage.world.calls.after(0)) == before + 1
+    assert len(stage.world.calls.list_after(0)) == before + 1
 
     await asyncio.sleep(1.0)
     await stage.later(seconds=70)

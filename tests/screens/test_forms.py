@@ -62,9 +62,9 @@ OUTING = Form(
 
 def test_only_required_fields_are_asked_and_in_order():
     draft, asked = Outing(), []
-    while field := OUTING.missing(draft):
+    while field := OUTING.find_missing_field(draft):
         asked.append(field.name)
-        draft = OUTING.answered(draft, field.name, "10/11", NOW)
+        draft = OUTING.apply_answer(draft, field.name, "10/11", NOW)
 
     assert asked == ["where", "day"], "the day back follows from the day"
     assert draft == Outing("10/11", date(2026, 11, 10), date(2026, 11, 11))
@@ -73,10 +73,10 @@ def test_only_required_fields_are_asked_and_in_order():
 def test_an_offer_says_its_name_and_gives_back_what_would_be_typed():
     t = translator("en")
 
-    assert list_suggested_answers(OUTING.field("where"), Outing(), TODAY, t) == [
+    assert list_suggested_answers(OUTING.get_field("where"), Outing(), TODAY, t) == [
         ("The sea", "Sầm Sơn")
     ]
-    assert list_suggested_answers(OUTING.field("day"), Outing(), TODAY, t) == [
+    assert list_suggested_answers(OUTING.get_field("day"), Outing(), TODAY, t) == [
         ("Mon 9 Nov", "2026-11-09"),
         ("Tue 10 Nov", "2026-11-10"),
     ]
@@ -85,14 +85,14 @@ def test_an_offer_says_its_name_and_gives_back_what_would_be_typed():
 def test_an_unreadable_answer_leaves_the_draft_unchanged():
     draft = Outing("Sầm Sơn")
     with pytest.raises(NothingTyped):
-        OUTING.answered(draft, "where", " ", NOW)
+        OUTING.apply_answer(draft, "where", " ", NOW)
 
     assert draft == Outing("Sầm Sơn")
 
 
 def test_a_field_that_is_not_of_the_form_is_refused():
     with pytest.raises(UnknownButton):
-        OUTING.answered(Outing(), "__class__", "x", NOW)
+        OUTING.apply_answer(Outing(), "__class__", "x", NOW)
 
 
 def test_each_field_has_a_button_that_asks_for_it_again():
@@ -110,19 +110,21 @@ def test_every_suggested_answer_of_a_movement_is_accepted(today):
     now = datetime(today.year, today.month, today.day, 3, tzinfo=UTC)
     draft = MovementDraft(1, "s", "", "Name", "Goal")
     for name in ("starts", "ends", "register", "reports", "ends", "starts"):
-        offers = list_suggested_answers(MOVEMENT.field(name), draft, today, translator("vi"))
+        offers = list_suggested_answers(MOVEMENT.get_field(name), draft, today, translator("vi"))
         assert offers, name
         for offer in offers:
-            draft = MOVEMENT.answered(draft, name, offer.text, now)
+            draft = MOVEMENT.apply_answer(draft, name, offer.text, now)
 
             assert offer.text in (str(getattr(draft, name)), ", ".join(map(str, draft.reports)))
 
 
 def test_a_date_pickers_value_is_parsed():
-    assert MOVEMENT.answered(MovementDraft(1, "s"), "starts", "2026-11-15", NOW).starts.day == 15
+    assert (
+        MOVEMENT.apply_answer(MovementDraft(1, "s"), "starts", "2026-11-15", NOW).starts.day == 15
+    )
 
     meeting = SimpleNamespace(starts_at=datetime(2026, 12, 15, 1, tzinfo=UTC))
-    ends_at = MEETING.field("ends_at").read("2026-12-15T11:30", meeting, NOW)
+    ends_at = MEETING.get_field("ends_at").read("2026-12-15T11:30", meeting, NOW)
 
     assert ends_at == datetime(2026, 12, 15, 4, 30, tzinfo=UTC)
 

@@ -107,7 +107,7 @@ def dumped(stage):
 def calls(stage, mine):
     """All that was said to each of the others, in order; to the two, how often what was done."""
     others, own = defaultdict(list), defaultdict(Counter)
-    for call in stage.world.calls.after(0):
+    for call in stage.world.calls.list_after(0):
         chat = int(call["params"].get("chat_id", 0))
         if chat in mine:
             own[chat][call["method"]] += 1

@@ -243,8 +243,8 @@ async def test_two_of_the_heads_people_open_at_one_moment(pg_stage):
     outcome = together(pg_stage, work, work)
 
     assert outcome == 1
-    assert len(pg_stage.keys.seals()) == 1
-    assert sitting.motion(motion).seal == pg_stage.keys.seals()[0]
+    assert len(pg_stage.keys.list_seals()) == 1
+    assert sitting.motion(motion).seal == pg_stage.keys.list_seals()[0]
 
 
 # -- keys -----------------------------------------------------------------------------------------
@@ -290,7 +290,7 @@ async def test_a_key_that_cannot_be_removed_holds_up_no_other(stage, monkeypatch
     sitting.open()
     for motion in motions:
         sitting.by(open_votes.void_vote, motion, "Nhầm nội dung")
-    stuck = min(stage.keys.seals())
+    stuck = min(stage.keys.list_seals())
     before = stage.keys.destroy
 
     def destroy(seal):
@@ -301,7 +301,7 @@ async def test_a_key_that_cannot_be_removed_holds_up_no_other(stage, monkeypatch
     monkeypatch.setattr(stage.keys, "destroy", destroy)
     await sitting.count()
 
-    assert stage.keys.seals() == [stuck]
+    assert stage.keys.list_seals() == [stuck]
 
 
 def test_only_our_own_leftovers_are_swept(stage):

@@ -9,7 +9,7 @@ from contextlib import AsyncExitStack
 
 from pypdfium2 import PdfDocument
 
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from models.shared.dates import get_local_date
 from tests.criteria.own_tables import word_file
 from tests.windows.installation import Installation, find_free_port, wait_until
@@ -34,7 +34,7 @@ async def run_journey(program, folder):
     first = Installation(program, folder / CLUSTER, port)
     second = Installation(program, folder / "Máy chủ mới", port)
     backup = folder / "Bản sao lưu.tar"
-    year = get_local_date(system_clock()).year
+    year = get_local_date(read_system_clock()).year
     async with AsyncExitStack() as stack:
         admin, *members = [User(port) for _ in range(1 + len(VOTERS))]
         for user in (admin, *members):

@@ -4,7 +4,7 @@ from datetime import date, time
 
 from alembic import command
 
-from bot.database import alembic_config
+from bot.database import make_alembic_config
 from models.meetings.actions.review_deadlines import adopt_schedule, propose_schedule
 from models.people.tables import EmulationYear
 from models.scoring.tables import PeriodCode
@@ -162,7 +162,7 @@ async def test_a_preparatory_meeting_that_nobody_dated_shows_no_date(stage):
 
 def test_an_upgrade_finds_the_dates_that_were_typed(flat):
     date_january_meetings(flat)
-    command.downgrade(alembic_config(flat.database.url), "0078")
+    command.downgrade(make_alembic_config(flat.database.url), "0078")
     flat.database.upgrade()
 
     chosen = {row.code: row.is_chosen for row in flat.rows(CalendarStep)}

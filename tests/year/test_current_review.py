@@ -6,7 +6,7 @@ import pytest
 from alembic import command
 from sqlmodel import update
 
-from bot.database import alembic_config
+from bot.database import make_alembic_config
 from models.admin.queries.cluster_overview import list_years
 from models.meetings.actions.meeting import call_meeting, change_meeting, create_draft
 from models.meetings.rules import MeetingField
@@ -171,7 +171,7 @@ def test_a_head_who_only_acted_finishes_the_year_that_she_led(either_stage):
 def test_a_review_under_way_at_the_upgrade_ends_under_the_same_head_however_late(stage):
     review = Review(stage)
     hand_over(review)
-    command.downgrade(alembic_config(stage.url), "0090")
+    command.downgrade(make_alembic_config(stage.url), "0090")
 
     stage.database.upgrade()
 

@@ -7,7 +7,7 @@ import pytest
 from alembic import command
 
 from bot.admin.links import ROOT
-from bot.database import Database, alembic_config
+from bot.database import Database, make_alembic_config
 from handlers.reminders.duty_view import format_duty_deadline
 from handlers.toolkit.i18n import translator
 from models.people.tables import EmulationYear
@@ -106,7 +106,7 @@ def test_an_upgrade_leaves_an_issued_calendar_binding(either_url, cluster_id, is
 
     with closing(Database(either_url)) as database:
         database.do(store)
-        command.downgrade(alembic_config(database.url), "0068")
+        command.downgrade(make_alembic_config(database.url), "0068")
         database.upgrade()
         year = database.do(lambda session: session.get_one(EmulationYear, (cluster_id, 2026)))
 

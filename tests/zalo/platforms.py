@@ -31,7 +31,7 @@ class Zalo:
             self.platform, self.path = BotPlatform(stage.clock, TOKEN), "/zalo/bot"
         else:
             self.platform, self.path = AccountPlatform(stage.clock, "413", "s", "k"), "/zalo"
-            self.app = OaApp("413", "s", "k", self.platform.first_refresh_token())
+            self.app = OaApp("413", "s", "k", self.platform.issue_first_refresh_token())
         self.platform.deliver = self.call_webhook
         stage.address, stage.talks_in_zalo = PAGE, True
 
@@ -103,7 +103,7 @@ class Chat:
 
     @property
     def messages(self):
-        return self.platform.arrivals.of(self.address)
+        return self.platform.arrivals.list_messages(self.address)
 
     @property
     def received(self):
@@ -152,7 +152,11 @@ class Group:
 
     @property
     def arrivals(self):
-        return [arrival for arrival in self.platform.arrivals.of(self.address) if not arrival.mine]
+        return [
+            arrival
+            for arrival in self.platform.arrivals.list_messages(self.address)
+            if not arrival.mine
+        ]
 
     @property
     def posts(self):
@@ -190,7 +194,7 @@ class Group:
         return "\n\n".join(
             f"[{convert_to_local(arrival.at):%d/%m/%Y %H:%M}] "
             f"{'> ' if arrival.mine else ''}{arrival.text}"
-            for arrival in self.platform.arrivals.of(self.address)
+            for arrival in self.platform.arrivals.list_messages(self.address)
         )
 
 

@@ -8,7 +8,7 @@ from contextlib import asynccontextmanager
 import httpx
 
 from bot.playground.zalo.bot_platform import BotPlatform, Overlap
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from bot.zalo.zalo_bot import ZaloBot
 
 ROUND_TRIP = 0.08
@@ -71,7 +71,7 @@ class SlowDoorway:
 
     def __init__(self, seconds):
         self.seconds, self.stored, self.errors = seconds, [], []
-        self.database, self.clock, self.quota = self, system_clock, None
+        self.database, self.clock, self.quota = self, read_system_clock, None
 
     async def run(self, _work):
         return None

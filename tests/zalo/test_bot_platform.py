@@ -6,7 +6,7 @@ import httpx
 import pytest
 
 from bot.playground.zalo.bot_platform import BotPlatform
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from tests.zalo.zalo_bot_helpers import sees
 
 MESSAGE = {"chat_id": "lan", "text": "Chào chị"}
@@ -19,16 +19,16 @@ async def call(platform, method, **request):
 
 @pytest.mark.parametrize("encoding", ["json", "data", "params"])
 async def test_parameters_come_as_json_form_or_query(encoding):
-    platform = BotPlatform(system_clock, "1")
+    platform = BotPlatform(read_system_clock, "1")
     platform.introduce("lan")
     await call(platform, "sendMessage", **{encoding: MESSAGE})
 
-    assert [message.text for message in platform.arrivals.of("lan")] == ["Chào chị"]
+    assert [message.text for message in platform.arrivals.list_messages("lan")] == ["Chào chị"]
     assert (await call(platform, "sendMessage", content=b"{"))["error_code"] == 400
 
 
 async def test_without_a_queue_only_the_first_message_of_an_open_poll_arrives():
-    platform = BotPlatform(system_clock, "1")
+    platform = BotPlatform(read_system_clock, "1")
     platform.keeps_messages = False
     platform.write("lan", "early")
     poll = asyncio.create_task(call(platform, "getUpdates"))
@@ -41,7 +41,11 @@ async def test_without_a_queue_only_the_first_message_of_an_open_poll_arrives():
 
 
 async def test_a_poll_whose_client_has_hung_up_takes_no_message():
-    platform, incoming, outgoing = BotPlatform(system_clock, "1"), asyncio.Queue(), asyncio.Queue()
+    platform, incoming, outgoing = (
+        BotPlatform(read_system_clock, "1"),
+        asyncio.Queue(),
+        asyncio.Queue(),
+    )
     scope = {"type": "http", "method": "POST", "path": "/bot1/getUpdates"}
     scope |= {"headers": [], "query_string": b""}
     incoming.put_nowait({"type": "http.request"})
@@ -56,7 +60,7 @@ async def test_a_poll_whose_client_has_hung_up_takes_no_message():
 
 def test_a_seed_decides_which_messages_are_lost():
     def list_lost(seed):
-        platform = BotPlatform(system_clock, "1")
+        platform = BotPlatform(read_system_clock, "1")
         platform.lose_share(0.1, seed)
         for number in range(1000):
             platform.write("lan", str(number))

@@ -35,7 +35,7 @@ class Official:
     def __init__(self, stage, *, government=False):
         self.stage = stage
         self.platform = AccountPlatform(stage.clock, APP, SECRET, KEY, government=government)
-        self.first = self.platform.first_refresh_token()
+        self.first = self.platform.issue_first_refresh_token()
         self.platform.deliver = self.hook
         self.account = self.begin()
 
@@ -170,7 +170,7 @@ async def test_a_lost_refresh_token_needs_a_new_one_from_the_accounts_admin(eith
         await either.account.check_connection()
     with pytest.raises(NotConfigured, match="allow the app again"):
         await either.account.check_connection()
-    again = either.begin(either.platform.first_refresh_token())
+    again = either.begin(either.platform.issue_first_refresh_token())
 
     assert await again.check_connection() == "Thi đua tỉnh"
 

@@ -5,7 +5,7 @@ import pytest
 
 from bot.config import Config
 from bot.playground.zalo.bot_platform import BotPlatform
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from bot.wiring.notifiers import create_notifiers
 from bot.zalo.service import choose_zalo_webhook, select_webhook_channels
 from bot.zalo.webhook_key import load_webhook_key
@@ -41,8 +41,8 @@ async def test_only_the_servers_own_https_name_gets_a_webhook(environment, enter
 
 async def test_the_secret_depends_on_the_servers_key_and_the_address(tmp_path):
     async def read_secret(folder, url):
-        config = Config(_env_file=None, public_url=url, zalo_bot_token=TOKEN).placed(folder)
-        bot = create_notifiers(config, None, system_clock)[AddressKind.ZALO_BOT]
+        config = Config(_env_file=None, public_url=url, zalo_bot_token=TOKEN).resolve_paths(folder)
+        bot = create_notifiers(config, None, read_system_clock)[AddressKind.ZALO_BOT]
         await bot.stop()
         return bot._secret
 
@@ -54,7 +54,7 @@ async def test_the_secret_depends_on_the_servers_key_and_the_address(tmp_path):
 
 
 async def test_without_its_key_no_webhook_is_registered(tmp_path):
-    platform, keys_dir = BotPlatform(system_clock, TOKEN), tmp_path / "a file"
+    platform, keys_dir = BotPlatform(read_system_clock, TOKEN), tmp_path / "a file"
     keys_dir.touch()
     transport = httpx.ASGITransport(platform.app)
     bot = ZaloBot(TOKEN, "http://zalo", transport, lambda: load_webhook_key(keys_dir, URL))

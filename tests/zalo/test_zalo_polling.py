@@ -7,7 +7,7 @@ import pytest
 from sqlalchemy.exc import OperationalError
 
 from bot.playground.zalo.bot_platform import BotPlatform
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from bot.zalo.zalo_bot import ZaloBot
 from models.shared.channel_status import Receiving, record_receiving
 from tests.zalo.simulated_time_helpers import (
@@ -53,7 +53,8 @@ def test_each_writer_is_told_once_while_nothing_can_be_stored(failures):
                     await asyncio.sleep(1)
                 await asyncio.sleep(10)
             return [
-                [x.text for x in platform.arrivals.of(p) if not x.mine] for p in ("lan", "minh")
+                [x.text for x in platform.arrivals.list_messages(p) if not x.mine]
+                for p in ("lan", "minh")
             ]
 
     told = ["Chưa lưu được. Vài phút nữa đồng chí kiểm tra lại."] * 2 if failures else []
@@ -71,7 +72,7 @@ def test_who_wrote_before_storing_failed_is_told_too():
                 platform.write(person, "P1")
                 await asyncio.sleep(1)
             await asyncio.sleep(70)
-            return [len(platform.arrivals.of(person)) for person in ("lan", "minh")]
+            return [len(platform.arrivals.list_messages(person)) for person in ("lan", "minh")]
 
     assert run_in_simulated_time(write_while_storing_hangs()) == [2, 2]
 
@@ -121,7 +122,7 @@ class FailingPolls(Network):
     """Lets the first polls time out, each after its number of `seconds`."""
 
     def __init__(self, seconds):
-        super().__init__(BotPlatform(system_clock, "1").app)
+        super().__init__(BotPlatform(read_system_clock, "1").make_app)
         self.seconds = list(seconds)
 
     async def handle_async_request(self, request):

@@ -89,7 +89,7 @@ class Helper:
         """Name the guide's sentence for a step. In Zalo it depends on the last message."""
         if step is not TourStep.HAND_IN:
             return step
-        prompt = await self.zalo.glance()
+        prompt = await self.zalo.read_last_message()
         routes = (option.route for option in prompt.options.values())
         return "on-sheet" if choose_route(routes, ("sheet.rest", *TO_SUBMIT)) else step
 

@@ -130,7 +130,8 @@ def seed_cluster(
     month = open_month(session, month, OPENED_DAYS_AGO, -DUE_IN_DAYS)
     session.flush()  # the sheets are looked for by plain queries
     declared = {
-        unit: {"I.3": count} for (unit, _), count in zip(month.leaders(), LATE_ANSWERS, strict=True)
+        unit: {"I.3": count}
+        for (unit, _), count in zip(month.list_leaders(), LATE_ANSWERS, strict=True)
     }
     hand_in(session, month, HANDED_IN_DAYS_AGO, declared, {})
 

@@ -94,7 +94,7 @@ async def run_tour_installation(language: str) -> AsyncIterator[Installation]:
         kind = AddressKind.ZALO_BOT
         platform = BotPlatform(clock, ZALO_TOKEN)
         platform.introduce(ZALO_ADDRESS)
-        zalo.arrived = partial(platform.arrivals.of, ZALO_ADDRESS)
+        zalo.arrived = partial(platform.arrivals.list_messages, ZALO_ADDRESS)
         zalo.write = partial(platform.write, ZALO_ADDRESS)
         await database.run(
             partial(
@@ -106,7 +106,7 @@ async def run_tour_installation(language: str) -> AsyncIterator[Installation]:
 
         url = await stack.enter_async_context(serve(world))
         ways = DemoChannels(pages.channel, chats.notifiers, address, chats)
-        app = await stack.enter_async_context(bot.running(url, ways))
+        app = await stack.enter_async_context(bot.run_during_block(url, ways))
         await stack.enter_async_context(
             receive_zalo_messages(notifiers, Doorway(database, clock, address, bot.accept))
         )

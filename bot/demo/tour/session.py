@@ -21,7 +21,7 @@ from bot.demo.tour.people import NoWayOnError
 from bot.demo.tour.progress import TourStep
 from bot.playground.bot_api.params import Json
 from bot.playground.errors import PlaygroundError
-from bot.playground.page_api.json_responses import json_reply
+from bot.playground.page_api.json_responses import respond_with_json
 from bot.playground.page_api.other_channels import set_sign_in_cookies
 from bot.playground.server import create_app
 from bot.system.supervisor import supervise
@@ -98,7 +98,7 @@ class Tour:
             "hall": HALL_PATH,
             "meeting": progress.meeting_id,
         }
-        response = json_reply(state)
+        response = respond_with_json(state)
         set_sign_in_cookies(response, installation.world.windows)
         if progress.meeting_id:  # as if the code had been typed at the hall's computer
             name, _ = installation.head.cookie
@@ -125,7 +125,7 @@ class Tour:
         if not self._is_helping:
             self._failed = None
             self._helping = asyncio.create_task(self._attempt(self._helper.play, step))
-        return json_reply({"ok": True}, 202)
+        return respond_with_json({"ok": True}, 202)
 
     async def _start_leading(self, request: Request) -> Response:
         """Begin to bring up a step's screens, unless that is under way."""
@@ -133,7 +133,7 @@ class Tour:
         if self._leading is None or self._leading.done():
             self._failed = None
             self._leading = asyncio.create_task(self._attempt(self._helper.lead_to, step))
-        return json_reply({"ok": True}, 202)
+        return respond_with_json({"ok": True}, 202)
 
     async def _attempt(self, work: Callable[[TourStep], Awaitable[None]], step: TourStep) -> None:
         try:

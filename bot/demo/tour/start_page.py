@@ -17,7 +17,7 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 
 from bot.playground import server
 from bot.playground.errors import PlaygroundError
-from bot.playground.page_api.json_responses import json_reply
+from bot.playground.page_api.json_responses import respond_with_json
 from bot.playground.page_api.other_channels import set_sign_in_cookies
 from bot.playground.telegram.state import World
 
@@ -105,7 +105,7 @@ class Entrance:
         run = self._runs.get(language)
         if run and run.number == request.path_params["number"]:
             self._runs.pop(language).stop.set()
-        return json_reply({"ok": True})
+        return respond_with_json({"ok": True})
 
     async def _pass_on(self, scope: Scope, receive: Receive, send: Send) -> None:
         app = await self._find_run(scope["path_params"]["language"]).wait_for_app()

@@ -69,8 +69,8 @@ class Transcript(HurriedAudience):
     def _print_telegram(self) -> None:
         """Print the messages that are new, and those that the bot has rewritten."""
         world = self._installation.world
-        person = world.person(self._installation.cluster.in_telegram.user_id)
-        for post in world.chat_for(person).posts.values():
+        person = world.get_person(self._installation.cluster.in_telegram.user_id)
+        for post in world.get_chat(person).posts.values():
             text = post.data.get("text", "")
             if text == self._telegram_texts.get(post.id, ""):
                 continue

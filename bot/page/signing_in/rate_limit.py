@@ -33,7 +33,7 @@ class WrongTries:
         self._sleep = sleep
         self._waiting: Counter[str] = Counter()
 
-    async def wrong(self, address: str) -> bool:
+    async def count_wrong_try(self, address: str) -> bool:
         """Count a wrong try and wait; return False at once if too many are waiting already."""
         if self._waiting[address] >= MAX_WAITING:
             return False

@@ -29,7 +29,7 @@ from bot.page.signing_in.visitor_cookies import (
     Visits,
     describe_browser,
     get_client_address,
-    in_zalo,
+    is_in_zalo,
     respond_with_html,
 )
 from bot.timing.clock import Clock
@@ -95,14 +95,14 @@ class Door:
         self._rng = SystemRandom()
         self._tries = WrongTries(database, clock, sleep)
 
-    def routes(self) -> list[Route]:
+    def list_routes(self) -> list[Route]:
         """Return the routes; that for lost access only if codes can be sent by mail."""
         return [
-            Route("/vao", self.entry),
+            Route("/vao", self.show_code_form),
             Route("/vao", self.enter, methods=["POST"]),
             Route("/vao/xong", self.check_cookie),
-            *([Route("/mat", self.lost, methods=["POST"])] if self._mails else []),
-            Route("/may", self.devices),
+            *([Route("/mat", self.mail_sign_in_code, methods=["POST"])] if self._mails else []),
+            Route("/may", self.show_devices),
             Route("/may", self.change_devices, methods=["POST"]),
             Route("/pin", self.pin),
             Route("/pin", self.change_pin, methods=["POST"]),
@@ -110,18 +110,20 @@ class Door:
 
     # -- a code -------------------------------------------------------------------------------
 
-    async def entry(self, request: Request, typed: str = "", status: int = 200) -> Response:
+    async def show_code_form(
+        self, request: Request, typed: str = "", status: int = 200
+    ) -> Response:
         """Show the form that asks for a code. It changes nothing, whoever opens it."""
-        signed_in = await self._visits.who(request) is not None
+        signed_in = await self._visits.find_chat(request) is not None
         page = drawing.render_code_form(
-            self._visits.words(request),
+            self._visits.choose_translator(request),
             Arrival.read(request),
             mails=self._mails,
             signed_in=signed_in,
             wrong=status != HTTPStatus.OK,
             typed=typed,
-            in_zalo=in_zalo(request),
-            was_signed_out=not signed_in and bool(self._visits.token(request)),
+            in_zalo=is_in_zalo(request),
+            was_signed_out=not signed_in and bool(self._visits.read_token(request)),
             has_zalo=self._has_zalo,
         )
         response = respond_with_html(page, status)
@@ -155,12 +157,12 @@ class Door:
     async def check_cookie(self, request: Request) -> Response:
         """Redirect to the destination after signing in, or explain why the cookie is missing."""
         arrival = Arrival.read(request)
-        if self._visits.token(request):
+        if self._visits.read_token(request):
             return RedirectResponse(arrival.destination, 303)
         insecure = "http" in request.query_params
         return respond_with_html(
             drawing.render_missing_cookie_page(
-                self._visits.words(request), arrival, insecure=insecure
+                self._visits.choose_translator(request), arrival, insecure=insecure
             )
         )
 
@@ -169,8 +171,8 @@ class Door:
         async with open_form(request, max_fields=5) as form:
             sent = {name: str(value)[:PASTED] for name, value in form.items()}
         typed = sent.get("code", "")
-        t = self._visits.words(request)
-        known = await self._visits.who(request)
+        t = self._visits.choose_translator(request)
+        known = await self._visits.find_chat(request)
         code = invitation_codes.extract_invitation_code(typed)
         if code and known is None and "new" not in sent:
             asked = await self._ask_for_former_pin(request, code, sent.get("pin", ""), t)
@@ -181,8 +183,8 @@ class Door:
         work = partial(self._open, typed=typed, token=token, known=known, kind=kind)
         admission = await self._database.run(work)
         if admission is None:
-            waited = await self._tries.wrong(get_client_address(request))
-            return await self.entry(request, typed, 422 if waited else 429)
+            waited = await self._tries.count_wrong_try(get_client_address(request))
+            return await self.show_code_form(request, typed, 422 if waited else 429)
         number, opens, fresh = admission
         if not code and (fresh or not opens):
             await self._store_language(request, number)
@@ -267,8 +269,8 @@ class Door:
             digits = read_pin(pin)
             tried = await self._database.run(partial(pins.try_by_invitation, code=code, now=now))
             if not tried:  # the code has had all its tries, so no PIN was compared
-                return await self.entry(request, code, 422)
-            person_id = await asyncio.to_thread(_whose, digits, tried)
+                return await self.show_code_form(request, code, 422)
+            person_id = await asyncio.to_thread(_find_pin_owner, digits, tried)
             if person_id is None:
                 await self._refuse_pin(request, [person_id for person_id, _ in tried])
         except Refusal as refusal:
@@ -291,7 +293,7 @@ class Door:
         try:
             number = await self._database.run(work)
         except Refusal:  # used meanwhile
-            return await self.entry(request, code, 422)
+            return await self.show_code_form(request, code, 422)
         await self._store_language(request, number)
         is_unused = await self._database.run(partial(_is_valid_invitation, code=code, now=now))
         opens = f"/start {code if is_unused else JOINED}"
@@ -303,17 +305,17 @@ class Door:
 
     async def _refuse_pin(self, request: Request, people: Sequence[int]) -> NoReturn:
         await self._database.run(partial(pins.report_wrong_pin, people=people, now=self._clock()))
-        await self._tries.wrong(get_client_address(request))
+        await self._tries.count_wrong_try(get_client_address(request))
         raise WrongPin
 
-    async def lost(self, request: Request) -> Response:
+    async def mail_sign_in_code(self, request: Request) -> Response:
         """Mail a sign-in code to a known address. The answer does not reveal if it is known."""
         async with open_form(request, max_fields=2) as form:
             typed = str(form.get("address", ""))[:254]
-        await self._tries.wrong(f"mail {get_client_address(request)}")
+        await self._tries.count_wrong_try(f"mail {get_client_address(request)}")
         work = partial(notification_addresses.ask_way_back, typed=typed, now=self._clock())
         response = respond_with_html(
-            drawing.render_code_sent(self._visits.words(request), Arrival.read(request))
+            drawing.render_code_sent(self._visits.choose_translator(request), Arrival.read(request))
         )
         # Done after the response, so that its timing does not reveal a known address.
         response.background = BackgroundTask(self._database.run, work)
@@ -326,26 +328,27 @@ class Door:
         pressed = get_route_name(sent.get("to", ""))
         if not on.get_traits(pressed).signs_in and not PAPERS.fullmatch(pressed):
             return None
-        token = self._visits.token(request)
+        token = self._visits.read_token(request)
         work = partial(must_enter_pin, token=token, to=sent.get("to", ""), now=self._clock())
         if not await self._database.run(work):
             return None
         return respond_with_html(
             drawing.render_pin_prompt(
-                {name: sent[name] for name in CARRIED if name in sent}, await self._t(request)
+                {name: sent[name] for name in CARRIED if name in sent},
+                await self._choose_translator(request),
             )
         )
 
     async def warns(self, request: Request, route: str) -> bool:
         """Say whether a secret ballot is shown inside Zalo's app, which could read it."""
-        if not in_zalo(request):
+        if not is_in_zalo(request):
             return False
-        return await self._database.run(partial(_secret_since, to=route)) is not None
+        return await self._database.run(partial(_find_secret_vote_start, to=route)) is not None
 
     async def offers_pin(self, request: Request) -> bool:
         """Say whether to offer a PIN: the person has a seat, and no PIN yet."""
         now = self._clock()
-        token = self._visits.token(request)
+        token = self._visits.read_token(request)
 
         def work(session: Session) -> bool:
             who = devices.find_signed_in_account(session, token, now)
@@ -354,24 +357,28 @@ class Door:
 
         return await self._database.run(work)
 
-    async def _t(self, request: Request) -> Translator:
+    async def _choose_translator(self, request: Request) -> Translator:
         """Return the translator of the signed-in person, or else of a visitor."""
-        who = await self._visits.who(request)
+        who = await self._visits.find_chat(request)
         if who is None:
-            return self._visits.words(request)
+            return self._visits.choose_translator(request)
         work = partial(access.find_actor, user_id=who, today=get_local_date(self._clock()))
         person = await self._database.run(work)
-        return choose_translator(person=person) if person else self._visits.words(request)
+        return (
+            choose_translator(person=person) if person else self._visits.choose_translator(request)
+        )
 
     async def pin(self, request: Request) -> Response:
         """Show the form to set, change or remove the PIN."""
-        if await self._visits.who(request) is None:
+        if await self._visits.find_chat(request) is None:
             return RedirectResponse("/", 303)
-        return await self._choosing(request)
+        return await self._show_pin_form(request)
 
-    async def _choosing(self, request: Request, error: Any = "", status: int = 200) -> Response:
-        token = self._visits.token(request)
-        t = await self._t(request)
+    async def _show_pin_form(
+        self, request: Request, error: Any = "", status: int = 200
+    ) -> Response:
+        token = self._visits.read_token(request)
+        t = await self._choose_translator(request)
         if await self._database.run(partial(pins.needs_pin, token=token, now=self._clock())):
             return respond_with_html(drawing.render_pin_prompt({"next": "/pin"}, t, error), status)
         pin = await self._database.run(partial(pins.load_stored_pin, token=token))
@@ -381,29 +388,31 @@ class Door:
         """Set or remove the PIN, or check one that was entered in a new browser."""
         async with open_form(request, max_fields=10) as form:
             sent = {name: str(value)[:200] for name, value in form.items()}
-        token = self._visits.token(request)
+        token = self._visits.read_token(request)
         now = self._clock()
-        if await self._visits.who(request) is None:
+        if await self._visits.find_chat(request) is None:
             return RedirectResponse("/", 303)
         if sent.get("do") == "prove":
             return await self._prove(request, sent)
         if await self._database.run(partial(pins.needs_pin, token=token, now=self._clock())):
-            return await self._choosing(request)
+            return await self._show_pin_form(request)
         if sent.get("do") == "forget":
             await self._database.run(partial(pins.delete_pin, token=token, now=now))
             return RedirectResponse("/pin", 303)
         try:
             digits = parse_new_pin(sent.get("pin", ""))
         except Refusal as refusal:
-            return await self._choosing(request, refusal.describe(await self._t(request)), 422)
+            return await self._show_pin_form(
+                request, refusal.describe(await self._choose_translator(request)), 422
+            )
         rests = await asyncio.to_thread(hash_pin, digits, secrets.token_bytes(16))
         await self._database.run(partial(pins.store_pin, token=token, hashed=rests, now=now))
-        return respond_with_html(drawing.render_pin_saved(await self._t(request)))
+        return respond_with_html(drawing.render_pin_saved(await self._choose_translator(request)))
 
     async def _prove(self, request: Request, sent: Mapping[str, str]) -> Response:
         """Check the PIN entered in a new browser; if it is right, resume what was interrupted."""
-        token = self._visits.token(request)
-        t = await self._t(request)
+        token = self._visits.read_token(request)
+        t = await self._choose_translator(request)
         now = self._clock()
         onward = {name: sent[name] for name in (*CARRIED, "next") if name in sent}
         try:
@@ -417,7 +426,7 @@ class Door:
         except Refusal as refusal:
             return respond_with_html(drawing.render_pin_prompt(onward, t, refusal.describe(t)), 422)
         await self._database.run(partial(pins.record_pin_entry, token=token, now=now))
-        who = await self._visits.who(request)
+        who = await self._visits.find_chat(request)
         if onward.get("to") and who is not None:
             return await self._press(request, who, onward)
         following = onward.get("next", "")
@@ -425,14 +434,16 @@ class Door:
 
     # -- devices ------------------------------------------------------------------------------
 
-    async def devices(self, request: Request, code: str = "", error: Markup | str = "") -> Response:
+    async def show_devices(
+        self, request: Request, code: str = "", error: Markup | str = ""
+    ) -> Response:
         """Show the browsers and chats in which the person is signed in, and any new `code`."""
-        who = await self._visits.who(request)
+        who = await self._visits.find_chat(request)
         if who is None:
             return RedirectResponse("/", 303)
         browsers = await self._database.run(partial(list_browsers, user_id=who))
         chats = await self._database.run(partial(list_telegram_accounts, user_id=who))
-        here = devices.hash_token(self._visits.token(request))[:SHOWN]
+        here = devices.hash_token(self._visits.read_token(request))[:SHOWN]
         # A code is made by a form, whose origin is the address as the browser knows it.
         place = request.headers.get("origin", "")
         links = await self._database.run(partial(list_links, number=who))
@@ -442,18 +453,18 @@ class Door:
             here=here,
             code=code,
             place=place,
-            in_zalo=in_zalo(request),
+            in_zalo=is_in_zalo(request),
             zalo=links,
             error=error,
         )
         new_letters = await self._database.run(partial(count_new_letters, chat_id=who, device=here))
-        page = drawing.render_devices(shown, await self._t(request), new_letters)
+        page = drawing.render_devices(shown, await self._choose_translator(request), new_letters)
         return respond_with_html(page, 422 if error else 200)
 
     async def change_devices(self, request: Request) -> Response:
         """Issue a code for another device, sign a browser or chat out, or set Zalo consent."""
-        who = await self._visits.who(request)
-        token = self._visits.token(request)
+        who = await self._visits.find_chat(request)
+        token = self._visits.read_token(request)
         if who is None:
             return RedirectResponse("/", 303)
         async with open_form(request, max_fields=5) as form:
@@ -462,14 +473,14 @@ class Door:
         is_to_prove = partial(pins.needs_pin, token=token, now=self._clock())
         if kind in ("code", "talk") and await self._database.run(is_to_prove):
             return respond_with_html(
-                drawing.render_pin_prompt({"next": "/may"}, await self._t(request))
+                drawing.render_pin_prompt({"next": "/may"}, await self._choose_translator(request))
             )
         if kind in ("talk", "quiet") and which in ZALO_KINDS:
             return await self._choose_zalo(request, who, AddressKind(which), agrees=kind == "talk")
         if what == "code":
             now = self._clock()
             work = partial(devices.create_sign_in_code, user_id=who, now=now, rng=self._rng)
-            return await self.devices(request, await self._database.run(work))
+            return await self.show_devices(request, await self._database.run(work))
         is_last = partial(_is_last_login, who=who, now=self._clock())
         if what == "this" and await self._database.run(is_last):
             return await self._confirm_last_sign_out(request)
@@ -484,9 +495,9 @@ class Door:
         return RedirectResponse("/" if what in ("this", "last") else "/may", 303)
 
     async def _confirm_last_sign_out(self, request: Request) -> Response:
-        token = self._visits.token(request)
+        token = self._visits.read_token(request)
         pin = await self._database.run(partial(pins.load_stored_pin, token=token))
-        t = await self._t(request)
+        t = await self._choose_translator(request)
         return respond_with_html(drawing.confirm_last_sign_out(t, has_pin=pin is not None))
 
     async def _choose_zalo(
@@ -502,11 +513,13 @@ class Door:
         try:
             await self._database.run(choose)
         except Refusal as refusal:
-            return await self.devices(request, "", refusal.describe(await self._t(request)))
+            return await self.show_devices(
+                request, "", refusal.describe(await self._choose_translator(request))
+            )
         return RedirectResponse("/may", 303)
 
 
-def _whose(pin: str, known: list[pins.Known]) -> int | None:
+def _find_pin_owner(pin: str, known: list[pins.Known]) -> int | None:
     return next((person_id for person_id, rests in known if verify_pin(pin, rests)), None)
 
 
@@ -522,7 +535,7 @@ def _is_last_login(session: Session, who: int, now: datetime) -> bool:
     return me is not None and bool(list_stranded_seats(session, me, now))
 
 
-def _secret_since(session: Session, to: str) -> datetime | None:
+def _find_secret_vote_start(session: Session, to: str) -> datetime | None:
     """Return when the secret vote whose ballot a route shows was opened; None for other routes."""
     try:
         name, args = unpack(to)
@@ -537,5 +550,5 @@ def must_enter_pin(session: Session, token: str, to: str, now: datetime) -> bool
     """Say whether the PIN must be entered first: for a secret ballot, or a new sign-in code."""
     if on.get_traits(to).signs_in:
         return pins.needs_pin(session, token, now)
-    since = _secret_since(session, to)
+    since = _find_secret_vote_start(session, to)
     return since is not None and pins.needs_pin(session, token, now, since)

@@ -64,7 +64,7 @@ def describe_browser(request: Request) -> str:
     return describe_user_agent(request.headers.get("user-agent", ""))
 
 
-def in_zalo(request: Request) -> bool:
+def is_in_zalo(request: Request) -> bool:
     """Say whether the page is shown inside Zalo's app."""
     return describe_browser(request).startswith("Zalo")
 
@@ -81,7 +81,7 @@ class Visits:
         self._database = database
         self._clock = clock
 
-    def _cookie(self, request: Request) -> tuple[str, bool]:
+    def _name_cookie(self, request: Request) -> tuple[str, bool]:
         """Return the cookie's name for this request, and whether only HTTPS may carry it."""
         if _CHOSEN_COOKIE not in request.scope:
             request.scope[_CHOSEN_COOKIE] = self._choose_cookie(request)
@@ -103,40 +103,40 @@ class Visits:
 
     def is_unencrypted(self, request: Request) -> bool:
         """Tell whether this visit crosses the network in the clear, as PLAIN_HTTP allows."""
-        return bool(request.scope.get(PLAIN_HTTP)) and not self._cookie(request)[1]
+        return bool(request.scope.get(PLAIN_HTTP)) and not self._name_cookie(request)[1]
 
-    def token(self, request: Request) -> str:
+    def read_token(self, request: Request) -> str:
         """Return the token in the browser's cookie, or its new one; empty if it has none."""
         renewed: str = request.scope.get(_NEW_TOKEN, "")
-        return renewed or request.cookies.get(self._cookie(request)[0], "")
+        return renewed or request.cookies.get(self._name_cookie(request)[0], "")
 
     def replace_inherited_token(self, session: Session, request: Request) -> None:
         """Give a browser that has changed hands a new token, which `renew` puts into its cookie."""
-        token = request.cookies.get(self._cookie(request)[0], "")
+        token = request.cookies.get(self._name_cookie(request)[0], "")
         renewed = devices.renew_inherited_token(session, token, secrets.token_hex(16))
         request.scope[_NEW_TOKEN] = renewed
         if renewed != token and (chat := devices.find_chat(session, renewed, self._clock())):
             keys = BrowserKey(token), BrowserKey(renewed)
-            reseal_replies(session, chat, self.device(request), *keys)
+            reseal_replies(session, chat, self.identify_device(request), *keys)
 
-    def device(self, request: Request) -> str:
+    def identify_device(self, request: Request) -> str:
         """Identify the browser by its id in the list of devices, which signs nobody in."""
-        return devices.hash_token(self.token(request))[:SHOWN]
+        return devices.hash_token(self.read_token(request))[:SHOWN]
 
     def hand(self, request: Request, response: Response, token: str) -> None:
         """Set the browser's sign-in cookie to this token."""
-        name, secure = self._cookie(request)
+        name, secure = self._name_cookie(request)
         lasts = int(LASTS.total_seconds())
         response.set_cookie(name, token, lasts, secure=secure, httponly=True, samesite="lax")
 
     def renew(self, request: Request, response: Response) -> None:
         """Restart the cookie's lifetime, so that only an unused browser is signed out."""
-        self.hand(request, response, self.token(request))
+        self.hand(request, response, self.read_token(request))
 
     def postpone(self, request: Request, response: Response, destination: str) -> None:
         """Have the browser remember the screen of a link while its invitation is confirmed."""
         if destination.startswith("/s/"):
-            name, secure = self._cookie(request)
+            name, secure = self._name_cookie(request)
             route = urlsplit(destination).path.removeprefix("/s/")
             response.set_cookie(
                 f"{name}-next", route, POSTPONED_SECONDS, secure=secure, httponly=True
@@ -144,31 +144,33 @@ class Visits:
 
     def get_postponed(self, request: Request) -> str:
         """Return the route that `postpone` has left with the browser, if any."""
-        return unquote(request.cookies.get(f"{self._cookie(request)[0]}-next", ""))
+        return unquote(request.cookies.get(f"{self._name_cookie(request)[0]}-next", ""))
 
     def hand_hall_code(self, request: Request, response: Response, code: str) -> None:
         """Have the browser hold a hall screen's code until it is closed; it signs nobody in."""
-        name, secure = self._cookie(request)
+        name, secure = self._name_cookie(request)
         response.set_cookie(f"{name}-hall", code, secure=secure, httponly=True, samesite="lax")
 
     def get_hall_code(self, request: Request) -> str:
         """Return the code that `hand_hall_code` has left with the browser, if any."""
-        return request.cookies.get(f"{self._cookie(request)[0]}-hall", "")
+        return request.cookies.get(f"{self._name_cookie(request)[0]}-hall", "")
 
     def is_insecure(self, request: Request) -> bool:
         """Tell whether a form came over plain HTTP, where the browser will drop the cookie."""
-        return self._cookie(request)[1] and request.headers.get("origin", "").startswith("http:")
+        return self._name_cookie(request)[1] and request.headers.get("origin", "").startswith(
+            "http:"
+        )
 
-    async def who(self, request: Request) -> int | None:
+    async def find_chat(self, request: Request) -> int | None:
         """Return the chat that the browser is signed in to, or None."""
-        token = self.token(request)
+        token = self.read_token(request)
         if not token:
             return None
         return await self._database.run(
             partial(devices.find_signed_in_account, token=token, now=self._clock())
         )
 
-    def words(self, request: Request) -> Translator:
+    def choose_translator(self, request: Request) -> Translator:
         """Return a visitor's translator, for a page that knows no person."""
         return choose_translator(visitor=read_chosen_language(request))
 

@@ -82,7 +82,7 @@ class Grids:
         self._workers = Workers()
         self._slots = asyncio.Semaphore(FILES_AT_ONCE)
 
-    def routes(self) -> list[Route]:
+    def list_routes(self) -> list[Route]:
         """Return the routes."""
         return [
             Route("/bang/{route}", self.show),
@@ -92,7 +92,7 @@ class Grids:
             Route("/bang/{route}/dong", self.show_rows),
             Route("/bang/{route}/muc/{key}", self.show_detail),
             Route("/bang/{route}/muc/{key}", self.attach, methods=["POST"]),
-            *self._previews.routes(),
+            *self._previews.list_routes(),
         ]
 
     async def show(self, request: Request) -> Response:

@@ -63,7 +63,7 @@ class RowsNotSavedError(Exception):
 
 def read_route(turn: Turn, route: str) -> tuple[type[Grid], int]:
     """Return the kind of worksheet that a route names, and its subject. Raises UnknownButton."""
-    return find_kind(route), replace(turn, args=unpack(route)[1]).number(0)
+    return find_kind(route), replace(turn, args=unpack(route)[1]).read_number(0)
 
 
 def find_kind(route: str) -> type[Grid]:

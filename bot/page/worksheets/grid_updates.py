@@ -97,7 +97,7 @@ class GridNews:
 
     def issue_ticket(self, request: Request, route: str, state: GridState) -> str:
         """Return the ticket with which a browser that shows this state can wait."""
-        subject = self._visits.token(request), route, *state.shown
+        subject = self._visits.read_token(request), route, *state.shown
         return self._page.tickets.issue(state.watch, subject)
 
     def _redeem(self, request: Request) -> GridState | None:
@@ -110,7 +110,7 @@ class GridNews:
         ticket = asked["ticket"]
         count = asked["unread"]
         route = request.path_params["route"]
-        subject = self._visits.token(request), route, revision, ballot_url, count
+        subject = self._visits.read_token(request), route, revision, ballot_url, count
         watch = self._page.tickets.redeem(ticket, subject)
         if watch is None:
             return None
@@ -127,7 +127,7 @@ class GridNews:
         now = asyncio.get_running_loop().time
         until = now() + WAIT_SECONDS
         state = first
-        unchecked = self._visits.token(request) if "ticket" in request.query_params else None
+        unchecked = self._visits.read_token(request) if "ticket" in request.query_params else None
         while state.shown == first.shown:
             left = until - now()
             (topics, count, lasts, own) = state.watch

@@ -1,7 +1,7 @@
 """Bot API: chats, their members and their pins."""
 
 from bot.playground.bot_api.params import Json, Params
-from bot.playground.errors import bad_request
+from bot.playground.errors import make_bad_request
 from bot.playground.telegram.access_checks import (
     check_pinning,
     check_writable,
@@ -31,7 +31,7 @@ def get_chat(world: World, params: Params) -> Json:
     """Return a chat's full details, with its newest pinned message."""
     chat = find_chat(world, params)
     known = {
-        **chat.json(),
+        **chat.to_json(),
         "accent_color_id": 0,
         "max_reaction_count": 11,
         "accepted_gift_types": dict.fromkeys(
@@ -55,9 +55,9 @@ def get_chat(world: World, params: Params) -> Json:
 def get_chat_member(world: World, params: Params) -> Json:
     """Return a user's membership in a chat."""
     chat = find_chat(world, params)
-    user_id = params.integer("user_id")
+    user_id = params.read_integer("user_id")
     if user_id != world.bot_id and user_id not in world.people:
-        raise bad_request("PARTICIPANT_ID_INVALID")
+        raise make_bad_request("PARTICIPANT_ID_INVALID")
     return describe_membership(world, chat, user_id)
 
 
@@ -82,9 +82,9 @@ def pin_chat_message(world: World, params: Params) -> bool:
     """Pin a message, and post the service message about it."""
     chat = find_chat(world, params)
     check_writable(world, chat)
-    post = chat.posts.get(params.integer("message_id"))
+    post = chat.posts.get(params.read_integer("message_id"))
     if post is None:
-        raise bad_request("message to pin not found")
+        raise make_bad_request("message to pin not found")
     check_pinning(world, chat)
     if post.id in chat.pins:
         chat.pins.remove(post.id)
@@ -99,12 +99,12 @@ def unpin_chat_message(world: World, params: Params) -> bool:
     chat = find_chat(world, params)
     check_writable(world, chat)
     newest = chat.pins[-1] if chat.pins else 0
-    message_id = params.integer("message_id", newest)
+    message_id = params.read_integer("message_id", newest)
     if message_id not in chat.pins:
-        raise bad_request("message to unpin not found")
+        raise make_bad_request("message to unpin not found")
     check_pinning(world, chat)
     chat.pins.remove(message_id)
-    chat.touch(world.next_version())
+    chat.touch(world.take_next_version())
     return True
 
 
@@ -114,7 +114,7 @@ def unpin_all_chat_messages(world: World, params: Params) -> bool:
     check_writable(world, chat)
     check_pinning(world, chat)
     chat.pins.clear()
-    chat.touch(world.next_version())
+    chat.touch(world.take_next_version())
     return True
 
 
@@ -128,7 +128,7 @@ def leave_chat(world: World, params: Params) -> bool:
 def _group(world: World, params: Params) -> Chat:
     chat = find_chat(world, params)
     if chat.type == "private":
-        raise bad_request("there are no administrators in the private chat")
+        raise make_bad_request("there are no administrators in the private chat")
     check_writable(world, chat)
     return chat
 

@@ -3,10 +3,10 @@
 from collections.abc import Iterable
 from datetime import timedelta
 
-from bot.playground.bot_api.params import Json, Params, message_caption, message_text
+from bot.playground.bot_api.params import Json, Params, read_message_caption, read_message_text
 from bot.playground.bot_api.send_methods import read_media
-from bot.playground.errors import bad_request
-from bot.playground.telegram.access_checks import find_chat, own_post, writable_chat
+from bot.playground.errors import make_bad_request
+from bot.playground.telegram.access_checks import find_chat, require_own_post, require_writable_chat
 from bot.playground.telegram.chats import Chat, Post
 from bot.playground.telegram.files import StoredFile
 from bot.playground.telegram.keyboards import read_markup
@@ -26,36 +26,36 @@ NOT_MODIFIED = (
 
 def edit_message_text(world: World, params: Params) -> Json:
     """Replace a message's text and keyboard; omitting the keyboard removes it."""
-    chat, post = _target(world, params)
+    chat, post = _require_edited_post(world, params)
     if "text" not in post.data:
-        raise bad_request("there is no text in the message to edit")
-    return _edit(world, chat, post, params, content=message_text(params), fields=TEXT)
+        raise make_bad_request("there is no text in the message to edit")
+    return _edit(world, chat, post, params, content=read_message_text(params), fields=TEXT)
 
 
 def edit_message_caption(world: World, params: Params) -> Json:
     """Replace a message's caption and keyboard."""
-    chat, post = _target(world, params)
+    chat, post = _require_edited_post(world, params)
     if "text" in post.data:
-        raise bad_request("there is no caption in the message to edit")
-    return _edit(world, chat, post, params, content=message_caption(params), fields=CAPTION)
+        raise make_bad_request("there is no caption in the message to edit")
+    return _edit(world, chat, post, params, content=read_message_caption(params), fields=CAPTION)
 
 
 def edit_message_media(world: World, params: Params) -> Json:
     """Replace a message's file, caption and keyboard."""
-    chat, post = _target(world, params)
-    content, stored = read_media(world, params, params.structure("media"))
+    chat, post = _require_edited_post(world, params)
+    content, stored = read_media(world, params, params.read_structure("media"))
     return _edit(world, chat, post, params, content=content, fields=(*TEXT, *MEDIA), stored=stored)
 
 
 def edit_message_reply_markup(world: World, params: Params) -> Json:
     """Replace or remove a message's keyboard."""
-    chat, post = _target(world, params)
+    chat, post = _require_edited_post(world, params)
     return _edit(world, chat, post, params, content={}, fields=())
 
 
-def _target(world: World, params: Params) -> tuple[Chat, Post]:
-    chat = writable_chat(world, params)
-    return chat, own_post(world, chat, params)
+def _require_edited_post(world: World, params: Params) -> tuple[Chat, Post]:
+    chat = require_writable_chat(world, params)
+    return chat, require_own_post(world, chat, params)
 
 
 def _edit(
@@ -75,7 +75,7 @@ def _edit(
     if inline:
         data["reply_markup"] = inline
     if all(data.get(key) == post.data.get(key) for key in (*TEXT, *MEDIA, "reply_markup")):
-        raise bad_request(NOT_MODIFIED)
+        raise make_bad_request(NOT_MODIFIED)
     data["edit_date"] = int(world.clock().timestamp())
     post.file = stored or post.file
     post.edited = post.edited or bool(fields)
@@ -86,30 +86,30 @@ def _edit(
 def delete_message(world: World, params: Params) -> bool:
     """Delete a message that is less than 48 hours old."""
     chat = find_chat(world, params)
-    post = chat.posts.get(params.integer("message_id"))
+    post = chat.posts.get(params.read_integer("message_id"))
     if post is None:
-        raise bad_request("message to delete not found")
-    if not _deletable(world, chat, post):
-        raise bad_request("message can't be deleted")
+        raise make_bad_request("message to delete not found")
+    if not _may_delete(world, chat, post):
+        raise make_bad_request("message can't be deleted")
     world.delete(chat, post)
     return True
 
 
 def delete_messages(world: World, params: Params) -> bool:
     """Delete up to 100 messages, skipping those that are gone or cannot be deleted."""
-    ids = params.structure("message_ids")
+    ids = params.read_structure("message_ids")
     are_whole = isinstance(ids, list) and all(isinstance(message_id, int) for message_id in ids)
     if not are_whole or not 0 < len(ids) <= MAX_DELETE:
-        raise bad_request("expected from 1 to 100 message identifiers")
+        raise make_bad_request("expected from 1 to 100 message identifiers")
     chat = find_chat(world, params)
     for message_id in ids:
         post = chat.posts.get(message_id)
-        if post is not None and _deletable(world, chat, post):
+        if post is not None and _may_delete(world, chat, post):
             world.delete(chat, post)
     return True
 
 
-def _deletable(world: World, chat: Chat, post: Post) -> bool:
+def _may_delete(world: World, chat: Chat, post: Post) -> bool:
     """Tell whether the bot may delete a post: others' in groups only as an administrator."""
     allowed = (
         post.sender == world.bot_id
@@ -121,10 +121,10 @@ def _deletable(world: World, chat: Chat, post: Post) -> bool:
 
 def answer_callback_query(world: World, params: Params) -> bool:
     """Answer a button press, with a toast or an alert if there is a text."""
-    text = params.text("text")
+    text = params.read_text("text")
     if len(text) > MAX_ANSWER:
-        raise bad_request("MESSAGE_TOO_LONG")
-    world.answer_query(params.text("callback_query_id"), text, params.flag("show_alert"))
+        raise make_bad_request("MESSAGE_TOO_LONG")
+    world.answer_query(params.read_text("callback_query_id"), text, params.read_flag("show_alert"))
     return True
 
 

@@ -13,7 +13,7 @@ from starlette.types import Receive, Scope, Send
 
 from bot.playground.bot_api.methods import Method, find_method
 from bot.playground.bot_api.params import Json, Params, Upload
-from bot.playground.errors import ApiError, ConnectionCutError, bad_request
+from bot.playground.errors import ApiError, ConnectionCutError, make_bad_request
 from bot.playground.page_api.json_responses import to_json
 from bot.playground.telegram.faults import apply_fault
 from bot.playground.telegram.files import MAX_UPLOAD
@@ -49,7 +49,7 @@ class BotSide:
             name, method = find_method(name)
             return 200, {"ok": True, "result": await self.call(name, method, params)}
         except ApiError as error:
-            return error.code, error.body()
+            return error.code, error.to_body()
 
     def check_token(self, token: str) -> None:
         """Refuse an unknown token or, if the world lists no tokens, a malformed one."""
@@ -110,11 +110,11 @@ class FileSide:
         try:
             self.bot_side.check_token(path["token"])
         except ApiError as error:
-            await _reply(send, error.code, error.body())
+            await _reply(send, error.code, error.to_body())
             return
         stored = world.files.by_path.get(path["path"])
         if stored is None or not world.file_address:
-            await _reply(send, 404, ApiError(404, "Not Found").body())
+            await _reply(send, 404, ApiError(404, "Not Found").to_body())
             return
         await _respond(send, 200, stored.content, b"application/octet-stream")
 
@@ -133,7 +133,7 @@ async def cut_connection(scope: Scope, receive: Receive, send: Send) -> None:
     """Close the connection without a response; answer 503 if the server does not allow that."""
     transport = scope.get("state", {}).get("transport")
     if transport is None:
-        await _reply(send, 503, ApiError(503, "Service Unavailable").body())
+        await _reply(send, 503, ApiError(503, "Service Unavailable").to_body())
         return
     transport.abort()
     while (await receive())["type"] != "http.disconnect":
@@ -169,9 +169,9 @@ def _read_json(body: bytes) -> Json:
     try:
         values = json.loads(body)
     except ValueError:
-        raise bad_request("can't parse JSON object") from None
+        raise make_bad_request("can't parse JSON object") from None
     if not isinstance(values, dict):
-        raise bad_request("JSON object expected")
+        raise make_bad_request("JSON object expected")
     return values
 
 

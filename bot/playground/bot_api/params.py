@@ -4,7 +4,7 @@ import json
 from dataclasses import dataclass
 from typing import Any
 
-from bot.playground.errors import bad_request
+from bot.playground.errors import make_bad_request
 from bot.playground.telegram.formatting import normalize_entities, parse_html
 
 Json = dict[str, Any]
@@ -30,18 +30,18 @@ class Params:
     def __contains__(self, name: str) -> bool:
         return self.values.get(name) is not None
 
-    def text(self, name: str, default: str = "") -> str:
+    def read_text(self, name: str, default: str = "") -> str:
         """Return a parameter as a string; numbers and booleans are converted."""
         value = self.values.get(name)
         if value is None:
             return default
         if isinstance(value, str):
-            return _well_formed(value)
+            return _require_well_formed(value)
         if isinstance(value, bool | int | float):
             return json.dumps(value)
-        raise bad_request(f'field "{name}" must be of type String')
+        raise make_bad_request(f'field "{name}" must be of type String')
 
-    def integer(self, name: str, default: int = 0) -> int:
+    def read_integer(self, name: str, default: int = 0) -> int:
         """Return a parameter as an integer, parsing it if it is a string."""
         value = self.values.get(name)
         if value is None or value == "":
@@ -49,13 +49,13 @@ class Params:
         try:
             return int(value)
         except TypeError, ValueError, OverflowError:
-            raise bad_request(f'field "{name}" must be a valid Number') from None
+            raise make_bad_request(f'field "{name}" must be a valid Number') from None
 
-    def flag(self, name: str) -> bool:
+    def read_flag(self, name: str) -> bool:
         """Return a parameter as a boolean, parsing it if it is a string."""
         return str(self.values.get(name, "")).lower() in {"true", "1", "yes"}
 
-    def structure(self, name: str) -> Any:
+    def read_structure(self, name: str) -> Any:
         """Return an object or list, parsing a string as JSON; None if it is absent."""
         value = self.values.get(name)
         if not isinstance(value, str):
@@ -65,22 +65,22 @@ class Params:
         try:
             return json.loads(value)
         except ValueError:
-            raise bad_request(f"can't parse {name} JSON object") from None
+            raise make_bad_request(f"can't parse {name} JSON object") from None
 
     def record(self, name: str) -> Json:
         """Return an object parameter; empty if it is absent."""
-        value = self.structure(name) or {}
+        value = self.read_structure(name) or {}
         if not isinstance(value, dict):
-            raise bad_request(f"can't parse {name} JSON object")
+            raise make_bad_request(f"can't parse {name} JSON object")
         return value
 
 
-def _well_formed(value: str) -> str:
+def _require_well_formed(value: str) -> str:
     if not value.isascii():
         try:
             value.encode()
         except UnicodeEncodeError:
-            raise bad_request("strings must be encoded in UTF-8") from None
+            raise make_bad_request("strings must be encoded in UTF-8") from None
     return value
 
 
@@ -88,15 +88,15 @@ def read_formatted_text(
     params: Params, field: str = "text", entities: str = "entities"
 ) -> tuple[str, list[Json]]:
     """Return the text in `field` and its entities, from the parse mode or as given."""
-    text = params.text(field)
-    mode = params.text("parse_mode").lower()
+    text = params.read_text(field)
+    mode = params.read_text("parse_mode").lower()
     if mode == "html":
         return normalize_entities(*parse_html(text))
     if mode not in {"", "none"}:
-        raise bad_request("unsupported parse_mode")
-    given = params.structure(entities) or []
+        raise make_bad_request("unsupported parse_mode")
+    given = params.read_structure(entities) or []
     if not isinstance(given, list) or not all(isinstance(entity, dict) for entity in given):
-        raise bad_request("can't parse entities: expected an Array of MessageEntity")
+        raise make_bad_request("can't parse entities: expected an Array of MessageEntity")
     return normalize_entities(text, [entity for entity in given if _has_place(entity)])
 
 
@@ -104,22 +104,22 @@ def _has_place(entity: Json) -> bool:
     return all(isinstance(entity.get(key), int) for key in ("offset", "length"))
 
 
-def message_text(params: Params) -> Json:
+def read_message_text(params: Params) -> Json:
     """Return a message's `text` and `entities`; refuse an empty or overlong text."""
     text, entities = read_formatted_text(params)
     if not text:
-        empty = not params.text("text")
-        raise bad_request("message text is empty" if empty else "text must be non-empty")
+        empty = not params.read_text("text")
+        raise make_bad_request("message text is empty" if empty else "text must be non-empty")
     if len(text) > MAX_TEXT:
-        raise bad_request("message is too long")
+        raise make_bad_request("message is too long")
     return {"text": text, "entities": entities} if entities else {"text": text}
 
 
-def message_caption(params: Params) -> Json:
+def read_message_caption(params: Params) -> Json:
     """Return a message's caption fields, empty if it has none; refuse an overlong caption."""
     caption, entities = read_formatted_text(params, "caption", "caption_entities")
     if len(caption) > MAX_CAPTION:
-        raise bad_request("message caption is too long")
+        raise make_bad_request("message caption is too long")
     content: Json = {"caption": caption} if caption else {}
     if entities:
         content["caption_entities"] = entities

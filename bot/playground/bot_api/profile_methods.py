@@ -5,7 +5,7 @@ import re
 from typing import Any
 
 from bot.playground.bot_api.params import Json, Params
-from bot.playground.errors import bad_request
+from bot.playground.errors import make_bad_request
 
 MAX_COMMANDS = 100
 MAX_DESCRIPTION = 256
@@ -23,12 +23,12 @@ class Profile:
 
     def set_commands(self, params: Params) -> bool:
         """Store the commands for a scope and language."""
-        commands = params.structure("commands")
+        commands = params.read_structure("commands")
         if not isinstance(commands, list):
-            raise bad_request("can't parse commands JSON object")
+            raise make_bad_request("can't parse commands JSON object")
         if len(commands) > MAX_COMMANDS:
-            raise bad_request("BOT_COMMANDS_TOO_MUCH")
-        self.commands[_place(params)] = [_command(command) for command in commands]
+            raise make_bad_request("BOT_COMMANDS_TOO_MUCH")
+        self.commands[_place(params)] = [_parse_command(command) for command in commands]
         return True
 
     def get_commands(self, params: Params) -> list[Json]:
@@ -42,15 +42,15 @@ class Profile:
 
     def set_text(self, field: str, params: Params) -> bool:
         """Keep a name or description for its language."""
-        text = params.text(field)
+        text = params.read_text(field)
         if len(text) > TEXT_LIMITS[field]:
-            raise bad_request(f"bot {field.replace('_', ' ')} is too long")
-        self.texts[field, params.text("language_code")] = text
+            raise make_bad_request(f"bot {field.replace('_', ' ')} is too long")
+        self.texts[field, params.read_text("language_code")] = text
         return True
 
     def get_text(self, field: str, params: Params, default: str = "") -> Json:
         """Return a name or description in the requested language, or the default one."""
-        language = params.text("language_code")
+        language = params.read_text("language_code")
         fallback = self.texts.get((field, ""), default)
         return {field: self.texts.get((field, language)) or fallback}
 
@@ -58,16 +58,16 @@ class Profile:
         """Store a chat's menu button, or the default one (chat 0)."""
         button = params.record("menu_button") or {"type": "default"}
         if button.get("type") not in ("commands", "web_app", "default"):
-            raise bad_request("MENU_BUTTON_INVALID")
-        self.menu_buttons[params.integer("chat_id")] = button
+            raise make_bad_request("MENU_BUTTON_INVALID")
+        self.menu_buttons[params.read_integer("chat_id")] = button
         return True
 
     def get_menu_button(self, params: Params) -> Json:
         """Return a chat's menu button, or the default one."""
         default = self.menu_buttons.get(0, {"type": "commands"})
-        return self.menu_buttons.get(params.integer("chat_id"), default)
+        return self.menu_buttons.get(params.read_integer("chat_id"), default)
 
-    def commands_for(self, chat_id: int, private: bool, language: str) -> list[Json]:
+    def list_commands(self, chat_id: int, private: bool, language: str) -> list[Json]:
         """Return the commands shown after "/": those of the narrowest scope that has any."""
         wide = "all_private_chats" if private else "all_group_chats"
         scopes = [{"type": "chat", "chat_id": chat_id}, {"type": wide}, {"type": "default"}]
@@ -82,17 +82,17 @@ class Profile:
 def _place(params: Params) -> tuple[str, str]:
     scope = params.record("scope") or {"type": "default"}
     if "chat_id" in scope:
-        scope = {**scope, "chat_id": Params(scope).integer("chat_id")}
-    return json.dumps(scope, sort_keys=True), params.text("language_code")
+        scope = {**scope, "chat_id": Params(scope).read_integer("chat_id")}
+    return json.dumps(scope, sort_keys=True), params.read_text("language_code")
 
 
-def _command(command: Any) -> Json:
+def _parse_command(command: Any) -> Json:
     if not isinstance(command, dict) or not isinstance(command.get("command"), str):
-        raise bad_request("can't parse BotCommand: expected an Object")
+        raise make_bad_request("can't parse BotCommand: expected an Object")
     name = command["command"].removeprefix("/")
-    description = Params(command).text("description")
+    description = Params(command).read_text("description")
     if not _COMMAND.fullmatch(name):
-        raise bad_request("BOT_COMMAND_INVALID")
+        raise make_bad_request("BOT_COMMAND_INVALID")
     if not description.strip() or len(description) > MAX_DESCRIPTION:
-        raise bad_request("BOT_COMMAND_DESCRIPTION_INVALID")
+        raise make_bad_request("BOT_COMMAND_DESCRIPTION_INVALID")
     return {"command": name, "description": description}

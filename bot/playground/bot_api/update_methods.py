@@ -5,7 +5,7 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from bot.playground.bot_api.params import Json, Params
-from bot.playground.errors import bad_request, too_many
+from bot.playground.errors import make_bad_request, make_flood_error
 from bot.playground.telegram.state import World
 from bot.playground.telegram.update_queue import MAX_POLL, WebhookSettings, check_kinds, clamp_batch
 
@@ -18,26 +18,26 @@ HERE = {"127.0.0.1", "localhost"}
 async def get_updates(world: World, params: Params) -> list[Json]:
     """Long-poll for updates. An offset confirms all updates below it."""
     updates = world.updates
-    updates.allow(check_kinds(params.structure("allowed_updates")))
-    timeout = min(max(params.integer("timeout"), 0), MAX_POLL)
-    limit = clamp_batch(params.integer("limit", 100))
-    return await updates.fetch(params.integer("offset"), limit, timeout)
+    updates.allow(check_kinds(params.read_structure("allowed_updates")))
+    timeout = min(max(params.read_integer("timeout"), 0), MAX_POLL)
+    limit = clamp_batch(params.read_integer("limit", 100))
+    return await updates.fetch(params.read_integer("offset"), limit, timeout)
 
 
 def set_webhook(world: World, params: Params) -> bool:
     """Set the webhook, or delete it if the URL is empty. On loopback any port or HTTP works."""
-    url = params.text("url")
+    url = params.read_text("url")
     if not url:
         return delete_webhook(world, params)
     if not world.updates.may_move():
-        raise too_many(1)
+        raise make_flood_error(1)
     _check_address(url)
-    secret = params.text("secret_token")
+    secret = params.read_text("secret_token")
     if secret and not _SECRET.fullmatch(secret):
-        raise bad_request("secret token contains unallowed characters")
-    connections = min(max(params.integer("max_connections", 40), 1), MAX_CONNECTIONS)
-    world.updates.allow(check_kinds(params.structure("allowed_updates")))
-    if params.flag("drop_pending_updates"):
+        raise make_bad_request("secret token contains unallowed characters")
+    connections = min(max(params.read_integer("max_connections", 40), 1), MAX_CONNECTIONS)
+    world.updates.allow(check_kinds(params.read_structure("allowed_updates")))
+    if params.read_flag("drop_pending_updates"):
         world.updates.drop_pending()
     world.updates.set_webhook(WebhookSettings(url, secret, connections))
     return True
@@ -45,19 +45,21 @@ def set_webhook(world: World, params: Params) -> bool:
 
 def _check_address(url: str) -> None:
     if not re.match(r"https?://[^\s/]+", url):
-        raise bad_request("invalid webhook URL specified")
+        raise make_bad_request("invalid webhook URL specified")
     parts = urlsplit(url)
     if parts.hostname in HERE:
         return
     if parts.scheme != "https":
-        raise bad_request("bad webhook: An HTTPS URL must be provided for webhook")
+        raise make_bad_request("bad webhook: An HTTPS URL must be provided for webhook")
     if (parts.port or 443) not in PORTS:
-        raise bad_request("bad webhook: Webhook can be set up only on ports 80, 88, 443 or 8443")
+        raise make_bad_request(
+            "bad webhook: Webhook can be set up only on ports 80, 88, 443 or 8443"
+        )
 
 
 def delete_webhook(world: World, params: Params) -> bool:
     """Delete the webhook, so that the bot can poll again."""
-    if params.flag("drop_pending_updates"):
+    if params.read_flag("drop_pending_updates"):
         world.updates.drop_pending()
     if world.updates.delivery.webhook is not None:
         world.updates.set_webhook(None)

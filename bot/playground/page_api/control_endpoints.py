@@ -9,11 +9,11 @@ from starlette.responses import Response
 from starlette.routing import Route
 
 from bot.playground.errors import ConnectionCutError, PlaygroundError
-from bot.playground.page_api.json_responses import json_reply
+from bot.playground.page_api.json_responses import respond_with_json
 from bot.playground.page_api.user_endpoints import parse_integer, read_json
 from bot.playground.telegram import user_actions
 from bot.playground.telegram.chats import Chat
-from bot.playground.telegram.files import picture_type
+from bot.playground.telegram.files import detect_picture_type
 from bot.playground.telegram.state import World
 from bot.timing.clock import MovableClock
 
@@ -44,29 +44,29 @@ class StageEndpoints:
         self.world = world
         group = "/playground/groups/{id:negative}"
         self.routes = [
-            Route("/playground/groups", self.new_group, methods=["POST"]),
+            Route("/playground/groups", self.create_group, methods=["POST"]),
             Route(f"{group}/migrate", self.migrate, methods=["POST"]),
             Route(f"{group}/members/{{user}}", self.set_member, methods=["PUT"]),
-            Route("/playground/clock", self.clock),
+            Route("/playground/clock", self.show_clock),
             Route("/playground/clock", self.set_clock, methods=["PUT"]),
-            Route("/playground/faults", self.fault, methods=["POST"]),
+            Route("/playground/faults", self.inject_fault, methods=["POST"]),
             Route("/playground/faults", self.mend, methods=["DELETE"]),
             Route("/playground/calls", self.calls),
-            Route("/playground/files/{id}", self.file),
+            Route("/playground/files/{id}", self.serve_file),
         ]
 
-    async def new_group(self, request: Request) -> Response:
+    async def create_group(self, request: Request) -> Response:
         """Create a group with the bot in it."""
         body = await read_json(request)
         members = [parse_integer(member, "members") for member in body.get("members") or []]
         title = str(body.get("title") or "")
         admin = bool(body.get("bot_admin"))
-        chat_id = user_actions.new_group(self.world, title, members, bot_admin=admin)
-        return json_reply({"chat_id": chat_id}, 201)
+        chat_id = user_actions.create_group(self.world, title, members, bot_admin=admin)
+        return respond_with_json({"chat_id": chat_id}, 201)
 
     async def migrate(self, request: Request) -> Response:
         """Turn a group into a supergroup."""
-        return json_reply(
+        return respond_with_json(
             {"chat_id": user_actions.migrate_to_supergroup(self.world, self._group(request))}
         )
 
@@ -76,7 +76,7 @@ class StageEndpoints:
         user_id = self.world.bot_id if user == "bot" else parse_integer(user, "user")
         status = str((await read_json(request)).get("status"))
         user_actions.set_member(self.world, self._group(request), user_id, status)
-        return json_reply({"ok": True})
+        return respond_with_json({"ok": True})
 
     def _group(self, request: Request) -> Chat:
         chat = self.world.chats.get(request.path_params["id"])
@@ -84,11 +84,11 @@ class StageEndpoints:
             raise PlaygroundError(404, "There is no such group.")
         return chat
 
-    async def clock(self, _: Request) -> Response:
+    async def show_clock(self, _: Request) -> Response:
         """Return the world's time, whether a bot follows it, and its next deadline and reminder."""
         deadline = self.world.next_deadline()
         reminder = self.world.next_reminder()
-        return json_reply(
+        return respond_with_json(
             {
                 "now": self.world.clock().isoformat(),
                 "moves_bot": bool(self.world.clock_moved),
@@ -104,33 +104,33 @@ class StageEndpoints:
         if not isinstance(clock, MovableClock):
             raise PlaygroundError(409, "This clock cannot be moved.")
         if "now" in body:
-            clock.set(_moment(body["now"]))
+            clock.set(_parse_moment(body["now"]))
         elif "advance" in body:
             clock.advance(parse_duration(str(body["advance"])))
         else:
             raise PlaygroundError(400, "Give now or advance.")
         for moved in self.world.clock_moved:
             moved()
-        return await self.clock(request)
+        return await self.show_clock(request)
 
-    async def fault(self, request: Request) -> Response:
+    async def inject_fault(self, request: Request) -> Response:
         """Inject a fault. An outage also cuts the poll that is under way."""
         self.world.faults.order(await read_json(request))
         if self.world.faults.outage:
             self.world.updates.interrupt(ConnectionCutError())
-        return json_reply({"ok": True}, 201)
+        return respond_with_json({"ok": True}, 201)
 
     async def mend(self, _: Request) -> Response:
         """Clear all injected faults."""
         self.world.faults.mend()
-        return json_reply({"ok": True})
+        return respond_with_json({"ok": True})
 
     async def calls(self, request: Request) -> Response:
         """Return the log of Bot API calls."""
         after = parse_integer(request.query_params.get("after") or 0, "after")
-        return json_reply(self.world.calls.after(after))
+        return respond_with_json(self.world.calls.list_after(after))
 
-    async def file(self, request: Request) -> Response:
+    async def serve_file(self, request: Request) -> Response:
         """Serve a file to a person: a photo inline, a document as a download."""
         stored = self.world.files.by_id.get(request.path_params["id"])
         if stored is None:
@@ -138,10 +138,12 @@ class StageEndpoints:
         # A document is never shown by the browser: it could be a page with scripts in it.
         shown = "inline" if stored.kind == "photo" else "attachment"
         headers = {"Content-Disposition": shown, "X-Content-Type-Options": "nosniff"}
-        return Response(stored.content, headers=headers, media_type=picture_type(stored.content))
+        return Response(
+            stored.content, headers=headers, media_type=detect_picture_type(stored.content)
+        )
 
 
-def _moment(value: Any) -> datetime:
+def _parse_moment(value: Any) -> datetime:
     try:
         moment = datetime.fromisoformat(str(value))
     except ValueError:

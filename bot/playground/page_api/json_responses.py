@@ -13,6 +13,6 @@ def to_json(value: Any) -> bytes:
     return json.dumps(value, ensure_ascii=False, separators=(",", ":")).encode()
 
 
-def json_reply(value: Any, status: int = 200) -> Response:
+def respond_with_json(value: Any, status: int = 200) -> Response:
     """Build a JSON response that must not be cached."""
     return Response(to_json(value), status, HEADERS, "application/json")

@@ -26,7 +26,8 @@ class Calls:
                 "at": at,
                 "method": method,
                 "params": {
-                    name: _plain(params, name, value) for name, value in params.values.items()
+                    name: _to_plain_value(params, name, value)
+                    for name, value in params.values.items()
                 },
                 "ok": error_code is None,
                 "error_code": error_code,
@@ -34,18 +35,18 @@ class Calls:
             }
         )
 
-    def after(self, n: int) -> list[Json]:
+    def list_after(self, n: int) -> list[Json]:
         """Return the retained calls whose number is greater than `n`."""
         first = self.count - len(self.rows) + 1
         return list(islice(self.rows, max(n + 1 - first, 0), None))
 
 
-def _plain(params: Params, name: str, value: Any) -> Any:
+def _to_plain_value(params: Params, name: str, value: Any) -> Any:
     if name in SECRETS:
         return "…"
     if isinstance(value, Upload):
         return {"file": value.name, "size": len(value.content)}
     if isinstance(value, str) and value[:1] in {"{", "["} and name not in {"text", "caption"}:
         with suppress(Exception):  # what is not JSON is shown as it came
-            return params.structure(name)
+            return params.read_structure(name)
     return value

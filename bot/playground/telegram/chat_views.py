@@ -16,7 +16,7 @@ SERVICE = {
 }
 
 
-def chat_list(world: World, person: SimulatedUser) -> list[Json]:
+def list_chats(world: World, person: SimulatedUser) -> list[Json]:
     """List the person's chats, the private one with the bot first."""
     return [
         {
@@ -30,18 +30,18 @@ def chat_list(world: World, person: SimulatedUser) -> list[Json]:
     ]
 
 
-def chat_view(world: World, person: SimulatedUser, chat: Chat, after: int = 0) -> Json:
+def describe_chat(world: World, person: SimulatedUser, chat: Chat, after: int = 0) -> Json:
     """Return a chat's state, with the messages added or changed after version `after`."""
     typing = chat.typing_until is not None and world.clock() < chat.typing_until
     return {
         "version": chat.version,
         "messages": [
-            message_view(world, person, post)
-            for post in chat.since(after)
+            describe_message(world, person, post)
+            for post in chat.list_changed_since(after)
             if person.id not in post.hidden_from
         ],
-        "deleted": chat.deleted_since(after) if after else [],
-        "toasts": _toasts(person, chat, after),
+        "deleted": chat.list_deleted_since(after) if after else [],
+        "toasts": _list_toasts(person, chat, after),
         "typing": typing,
         "pinned": chat.pins[-1] if chat.pins else None,
         "keyboard": _reply_keyboard(chat),
@@ -49,7 +49,7 @@ def chat_view(world: World, person: SimulatedUser, chat: Chat, after: int = 0) -
     }
 
 
-def _toasts(person: SimulatedUser, chat: Chat, after: int) -> list[Json]:
+def _list_toasts(person: SimulatedUser, chat: Chat, after: int) -> list[Json]:
     return [
         {
             "version": toast.version,
@@ -62,17 +62,17 @@ def _toasts(person: SimulatedUser, chat: Chat, after: int) -> list[Json]:
     ]
 
 
-def message_view(world: World, person: SimulatedUser, post: Post) -> Json:
+def describe_message(world: World, person: SimulatedUser, post: Post) -> Json:
     """Describe a message as this person sees it."""
     data = post.data
     answered = data.get("reply_to_message")
     return {
         "message_id": post.id,
         "from": _name(world, person, post.sender),
-        "text": _text(data),
+        "text": _get_text(data),
         "entities": data.get("entities") or data.get("caption_entities") or [],
-        "buttons": _buttons(data),
-        "file": _file(post),
+        "buttons": _describe_buttons(data),
+        "file": _describe_file(post),
         "edited": post.edited,
         "version": post.version,
         "date": post.at.isoformat(),
@@ -87,17 +87,17 @@ def _name(world: World, person: SimulatedUser, sender: int) -> str:
     return "me" if sender == person.id else world.people[sender].first_name
 
 
-def _text(data: Json) -> str:
+def _get_text(data: Json) -> str:
     text: str = data.get("text") or data.get("caption", "")
     return text or next((words for key, words in SERVICE.items() if key in data), "")
 
 
-def _buttons(data: Json) -> list[list[Json]]:
+def _describe_buttons(data: Json) -> list[list[Json]]:
     rows = data.get("reply_markup", {}).get("inline_keyboard", [])
-    return [[_button(button) for button in row] for row in rows]
+    return [[_describe_button(button) for button in row] for row in rows]
 
 
-def _button(button: Json) -> Json:
+def _describe_button(button: Json) -> Json:
     seen: dict[str, Any] = {"label": button["text"]}
     if "callback_data" in button:
         seen["data"] = button["callback_data"]
@@ -108,7 +108,7 @@ def _button(button: Json) -> Json:
     return seen | ({"style": button["style"]} if button.get("style") else {})
 
 
-def _file(post: Post) -> Json | None:
+def _describe_file(post: Post) -> Json | None:
     if post.file is None:
         return None
     return {

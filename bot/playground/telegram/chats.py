@@ -36,7 +36,7 @@ class SimulatedUser:
     deactivated: bool = False
     toasts: deque[Toast] = field(default_factory=lambda: deque(maxlen=50))
 
-    def user(self) -> Json:
+    def to_user(self) -> Json:
         """Return the person as a Bot API User."""
         user: Json = {"id": self.id, "is_bot": False, "first_name": self.first_name}
         if self.username:
@@ -92,7 +92,7 @@ class Chat:
         if username:
             self._json["username"] = username
 
-    def json(self) -> Json:
+    def to_json(self) -> Json:
         """Return the chat as a Bot API Chat."""
         return self._json
 
@@ -118,7 +118,7 @@ class Chat:
         self._deleted.append((version, post.id))
         self.touch(version)
 
-    def since(self, version: int) -> list[Post]:
+    def list_changed_since(self, version: int) -> list[Post]:
         """List the posts added or changed after `version`, oldest first, scanning no others."""
         posts = []
         for post_id in reversed(self._order):
@@ -128,6 +128,6 @@ class Chat:
             posts.append(post)
         return sorted(posts, key=lambda post: post.id)
 
-    def deleted_since(self, version: int) -> list[int]:
+    def list_deleted_since(self, version: int) -> list[int]:
         """List the ids of the posts deleted after `version`."""
         return [post_id for at, post_id in self._deleted if at > version]

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Literal
 
 from bot.playground.bot_api.params import Json
-from bot.playground.errors import ApiError, ConnectionCutError, PlaygroundError, too_many
+from bot.playground.errors import ApiError, ConnectionCutError, PlaygroundError, make_flood_error
 
 WORDS = {
     400: "Bad Request: injected by the playground",
@@ -30,10 +30,10 @@ class InjectedFault:
     latency_ms: float = 0
     drop: Literal["before", "after"] | None = None
 
-    def error(self) -> ApiError | None:
+    def make_error(self) -> ApiError | None:
         """Return the error that the bot gets, or None if the fault causes none."""
         if self.retry_after is not None and self.error_code in {None, 429}:
-            return too_many(self.retry_after)
+            return make_flood_error(self.retry_after)
         if self.error_code is None:
             return None
         words = self.description or WORDS.get(self.error_code, "Injected by the playground")
@@ -80,7 +80,7 @@ class Faults:
     def strike(self, method: str) -> InjectedFault | None:
         """Return and count the fault that hits this call. Untargeted ones spare getUpdates."""
         for fault in self.orders:
-            if self._meant(fault, method.lower()):
+            if self._is_meant(fault, method.lower()):
                 if fault.times is not None:
                     fault.times -= 1
                     if fault.times <= 0:
@@ -89,7 +89,7 @@ class Faults:
         return None
 
     @staticmethod
-    def _meant(fault: InjectedFault, method: str) -> bool:
+    def _is_meant(fault: InjectedFault, method: str) -> bool:
         if fault.method:
             return fault.method.lower() == method
         return method != "getupdates"
@@ -101,6 +101,6 @@ async def apply_fault(fault: InjectedFault) -> None:
         await asyncio.sleep(fault.latency_ms / 1000)
     if fault.drop == "before":
         raise ConnectionCutError
-    error = fault.error()
+    error = fault.make_error()
     if error is not None:
         raise error

@@ -5,7 +5,7 @@ import struct
 from dataclasses import dataclass
 
 from bot.playground.bot_api.params import Json, Upload
-from bot.playground.errors import bad_request
+from bot.playground.errors import make_bad_request
 
 MAX_UPLOAD = 50 * 1024 * 1024
 MAX_DOWNLOAD = 20 * 1024 * 1024
@@ -58,8 +58,8 @@ class Files:
     def keep(self, upload: Upload, kind: str) -> StoredFile:
         """Store an upload as a `photo` or a `document`, after the checks of its kind."""
         if not upload.content:
-            raise bad_request("file must be non-empty")
-        width, height = _photo_sides(upload) if kind == "photo" else (0, 0)
+            raise make_bad_request("file must be non-empty")
+        width, height = _measure_photo(upload) if kind == "photo" else (0, 0)
         number = len(self.by_id) + 1
         prefix = "AgAC" if kind == "photo" else "BQAC"
         name = upload.name.replace("/", "_").replace("\\", "_") or f"file_{number}"
@@ -80,31 +80,31 @@ class Files:
         """Return the file with this id. If `kind` is given, refuse others as Telegram does."""
         stored = self.by_id.get(file_id)
         if stored is None:
-            raise bad_request("wrong file identifier/HTTP URL specified")
+            raise make_bad_request("wrong file identifier/HTTP URL specified")
         if kind is not None and stored.kind != kind:
             was = stored.kind.capitalize()
             wanted = kind.capitalize()
-            raise bad_request(f"can't use file of type {was} as {wanted}")
+            raise make_bad_request(f"can't use file of type {was} as {wanted}")
         return stored
 
 
-def _photo_sides(upload: Upload) -> tuple[int, int]:
+def _measure_photo(upload: Upload) -> tuple[int, int]:
     size = len(upload.content)
     if size > MAX_PHOTO:
-        raise bad_request(
+        raise make_bad_request(
             f"file of size {size} bytes is too big for a photo; "
             f"the maximum size is {MAX_PHOTO} bytes"
         )
-    width, height = image_sides(upload.content)
+    width, height = measure_image(upload.content)
     if not width or not height:
-        raise bad_request("IMAGE_PROCESS_FAILED")
+        raise make_bad_request("IMAGE_PROCESS_FAILED")
     ratio = max(width, height) / min(width, height)
     if width + height > MAX_PHOTO_SIDES or ratio > MAX_PHOTO_RATIO:
-        raise bad_request("PHOTO_INVALID_DIMENSIONS")
+        raise make_bad_request("PHOTO_INVALID_DIMENSIONS")
     return width, height
 
 
-def image_sides(content: bytes) -> tuple[int, int]:
+def measure_image(content: bytes) -> tuple[int, int]:
     """Return the width and height of a PNG, GIF or JPEG; (0, 0) for anything else."""
     with contextlib.suppress(struct.error):
         if content.startswith(PNG):
@@ -112,11 +112,11 @@ def image_sides(content: bytes) -> tuple[int, int]:
         if content.startswith(GIF):
             return struct.unpack_from("<HH", content, 6)
         if content.startswith(JPEG):
-            return _jpeg_sides(content)
+            return _measure_jpeg(content)
     return 0, 0
 
 
-def picture_type(content: bytes) -> str:
+def detect_picture_type(content: bytes) -> str:
     """Detect a picture's MIME type; return application/octet-stream for anything else."""
     for start, mime in PICTURES.items():
         if content.startswith(start):
@@ -124,7 +124,7 @@ def picture_type(content: bytes) -> str:
     return "application/octet-stream"
 
 
-def _jpeg_sides(content: bytes) -> tuple[int, int]:
+def _measure_jpeg(content: bytes) -> tuple[int, int]:
     """Walk the JPEG's segments to its frame header."""
     position = 2
     while True:

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable
 from typing import Any
 
-from bot.playground.errors import bad_request
+from bot.playground.errors import make_bad_request
 
 Entity = dict[str, Any]
 
@@ -42,12 +42,12 @@ _FOUND = re.compile(
 )
 
 
-def utf16_length(text: str) -> int:
+def count_utf16_units(text: str) -> int:
     """Return the text's length in UTF-16 units, which Telegram's offsets count."""
     return len(text) if text.isascii() else len(text.encode("utf-16-le", "surrogatepass")) // 2
 
 
-def utf16_slice(text: str, offset: int, length: int) -> str:
+def slice_utf16(text: str, offset: int, length: int) -> str:
     """Slice a text by an offset and a length in UTF-16 units."""
     units = text.encode("utf-16-le", "surrogatepass")
     return units[2 * offset : 2 * (offset + length)].decode("utf-16-le", "surrogatepass")
@@ -61,8 +61,8 @@ def find_entities(text: str, taken: Iterable[Entity] = ()) -> list[Entity]:
     entities = []
     for match in _FOUND.finditer(text):
         kind = match.lastgroup or ""
-        offset = utf16_length(text[: match.start(kind)])
-        entity = {"type": kind, "offset": offset, "length": utf16_length(match[kind])}
+        offset = count_utf16_units(text[: match.start(kind)])
+        entity = {"type": kind, "offset": offset, "length": count_utf16_units(match[kind])}
         if not any(_crosses(entity, other) for other in taken):
             entities.append(entity)
     return entities
@@ -80,8 +80,8 @@ def _crosses(one: Entity, other: Entity) -> bool:
 def normalize_entities(text: str, entities: list[Entity]) -> tuple[str, list[Entity]]:
     """Strip a text; shift, complete and sort its entities as Telegram does, keeping 100."""
     body = text.strip()
-    lead = utf16_length(text[: len(text) - len(text.lstrip())])
-    end = utf16_length(body)
+    lead = count_utf16_units(text[: len(text) - len(text.lstrip())])
+    end = count_utf16_units(body)
     kept = []
     for entity in entities:
         start = max(entity["offset"] - lead, 0)
@@ -127,9 +127,9 @@ class _HtmlReader:
 
     def _add(self, piece: str) -> None:
         if "&" in piece:
-            piece = _CHARACTER.sub(_character, piece)
+            piece = _CHARACTER.sub(_decode_character, piece)
         self.text.append(piece)
-        self.offset += utf16_length(piece)
+        self.offset += count_utf16_units(piece)
 
     def _start_tag(self, start: int) -> int:
         position = self._skip(_NAME, start + 1)
@@ -138,13 +138,13 @@ class _HtmlReader:
         name = self.source[start + 1 : position].lower()
         if name not in TAGS:
             raise self._refuse(f'Unsupported start tag "{name}"', start)
-        attributes, position = self._attributes(name, start, position)
+        attributes, position = self._read_attributes(name, start, position)
         if name == "span" and attributes.get("class") != "tg-spoiler":
             raise self._refuse('Tag "span" must have class "tg-spoiler"', start)
         self.open.append((name, attributes, self.offset))
         return position
 
-    def _attributes(self, name: str, start: int, position: int) -> tuple[dict[str, str], int]:
+    def _read_attributes(self, name: str, start: int, position: int) -> tuple[dict[str, str], int]:
         attributes: dict[str, str] = {}
         while True:
             position = self._skip(_SPACE, position)
@@ -156,7 +156,7 @@ class _HtmlReader:
             if match is None:
                 raise self._refuse(f'Empty attribute name in the tag "{name}"', start)
             value = next((group for group in match.groups()[1:] if group is not None), "")
-            attributes[match[1].lower()] = _CHARACTER.sub(_character, value)
+            attributes[match[1].lower()] = _CHARACTER.sub(_decode_character, value)
             position = match.end()
 
     def _end_tag(self, start: int) -> int:
@@ -169,7 +169,7 @@ class _HtmlReader:
             raise self._refuse("Unclosed end tag", start)
         opened, attributes, offset = self.open.pop()
         if name and name != opened:
-            where = f"Unmatched end tag at byte offset {self._bytes(start)}"
+            where = f"Unmatched end tag at byte offset {self._count_bytes(start)}"
             raise self._refuse(f'{where}, expected "</{opened}>", found "</{name}>"')
         if self.offset > offset:
             self._close(opened, attributes, offset)
@@ -182,7 +182,7 @@ class _HtmlReader:
         elif name == "tg-emoji":
             entity["custom_emoji_id"] = attributes.get("emoji-id", "")
         elif name == "a":
-            entity["url"] = attributes.get("href") or self._covered(offset)
+            entity["url"] = attributes.get("href") or self._get_covered_text(offset)
             if not re.match(r"(?:https?|tg|mailto|ton)://?\S|\S+\.\S", entity["url"]):
                 return
         elif name == "pre":
@@ -200,22 +200,22 @@ class _HtmlReader:
             if "language" in inner:
                 entity["language"] = inner["language"]
 
-    def _covered(self, offset: int) -> str:
-        return utf16_slice("".join(self.text), offset, self.offset - offset)
+    def _get_covered_text(self, offset: int) -> str:
+        return slice_utf16("".join(self.text), offset, self.offset - offset)
 
     def _skip(self, pattern: re.Pattern[str], position: int) -> int:
         match = pattern.match(self.source, position)
         return match.end() if match else position
 
-    def _bytes(self, position: int) -> int:
+    def _count_bytes(self, position: int) -> int:
         return len(self.source[:position].encode("utf-8", "surrogatepass"))
 
     def _refuse(self, reason: str, position: int | None = None) -> Exception:
-        where = "" if position is None else f" at byte offset {self._bytes(position)}"
-        return bad_request(f"can't parse entities: {reason}{where}")
+        where = "" if position is None else f" at byte offset {self._count_bytes(position)}"
+        return make_bad_request(f"can't parse entities: {reason}{where}")
 
 
-def _character(match: re.Match[str]) -> str:
+def _decode_character(match: re.Match[str]) -> str:
     """Decode an HTML character reference; leave an invalid one unchanged."""
     name, decimal, hexadecimal = match.groups()
     if name:

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from math import ceil
 
-from bot.playground.errors import too_many
+from bot.playground.errors import make_flood_error
 from bot.playground.telegram.chats import Chat
 from bot.timing.clock import Clock
 
@@ -54,15 +54,15 @@ class Flood:
         """
         now = self.clock()
         if chat.id not in self.buckets:
-            self.buckets[chat.id] = self._new_bucket(chat, now)
+            self.buckets[chat.id] = self._make_bucket(chat, now)
         buckets = self.all, self.buckets[chat.id]
         wait = max(bucket.wait(now) for bucket in buckets)
         if wait > 0:
-            raise too_many(max(ceil(wait), 1))
+            raise make_flood_error(max(ceil(wait), 1))
         for bucket in buckets:
             bucket.tokens -= 1
 
-    def _new_bucket(self, chat: Chat, now: datetime) -> _Bucket:
+    def _make_bucket(self, chat: Chat, now: datetime) -> _Bucket:
         limits = self.limits
         if chat.type == "private":
             return _Bucket(limits.chat_per_second, limits.chat_burst, now)

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.playground.bot_api.params import Json
 from bot.playground.bot_api.profile_methods import Profile
-from bot.playground.errors import PlaygroundError, bad_request
+from bot.playground.errors import PlaygroundError, make_bad_request
 from bot.playground.page_api.other_channels import Window
 from bot.playground.telegram.call_log import Calls
 from bot.playground.telegram.chats import Chat, Post, SimulatedUser, Toast
@@ -110,7 +110,7 @@ class World:
             for follow in self.language_changed:
                 await follow()
 
-    def next_version(self) -> int:
+    def take_next_version(self) -> int:
         """Return the next version number, which orders all visible changes."""
         self._version += 1
         return self._version
@@ -131,22 +131,22 @@ class World:
         self.chats[person_id] = chat
         return person_id
 
-    def person(self, person_id: int) -> SimulatedUser:
+    def get_person(self, person_id: int) -> SimulatedUser:
         """Return the person with this id. Raises PlaygroundError (404)."""
         if person_id not in self.people:
             raise PlaygroundError(404, f"There is no person {person_id}.")
         return self.people[person_id]
 
-    def chat_for(self, person: SimulatedUser, chat_id: int | None = None) -> Chat:
+    def get_chat(self, person: SimulatedUser, chat_id: int | None = None) -> Chat:
         """Return one of the person's chats; by default the private one with the bot."""
         chat = self.chats.get(person.id if chat_id is None else chat_id)
         if chat is None or not chat.present(person.id):
             raise PlaygroundError(404, f"{person.first_name} is in no chat {chat_id}.")
         return chat
 
-    def user(self, user_id: int) -> Json:
+    def describe_user(self, user_id: int) -> Json:
         """Return a person or the bot as a Bot API User."""
-        return self.bot if user_id == self.bot_id else self.people[user_id].user()
+        return self.bot if user_id == self.bot_id else self.people[user_id].to_user()
 
     def post(
         self,
@@ -158,9 +158,9 @@ class World:
         """Put a message into the chat; `content` is all but its id, sender, date and chat."""
         now = self.clock()
         data = {
-            "message_id": self._next_id(chat),
-            "from": self.user(sender),
-            "chat": chat.json(),
+            "message_id": self._take_next_id(chat),
+            "from": self.describe_user(sender),
+            "chat": chat.to_json(),
             "date": int(now.timestamp()),
             **content,
         }
@@ -168,10 +168,10 @@ class World:
         for member in chat.members:
             if member not in {sender, self.bot_id}:
                 chat.unread[member] += 1
-        chat.touch(self.next_version(), post)
+        chat.touch(self.take_next_version(), post)
         return post
 
-    def _next_id(self, chat: Chat) -> int:
+    def _take_next_id(self, chat: Chat) -> int:
         """Return the next message id. Supergroups have their own counter; others share one."""
         if chat.type == "supergroup":
             chat.last_id += 1
@@ -182,13 +182,13 @@ class World:
     def change(self, chat: Chat, post: Post, content: Json) -> None:
         """Replace a post's data with an edited version."""
         post.data = content
-        chat.touch(self.next_version(), post)
+        chat.touch(self.take_next_version(), post)
 
     def delete(self, chat: Chat, post: Post) -> None:
         """Delete a post."""
-        chat.remove(post, self.next_version())
+        chat.remove(post, self.take_next_version())
 
-    def next_album(self) -> str:
+    def take_next_album(self) -> str:
         """Return the id for a new media group."""
         self._last_album += 1
         return str(13_000_000_000_000_000 + self._last_album)
@@ -206,11 +206,11 @@ class World:
         """Show the bot's answer to the person who pressed; refuse a late or second answer."""
         query = self.queries.pop(query_id, None)
         if query is None or self.clock() - query.at > QUERY_LIFE:
-            raise bad_request(
+            raise make_bad_request(
                 "query is too old and response timeout expired or query ID is invalid"
             )
         if text:
-            version = self.next_version()
+            version = self.take_next_version()
             toast = Toast(version, query.chat_id, query_id, text, show_alert)
             self.people[query.person].toasts.append(toast)
             self.chats[query.chat_id].touch(version)

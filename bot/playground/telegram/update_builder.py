@@ -43,11 +43,13 @@ MEMBER_RIGHTS = (
 
 def queue_message_update(world: World, chat: Chat, post: Post) -> None:
     """Queue an update for a message, if the bot may see it."""
-    if chat.type == "private" or (chat.present(world.bot_id) and _seen(world, chat, post)):
+    if chat.type == "private" or (
+        chat.present(world.bot_id) and _is_seen_by_bot(world, chat, post)
+    ):
         world.updates.push("message", post.data, ("chat", chat.id))
 
 
-def _seen(world: World, chat: Chat, post: Post) -> bool:
+def _is_seen_by_bot(world: World, chat: Chat, post: Post) -> bool:
     """Apply privacy mode, which lets through commands, replies and service messages: no mention."""
     if not world.privacy or post.is_service or chat.members[world.bot_id] == "administrator":
         return True
@@ -62,7 +64,7 @@ def _seen(world: World, chat: Chat, post: Post) -> bool:
 def describe_membership(world: World, chat: Chat, user_id: int) -> Json:
     """Return a user's membership in a chat as a Bot API ChatMember."""
     status = chat.members.get(user_id, "left")
-    place: Json = {"user": world.user(user_id), "status": status}
+    place: Json = {"user": world.describe_user(user_id), "status": status}
     if status == "administrator":
         place |= {right: right not in DENIED for right in ADMIN_RIGHTS}
     elif status == "creator":
@@ -88,8 +90,8 @@ def report_member(world: World, chat: Chat, user_id: int, before: Json, by: int)
     """Queue the my_chat_member or chat_member update for a change of status."""
     kind = "my_chat_member" if user_id == world.bot_id else "chat_member"
     body = {
-        "chat": chat.json(),
-        "from": world.user(by),
+        "chat": chat.to_json(),
+        "from": world.describe_user(by),
         "date": int(world.clock().timestamp()),
         "old_chat_member": before,
         "new_chat_member": describe_membership(world, chat, user_id),
@@ -98,6 +100,6 @@ def report_member(world: World, chat: Chat, user_id: int, before: Json, by: int)
 
 
 def _announce(world: World, chat: Chat, user_id: int, by: int, *, joined: bool) -> None:
-    user = world.user(user_id)
+    user = world.describe_user(user_id)
     content = {"new_chat_members": [user]} if joined else {"left_chat_member": user}
     queue_message_update(world, chat, world.post(chat, by, content))

@@ -10,7 +10,12 @@ from datetime import datetime, timedelta
 import aiohttp
 
 from bot.playground.bot_api.params import Json
-from bot.playground.errors import ApiError, ConnectionCutError, bad_request, make_conflict_error
+from bot.playground.errors import (
+    ApiError,
+    ConnectionCutError,
+    make_bad_request,
+    make_conflict_error,
+)
 from bot.timing.clock import Clock
 
 FIRST_UPDATE = 700_000_001
@@ -41,7 +46,7 @@ class Update:
     lane: Lane
     expires: datetime
 
-    def json(self) -> Json:
+    def to_json(self) -> Json:
         """Return the update as the bot receives it."""
         return {"update_id": self.id, self.kind: self.body}
 
@@ -132,8 +137,8 @@ class WebhookDelivery:
             return 0.0
         headers = {SECRET_HEADER: webhook.secret_token} if webhook.secret_token else {}
         try:
-            async with self._http().post(
-                webhook.url, json=update.json(), headers=headers, allow_redirects=False
+            async with self._get_client().post(
+                webhook.url, json=update.to_json(), headers=headers, allow_redirects=False
             ) as answer:
                 return await self._read(webhook, answer)
         except (aiohttp.ClientError, TimeoutError, OSError) as error:
@@ -155,7 +160,7 @@ class WebhookDelivery:
         webhook.last_error_date = int(self.clock().timestamp())
         webhook.last_error_message = message
 
-    def _http(self) -> aiohttp.ClientSession:
+    def _get_client(self) -> aiohttp.ClientSession:
         if self._client is None:
             self._client = aiohttp.ClientSession(timeout=aiohttp.ClientTimeout(total=60))
         return self._client
@@ -176,7 +181,7 @@ class Updates:
 
     def push(self, kind: str, body: Json, lane: Lane) -> None:
         """Queue an update. Its lane is the chat of a message or the user of a press."""
-        if not self._wanted(kind):
+        if not self._is_wanted(kind):
             return
         expires = self.clock() + LIFETIMES.get(kind, DAY)
         update = Update(self._next_id, kind, body, lane, expires)
@@ -187,7 +192,7 @@ class Updates:
         elif self._poll is not None and not self._poll.done():
             self._poll.set_result(None)
 
-    def _wanted(self, kind: str) -> bool:
+    def _is_wanted(self, kind: str) -> bool:
         return kind not in NOT_BY_DEFAULT if self.allowed is None else kind in self.allowed
 
     def allow(self, kinds: Iterable[str] | None) -> None:
@@ -236,9 +241,9 @@ class Updates:
             offset = next(reversed(self.pending), 0) + offset + 1
         while self.pending and next(iter(self.pending)) < offset:
             self.pending.popitem(last=False)
-        return [update.json() for update in self._alive(limit)]
+        return [update.to_json() for update in self._list_unexpired(limit)]
 
-    def _alive(self, limit: int) -> list[Update]:
+    def _list_unexpired(self, limit: int) -> list[Update]:
         """Return the oldest unexpired updates, dropping the expired ones on the way."""
         now = self.clock()
         updates = []
@@ -267,7 +272,7 @@ class Updates:
         self.interrupt(make_conflict_error("terminated by setWebhook request"))
         self.delivery.move(webhook)
         if webhook is not None:
-            for update in self._alive(len(self.pending)):
+            for update in self._list_unexpired(len(self.pending)):
                 self.delivery.enqueue(update)
 
     def drop_pending(self) -> None:
@@ -292,5 +297,5 @@ def check_kinds(kinds: object) -> list[str] | None:
     if kinds is None:
         return None
     if not isinstance(kinds, list) or not all(isinstance(kind, str) for kind in kinds):
-        raise bad_request("can't parse allowed_updates JSON object")
+        raise make_bad_request("can't parse allowed_updates JSON object")
     return kinds

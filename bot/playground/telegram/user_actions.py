@@ -110,7 +110,7 @@ def press_button(
     query_id = world.open_query(person, chat)
     body = {
         "id": query_id,
-        "from": person.user(),
+        "from": person.to_user(),
         "message": post.data,
         "chat_instance": str(chat.id * 7_919),
         "data": pressed["callback_data"],
@@ -143,14 +143,14 @@ def set_blocked(world: World, person: SimulatedUser, blocked: bool) -> None:
 def deactivate_account(world: World, person: SimulatedUser) -> None:
     """Delete the account; Telegram does not tell the bot."""
     person.deactivated = True
-    world.chats[person.id].touch(world.next_version())
+    world.chats[person.id].touch(world.take_next_version())
 
 
-def new_group(world: World, title: str, members: list[int], *, bot_admin: bool = False) -> int:
+def create_group(world: World, title: str, members: list[int], *, bot_admin: bool = False) -> int:
     """Create a basic group with the bot in it and return its id. The first member owns it."""
     if not title.strip() or not members:
         raise PlaygroundError(400, "A group needs a title and at least one member.")
-    people = [world.person(person_id) for person_id in members]
+    people = [world.get_person(person_id) for person_id in members]
     chat = Chat(-4_000_000_001 - len(world.chats), "group", title)
     chat.members = {person.id: "member" for person in people} | {people[0].id: "creator"}
     world.chats[chat.id] = chat
@@ -189,6 +189,6 @@ def set_member(world: World, chat: Chat, user_id: int, status: str, by: int | No
     if chat.type == "private" or status not in STATUSES:
         raise PlaygroundError(400, f"A group member cannot become {status!r}.")
     if user_id != world.bot_id:
-        world.person(user_id)
+        world.get_person(user_id)
     actor = by if by is not None else next(iter(chat.members))
     change_member_status(world, chat, user_id, status, by=actor)

@@ -124,7 +124,7 @@ class BotPlatform:
             "testWebhook": self._test_webhook,
             "sendMessage": self._send_message,
         }
-        calls = Route("/bot{token}/{method}", self._called, methods=["GET", "POST"])
+        calls = Route("/bot{token}/{method}", self._serve_call, methods=["GET", "POST"])
         self.app = Starlette(routes=[calls, self.pictures.route])
 
     @property
@@ -217,7 +217,7 @@ class BotPlatform:
         body = json.dumps({"ok": True, "result": event}).encode()
         return await self.deliver(body, {"X-Bot-Api-Secret-Token": self._secret})
 
-    async def _called(self, request: Request) -> Response:
+    async def _serve_call(self, request: Request) -> Response:
         method = self._methods.get(request.path_params["method"])
         try:
             if request.path_params["token"] != self._token:

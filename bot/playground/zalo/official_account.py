@@ -72,7 +72,7 @@ class AccountPlatform:
         self.app = Starlette(
             routes=[
                 Route("/v4/oa/access_token", self._renew, methods=["POST"]),
-                Route("/v2.0/oa/getoa", self._about),
+                Route("/v2.0/oa/getoa", self._describe_account),
                 Route("/v2.0/oa/message", self._send_old, methods=["POST"]),
                 Route("/v3.0/oa/message/cs", self._send_new, methods=["POST"]),
                 self.pictures.route,
@@ -81,7 +81,7 @@ class AccountPlatform:
 
     # -- tokens -------------------------------------------------------------------------------
 
-    def first_refresh_token(self) -> str:
+    def issue_first_refresh_token(self) -> str:
         """Issue a refresh token, as the account's admin gets by authorizing the app."""
         token = f"refresh-{next(self._numbers)}"
         self._refresh[token] = self._clock() + REFRESH_LASTS
@@ -106,7 +106,7 @@ class AccountPlatform:
             return JSONResponse({"error": -14014, "error_name": "Invalid refresh token"})
         access = f"access-{next(self._numbers)}"
         self._access = (access, now + ACCESS_LASTS)
-        pair = {"access_token": access, "refresh_token": self.first_refresh_token()}
+        pair = {"access_token": access, "refresh_token": self.issue_first_refresh_token()}
         if self.lost_answers:
             self.lost_answers -= 1
             return Response("", 502)
@@ -125,7 +125,7 @@ class AccountPlatform:
 
     # -- messages -----------------------------------------------------------------------------
 
-    async def _about(self, request: Request) -> Response:
+    async def _describe_account(self, request: Request) -> Response:
         try:
             self._check(request)
         except AccountError as error:

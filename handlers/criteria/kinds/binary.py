@@ -24,22 +24,22 @@ class BinaryView(KindView):
 
     name = "Đạt hoặc không đạt"
 
-    def question(self, state: ItemState, t: Translator) -> Markup:
+    def word_question(self, state: ItemState, t: Translator) -> Markup:
         return t("Was this met?")
 
-    def offers(self, state: ItemState, t: Translator) -> Offers:
+    def list_offers(self, state: ItemState, t: Translator) -> Offers:
         met = state.answer.met if state.answer else None
         yes = SuggestedAnswer(t("Met"), "1", chosen=met is True)
         no = SuggestedAnswer(t("Not met"), "0", chosen=met is False)
         return ((yes, no),)
 
-    def formula(self, block: ItemBlock, working: Working, t: Translator) -> str:
+    def write_formula(self, block: ItemBlock, working: Working, t: Translator) -> str:
         result = f"{RESULT}{block.row}"
         most = f"{MOST}{block.row}"
         met, not_met = map(quote_formula_string, list_met_labels(t))
         return f'IF({result}="","",IF({result}={met},{most},IF({result}={not_met},0,"?")))'
 
-    def allowed(self, block: ItemBlock, t: Translator) -> Check:
+    def make_validation(self, block: ItemBlock, t: Translator) -> Check:
         return allow_choices(
             list(list_met_labels(t)), strip_markup(t("Please choose from the list."))
         )

@@ -58,7 +58,7 @@ class CountView(KindView):
         HIGHEST,
     )
 
-    def basis(self, state: ItemState, t: Translator) -> Markup:
+    def explain_points(self, state: ItemState, t: Translator) -> Markup:
         item = state.item
         points = t.points(item.per_unit or Decimal(0))
         highest = format_highest_points(item, t)
@@ -84,7 +84,7 @@ class CountView(KindView):
             max=highest,
         )
 
-    def question(self, state: ItemState, t: Translator) -> Markup:
+    def word_question(self, state: ItemState, t: Translator) -> Markup:
         item = state.item
         if item.counts_once:
             return t("Does this apply to the unit?")
@@ -95,10 +95,10 @@ class CountView(KindView):
         noun = find_counted_noun(t.pick(item.name_vi, item.name_en))
         return t("How many are there (%(noun)s)?", noun=noun) if noun else t("How many times?")
 
-    def hint(self, state: ItemState, t: Translator) -> Markup:
+    def word_hint(self, state: ItemState, t: Translator) -> Markup:
         return NO_WORDS if state.item.counts_once else t("Or type another number")
 
-    def offers(self, state: ItemState, t: Translator) -> Offers:
+    def list_offers(self, state: ItemState, t: Translator) -> Offers:
         given = state.answer.count if state.answer else None
         if state.item.counts_once:
             yes = SuggestedAnswer(t("Yes"), "1", chosen=bool(given))
@@ -109,7 +109,7 @@ class CountView(KindView):
         ]
         return split_into_rows(offers, QUICK_COUNTS)
 
-    def formula(self, block: ItemBlock, working: Working, t: Translator) -> str:
+    def write_formula(self, block: ItemBlock, working: Working, t: Translator) -> str:
         item = block.item
         result = f"{RESULT}{block.row}"
         times = result if item.every == 1 else f"INT({result}/{item.every})"
@@ -117,11 +117,11 @@ class CountView(KindView):
         earned = f"ROUND(MIN({times}*{format_formula_number(item.per_unit)},{highest}),2)"
         return wrap_if_number(result, earned)
 
-    def allowed(self, block: ItemBlock, t: Translator) -> Check:
+    def make_validation(self, block: ItemBlock, t: Translator) -> Check:
         return allow_count(t, block.item.every)
 
     def read(self, rows: ItemRows) -> Answer:
-        return rows.checked(rows.result, Answer(count=read_cell(rows.result, read_count_cell)))
+        return rows.check_answer(rows.result, Answer(count=read_cell(rows.result, read_count_cell)))
 
 
 class BonusView(CountView):
@@ -135,7 +135,7 @@ class DeductionView(CountView):
 
     name = "Điểm trừ"
 
-    def basis(self, state: ItemState, t: Translator) -> Markup:
+    def explain_points(self, state: ItemState, t: Translator) -> Markup:
         item = state.item
         points = t.points(item.per_unit or Decimal(0))
         if item.counts_once:

@@ -21,7 +21,7 @@ from models.scoring.refusals import CellEmpty
 class MeasuredView(KindView):
     """A result, and a target where nobody else has set one."""
 
-    def allowed(self, block: ItemBlock, t: Translator) -> Check:
+    def make_validation(self, block: ItemBlock, t: Translator) -> Check:
         return allow_amount(t)
 
     def read(self, rows: ItemRows) -> Answer:
@@ -30,13 +30,13 @@ class MeasuredView(KindView):
             assigned = rows.state.target
             return read_cell(rows.result, lambda _: parse_answer(rows.item, line, assigned))
         actual = read_cell(rows.result, lambda cell: read_amount_cell(cell, rows.item))
-        rows.checked(rows.result, Answer(actual=actual))
+        rows.check_answer(rows.result, Answer(actual=actual))
         target = _read_own_target(rows)
-        answer = Answer(actual, target, counts=rows.counts() if rows.is_counted else {})
+        answer = Answer(actual, target, counts=rows.read_counts() if rows.is_counted else {})
         blamed = rows.target if rows.block.takes_target else rows.result
         if choose_target(rows.item, answer, rows.state.target) is None:
             raise WrongCell(blamed.place, CellEmpty())
-        return rows.checked(blamed, answer)
+        return rows.check_answer(blamed, answer)
 
 
 def _is_typed_whole(rows: ItemRows) -> bool:

@@ -41,18 +41,18 @@ class PointsView(KindView):
     name = "Cho điểm"
     columns = (HIGHEST,)
 
-    def basis(self, state: ItemState, t: Translator) -> Markup:
+    def explain_points(self, state: ItemState, t: Translator) -> Markup:
         if state.item.highest == UNCAPPED:
             return t("Any score, with no limit.")
         return t("Any score from 0 to %(max)s.", max=format_highest_points(state.item, t))
 
-    def question(self, state: ItemState, t: Translator) -> Markup:
+    def word_question(self, state: ItemState, t: Translator) -> Markup:
         return t("How many points?")
 
-    def hint(self, state: ItemState, t: Translator) -> Markup:
+    def word_hint(self, state: ItemState, t: Translator) -> Markup:
         return t("Or type another number")
 
-    def offers(self, state: ItemState, t: Translator) -> Offers:
+    def list_offers(self, state: ItemState, t: Translator) -> Offers:
         given = state.answer.actual if state.answer else None
         offers = []
         for points in _list_quick_points(state.item.highest):
@@ -60,17 +60,17 @@ class PointsView(KindView):
             offers.append(SuggestedAnswer(label, f"{points.normalize():f}", chosen=points == given))
         return split_into_rows(offers, 3)
 
-    def formula(self, block: ItemBlock, working: Working, t: Translator) -> str:
+    def write_formula(self, block: ItemBlock, working: Working, t: Translator) -> str:
         result = f"{RESULT}{block.row}"
         most = format_highest_formula(block)
         fits = f'IF(AND({result}>=0,{result}<={most}),ROUND({result},2),"?")'
         return wrap_if_number(result, fits)
 
-    def allowed(self, block: ItemBlock, t: Translator) -> Check:
+    def make_validation(self, block: ItemBlock, t: Translator) -> Check:
         return allow_points(block.item.highest, t)
 
     def read(self, rows: ItemRows) -> Answer:
-        return rows.checked(
+        return rows.check_answer(
             rows.result, read_cell(rows.result, lambda cell: _read_points(cell, rows.item))
         )
 

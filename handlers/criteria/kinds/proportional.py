@@ -55,7 +55,7 @@ class ProportionalView(MeasuredView):
         ),
     )
 
-    def basis(self, state: ItemState, t: Translator) -> Markup:
+    def explain_points(self, state: ItemState, t: Translator) -> Markup:
         floor = state.item.floor_rate
         return join_lines(
             _describe_share(state, t),
@@ -63,20 +63,20 @@ class ProportionalView(MeasuredView):
             describe_deduction_limits(state.item, t),
         )
 
-    def question(self, state: ItemState, t: Translator) -> Markup:
+    def word_question(self, state: ItemState, t: Translator) -> Markup:
         item = state.item
         if item.unit == PERCENT:
             return t("What percentage was reached?")
         return ask_result(item, t)
 
-    def hint(self, state: ItemState, t: Translator) -> Markup:
+    def word_hint(self, state: ItemState, t: Translator) -> Markup:
         if get_target(state) is None:
             return t("Type the number, for example 120")
         if state.item.unit == PERCENT:
             return t("Another number, such as 92.5")
         return t("Or type another number")
 
-    def offers(self, state: ItemState, t: Translator) -> Offers:
+    def list_offers(self, state: ItemState, t: Translator) -> Offers:
         goal = get_target(state)
         sign = format_unit_suffix(state.item)
         if goal is None:
@@ -89,7 +89,7 @@ class ProportionalView(MeasuredView):
         ]
         return split_into_rows(offers, 4)
 
-    def formula(self, block: ItemBlock, working: Working, t: Translator) -> str:
+    def write_formula(self, block: ItemBlock, working: Working, t: Translator) -> str:
         item = block.item
         row = block.row
         result = f"{RESULT}{row}"

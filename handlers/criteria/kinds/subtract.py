@@ -30,18 +30,18 @@ class SubtractView(KindView):
     name = "Trừ dần"
     columns = TAKING
 
-    def basis(self, state: ItemState, t: Translator) -> Markup:
+    def explain_points(self, state: ItemState, t: Translator) -> Markup:
         return describe_deduction_limits(state.item, t)
 
-    def question(self, state: ItemState, t: Translator) -> Markup:
+    def word_question(self, state: ItemState, t: Translator) -> Markup:
         if len(state.item.counted) > 1:
             return t("Did any of these happen?")
         return t("How many times did it happen?")
 
-    def hint(self, state: ItemState, t: Translator) -> Markup:
+    def word_hint(self, state: ItemState, t: Translator) -> Markup:
         return t("Or type how many times")
 
-    def offers(self, state: ItemState, t: Translator) -> Offers:
+    def list_offers(self, state: ItemState, t: Translator) -> Offers:
         """Offer “none at all”, and one less or one more of each violation."""
         counted = state.item.counted
         counts = [
@@ -60,7 +60,7 @@ class SubtractView(KindView):
             rows.append((more, _offer_count("➖", counts, index, count - 1)) if count else (more,))
         return tuple(rows)
 
-    def formula(self, block: ItemBlock, working: Working, t: Translator) -> str:
+    def write_formula(self, block: ItemBlock, working: Working, t: Translator) -> str:
         deducted = build_deduction_formula(block)
         lowest = format_formula_number(block.item.lowest)
         left = f"ROUND(MAX({MOST}{block.row}-{deducted},{lowest}),2)"
@@ -69,12 +69,12 @@ class SubtractView(KindView):
         cells = ",".join(f"{RESULT}{row}" for _, row in block.counted)
         return f'IF(COUNT({cells})={len(block.counted)},{left},"")'
 
-    def allowed(self, block: ItemBlock, t: Translator) -> Check:
+    def make_validation(self, block: ItemBlock, t: Translator) -> Check:
         return allow_count(t)
 
     def read(self, rows: ItemRows) -> Answer:
         first = next(iter(rows.times.values()), rows.result)
-        return rows.checked(first, Answer(counts=rows.counts()))
+        return rows.check_answer(first, Answer(counts=rows.read_counts()))
 
 
 def _offer_count(

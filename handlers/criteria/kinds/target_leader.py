@@ -24,7 +24,7 @@ class TargetLeaderView(MeasuredView):
         ),
     )
 
-    def basis(self, state: ItemState, t: Translator) -> Markup:
+    def explain_points(self, state: ItemState, t: Translator) -> Markup:
         return join_lines(
             t(
                 "Points are calculated across the cluster after the deadline, based on how far "
@@ -33,17 +33,17 @@ class TargetLeaderView(MeasuredView):
             state.target and t("Unit's target: %(target)s", target=t.points(state.target)),
         )
 
-    def question(self, state: ItemState, t: Translator) -> Markup:
+    def word_question(self, state: ItemState, t: Translator) -> Markup:
         return ask_result(state.item, t)
 
-    def hint(self, state: ItemState, t: Translator) -> Markup:
+    def word_hint(self, state: ItemState, t: Translator) -> Markup:
         return t("Type the number, for example 120")
 
-    def offers(self, state: ItemState, t: Translator) -> Offers:
+    def list_offers(self, state: ItemState, t: Translator) -> Offers:
         """Offer nothing, since no result is more likely than another."""
         return ()
 
-    def formula(self, block: ItemBlock, working: Working, t: Translator) -> str:
+    def write_formula(self, block: ItemBlock, working: Working, t: Translator) -> str:
         """Show “later” until the cluster's results are known, then the points."""
         known = working.answered and not working.pending and working.points is not None
         points = (

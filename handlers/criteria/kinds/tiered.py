@@ -29,10 +29,10 @@ class TieredView(KindView):
     name = "Theo mức"
     columns = (HIGHEST,)
 
-    def question(self, state: ItemState, t: Translator) -> Markup:
+    def word_question(self, state: ItemState, t: Translator) -> Markup:
         return t("Which level was reached?")
 
-    def offers(self, state: ItemState, t: Translator) -> Offers:
+    def list_offers(self, state: ItemState, t: Translator) -> Offers:
         chosen = state.answer.tier if state.answer else None
         rows = []
         for n, tier in enumerate(state.item.tiers, start=1):
@@ -40,7 +40,7 @@ class TieredView(KindView):
             rows.append((SuggestedAnswer(label, str(n), chosen=chosen == n),))
         return tuple(rows)
 
-    def formula(self, block: ItemBlock, working: Working, t: Translator) -> str:
+    def write_formula(self, block: ItemBlock, working: Working, t: Translator) -> str:
         """Look the level up by comparison; MATCH would take a question mark for any letter."""
         first, last = block.levels
         words = f"{MARKS}!$C${first}:$C${last}"
@@ -50,14 +50,14 @@ class TieredView(KindView):
         known = f"SUMPRODUCT(--({words}={result}))=1"
         return f'IF({result}="","",IF({known},{chosen},"?"))'
 
-    def allowed(self, block: ItemBlock, t: Translator) -> Check:
+    def make_validation(self, block: ItemBlock, t: Translator) -> Check:
         first, last = block.levels
         words = strip_markup(t("Please choose from the list."))
         return allow_choices(f"={MARKS}!$C${first}:$C${last}", words)
 
     def read(self, rows: ItemRows) -> Answer:
         answer = read_cell(rows.result, lambda cell: _read_level_cell(rows, cell))
-        return rows.checked(rows.result, answer)
+        return rows.check_answer(rows.result, answer)
 
 
 def _read_level_cell(rows: ItemRows, cell: WorkbookCell) -> Answer:

@@ -49,28 +49,28 @@ class KindView(ABC):
     columns: ClassVar[tuple[ListColumn, ...]] = ()
     """The columns of the kind's parameters in that workbook."""
 
-    def basis(self, state: ItemState, t: Translator) -> Markup:
+    def explain_points(self, state: ItemState, t: Translator) -> Markup:
         """Explain how the points are computed, violations aside; empty if the answers say it."""
         return NO_WORDS
 
     @abstractmethod
-    def question(self, state: ItemState, t: Translator) -> Markup:
+    def word_question(self, state: ItemState, t: Translator) -> Markup:
         """Return the question, with the unit of measure."""
 
-    def hint(self, state: ItemState, t: Translator) -> Markup:
+    def word_hint(self, state: ItemState, t: Translator) -> Markup:
         """Say how to type an answer; empty where the offers are the only answers."""
         return NO_WORDS
 
     @abstractmethod
-    def offers(self, state: ItemState, t: Translator) -> Offers:
+    def list_offers(self, state: ItemState, t: Translator) -> Offers:
         """Return the answers that most units give."""
 
     @abstractmethod
-    def formula(self, block: ItemBlock, working: Working, t: Translator) -> str:
+    def write_formula(self, block: ItemBlock, working: Working, t: Translator) -> str:
         """Return the formula of the item's points in a workbook; `working` has their value."""
 
     @abstractmethod
-    def allowed(self, block: ItemBlock, t: Translator) -> Check:
+    def make_validation(self, block: ItemBlock, t: Translator) -> Check:
         """Return the spreadsheet's validation of the item's result cell."""
 
     @abstractmethod

@@ -369,17 +369,17 @@ class ItemRows:
         """Whether any violation has a number."""
         return any(map(is_filled, self.times.values()))
 
-    def counts(self) -> dict[str, int]:
+    def read_counts(self) -> dict[str, int]:
         """Read a number for each violation. Raises WrongCell for one that is left empty."""
         counts = {}
         for code, cell in self.times.items():
             if not is_filled(cell):
                 raise WrongCell(cell.place, CellEmpty())
             counts[code] = read_cell(cell, read_count_cell)
-            self.checked(cell, Answer(counts={code: counts[code]}))
+            self.check_answer(cell, Answer(counts={code: counts[code]}))
         return counts
 
-    def checked(self, cell: WorkbookCell, answer: Answer) -> Answer:
+    def check_answer(self, cell: WorkbookCell, answer: Answer) -> Answer:
         """Return the answer if it is valid for the item; otherwise raise WrongCell at `cell`."""
         assigned = self.state.target
         read_cell(cell, lambda _: check_answer(self.item, answer, assigned))

@@ -59,7 +59,7 @@ class SheetCells:
     title: str
     rows: tuple[tuple[Any, ...], ...]
 
-    def at(self, row: int, column: int) -> str:
+    def name_cell(self, row: int, column: int) -> str:
         """Return a cell's address as people say it, from indexes counted from 0: "Tiêu chí!F12"."""
         return f"{self.title}!{name_cell(row, column)}"
 

@@ -277,7 +277,7 @@ def read_table(grid: SheetCells, columns: tuple[ListColumn, ...]) -> ListTable:
     """Read the rows of a sheet that hold anything in our columns."""
     line, places = _find_headings(grid, columns)
     columns = tuple(column for column in columns if column.key in places or not column.later)
-    table = ListTable(top=grid.at(line, 0))
+    table = ListTable(top=grid.name_cell(line, 0))
     titles = [fold_text(str(value)) for value in grid.rows[line]] if grid.rows else []
     table.missing = [column.heading for column in columns if column.key not in places]
     table.repeated = [
@@ -309,7 +309,7 @@ def _read_rows(
     for number in range(line + 1, len(grid.rows)):
         values, wrong = _read_row(grid.rows[number], columns, places)
         if values or wrong:
-            cells = {column.key: grid.at(number, places[column.key]) for column in columns}
+            cells = {column.key: grid.name_cell(number, places[column.key]) for column in columns}
             yield ListRow(values, wrong, cells)
 
 

@@ -58,22 +58,22 @@ class WorkbookDocument:
     _places: Mapping[Path, CellPlace] = field(default_factory=dict)
     _words: Mapping[str, str] = field(default_factory=dict)
 
-    def line(self, path: Path) -> str:
+    def find_line(self, path: Path) -> str:
         """Return the cell of a path, or of the nearest thing around it; empty if none has one."""
         for length in range(len(path), -1, -1):
             if path[:length] in self._places:
                 return self._places[path[:length]].cell
         return ""
 
-    def every_fault(self, check: Callable[[Any], list[Fault]]) -> list[Fault]:
+    def list_faults(self, check: Callable[[Any], list[Fault]]) -> list[Fault]:
         """List the faults of the file and, if it can be read, those of its content."""
         if self.data is None:
             return list(self.faults)
         reported = {fault.path for fault in self.faults}
         faults = [fault for fault in check(self.data) if fault.path not in reported]
-        return [*self.faults, *map(self.named, faults)]
+        return [*self.faults, *map(self.reword_fault, faults)]
 
-    def named(self, fault: Fault) -> Fault:
+    def reword_fault(self, fault: Fault) -> Fault:
         """Return the fault with the workbook's own words in place of keys and codes."""
         params = dict(fault.params)
         place = self._places.get(fault.path, CellPlace(""))
@@ -101,7 +101,7 @@ class WorkbookReader:
         self.places: dict[Path, CellPlace] = {}
         self.faults: list[Fault] = []
 
-    def document(self, data: Any, words: Mapping[str, str]) -> WorkbookDocument:
+    def to_document(self, data: Any, words: Mapping[str, str]) -> WorkbookDocument:
         """Return what has been read; without data if a sheet or a column is missing."""
         is_complete = not any(fault.code in _BROKEN for fault in self.faults)
         return WorkbookDocument(
@@ -114,17 +114,19 @@ class WorkbookReader:
         columns = tuple(column for column in sheet.columns if not column.later)
         return grid is not None and 4 * len(read_table(grid, columns).missing) <= len(columns)
 
-    def rows(self, sheet: Listing, path: Path) -> list[ListRow]:
+    def read_rows(self, sheet: Listing, path: Path) -> list[ListRow]:
         """Read the rows of a list that stands at `path` in the data."""
         if sheet.later and sheet.title not in self.grids:
             return []
-        return self.table(sheet, sheet.columns, path)
+        return self.read_table(sheet, sheet.columns, path)
 
-    def table(self, sheet: Sheet, columns: tuple[ListColumn, ...], path: Path) -> list[ListRow]:
+    def read_table(
+        self, sheet: Sheet, columns: tuple[ListColumn, ...], path: Path
+    ) -> list[ListRow]:
         """Read a sheet's rows; if the sheet or one of the columns is missing, note a fault."""
         grid = self.grids.get(sheet.title)
         if grid is None:
-            self.wrong(path, "xlsx_sheet_missing", sheet=sheet.title)
+            self.note_fault(path, "xlsx_sheet_missing", sheet=sheet.title)
             return []
         table = read_table(grid, columns)
         self.places.setdefault(path, CellPlace(table.top, sheet.title))
@@ -135,14 +137,14 @@ class WorkbookReader:
             for heading in headings:
                 heading_path = (*path, heading)
                 self.places[heading_path] = CellPlace(table.top)
-                self.wrong(heading_path, code, heading=heading)
+                self.note_fault(heading_path, code, heading=heading)
         return table.rows
 
-    def wrong(self, path: Path, code: str, **params: str) -> None:
+    def note_fault(self, path: Path, code: str, **params: str) -> None:
         """Note a fault."""
         self.faults.append(Fault(path, code, params))
 
-    def row(
+    def note_row(
         self, sheet: Listing, row: ListRow, path: Path, inside: Mapping[str, Path] | None = None
     ) -> None:
         """Note that a row stands at `path`; `inside` has the keys that stand deeper."""
@@ -154,25 +156,27 @@ class WorkbookReader:
             cell_path = (*path, *deeper)
             self.places.setdefault(cell_path, _make_place(row.cells[column.key], column))
             if column.key in row.wrong:
-                self.wrong_cell(cell_path, row.wrong[column.key])
+                self.note_wrong_cell(cell_path, row.wrong[column.key])
 
-    def wrong_cell(self, path: Path, error: WrongCellError) -> None:
+    def note_wrong_cell(self, path: Path, error: WrongCellError) -> None:
         """Note what is wrong with a cell."""
-        self.wrong(path, error.code, **error.params)
+        self.note_fault(path, error.code, **error.params)
 
-    def entries(self, sheet: Listing, path: Path) -> list[dict[str, Any]]:
+    def read_entries(self, sheet: Listing, path: Path) -> list[dict[str, Any]]:
         """Read a plain list, in which each row is one entry."""
         entries = []
-        for index, row in enumerate(self.rows(sheet, path)):
-            self.row(sheet, row, (*path, index))
+        for index, row in enumerate(self.read_rows(sheet, path)):
+            self.note_row(sheet, row, (*path, index))
             entries.append(dict(row.values))
         return entries
 
-    def lost(self, sheet: Listing, row: ListRow, key: str, code: str, value: object) -> None:
+    def note_stray_row(
+        self, sheet: Listing, row: ListRow, key: str, code: str, value: object
+    ) -> None:
         """Note a fault for a row that belongs to nothing, at its cell instead of a data path."""
         path: Path = (sheet.title, row.at)
         self.places[path] = CellPlace(row.cells[key])
-        self.wrong(path, code, value=str(value))
+        self.note_fault(path, code, value=str(value))
 
 
 _BROKEN = frozenset({"xlsx_sheet_missing", "xlsx_column_missing", "xlsx_column_twice"})
@@ -218,7 +222,7 @@ def read_form(reader: WorkbookReader, form: ListForm, data: dict[str, Any]) -> N
     """Put the values of a form into `data`; a line that means nothing is a fault."""
     known = {fold_text(name): line for line in form.fields for name in (line.label, line.key)}
     values: dict[Path, Any] = {}
-    for row in reader.table(form, _READ, (form.title,)):
+    for row in reader.read_table(form, _READ, (form.title,)):
         name = str(row.values.get("key") or row.values.get("label") or "")
         form_field = known.get(fold_text(name)) or _make_unknown_field(name)
         if form_field is not None:
@@ -237,7 +241,7 @@ def _make_unknown_field(name: str) -> ListField | None:
 def _note_unknown_line(reader: WorkbookReader, form: ListForm, row: ListRow, name: str) -> None:
     path: Path = (form.title, row.at)
     reader.places[path] = CellPlace(row.at)
-    reader.wrong(path, "xlsx_unknown_line", value=name)
+    reader.note_fault(path, "xlsx_unknown_line", value=name)
 
 
 def _read_form_line(
@@ -254,7 +258,7 @@ def _read_form_line(
     if "value" in row.values and path in values:
         again: Path = (*path, row.at)
         reader.places[again] = place
-        reader.wrong(again, "xlsx_line_twice", value=form_field.label)
+        reader.note_fault(again, "xlsx_line_twice", value=form_field.label)
         return
     reader.places.setdefault(path, place)
     try:
@@ -263,7 +267,7 @@ def _read_form_line(
         if "value" in row.values:
             _store_value(values, form_field, read_cell_value(form_field.kind, row.values["value"]))
     except WrongCellError as error:
-        reader.wrong_cell(path, error)
+        reader.note_wrong_cell(path, error)
 
 
 def _store_value(values: dict[Path, Any], form_field: ListField, value: Any) -> None:

@@ -72,7 +72,7 @@ class ListStyle:
             for filled in (False, True)
         }
 
-    def cell(self, kind: Look, *, filled: bool) -> Format:
+    def get_cell_format(self, kind: Look, *, filled: bool) -> Format:
         """Return a cell's format; `filled` marks the only column that is to be filled in."""
         return self._cells[kind, filled]
 
@@ -130,13 +130,13 @@ class Writer:
     def write(self, content: WorkbookContent) -> dict[str, Worksheet]:
         """Write all sheets in order, and return them by title."""
         self.book.set_properties({"title": content.title, "created": _MADE})
-        self._guide(content)
+        self._write_guide(content)
         if content.form_first:
-            self._form(content.form, content.values)
+            self._write_form(content.form, content.values)
         for sheet, entries in content.lists:
-            self._listing(sheet, entries)
+            self._write_listing(sheet, entries)
         if not content.form_first:
-            self._form(content.form, content.values)
+            self._write_form(content.form, content.values)
         mark = self.book.add_worksheet(MARK_SHEET)
         mark.write_string(0, 0, content.mark)
         mark.very_hidden()
@@ -157,7 +157,7 @@ class Writer:
 
     # -- sheets -------------------------------------------------------------------------------
 
-    def _guide(self, content: WorkbookContent) -> None:
+    def _write_guide(self, content: WorkbookContent) -> None:
         sheet = self.book.add_worksheet("Hướng dẫn")
         sheet.hide_gridlines(2)
         sheet.set_column(0, 0, 4)
@@ -182,7 +182,7 @@ class Writer:
         _set_up_printing(sheet, title, landscape=_sum_widths(columns) > _PORTRAIT)
         return sheet
 
-    def _listing(self, listing: Listing, entries: Sequence[Entry]) -> None:
+    def _write_listing(self, listing: Listing, entries: Sequence[Entry]) -> None:
         sheet = self._begin(listing.title, listing.guide, listing.columns)
         self._write_entries(sheet, listing.columns, [*entries, *[{}] * SPARE_ROWS])
         line = FIRST + len(entries)
@@ -198,31 +198,31 @@ class Writer:
         for row, entry in enumerate(entries, start=FIRST):
             _fit_row_height(sheet, row, [(entry.get(other.key), other.width) for other in columns])
             for place, column in enumerate(columns):
-                self._value(sheet, row, place, column.kind, entry.get(column.key))
+                self._write_value(sheet, row, place, column.kind, entry.get(column.key))
 
-    def _form(self, form: ListForm, values: Mapping[str, Any]) -> None:
+    def _write_form(self, form: ListForm, values: Mapping[str, Any]) -> None:
         sheet = self._begin(form.title, form.guide, FORM_COLUMNS)
         known = {form_field.key for form_field in form.fields}
         unknown = [ListField(key, (key,), RAW) for key in values if key not in known]
         row = FIRST
         for form_field in (*form.fields, *unknown):
             for value in _list_form_values(form_field, values.get(form_field.key)):
-                self._line(sheet, row, form_field, value)
+                self._write_form_line(sheet, row, form_field, value)
                 row += 1
         sheet.print_area(0, 0, row - 1, _count_printed(FORM_COLUMNS) - 1)
 
-    def _line(self, sheet: Worksheet, row: int, field: ListField, value: Any) -> None:
+    def _write_form_line(self, sheet: Worksheet, row: int, field: ListField, value: Any) -> None:
         _fit_row_height(
             sheet, row, [(value, FORM_COLUMNS[1].width), (field.label, FORM_COLUMNS[0].width)]
         )
         sheet.write_string(row, 0, field.label, self.style.label)
-        self._value(sheet, row, 1, field.kind, value, filled=True)
+        self._write_value(sheet, row, 1, field.kind, value, filled=True)
         sheet.write_string(row, 2, field.hint, self.style.hint)
         sheet.write_string(row, 3, field.key, self.style.key)
         if rule := make_validation(field.kind, field.hint):
             sheet.data_validation(row, 1, row, 1, rule)
 
-    def _value(
+    def _write_value(
         self,
         sheet: Worksheet,
         row: int,
@@ -232,7 +232,7 @@ class Writer:
         *,
         filled: bool = False,
     ) -> None:
-        look = self.style.cell(kind.look, filled=filled)
+        look = self.style.get_cell_format(kind.look, filled=filled)
         shown = None if value is None else kind.write(value)
         if shown is None or shown == "":
             sheet.write_blank(row, place, None, look)
@@ -241,7 +241,9 @@ class Writer:
         elif isinstance(shown, int | float):
             sheet.write_number(row, place, shown, look)
         elif isinstance(shown, date):
-            sheet.write_datetime(row, place, shown, self.style.cell("day", filled=filled))
+            sheet.write_datetime(
+                row, place, shown, self.style.get_cell_format("day", filled=filled)
+            )
         else:
             sheet.write_string(row, place, str(shown), look)
 

@@ -56,7 +56,9 @@ def _load_paper_to_mail(turn: Turn, kind: MailedPaper, subject_id: int) -> Paper
 def ask_address(turn: Turn, kind: MailedPaper, subject_id: int) -> Screen:
     """Ask where to mail a paper, or read back the address that is known."""
     paper = _load_paper_to_mail(turn, kind, subject_id)
-    address = turn.kept_text(view.ADDRESS) or find_usual_address(turn.session, turn.me.person_id)
+    address = turn.get_kept_text(view.ADDRESS) or find_usual_address(
+        turn.session, turn.me.person_id
+    )
     return view.ask_address(paper, address, turn.t)
 
 
@@ -72,7 +74,7 @@ def read_back_address(turn: Turn, kind: MailedPaper, subject_id: int) -> Screen:
 def send_paper(turn: Turn, kind: MailedPaper, subject_id: int) -> Screen:
     """Queue the paper for the address that was read back."""
     paper = _load_paper_to_mail(turn, kind, subject_id)
-    address = turn.kept_text(view.ADDRESS)
+    address = turn.get_kept_text(view.ADDRESS)
     if not address:
         return ask_address(turn, kind, subject_id)
 

@@ -89,7 +89,7 @@ def _tell_conference(facts: Facts, code: PeriodCode, year: int) -> Answer:
     turn = facts.turn
     t = turn.t
     step = REVIEW_OF[code].conference
-    if abs(year - turn.this_year(facts.cluster)) > 1:
+    if abs(year - turn.get_current_year(facts.cluster)) > 1:
         year = find_coming_review(turn.session, facts.cluster, step, turn.now).year
     state = load_year_calendar(turn.session, facts.cluster, year, turn.now).get_state(step)
     if state.link is not None:

@@ -100,14 +100,14 @@ class Command:
         details = (self.at, self.days, self.text, self.place, self.name, self.item, self.hours)
         return not any(details) and (not self.units or self.verb is Verb.REMIND)
 
-    def remark(self, sentence: Markup) -> Self:
+    def with_remark(self, sentence: Markup) -> Self:
         """Return the command with a sentence about something that is not used."""
         return replace(self, remarks=tuple(dict.fromkeys((*self.remarks, sentence.striptags()))))
 
     def drop_text(self, t: Translator) -> Self:
         """Return a command whose message has a fixed text, and say which words are not in it."""
         remark = t("The notice has a fixed text, without “%(words)s”.", words=self.text)
-        return replace(self, text="").remark(remark) if self.text else self
+        return replace(self, text="").with_remark(remark) if self.text else self
 
 
 class CommandProposal(NamedTuple):

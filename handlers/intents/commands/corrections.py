@@ -75,7 +75,7 @@ def fill_slot(facts: Facts, command: Command, slot: CommandSlot, text: str) -> C
         return replace(command, name=clean_substitute_name(name), title=title or command.title)
     filled = _read_value(facts, command, slot, sentence)
     if filled == command and not getattr(command, slot):
-        return command.remark(facts.turn.t("I did not understand “%(words)s”.", words=text))
+        return command.with_remark(facts.turn.t("I did not understand “%(words)s”.", words=text))
     return filled
 
 

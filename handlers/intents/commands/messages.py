@@ -129,7 +129,7 @@ class Quiet(CommandKind):
         remark = facts.turn.t(
             "Quiet hours can begin from 17:00 to 23:00, and end from 4:00 to 9:00."
         )
-        return replace(command, hours=()).remark(remark)
+        return replace(command, hours=()).with_remark(remark)
 
     def propose(self, facts: Facts, command: Command) -> CommandProposal:
         t = facts.turn.t

@@ -83,7 +83,7 @@ def _keep_units(facts: Facts, command: Command, possible: list[int]) -> Command:
         if unit_id not in possible:
             dropped.setdefault(_find_exclusion(facts, unit_id), []).append(unit_id)
     for reason, unit_ids in dropped.items():
-        command = command.remark(_explain_exclusion(facts, reason, tuple(unit_ids)))
+        command = command.with_remark(_explain_exclusion(facts, reason, tuple(unit_ids)))
     return replace(command, units=tuple(unit for unit in command.units if unit in possible))
 
 
@@ -184,7 +184,7 @@ class Extend(_OfPeriod):
             own = (row.own_due_at for row in rows if row.own_due_at)
             command = _count_days(command, max(turn.now, due_at, *own))
         if command.at and command.moment <= due_at:
-            command = replace(command, at="").remark(NoMoreTime(due_at).describe(turn.t))
+            command = replace(command, at="").with_remark(NoMoreTime(due_at).describe(turn.t))
         if command.text or not rows:
             return command
         sheet = access.load_sheet_for_head(
@@ -384,7 +384,7 @@ class Return(_OfPeriod):
             remark = turn.t(
                 "%(when)s is before the current deadline, which still applies.", when=when
             )
-            return replace(command, at=due_at.isoformat()).remark(remark)
+            return replace(command, at=due_at.isoformat()).with_remark(remark)
         usual = compute_day_end(turn.today + timedelta(days=DAYS_TO_CORRECT))
         (fitting,) = cap_deadlines_to_schedule(turn, latest, Milestone.APPRAISAL, [usual])
         return replace(command, at=max(fitting, due_at).isoformat())

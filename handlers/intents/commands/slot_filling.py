@@ -222,7 +222,7 @@ def fill_units(facts: Facts, command: Command, sentence: Sentence, last: LastQue
         units = facts.owing if command.verb in (Verb.REMIND, Verb.EXTEND) else []
     spared = {unit for part in excepted for unit in part.list_values(UNIT)}
     for name in sentence.list_values(STRANGER):
-        command = command.remark(explain_unknown_name(facts, name))
+        command = command.with_remark(explain_unknown_name(facts, name))
     return replace(
         command, units=tuple(unit for unit in dict.fromkeys(units) if unit not in spared)
     )
@@ -254,7 +254,7 @@ def fill_time(facts: Facts, command: Command, sentence: Sentence) -> Command:
     try:
         moment = read_moment(sentence, facts.turn.written, hours, day)
     except Refusal as refusal:
-        return replace(command, at="").remark(refusal.describe(t))
+        return replace(command, at="").with_remark(refusal.describe(t))
     if not moment and (delay := sentence.find(_FROM_NOW)):
         moment = read_deadline_time(sentence.extract(delay), facts.turn.written)
     if moment:
@@ -262,7 +262,7 @@ def fill_time(facts: Facts, command: Command, sentence: Sentence) -> Command:
     if spans := sentence.list_values(SPAN):
         return replace(command, at="", days=spans[0])
     for words in sentence.list_typed(VAGUE, MINUTES):
-        command = command.remark(t("I need an exact day for “%(words)s”.", words=words))
+        command = command.with_remark(t("I need an exact day for “%(words)s”.", words=words))
     return command
 
 
@@ -333,7 +333,7 @@ def _read_reminder(facts: Facts, wording: Wording, last: LastQuestion) -> Comman
         command = replace(command, units=(not is_for_all and last.units) or tuple(facts.owing))
     command = replace(command, text=wording.quote(FreeTextKind.TEXT)).drop_text(facts.turn.t)
     if frame.find("báo cáo(?! tự)|giao ước|đăng ký|góp ý"):
-        return command.remark(facts.turn.t("This reminder is about the self-assessment only."))
+        return command.with_remark(facts.turn.t("This reminder is about the self-assessment only."))
     return command
 
 
@@ -366,7 +366,7 @@ def _fill_unit_from_reason(facts: Facts, command: Command, sentence: Sentence) -
         "If it is about the points of %(unit)s, type that unit's name.",
         unit=name_units(facts, (named[0],)),
     )
-    return command.remark(remark)
+    return command.with_remark(remark)
 
 
 def draft_objection(facts: Facts, reason: str) -> Command:
@@ -393,7 +393,7 @@ def _read_objection(facts: Facts, wording: Wording, last: LastQuestion) -> Comma
     if not command.units:
         command = _fill_unit_from_reason(facts, command, wording.sentence)
     if codes and not item:
-        return command.remark(
+        return command.with_remark(
             facts.turn.t(
                 "I cannot tell which item that is. Type its whole code, or words of its name."
             )
@@ -510,7 +510,7 @@ def _read_quiet(facts: Facts, wording: Wording, _last: LastQuestion) -> Command 
     hours = read_quiet_hours(wording.sentence)
     command = Command(Verb.QUIET, hours=hours)
     if any(hour.minute for hour in wording.sentence.list_values(HOUR)):
-        command = command.remark(facts.turn.t("Quiet hours begin and end on the full hour."))
+        command = command.with_remark(facts.turn.t("Quiet hours begin and end on the full hour."))
     return command if hours else None
 
 

@@ -89,7 +89,7 @@ def read_draft(turn: Turn, asks: str) -> str:
     if isinstance(kind, OwnValue):
         return ""
     if isinstance(kind.draft, str):
-        return turn.kept_text(kind.draft)
+        return turn.get_kept_text(kind.draft)
     return with_args(kind.draft)(_address(turn, asks))
 
 

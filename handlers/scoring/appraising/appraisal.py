@@ -369,7 +369,7 @@ def show_proposed_points(
     ruling = load_ruling(turn)
     if keeps_reason and ruling.value and item.judgement:
         ruling = replace(ruling, reason=item.judgement.reason)
-    reason = ruling.reason or turn.kept_text(item_view.REMARK)
+    reason = ruling.reason or turn.get_kept_text(item_view.REMARK)
     if reason and not ruling.may_change and version is not None and view.can_appraise(appraisal):
         ruling = check_reason(Ruling(reason=reason))
         return item_view.propose_points(appraisal, item, ruling, version, turn.t, needs_reason=True)

@@ -55,7 +55,7 @@ def read_explanation(turn: Turn, sheet_id: int, number: int) -> Screen:
 @on.show("explaining.sure", holds=describe_kept_text("said"))
 def confirm_explanation(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Show the unsent explanation again, or the item once it is sent."""
-    return _preview_explanation(turn, sheet_id, number, turn.kept_text("said"))
+    return _preview_explanation(turn, sheet_id, number, turn.get_kept_text("said"))
 
 
 def _preview_explanation(turn: Turn, sheet_id: int, number: int, text: str) -> Screen:
@@ -69,7 +69,7 @@ def _preview_explanation(turn: Turn, sheet_id: int, number: int, text: str) -> S
 @on.act("explaining.send")
 def send_explanation(turn: Turn, sheet_id: int, key: str) -> Screen:
     """Send the explanation on screen for the item with this number or code."""
-    act.explain_item(turn.session, turn.me, sheet_id, key, turn.kept_text("said"), turn.now)
+    act.explain_item(turn.session, turn.me, sheet_id, key, turn.get_kept_text("said"), turn.now)
     return show_result(turn, sheet_id).with_notice(turn.t("✅ The explanation has been sent."))
 
 
@@ -88,7 +88,7 @@ def attach_to_explanation(
     code = act.attach_explanation_evidence(
         turn.session, turn.me, sheet_id, str(number), evidence, caption, turn.now
     )
-    draft = "" if shown == 0 else turn.kept_text("said")
+    draft = "" if shown == 0 else turn.get_kept_text("said")
     if shown and draft:
         notice = confirm_received(load_sheet(turn, sheet_id).loaded.items[code], turn.t)
         return _preview_explanation(turn, sheet_id, shown, draft).with_notice(notice)

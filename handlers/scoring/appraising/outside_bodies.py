@@ -42,7 +42,7 @@ def list_outside_bodies(turn: Turn, cluster_id: int, year: int | None = None) ->
         year = (
             period.year
             if period and period.stage is not Stage.PUBLISHED
-            else turn.this_year(cluster_id)
+            else turn.get_current_year(cluster_id)
         )
     return view.render_outside_bodies(_load_bodies(turn, cluster_id, year), turn.t)
 

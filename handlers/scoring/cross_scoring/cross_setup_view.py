@@ -186,12 +186,12 @@ class RoundDraft:
     units: tuple[int, ...]
     barred: list[list[int]]
 
-    def short(self) -> tuple[int, ...]:
+    def list_short_of_raters(self) -> tuple[int, ...]:
         """Return the units that have fewer raters than the others."""
         scored = [unit for _, unit in self.pairs]
         return tuple(unit for unit in self.units if scored.count(unit) < self.per_unit)
 
-    def kept(self) -> dict[str, object]:
+    def to_kept(self) -> dict[str, object]:
         """Return the draft as the screen stores it, so that exactly this round is opened."""
         return {
             "period": self.period_id,
@@ -211,7 +211,7 @@ def render_cross_scoring_setup(
     absent = state.absent and t(
         "Without a submitted sheet, so not taking part: %(units)s.", units=t.joined(state.absent)
     )
-    short = [state.names[unit][1] for unit in draft.short()]
+    short = [state.names[unit][1] for unit in draft.list_short_of_raters()]
     fewer = short and t(
         "With fewer raters, because of conflicts: %(units)s.", units=t.joined(short)
     )
@@ -246,7 +246,7 @@ def render_cross_scoring_setup(
         route=pack("cross.setup", draft.period_id),
         asks=pack("cross.due", draft.period_id),
         expects="date",
-        kept=draft.kept(),
+        kept=draft.to_kept(),
     )
 
 

@@ -52,9 +52,9 @@ def build_criteria_paper(
 ) -> Official:
     """Build the paper: each part's items and scoring, the changes since last time, the signers."""
     paper = Official(t.pick(table.title_vi, table.title_en), head.issuer)
-    paper.head(format_letterhead(head, t))
+    paper.add_letterhead(format_letterhead(head, t))
     kind = to_paper_text(t("CRITERIA TABLE"))
-    paper.title(kind, re.sub(rf"^{re.escape(kind)}\W*", "", paper.name, flags=re.IGNORECASE))
+    paper.add_title(kind, re.sub(rf"^{re.escape(kind)}\W*", "", paper.name, flags=re.IGNORECASE))
     columns = [
         Column(to_paper_text(t("Code")), 1.6, centred=True),
         Column(to_paper_text(t("Criterion")), 6),
@@ -64,17 +64,17 @@ def build_criteria_paper(
     for part in table.parts:
         capped = t("%(points)s points", points=format_standard_points(part, t))
         points = to_paper_text(t("No limit").lower() if part.highest == UNCAPPED else capped)
-        paper.heading(f"{part.label}. {t.pick(part.name_vi, part.name_en)} ({points})")
+        paper.add_heading(f"{part.label}. {t.pick(part.name_vi, part.name_en)} ({points})")
         shown = (row for row in walk_nodes(part) if isinstance(row, Item) or row.is_limited)
         if part.max and part.taken_max:
             paper.say(to_paper_text(_describe_loss_limit(part, t)))
-        paper.table(columns, [_build_row(row, part, t) for row in shown])
+        paper.add_table(columns, [_build_row(row, part, t) for row in shown])
     method = describe_final_score(table.final_score, t)
     if method != describe_final_score(read_final_score({}), t):  # the cluster has chosen one
         paper.say(to_paper_text(method))
     if changes is not None:
         year, comparison = changes
-        paper.heading(to_paper_text(t("What changes since %(year)s", year=year)))
+        paper.add_heading(to_paper_text(t("What changes since %(year)s", year=year)))
         for line in list_table_differences(comparison, t):
             if isinstance(line, str):
                 paper.say(to_paper_text(line))
@@ -88,7 +88,7 @@ def build_criteria_paper(
     elif lacks_vote:
         closing = t("The units have not voted to adopt this version.")
     paper.say(to_paper_text(closing), before_signing=True)
-    paper.signatures(list_signers(head, t))
+    paper.add_signatures(list_signers(head, t))
     return paper
 
 

@@ -53,7 +53,7 @@ def ask_extension_reason_or_show_request(turn: Turn, sheet_id: int) -> Screen:
 
 
 def _read_reason(turn: Turn, sheet_id: int) -> str:
-    return turn.kept_text(view.make_reason_draft_key(sheet_id))
+    return turn.get_kept_text(view.make_reason_draft_key(sheet_id))
 
 
 @on.text("extension.ask", kind=ForOthers(draft=_read_reason))

@@ -72,7 +72,7 @@ def show_current_criteria(turn: Turn, cluster_id: int, named_year: int | None = 
     access.get_seat(turn.me, cluster_id)
     if named_year:
         return _show_named_year(turn, cluster_id, named_year)
-    year = turn.this_year(cluster_id)
+    year = turn.get_current_year(cluster_id)
     version = (
         find_current(turn.session, cluster_id, find_default_year(turn, cluster_id))
         or find_current(turn.session, cluster_id, year)

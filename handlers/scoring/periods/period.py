@@ -87,7 +87,7 @@ def ask_period(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
 
 def _map_openable(turn: Turn, cluster_id: int) -> dict[int, list[PeriodCode]]:
     """Map this year to its openable periods, and last year while it is still being scored."""
-    year = turn.this_year(cluster_id)
+    year = turn.get_current_year(cluster_id)
     offered = {year: _list_openable(turn, cluster_id, year)}
 
     left_over = _list_openable(turn, cluster_id, year - 1)
@@ -109,7 +109,7 @@ def _propose_period(
         if offered[year] and offered[year][0].is_week:
             return offered[year][0], year
     first = find_working_year(turn.session, cluster_id, turn.today)
-    year_kind = turn.year_kind(cluster_id)
+    year_kind = turn.get_year_kind(cluster_id)
     timely = (
         (code, year)
         for year in sorted(offered)
@@ -129,7 +129,7 @@ def _list_openable(turn: Turn, cluster_id: int, year: int) -> list[PeriodCode]:
     opened = load_opened_codes(turn.session, cluster_id, year)
     weeks = [code for code in periods if code.is_week]
     reached = max((number for number, code in enumerate(weeks, 1) if code in opened), default=0)
-    year_kind = turn.year_kind(cluster_id)
+    year_kind = turn.get_year_kind(cluster_id)
     longer = [
         code
         for code in periods
@@ -148,7 +148,7 @@ def _list_period_codes(turn: Turn, cluster_id: int, year: int) -> Sequence[Perio
     if criteria is None:
         return REVIEWS
     table = get_cached_table(turn.session, criteria.id, criteria.content_hash).table
-    return list_table_periods(table, turn.year_kind(cluster_id))
+    return list_table_periods(table, turn.get_year_kind(cluster_id))
 
 
 @on.show("period.all")
@@ -326,7 +326,7 @@ def open_period(
     """Open the period. A second press opens no second one."""
     access.require_right(turn.me, cluster_id, Right.OPEN_SCORING, year)
     _check_grace_days(grace_days)
-    if abs(year - turn.this_year(cluster_id)) <= 1:
+    if abs(year - turn.get_current_year(cluster_id)) <= 1:
         keep_last_table(turn.session, cluster_id, year, turn.now)
     with keep_stages_derived(turn.session, cluster_id, year, turn.now):
         period_id = act.open_period(

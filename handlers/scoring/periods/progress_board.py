@@ -158,7 +158,7 @@ def read_return_reason(turn: Turn, sheet_id: int) -> Screen:
 @on.show("board.reasoned", holds=describe_kept_text("why"))
 def confirm_return(turn: Turn, sheet_id: int) -> Screen:
     """Show the confirmation again, with the reason that was typed."""
-    return _preview_return(turn, sheet_id, turn.kept_text("why"))
+    return _preview_return(turn, sheet_id, turn.get_kept_text("why"))
 
 
 def _preview_return(turn: Turn, sheet_id: int, reason: str) -> Screen:
@@ -175,13 +175,15 @@ def read_return_deadline(turn: Turn, sheet_id: int) -> Screen:
     """Offer to return the sheet with the typed deadline."""
     sheet = _load_sheet_to_return(turn, sheet_id)
     due_at = max(parse_deadline(turn.text, turn.written), sheet.status.period.due_at)
-    return submission_view.confirm_returning_sheet(sheet, turn.kept_text("why"), [due_at], turn.t)
+    return submission_view.confirm_returning_sheet(
+        sheet, turn.get_kept_text("why"), [due_at], turn.t
+    )
 
 
 @on.act("board.returned")
 def return_sheet_for_correction(turn: Turn, sheet_id: int, due_at: datetime) -> Screen:
     """Return the sheet for correction, with the reason on screen."""
-    act.return_sheet(turn.session, turn.me, sheet_id, turn.kept_text("why"), due_at, turn.now)
+    act.return_sheet(turn.session, turn.me, sheet_id, turn.get_kept_text("why"), due_at, turn.now)
     notice = turn.t("↩️ The sheet has been returned, and the unit is being notified.")
     return show_unit(turn, sheet_id).with_notice(notice)
 

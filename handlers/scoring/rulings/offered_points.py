@@ -59,5 +59,5 @@ def choose_points(turn: Turn, typed: str) -> Screen:
     """Give the pressed points to the field, which reads them back. Raises StaleCard without one."""
     if _FIELD not in turn.kept:
         raise StaleCard
-    name, args = unpack(turn.kept_text(_FIELD))
+    name, args = unpack(turn.get_kept_text(_FIELD))
     return on.ANSWERS[name](replace(turn, text=typed, args=args))

@@ -84,7 +84,7 @@ def load_ruling(turn: Turn) -> Ruling:
     """Return the ruling that the screen proposes; an empty one if there is none."""
     choices = restore_choices(turn.kept.get("choices", ()))
     lacks_points = "lacks_points" in turn.kept
-    return Ruling(turn.kept_text("typed"), turn.kept_text("why"), lacks_points, choices)
+    return Ruling(turn.get_kept_text("typed"), turn.get_kept_text("why"), lacks_points, choices)
 
 
 def restore_choices(stored: Iterable[Sequence[str]]) -> tuple[Choice, ...]:

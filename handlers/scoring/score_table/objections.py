@@ -77,7 +77,9 @@ def read_back_objection(turn: Turn, sheet_id: int, number: int) -> Screen:
     judged = _load_judged_item(turn, opened, item.code)
     reply = parse_points_and_reason(turn.text)
     if load_ruling(turn).choices and reply.value and not reply.reason:  # the points that were asked
-        return propose_objection(turn, opened, number, turn.kept_text("said"), Ruling(reply.value))
+        return propose_objection(
+            turn, opened, number, turn.get_kept_text("said"), Ruling(reply.value)
+        )
 
     text = require_reason(turn.text)
     with suppress(Refusal):  # a figure that cannot be the item's points stays a part of the text
@@ -104,8 +106,8 @@ def propose_objection(
 def confirm_objection(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Show the unsent objection again."""
     row, item = _load_item(turn, sheet_id, number)
-    text = turn.kept_text("said")
-    typed = turn.kept_text("typed")
+    text = turn.get_kept_text("said")
+    typed = turn.get_kept_text("typed")
     if choices := load_ruling(turn).choices:
         return view.ask_proposed_points(row, item, number, text, choices, turn.t)
     if typed and isinstance(item.rule, Compared):
@@ -120,8 +122,8 @@ def confirm_objection(turn: Turn, sheet_id: int, number: int) -> Screen:
 def send_objection(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Send the objection on screen."""
     _, item = _load_item(turn, sheet_id, number)
-    text = turn.kept_text("said")
-    typed = turn.kept_text("typed")
+    text = turn.get_kept_text("said")
+    typed = turn.get_kept_text("typed")
     propose_change(turn.session, turn.me, sheet_id, item.code, typed, text, turn.now)
     period = access.load_any_sheet(turn.session, turn.me, sheet_id, turn.today).period
     notice = turn.t("📨 Your objection has been received. You will get the reply by message.")

@@ -48,7 +48,7 @@ def read_back_reopening_reason(turn: Turn, period_id: int) -> Screen:
 @on.show("agreeing.reasoned", holds=describe_kept_text("why"))
 def confirm_request(turn: Turn, period_id: int) -> Screen:
     """Show the unsent request again."""
-    return _preview_request(turn, period_id, turn.kept_text("why"))
+    return _preview_request(turn, period_id, turn.get_kept_text("why"))
 
 
 def _preview_request(turn: Turn, period_id: int, reason: str) -> Screen:
@@ -77,7 +77,9 @@ def _warn_of_reopening(turn: Turn, period: Period, screen: Screen) -> Screen:
 @on.act("agreeing.ask")
 def send_request(turn: Turn, period_id: int) -> Screen:
     """Ask a second office to confirm the reopening, with the reason on screen."""
-    stage_changes.ask_reopening(turn.session, turn.me, period_id, turn.kept_text("why"), turn.now)
+    stage_changes.ask_reopening(
+        turn.session, turn.me, period_id, turn.get_kept_text("why"), turn.now
+    )
     notice = turn.t("🔓 The request is awaiting confirmation.")
     return show_table(turn, period_id).with_notice(notice)
 

@@ -120,7 +120,7 @@ class _Summary:
         edition = score_table_words.describe_edition(table, now, t)
         self.sheet.write_string(2, 0, edition, self.look(plain=True, italic=True))
         for column, name in enumerate(self._name_columns()):
-            self.sheet.write_string(HEAD_ROW, column, name, self.look.head())
+            self.sheet.write_string(HEAD_ROW, column, name, self.look.get_header_format())
 
     def _name_columns(self) -> list[str]:
         t = self.t
@@ -219,7 +219,7 @@ class _Summary:
         scale = self.table.table.scale
         sections = [part for part in parts if part.part in table.sections]
         base = "+".join(part.sum_of(row, column) for part in sections)
-        reachable = "+".join(part.assigned_to(row, column) for part in sections)
+        reachable = "+".join(part.locate_assigned_maximum(row, column) for part in sections)
         total = f"IF({reachable}=0,0,ROUND(({base})*{scale.base_max}/({reachable}),2))"
         for part in parts:
             if part.part == table.bonus:

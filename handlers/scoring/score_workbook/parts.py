@@ -77,7 +77,7 @@ class Look:
             self.made[key] = self.book.add_format(properties)
         return self.made[key]
 
-    def head(self) -> Format:
+    def get_header_format(self) -> Format:
         """Return the format of a column's header."""
         return self(bold=True, bg_color="#EBEBEB", align="center")
 
@@ -104,7 +104,7 @@ class PartSheet:
         """Return the address of a unit's sum."""
         return self._format_address(self.sum_row, row, column)
 
-    def assigned_to(self, row: TableRow, column: Column) -> str:
+    def locate_assigned_maximum(self, row: TableRow, column: Column) -> str:
         """Return the address of the most that a unit could reach."""
         return self._format_address(self.sum_row + 1, row, column)
 
@@ -184,7 +184,12 @@ class PartWriter:
         self.sheet.write_string(1, 0, subtitle, self.look(plain=True, italic=True))
         for column, name in ((CODE, t("Code")), (NAME, t("Criterion")), (MAX, t("Max."))):
             self.sheet.merge_range(
-                UNIT_ROW, column, LAYER_ROW, column, unescape_text(name), self.look.head()
+                UNIT_ROW,
+                column,
+                LAYER_ROW,
+                column,
+                unescape_text(name),
+                self.look.get_header_format(),
             )
         for row in self.table.rows:
             self._write_unit_header(row)
@@ -193,15 +198,15 @@ class PartWriter:
         columns = list_columns(self.table)
         first = self.columns[row.sheet_id, columns[0]]
         if len(columns) == 1:
-            self.sheet.write_string(UNIT_ROW, first, row.short_name, self.look.head())
+            self.sheet.write_string(UNIT_ROW, first, row.short_name, self.look.get_header_format())
         else:
             last = first + len(columns) - 1
             self.sheet.merge_range(
-                UNIT_ROW, first, UNIT_ROW, last, row.short_name, self.look.head()
+                UNIT_ROW, first, UNIT_ROW, last, row.short_name, self.look.get_header_format()
             )
         for index, column in enumerate(columns, start=first):
             name = name_column(column, self.t, of_periods=self.table.period.of_periods)
-            self.sheet.write_string(LAYER_ROW, index, name, self.look.head())
+            self.sheet.write_string(LAYER_ROW, index, name, self.look.get_header_format())
 
     def _write_criterion(self, line: int, node: Group | Item) -> None:
         bold = isinstance(node, Group)

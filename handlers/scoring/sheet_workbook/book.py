@@ -93,15 +93,15 @@ def _list_totals(formulas: Formulas, style: Style, row: int) -> Iterator[Line]:
     totals = view.totals
     scale = view.loaded.table.scale
     base, assigned, rescaled, final = (f"{POINTS}{row + offset}" for offset in range(4))
-    yield strip_markup(t("All sections together")), formulas.base(), totals.base, style.line
+    yield strip_markup(t("All sections together")), formulas.write_base(), totals.base, style.line
     label = strip_markup(t("Highest points of what was assigned to the unit"))
-    yield label, formulas.assigned_max(), totals.assigned_max, style.line
+    yield label, formulas.write_assigned_maximum(), totals.assigned_max, style.line
     label = strip_markup(
         t("Converted to the scale of %(max)s points", max=t.points(scale.base_max))
     )
-    yield label, formulas.rescaled(base, assigned), totals.rescaled_base, style.line
+    yield label, formulas.write_rescaled(base, assigned), totals.rescaled_base, style.line
     label = strip_markup(t("With bonus and deductions"))
-    yield label, formulas.final(rescaled), totals.final, style.total
+    yield label, formulas.write_final(rescaled), totals.final, style.total
     penalty = ZERO if has_lateness_deduction(view.loaded) else view.status.late_points
     label = strip_markup(t("Deducted for lateness so far"))
     yield label, f"={format_formula_number(penalty)}", penalty, style.line
@@ -137,7 +137,7 @@ def add_validation(page: Worksheet, block: ItemBlock, t: Translator) -> None:
     """Add drop-down lists and checks of numbers and length to an item's input cells."""
     row = block.row
     if block.takes_result:
-        allowed = get_kind_view(block.item).allowed(block, t)
+        allowed = get_kind_view(block.item).make_validation(block, t)
         page.data_validation(f"{RESULT}{row}", allowed)
     if block.takes_target:
         page.data_validation(f"{TARGET}{row}", allow_amount(t))
@@ -281,13 +281,15 @@ class _SheetWriter:
         self.page.write_string(f"{CODE}{row}", group.label, band.words)
         self.page.write_string(f"{NAME}{row}", name, band.words)
         write_max_points(self.page, f"{MOST}{row}", group, band.most)
-        value = self.formulas.heading_now(heading)
+        value = self.formulas.compute_heading(heading)
         self.page.write_formula(
-            f"{POINTS}{row}", self.formulas.heading(heading), band.number, value=value
+            f"{POINTS}{row}", self.formulas.write_heading(heading), band.number, value=value
         )
-        if heading.top and self.formulas.optional(heading):
-            is_started = self.formulas.begun_now(heading)
-            self.page.write_formula(f"{BEGUN}{row}", self.formulas.begun(heading), value=is_started)
+        if heading.top and self.formulas.is_optional(heading):
+            is_started = self.formulas.compute_begun(heading)
+            self.page.write_formula(
+                f"{BEGUN}{row}", self.formulas.write_begun(heading), value=is_started
+            )
 
     # -- items --------------------------------------------------------------------------------
 
@@ -297,8 +299,8 @@ class _SheetWriter:
             self._write_violation(block, row, automatic=violation.auto_from)
         self._write_input_cells(block)
         self.page.set_row(block.row - 1, self._compute_height(block))
-        value = self.formulas.item_now(block)
-        formula = self.formulas.item(block)
+        value = self.formulas.compute_item(block)
+        formula = self.formulas.write_item(block)
         self.page.write_formula(f"{POINTS}{block.row}", formula, self.style.points, value=value)
         for key, row in block.keys:
             self.page.write_string(f"{KEY}{row}", key)
@@ -345,7 +347,7 @@ class _SheetWriter:
     def _describe_scoring(self, block: ItemBlock) -> str:
         unproven = block.item.code in self.formulas.unproven
         sentences = (
-            get_kind_view(block.item).basis(block.state, self.t),
+            get_kind_view(block.item).explain_points(block.state, self.t),
             unproven and self.t("Without evidence: 0 points."),
         )
         return " ".join(strip_markup(sentence) for sentence in sentences if sentence)

@@ -48,13 +48,13 @@ class Formulas:
     layout: SheetLayout
     t: Translator
 
-    def item(self, block: ItemBlock) -> str:
+    def write_item(self, block: ItemBlock) -> str:
         """Return the formula of an item's points."""
         item = block.item
         row = block.row
         formula = self._format_item_points(block)
         heading = self.layout.parts[block.state.part]
-        if not block.takes_result and self.optional(heading):
+        if not block.takes_result and self.is_optional(heading):
             formula = f'IF({BEGUN}{heading.row}=1,{formula},"")'
         if item.na_allowed:
             full = counts_in_full(self.view.loaded.table, item.code)
@@ -62,7 +62,7 @@ class Formulas:
             formula = f'IF({MARK}{row}="{NOT_ASSIGNED}",{if_unassigned},{formula})'
         return f"={formula}"
 
-    def item_now(self, block: ItemBlock) -> Cached:
+    def compute_item(self, block: ItemBlock) -> Cached:
         """Return the current value of the item's formula."""
         working = self.view.totals.workings[block.item.code]
         if working.not_assigned:
@@ -85,7 +85,7 @@ class Formulas:
     def _format_item_points(self, block: ItemBlock) -> str:
         """Return the item's formula; it gives 0 without evidence, which only the chat can add."""
         working = self.view.totals.workings[block.item.code]
-        points = get_kind_view(block.item).formula(block, working, self.t)
+        points = get_kind_view(block.item).write_formula(block, working, self.t)
         if block.state.answer and block.state.answer.points is not None:
             # Points from a filled table stand until a result is entered.
             rows = (block.row, *(row for _, row in block.counted))
@@ -97,7 +97,7 @@ class Formulas:
 
     # -- sums ---------------------------------------------------------------------------------
 
-    def heading(self, heading: Heading) -> str:
+    def write_heading(self, heading: Heading) -> str:
         """Return the formula of a group's sum within its limits, or a part's up to its cap."""
         subtotal = build_points_formula(heading.group, self._add_points, self._name_points)
         caps = self.view.loaded.table.caps
@@ -107,7 +107,7 @@ class Formulas:
             return f"=ROUND({subtotal},2)"
         return f"=ROUND(MIN({subtotal},{MOST}{heading.row}),2)"
 
-    def heading_now(self, heading: Heading) -> float:
+    def compute_heading(self, heading: Heading) -> float:
         """Return the current value of a heading's formula."""
         if heading.top:
             return float(self.view.totals.by_part[heading.group.code])
@@ -132,14 +132,14 @@ class Formulas:
         maxima = self._format_rows(MOST, rows)
         return f'({maximum}-SUMIF({marks},"{NOT_ASSIGNED}",{maxima}))'
 
-    def optional(self, heading: Heading) -> bool:
+    def is_optional(self, heading: Heading) -> bool:
         """Whether the part may be left wholly blank in this period."""
         period = self.view.status.period.code
         matching = (entry for entry in self.view.loaded.table.periods if entry.code == period)
         optional = next((entry.optional_sections for entry in matching), frozenset())
         return heading.group in self.view.loaded.table.sections and heading.group.code in optional
 
-    def begun(self, heading: Heading) -> str:
+    def write_begun(self, heading: Heading) -> str:
         """Return a formula that gives 1 once anything in an optional part is filled in, else 0."""
         blocks = [block for block in self.layout.blocks if block.state.part == heading.group.code]
         if any(block.state.answer and block.state.answer.points is not None for block in blocks):
@@ -153,29 +153,29 @@ class Formulas:
         marks = f"COUNTA({_format_range(MARK, heading.row + 1, heading.last)})"
         return f"=IF({'+'.join([*cells, marks])}>0,1,0)"
 
-    def begun_now(self, heading: Heading) -> int:
+    def compute_begun(self, heading: Heading) -> int:
         """Return the current value of the formula from `begun`."""
         return int(any(self.view.items[code].answer for code in heading.group.codes))
 
-    def base(self) -> str:
+    def write_base(self) -> str:
         """Return the formula that adds up all sections."""
         return "=" + "+".join(f"{POINTS}{section.row}" for section in self._list_sections())
 
-    def assigned_max(self) -> str:
+    def write_assigned_maximum(self) -> str:
         """Return the formula of the most that this unit could reach in the sections."""
         return "=" + "+".join(self._format_reachable(section) for section in self._list_sections())
 
     def _format_reachable(self, heading: Heading) -> str:
         added = build_sum_formula(heading.group, self._add_assigned)
         maximum = limit_formula(heading.group, f"({added})" if heading.group.limited else added)
-        return f"{BEGUN}{heading.row}*{maximum}" if self.optional(heading) else maximum
+        return f"{BEGUN}{heading.row}*{maximum}" if self.is_optional(heading) else maximum
 
-    def rescaled(self, base: str, assigned: str) -> str:
+    def write_rescaled(self, base: str, assigned: str) -> str:
         """Return the formula that converts the sections' sum to the table's scale."""
         scale = format_formula_number(self.view.loaded.table.scale.base_max)
         return f"=IF({assigned}=0,0,ROUND({base}*{scale}/{assigned},2))"
 
-    def final(self, rescaled: str) -> str:
+    def write_final(self, rescaled: str) -> str:
         """Return the formula that adds bonus and deductions, within the scale's limits."""
         table = self.view.loaded.table
         points = rescaled

@@ -189,7 +189,7 @@ def _find_overwritten_points(
         typed = parse_points(read_as_typed(cell))
     except Refusal:
         return
-    written = formulas.item_now(block)  # a program may have replaced formulas by values
+    written = formulas.compute_item(block)  # a program may have replaced formulas by values
     if not isinstance(written, int | float) or typed != round_points(Decimal(str(written))):
         yield CellFault(cell.place, block.item.code, PointsTyped(RESULT))
 
@@ -232,9 +232,9 @@ class _Rows(ItemRows):
         if self._is_marked():
             if any(is_filled(cell) for cell in self._list_result_cells() if cell is not self.mark):
                 raise WrongCell(self.mark.place, MarkedAndAnswered())
-            return self.checked(self.mark, Answer(not_assigned=True))
+            return self.check_answer(self.mark, Answer(not_assigned=True))
         if isinstance(self.result.value, str) and says_not_assigned(self.result.value):
-            return self.checked(self.result, Answer(not_assigned=True))
+            return self.check_answer(self.result, Answer(not_assigned=True))
         return get_kind_view(self.item).read(self)
 
     def _map_inputs(self) -> dict[str, WorkbookCell]:

@@ -167,7 +167,7 @@ def _propose_answer(
     """Ask whether the answer that a text holds is to be saved."""
     answer = parse_answer(state.item, text, state.target)
     screen = render_item(turn, sheet, state.item.code)
-    remark = turn.kept_text(answer_confirmation_view.make_remark_key(state.number))
+    remark = turn.get_kept_text(answer_confirmation_view.make_remark_key(state.number))
     if state.complete and answer == state.answer and remark in ("", state.note):
         saved = answer_confirmation_view.confirm_answer(sheet, state.item.code, turn.t)
         return screen.with_notice(saved)
@@ -201,7 +201,7 @@ def find_doubts(sheet: SheetDetails, pairs: Sequence[tuple[str, str]]) -> dict[s
 @on.show("sheet.doubt", holds=describe_answer, about={"item"})
 def confirm_implausible_answer(turn: Turn, sheet_id: int, number: int, seen: int) -> Screen:
     """Ask again whether the implausible answer was meant."""
-    text = turn.kept_text(answer_confirmation_view.make_doubt_key(sheet_id, number))
+    text = turn.get_kept_text(answer_confirmation_view.make_doubt_key(sheet_id, number))
     return confirm_doubtful_answer(turn, sheet_id, number, text, seen)
 
 
@@ -209,7 +209,7 @@ def confirm_implausible_answer(turn: Turn, sheet_id: int, number: int, seen: int
 def save_as_meant(turn: Turn, sheet_id: int, number: int, seen: int, corrected: bool) -> Screen:
     """Store the answer that was read back, or the correction that was suggested for it."""
     sheet = load_sheet(turn, sheet_id)
-    text = turn.kept_text(answer_confirmation_view.make_doubt_key(sheet_id, number))
+    text = turn.get_kept_text(answer_confirmation_view.make_doubt_key(sheet_id, number))
     doubt = find_doubts(sheet, [(str(number), text)]).get(get_item_code(sheet, number))
     if doubt is None:
         return show_item(turn, sheet_id, number)

@@ -212,7 +212,7 @@ def _lay_out_unsaved(
         kind="question",
         status=Status(t("Not saved yet"), "waiting"),
         question=question,
-        placeholder=get_kind_view(state.item).hint(state, t),
+        placeholder=get_kind_view(state.item).word_hint(state, t),
         file_hint=name_file_target(state, t),
     )
 

@@ -36,7 +36,7 @@ class ProposedAnswers(NamedTuple):
     @classmethod
     def load(cls, turn: Turn) -> ProposedAnswers:
         """Return what the screen has stored."""
-        lines = (line.partition("=") for line in turn.kept_text("typed").splitlines())
+        lines = (line.partition("=") for line in turn.get_kept_text("typed").splitlines())
         figures = {int(key): text for key, _, text in lines if key.isdecimal()}
         return cls(figures, PartPage(*turn.kept["rest"]) if "rest" in turn.kept else None)
 

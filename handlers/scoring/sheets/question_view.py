@@ -135,7 +135,7 @@ def ask_item(
     if status.editable:
         question, offers = _pose_question(state, t, by_zalo=by_zalo)
         choices = _offer_choices(view, state, offers, goal, listed, t)
-        hint = kind.hint(state, t)
+        hint = kind.word_hint(state, t)
         layout = replace(
             layout,
             progress=ProgressBar(status.answered, status.countable),
@@ -210,9 +210,9 @@ def _pose_question(state: ItemState, t: Translator, *, by_zalo: bool) -> tuple[M
     """
     item = state.item
     kind = get_kind_view(item)
-    offers = kind.offers(state, t)
+    offers = kind.list_offers(state, t)
     if not (by_zalo and item.kind is RuleKind.SUBTRACT and item.counted):
-        return kind.question(state, t), offers
+        return kind.word_question(state, t), offers
 
     faults = (f"• {name_fault(t.pick(fault.vi, fault.en))}" for fault in item.counted)
     question = join_lines(

@@ -50,7 +50,7 @@ def save_choice(
         return save_count(turn, sheet_id, key, answer, expected_version, fault)
 
     saved = save_answer(turn, sheet_id, key, answer, expected_version)
-    remark = turn.kept_text(answer_confirmation_view.make_remark_key(key)) if with_note else ""
+    remark = turn.get_kept_text(answer_confirmation_view.make_remark_key(key)) if with_note else ""
     if not remark:
         return omit_known_list(turn, confirm_and_advance(turn, sheet_id, saved), listed)
 

@@ -114,7 +114,7 @@ def ask_what_numbers_mean(
 @on.show("sheet.numbers", holds=describe_lines)
 def show_ambiguous_lines(turn: Turn, sheet_id: int) -> Screen:
     """Ask again whether the typed numbers are results or points."""
-    lines = turn.kept_text("numbers")
+    lines = turn.get_kept_text("numbers")
     is_form = bool(turn.kept.get("whole"))
     question = ask_what_numbers_mean(turn, load_sheet(turn, sheet_id), lines, is_form=is_form)
     return question or show_sheet(turn, sheet_id)
@@ -123,7 +123,7 @@ def show_ambiguous_lines(turn: Turn, sheet_id: int) -> Screen:
 @on.act("sheet.mean", light=True)
 def save_lines_as(turn: Turn, sheet_id: int, meaning: Meaning) -> Screen:
     """Save the typed lines, with their ambiguous numbers as results or as points."""
-    if not (lines := turn.kept_text("numbers")):
+    if not (lines := turn.get_kept_text("numbers")):
         return show_sheet(turn, sheet_id)
     return _read_and_save(turn, sheet_id, lines, meaning, is_form=bool(turn.kept.get("whole")))
 
@@ -158,7 +158,7 @@ def confirm_risky_lines(turn: Turn, sheet_id: int) -> Screen | None:
 @on.show("sheet.again", holds=describe_lines, about={"proposal"})
 def show_unconfirmed_lines(turn: Turn, sheet_id: int, is_proposal: bool = False) -> Screen:
     """Ask again whether the typed lines, or those read from a sentence, are to be saved."""
-    lines = turn.kept_text("typed")
+    lines = turn.get_kept_text("typed")
     question = (
         propose_answers(load_sheet(turn, sheet_id), ProposedAnswers.load(turn), turn.t)
         if is_proposal
@@ -175,7 +175,7 @@ def save_confirmed_lines(
 
     `meaning` chooses between the two readings that a proposed line may have.
     """
-    pairs = replace(turn, text=turn.kept_text("typed")).parse_pairs(MAX_TYPED_LENGTH)
+    pairs = replace(turn, text=turn.get_kept_text("typed")).parse_pairs(MAX_TYPED_LENGTH)
     if not pairs:
         return show_sheet(turn, sheet_id)
     if meaning:

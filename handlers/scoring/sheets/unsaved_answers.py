@@ -18,8 +18,8 @@ def describe_answer(turn: Turn, sheet_id: int, number: int) -> UnsavedInput | No
 
 def describe_lines(turn: Turn, sheet_id: int) -> UnsavedInput | None:
     """Describe the lines such as `3=8` that the screen keeps."""
-    kept_key = "typed" if turn.kept_text("typed") else "numbers"
-    lines = turn.kept_text(kept_key).splitlines()
+    kept_key = "typed" if turn.get_kept_text("typed") else "numbers"
+    lines = turn.get_kept_text(kept_key).splitlines()
     keys = [line.partition("=")[0].strip() for line in lines]
     sheet = load_sheet(turn, sheet_id)
 

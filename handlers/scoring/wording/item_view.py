@@ -213,9 +213,9 @@ def list_form_fields(view: SheetDetails, t: Translator) -> tuple[InputField, ...
     for state in sorted(view.items.values(), key=lambda item_state: item_state.number):
         item = state.item
         kind = get_kind_view(state.item)
-        offers = kind.offers(state, t) if item.kind in CHOICE_KINDS or item.tiers else ()
+        offers = kind.list_offers(state, t) if item.kind in CHOICE_KINDS or item.tiers else ()
         is_count = item.kind is RuleKind.SUBTRACT and item.counted
-        question = kind.question(state, t)
+        question = kind.word_question(state, t)
         if is_count:  # the other violations have fields of their own
             first = item.violations.index(item.counted[0])
             question = join_lines(describe_violation(item, first, t), t("How many times?"))

@@ -108,7 +108,7 @@ def add_own_ballot(turn: Turn, board: Screen, state: BallotState) -> Screen:
         rows = (*list_choice_buttons(turn, state), *rows)
     elif not has_voted and turn.by_zalo and state.is_poll and len(state.mine) == 1:
         # Codes cast several answers at once, so they need no screen of their own.
-        paper = BallotPaper(turn, state, state.mine[0]).choosing()
+        paper = BallotPaper(turn, state, state.mine[0]).render_choosing()
         layout = replace(
             layout, question=t("Voting on behalf of %(unit)s", unit=state.mine[0].name)
         )
@@ -147,7 +147,7 @@ def fits_other_message(state: BallotState) -> bool:
 def list_choice_buttons(turn: Turn, state: BallotState) -> Rows:
     """List the buttons that cast the reader's vote."""
     line = state.mine[0]
-    tokens = BallotPaper(turn, state, line).words("pick", list_pick_choices(state))
+    tokens = BallotPaper(turn, state, line).map_tokens("pick", list_pick_choices(state))
     return choice_view.list_picks(state, line, tokens, state.keys, turn.t)
 
 

@@ -91,7 +91,7 @@ class BallotPaper:
 
     # -- what buttons mean --------------------------------------------------------------------
 
-    def words(self, step: str, choices: Collection[str]) -> Mapping[str, str]:
+    def map_tokens(self, step: str, choices: Collection[str]) -> Mapping[str, str]:
         """Map each choice to the token that its button carries. Raises BallotUnavailable."""
         me = self.turn.me
         state = self.state
@@ -104,9 +104,9 @@ class BallotPaper:
         with _require_keys():
             return self.turn.keys.make_tokens(state.seal, context, choices)
 
-    def meant(self, step: str, choices: Collection[str], word: str) -> str:
+    def read_token(self, step: str, choices: Collection[str], word: str) -> str:
         """Return the choice that a button's token stands for. Raises StaleBallot if none does."""
-        for choice, token in self.words(step, choices).items():
+        for choice, token in self.map_tokens(step, choices).items():
             if compare_digest(token.encode(), word.encode()):
                 return choice
         raise StaleBallot
@@ -117,7 +117,7 @@ class BallotPaper:
     def _owner_key(self) -> list[int]:
         return [self.turn.me.person_id, self.state.motion_id, self.line.unit_id]
 
-    def so_far(self) -> Uncast | None:
+    def find_uncast_choice(self) -> Uncast | None:
         """Return the uncast choice that the card keeps for this ballot, if there is one."""
         stored = self._stored
         if stored.get("of") != self._owner_key:
@@ -141,7 +141,7 @@ class BallotPaper:
         return line.fingerprint or (f"{line.marks}{line.said}" if line.voted else "")
 
     @property
-    def overtaken(self) -> bool:
+    def is_overtaken(self) -> bool:
         """Whether the vote was cast elsewhere since this paper was drawn."""
         stored = self._stored
         vote_when_drawn = stored.get("before") if stored.get("of") == self._owner_key else None
@@ -150,7 +150,7 @@ class BallotPaper:
     @property
     def _device(self) -> str:
         """The only browser that may see the choice: the last one that pressed on this ballot."""
-        return self.turn.device or self.turn.kept_text("device")
+        return self.turn.device or self.turn.get_kept_text("device")
 
     @cached_property
     def _stored(self) -> dict[str, Any]:
@@ -198,7 +198,7 @@ class BallotPaper:
 
     # -- screens ------------------------------------------------------------------------------
 
-    def choosing(self, uncast: Uncast = NOTHING, chosen: Choices | None = None) -> Screen:
+    def render_choosing(self, uncast: Uncast = NOTHING, chosen: Choices | None = None) -> Screen:
         """Render the ballot with the choice so far; `chosen` replaces the kept complete ones."""
         screen = self._render_options(uncast.marks, uncast.page)
         if len(self._votes) > 1:
@@ -218,18 +218,18 @@ class BallotPaper:
         t = self.turn.t
         if state.method is Method.COMMENT:
             return view.ask_opinion(state, line, t)
-        pages = {} if self.turn.by_zalo else self.words("page", view.list_page_choices(state))
+        pages = {} if self.turn.by_zalo else self.map_tokens("page", view.list_page_choices(state))
         if state.method is Method.RANK:
-            words = {**self.words("rank", list_rank_choices(state, marks)), **pages}
+            words = {**self.map_tokens("rank", list_rank_choices(state, marks)), **pages}
             return view.render_ranking(state, line, words, marks, page, t)
         if is_single(state):
-            words = {**self.words("pick", list_pick_choices(state)), **pages}
+            words = {**self.map_tokens("pick", list_pick_choices(state)), **pages}
             return view.render_single_choice(state, line, words, page, t)
-        words = {**self.words("toggle", list_toggle_choices(state)), **pages}
-        words |= self.words("pick", [view.NONE])
+        words = {**self.map_tokens("toggle", list_toggle_choices(state)), **pages}
+        words |= self.map_tokens("pick", [view.NONE])
         return view.render_multiple_choice(state, line, words, marks, page, t)
 
-    def confirming(self, uncast: Uncast) -> Screen:
+    def render_confirmation(self, uncast: Uncast) -> Screen:
         """Go on to a motion without a choice, or read all back with a button that casts once."""
         state = self.state
         line = self.line
@@ -237,26 +237,26 @@ class BallotPaper:
         chosen = self.map_choices(uncast)
         for other, own in self._votes:
             if other.motion_id not in chosen:
-                return BallotPaper(self.turn, other, own).choosing(NOTHING, chosen)
+                return BallotPaper(self.turn, other, own).render_choosing(NOTHING, chosen)
         if not uncast.nonce:
             uncast = replace(uncast, nonce=f"{self.turn.rng.getrandbits(NONCE_BITS):016x}")
-        (word,) = self.words(*_describe_cast_step(uncast)).values()
+        (word,) = self.map_tokens(*_describe_cast_step(uncast)).values()
         if len(self._votes) > 1:
             choices = [(other, chosen[other.motion_id]) for other, _ in self._votes]
             screen = view.confirm_choices(state, line, choices, word, t)
         elif is_single(state) and view.fits_one_screen(state):
-            words = self.words("pick", list_pick_choices(state))
+            words = self.map_tokens("pick", list_pick_choices(state))
             screen = view.mark_choice(state, line, words, uncast.marks, word, t)
         else:
             screen = view.confirm_choice(state, line, uncast.marks, uncast.said, word, t)
         return self._finish_screen(screen, uncast, "ballot.sure", chosen)
 
-    def to_cast(self, word: str) -> Uncast:
+    def read_confirmed_choice(self, word: str) -> Uncast:
         """Return the choice that a press on “Confirm” casts. Raises StaleBallot."""
-        uncast = self.so_far()
+        uncast = self.find_uncast_choice()
         if uncast is None or not uncast.nonce:
             raise StaleBallot
-        self.meant(*_describe_cast_step(uncast), word)
+        self.read_token(*_describe_cast_step(uncast), word)
         return uncast
 
 

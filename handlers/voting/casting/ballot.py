@@ -185,7 +185,7 @@ def _show_paper_or_receipt(turn: Turn, state: BallotState, line: RollLine) -> Sc
 
 
 def _show_paper(paper: BallotPaper, uncast: Uncast) -> Screen:
-    ballot = paper.choosing(uncast)
+    ballot = paper.render_choosing(uncast)
     if not paper.line.by_hand:
         return ballot
     return ballot.with_notice(_describe_hand(paper.turn, paper.state, paper.line))
@@ -242,7 +242,7 @@ def resume_ballot(turn: Turn, motion_id: int, unit_id: int) -> Screen:
     paper = _resume_paper(turn, motion_id, unit_id)
     if paper is None:
         return show_ballot(turn, motion_id, unit_id)
-    so_far = paper.so_far() or NOTHING
+    so_far = paper.find_uncast_choice() or NOTHING
     return _show_paper(paper, replace(so_far, nonce=""))
 
 
@@ -259,7 +259,7 @@ def _resume_paper(turn: Turn, motion_id: int, unit_id: int) -> BallotPaper | Non
 
     paper = BallotPaper(turn, state, state.get_line(unit_id))
     is_redraw = not turn.user_id
-    if is_redraw and paper.overtaken:
+    if is_redraw and paper.is_overtaken:
         return None
     return paper
 
@@ -268,10 +268,10 @@ def _resume_paper(turn: Turn, motion_id: int, unit_id: int) -> BallotPaper | Non
 def turn_page(turn: Turn, motion_id: int, unit_id: int, token: str) -> Screen:
     """Show another page of the options, with the choice so far."""
     paper = _load_paper(turn, motion_id, unit_id)
-    choice = paper.meant("page", choice_view.list_page_choices(paper.state), token)
+    choice = paper.read_token("page", choice_view.list_page_choices(paper.state), token)
     page = int(choice.partition("=")[2])
-    so_far = paper.so_far() or NOTHING
-    return paper.choosing(replace(so_far, nonce="", page=page))
+    so_far = paper.find_uncast_choice() or NOTHING
+    return paper.render_choosing(replace(so_far, nonce="", page=page))
 
 
 def _load_paper(
@@ -293,7 +293,7 @@ def cast_tapped_choice(turn: Turn, motion_id: int, unit_id: int, token: str) -> 
     if not state.is_one_tap:
         raise UnknownButton
     paper = BallotPaper(turn, state, state.get_line(unit_id))
-    choice = paper.meant("pick", list_pick_choices(state), token)
+    choice = paper.read_token("pick", list_pick_choices(state), token)
 
     states = _cast_marks(turn, states, unit_id, {motion_id: _to_marks(choice)})
 
@@ -345,7 +345,7 @@ def pick_option(turn: Turn, motion_id: int, unit_id: int, token: str) -> Screen:
     """Pick one answer, one option or nobody, and read the choice back."""
     paper = _load_paper(turn, motion_id, unit_id)
     allowed = list_pick_choices(paper.state) if is_single(paper.state) else [choice_view.NONE]
-    choice = paper.meant("pick", allowed, token)
+    choice = paper.read_token("pick", allowed, token)
     return _read_back(paper, Uncast(_to_marks(choice)))
 
 
@@ -354,36 +354,36 @@ def _read_back(paper: BallotPaper, uncast: Uncast) -> Screen:
 
     A repeated press keeps the nonce, so that the button of either screen confirms.
     """
-    previous = paper.so_far() or NOTHING
+    previous = paper.find_uncast_choice() or NOTHING
     is_same = previous.marks == uncast.marks and previous.said == uncast.said
-    return paper.confirming(previous if previous.nonce and is_same else uncast)
+    return paper.render_confirmation(previous if previous.nonce and is_same else uncast)
 
 
 @on.act("ballot.toggle", light=True)
 def toggle_option(turn: Turn, motion_id: int, unit_id: int, token: str) -> Screen:
     """Mark or unmark one of several options; never more than there are seats."""
     paper = _load_paper(turn, motion_id, unit_id, Method.CHOOSE)
-    choice = paper.meant("toggle", list_toggle_choices(paper.state), token)
+    choice = paper.read_token("toggle", list_toggle_choices(paper.state), token)
 
-    previous = paper.so_far() or NOTHING
+    previous = paper.find_uncast_choice() or NOTHING
     marks = apply_toggle(previous.marks, choice)
     if len(marks) > paper.state.seats:
         warning = choice_view.warn_of_choice_limit(paper.state, turn.t)
-        return paper.choosing(replace(previous, nonce="")).with_notice(warning)
-    return paper.choosing(replace(previous, marks=marks, nonce=""))
+        return paper.render_choosing(replace(previous, nonce="")).with_notice(warning)
+    return paper.render_choosing(replace(previous, marks=marks, nonce=""))
 
 
 @on.act("ballot.rank", light=True)
 def rank_option(turn: Turn, motion_id: int, unit_id: int, token: str) -> Screen:
     """Put an option at the next place, or take the last one back; read a full ranking back."""
     paper = _load_paper(turn, motion_id, unit_id, Method.RANK)
-    ranked = (paper.so_far() or NOTHING).marks
-    choice = paper.meant("rank", list_rank_choices(paper.state, ranked), token)
+    ranked = (paper.find_uncast_choice() or NOTHING).marks
+    choice = paper.read_token("rank", list_rank_choices(paper.state, ranked), token)
 
     marks = apply_rank(ranked, choice)
     if len(marks) == len(paper.state.keys):
         return _read_back(paper, Uncast(marks))
-    return paper.choosing(Uncast(marks))
+    return paper.render_choosing(Uncast(marks))
 
 
 @on.text("ballot.said", kind=ForOthers(takes_questions=True))
@@ -397,13 +397,13 @@ def read_back_typed_opinion(turn: Turn, motion_id: int, unit_id: int) -> Screen:
 def confirm_choice(turn: Turn, motion_id: int, unit_id: int) -> Screen:
     """Read the choice so far back; without a complete one, show the ballot or its receipt."""
     paper = _resume_paper(turn, motion_id, unit_id)
-    so_far = paper.so_far() if paper else None
+    so_far = paper.find_uncast_choice() if paper else None
     if paper is None or so_far is None or not (so_far.nonce or so_far.marks):
         return show_ballot(turn, motion_id, unit_id)
 
     if paper.state.method is Method.RANK and len(so_far.marks) < len(paper.state.keys):
-        return paper.choosing(so_far)
-    return keep_reason(paper.confirming(so_far), load_reason(turn, motion_id, unit_id))
+        return paper.render_choosing(so_far)
+    return keep_reason(paper.render_confirmation(so_far), load_reason(turn, motion_id, unit_id))
 
 
 @on.act("ballot.cast")
@@ -414,7 +414,7 @@ def cast_vote(turn: Turn, motion_id: int, unit_id: int, token: str) -> Screen:
     try:
         paper = BallotPaper(turn, state, state.get_line(unit_id))
         is_repeated = paper.line.has_own_vote and turn.kept.get("cast") == token
-        uncast = None if is_repeated else paper.to_cast(token)
+        uncast = None if is_repeated else paper.read_confirmed_choice(token)
     except Refusal:
         # An ended vote, or one that is not the reader's, is reported before a stale button.
         _check_casting(turn, motion_id, unit_id)

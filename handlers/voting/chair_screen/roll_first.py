@@ -51,7 +51,7 @@ def ask_roll_for_agenda(turn: Turn, state: Opening, plan: OpeningPlan) -> Screen
             in_hall = _find_read_back(turn, motion) if is_alone_elsewhere else None
             remote = pack("voting.remote", state.session_id)
             screen = ask_roll(turn, meeting.id, in_hall or preview, remote)
-            return replace(screen, route=preview, kept={**screen.kept, **plan.kept()})
+            return replace(screen, route=preview, kept={**screen.kept, **plan.to_kept()})
     return None
 
 

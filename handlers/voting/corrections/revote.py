@@ -211,14 +211,14 @@ def _list_unit(label: str, row: PlanRow, t: Translator) -> Entry:
 def _read_reason(vote: EarlierVote, mistake: Mistake) -> str:
     """Return the reason that the head typed for this vote, or else the usual one."""
     turn = vote.turn
-    typed = turn.kept_text("why") if turn.kept.get("revote") == vote.motion.id else ""
+    typed = turn.get_kept_text("why") if turn.kept.get("revote") == vote.motion.id else ""
     return typed or plans.state_usual_reason(mistake, load_cluster_translator(vote.cluster))
 
 
 def _describe_reason(turn: Turn, motion_id: int, name: str = "count") -> UnsavedInput | None:
     """Describe the reason on screen, unless it is the usual one, which nobody has typed."""
     t = load_cluster_translator(_load_vote(turn, motion_id).cluster)
-    reason = turn.kept_text("why")
+    reason = turn.get_kept_text("why")
     if reason == plans.state_usual_reason(_read_mistake(name), t):
         return None
     return describe_text(reason, turn.t)

@@ -43,7 +43,7 @@ def _list_opened_with(turn: Turn, motion: Motion) -> list[Motion]:
 
 def _read_reason(turn: Turn, motion_id: int) -> str:
     """Return the reason that the card keeps, if it is about this vote."""
-    return turn.kept_text("why") if turn.kept.get("void") == motion_id else ""
+    return turn.get_kept_text("why") if turn.kept.get("void") == motion_id else ""
 
 
 def _ask_reason(turn: Turn, motion_id: int) -> Screen:

@@ -307,7 +307,7 @@ def open_selected_motions(
                 has_page=bool(turn.page),
             )
     except AlreadyDecided as decided:
-        return replace(render_reason_question(turn, decided.motion_id), kept=plan.kept())
+        return replace(render_reason_question(turn, decided.motion_id), kept=plan.to_kept())
     except ConsentNeeded as needed:
         return request_consent(turn, needed)
     return None

@@ -56,7 +56,7 @@ def ask_motions(state: Opening, plan: OpeningPlan, page: int, t: Translator) -> 
         (button(t("➡️ Continue"), "voting.open", session_id, style="primary"),),
         list_agenda_and_home_links(session_id, t),
     )
-    return compose(layout, rows, route=current_page.route, kept=plan.kept())
+    return compose(layout, rows, route=current_page.route, kept=plan.to_kept())
 
 
 def _describe_draft(
@@ -102,5 +102,5 @@ def render_voters(
     )
     exits = list_ways_back(button(t("◀️ Back"), "voting.open", state.session_id), t)
     return compose(
-        layout, (*current_page.turning, exits), route=current_page.route, kept=plan.kept()
+        layout, (*current_page.turning, exits), route=current_page.route, kept=plan.to_kept()
     )

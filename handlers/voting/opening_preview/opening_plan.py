@@ -28,7 +28,7 @@ class OpeningPlan:
     by_hands: bool = False
     """She has called for a show of hands."""
 
-    def kept(self) -> Mapping[str, Any]:
+    def to_kept(self) -> Mapping[str, Any]:
         """Return the plan in the form that the card stores."""
         return {
             "opening": self.session_id,

@@ -76,7 +76,7 @@ def render_preview(
         topic=make_cluster_topic(state.cluster_id),
         asks=pack("voting.typed", session_id),
         expects="" if short else "moment",
-        kept=plan.kept(),
+        kept=plan.to_kept(),
     )
 
 

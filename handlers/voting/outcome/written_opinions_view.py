@@ -48,7 +48,7 @@ class OpinionDraft:
     file: tuple[str, str, str, int] = ("", "", "", 0)
     """Hash, name, kind and size of the paper."""
 
-    def kept(self) -> Mapping[str, Any]:
+    def to_kept(self) -> Mapping[str, Any]:
         """Return the draft in the form in which the screen keeps it."""
         return {
             "written": self.motion_id,
@@ -191,7 +191,7 @@ def render_opinion_form(
         route=pack("tellers.fill", *args, page),
         asks=pack("tellers.words", *args) if state.method is Method.COMMENT else "",
         takes=pack("tellers.take", *args),
-        kept=entry.kept(),
+        kept=entry.to_kept(),
     )
 
 

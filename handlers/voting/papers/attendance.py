@@ -32,8 +32,8 @@ def add_attendance(paper: Official, state: Minutes, part: str, t: Translator) ->
         present=len(roll.attended),
         all=len(roll.units),
     )
-    paper.heading(f"{part}. {to_paper_text(t('TIME, PLACE AND ATTENDANCE'))}")
-    paper.facts(
+    paper.add_heading(f"{part}. {to_paper_text(t('TIME, PLACE AND ATTENDANCE'))}")
+    paper.add_facts(
         [
             (t("Begun at"), format_long_moment(state.begun_at, t)),
             (t("Venue"), roll.place),
@@ -107,7 +107,7 @@ def _add_attendees(paper: Official, state: Minutes, t: Translator) -> None:
         for number, (unit, names, remark) in enumerate(zip(units, people, remarks, strict=True), 1)
     ]
     if rows:
-        paper.table(columns, rows)
+        paper.add_table(columns, rows)
 
 
 def format_long_moment(moment: datetime, t: Translator) -> str:

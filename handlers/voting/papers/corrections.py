@@ -13,7 +13,7 @@ def add_corrections(paper: Official, t: Translator, *votes: Result) -> None:
     """Add below a question what was done to its votes afterwards, and why."""
     for vote in votes:
         for paragraph in describe_corrections(vote, t):
-            paper.point(t("Note on this vote:"), to_paper_text(paragraph))
+            paper.add_point(t("Note on this vote:"), to_paper_text(paragraph))
 
 
 def add_table_corrections(paper: Official, vote: Result, t: Translator) -> None:
@@ -26,7 +26,7 @@ def add_table_corrections(paper: Official, vote: Result, t: Translator) -> None:
             else t("This is the score table as corrected on %(day)s.", day=day)
         )
         note = " ".join(map(to_paper_text, (sentence, state_reason(correction.reason, t))))
-        paper.point(t("Note on this vote:"), note)
+        paper.add_point(t("Note on this vote:"), note)
 
 
 def add_reopenings(paper: Official, minutes: Minutes, t: Translator) -> None:

@@ -62,10 +62,10 @@ def add_question_counts(
     named: NamedVotes = NO_NAMES,
 ) -> None:
     """Add a question to the count minutes, with the count of every vote on it."""
-    paper.heading(format_question_heading(number, votes[0], t))
+    paper.add_heading(format_question_heading(number, votes[0], t))
     for index, vote in enumerate(votes):
         if len(votes) > 1:
-            paper.point(name_round(votes, index, t), sticky=True)
+            paper.add_point(name_round(votes, index, t), sticky=True)
         _add_count(paper, vote, named.get(vote.motion_id, ()), t)
         add_corrections(paper, t, vote)
         add_table_corrections(paper, vote, t)
@@ -78,11 +78,11 @@ def _add_count(paper: Official, result: Result, named: Sequence[NamedVote], t: T
     if count is not None:
         form = name_voting_form_in_sentence(result, t)
         paper.say(t("Voting method: %(form)s.", form=form), italic=True)
-        paper.point(t("Numbers:"), _format_turnout(result, t), sticky=True)
+        paper.add_point(t("Numbers:"), _format_turnout(result, t), sticky=True)
         for note in filter(None, (_explain_presence(result, t), *_explain_issued(result, t))):
             paper.say(note)
         if unanimous:
-            paper.point(t("Result:"), _format_unanimous_votes(result, t))
+            paper.add_point(t("Result:"), _format_unanimous_votes(result, t))
         else:
             _add_votes_table(paper, result, named, t)
         by_all = unanimous and count.sizes.cast == count.sizes.entitled
@@ -93,7 +93,7 @@ def _add_count(paper: Official, result: Result, named: Sequence[NamedVote], t: T
     for sentence in describe_last_calls(result, t):
         paper.say(sentence)
     outcome = to_paper_text(results_words.describe_outcome(result, t))
-    paper.point(t("Conclusion:"), add_hand_count_caveats(outcome, result, t))
+    paper.add_point(t("Conclusion:"), add_hand_count_caveats(outcome, result, t))
 
 
 def _join_figures(figures: Sequence[str]) -> str:
@@ -172,7 +172,7 @@ def _add_votes_table(
     ]
     keys = results_words.sort_option_keys(result)
     rows = [_format_option_row(place, result, key, t) for place, key in enumerate(keys, start=1)]
-    paper.table(columns, rows)
+    paper.add_table(columns, rows)
     for key in () if ranked else keys:
         units = "; ".join(vote.unit.name for vote in named if key in vote.marks)
         if units and (key != YES or result.method is not Method.APPROVE):
@@ -194,15 +194,15 @@ def _add_terms(paper: Official, result: Result, t: Translator) -> None:
     if result.terms.is_poll:
         paper.say(describe_poll_rule(t))
         return
-    paper.point(t("Quorum:"), _describe_quorum(result, t))
+    paper.add_point(t("Quorum:"), _describe_quorum(result, t))
     needed = _list_majorities(result, t)
     if needed and result.method not in (Method.RANK, Method.COMMENT):
         source = result.terms.source
         by = to_paper_text(t("by %(source)s", source=source)) if source else ""
         majority = "; ".join(needed) + (f" ({by})" if by else "")
-        paper.point(t("Needed to pass:"), f"{majority}.")
+        paper.add_point(t("Needed to pass:"), f"{majority}.")
     if tie := to_paper_text(results_words.describe_tie_break(result, t)):
-        paper.point(t("Equal votes:"), f"{tie} {_describe_lot(result, t)}".strip())
+        paper.add_point(t("Equal votes:"), f"{tie} {_describe_lot(result, t)}".strip())
     elif result.few and result.terms.is_plurality and result.terms.ties:
         # Whether there was a tie is withheld, so "the most votes" alone could be false.
         paper.say(f"{to_paper_text(describe_tie_steps(result.terms, t))}.")
@@ -296,11 +296,11 @@ def build_count_minutes_paper(state: CountMinutes, t: Translator) -> Official:
     head = build_letterhead(state.issuing, get_local_date(state.paper.at))
     title = to_paper_text(t("on the count of votes: %(session)s", session=state.session_title))
     paper = Official(title, head.issuer)
-    paper.head(format_letterhead(replace(head, number=state.paper.full), t))
-    paper.title(t("MINUTES"), title)
-    paper.heading(t("I. TIME, PLACE AND PARTICIPANTS"))
-    paper.facts(_list_details(state, t))
-    paper.heading(t("II. RESULTS"))
+    paper.add_letterhead(format_letterhead(replace(head, number=state.paper.full), t))
+    paper.add_title(t("MINUTES"), title)
+    paper.add_heading(t("I. TIME, PLACE AND PARTICIPANTS"))
+    paper.add_facts(_list_details(state, t))
+    paper.add_heading(t("II. RESULTS"))
     for earlier in state.earlier:
         paper.say(
             t(
@@ -407,5 +407,5 @@ def _add_signatures(paper: Official, state: CountMinutes, t: Translator) -> None
         names += [""] * TELLERS
     tellers = [{"for": "", "as": to_paper_text(t("TELLER")), "name": name} for name in names]
     secretary = make_secretary_signer(get_real_name(state.secretary), t)
-    paper.signatures([secretary, make_signer(office, state.head), *tellers])
-    paper.recipients(t("Recipients:"), list_recipients(state.issuing, t))
+    paper.add_signatures([secretary, make_signer(office, state.head), *tellers])
+    paper.add_recipients(t("Recipients:"), list_recipients(state.issuing, t))

@@ -87,19 +87,19 @@ def build_minutes_paper(
     roll = state.roll
     head = build_letterhead(state.issuing, get_meeting_day(roll), CODE, state.number)
     paper = Official(roll.title, head.issuer)
-    paper.head(format_letterhead(head, t))
-    paper.title(t("MINUTES"), roll.title)
+    paper.add_letterhead(format_letterhead(head, t))
+    paper.add_title(t("MINUTES"), roll.title)
     parts = map(format_roman, count(1))
     add_attendance(paper, state, next(parts), t)
     if contents := _list_contents(state, t):
-        paper.heading(f"{next(parts)}. {to_paper_text(t('BUSINESS'))}")
+        paper.add_heading(f"{next(parts)}. {to_paper_text(t('BUSINESS'))}")
         for line in contents:
             paper.say(line)
     if state.preparation:
         add_decisions(paper, state.preparation, next(parts), t)
     _add_prior_votes(paper, state, table, parts, t)
     if state.score_changes or state.table_events:
-        paper.heading(f"{next(parts)}. {to_paper_text(t('POINTS CHANGED AT THE MEETING'))}")
+        paper.add_heading(f"{next(parts)}. {to_paper_text(t('POINTS CHANGED AT THE MEETING'))}")
         add_score_changes(paper, state, state.results, t)
     if table is not None and state.later_lock_at is None:
         explanation = explain_corrected_table(state, table, t, is_as_closed=bool(closing_table))
@@ -112,7 +112,7 @@ def build_minutes_paper(
     results = number_criteria_votes(results, t)
     held = [result for result in results if not result.is_after_meeting]
     if held or state.earlier_votes:
-        paper.heading(f"{next(parts)}. {to_paper_text(t('RESULTS OF VOTES AND BALLOTS'))}")
+        paper.add_heading(f"{next(parts)}. {to_paper_text(t('RESULTS OF VOTES AND BALLOTS'))}")
         _add_earlier_votes(paper, state, table, t)
         add_resolutions(paper, held, t, state.named)
         _add_vote_notes(paper, () if with_annex else list_vote_notes(held, t), t)
@@ -139,7 +139,7 @@ def _add_prior_votes(
     paper: Official, state: Minutes, table: ScoreTable | None, parts: Iterator[str], t: Translator
 ) -> None:
     if state.prior_votes:
-        paper.heading(f"{next(parts)}. {to_paper_text(t('VOTED ON BEFORE THE MEETING'))}")
+        paper.add_heading(f"{next(parts)}. {to_paper_text(t('VOTED ON BEFORE THE MEETING'))}")
     for vote in drop_table_versions(state.prior_votes, table.version if table else 0, t):
         figures = describe_votes(vote, state.named.get(vote.motion_id, ()), t, with_form=True)
         paper.say(f"- {to_paper_text(introduce_prior_vote(vote, t))} {figures}")
@@ -155,7 +155,7 @@ def _add_earlier_votes(
 
 def _add_vote_notes(paper: Official, notes: Sequence[str], t: Translator) -> None:
     if notes:
-        paper.point(f"{to_paper_text(t('How the votes were entered'))}:")
+        paper.add_point(f"{to_paper_text(t('How the votes were entered'))}:")
     for note in notes:
         paper.say(f"- {note}")
 
@@ -230,11 +230,11 @@ def _add_conclusions(paper: Official, state: Minutes, part: str, t: Translator) 
     conclusions = _list_conclusions(state, t)
     lacks_conclusion = state.roll.kind in REVIEWS and not state.conclusion
     if conclusions or lacks_conclusion:
-        paper.heading(f"{part}. {to_paper_text(t('CONCLUSIONS'))}")
+        paper.add_heading(f"{part}. {to_paper_text(t('CONCLUSIONS'))}")
     for line in conclusions:
         paper.say(line)
     if lacks_conclusion:
-        paper.blank(3)
+        paper.add_blank_lines(3)
 
 
 def _list_conclusions(state: Minutes, t: Translator) -> list[str]:
@@ -317,9 +317,9 @@ def _add_agreed_points(
         title = t("POINTS CHANGED AFTER THE VOTE, NOT APPROVED")
     if table.approval is TableApproval.REJECTED or table.approval.is_by_second_office:
         title = t("POINTS THAT THE VOTE DID NOT APPROVE")
-    paper.heading(f"{part}. {to_paper_text(title)}")
+    paper.add_heading(f"{part}. {to_paper_text(title)}")
     if explanation:
-        paper.point(explanation, bold=False, sticky=True)
+        paper.add_point(explanation, bold=False, sticky=True)
     points = t("Self-scored") if table.period.is_unreviewed else t("Final points")
     graded = table.is_graded
     grade_width = 0.0
@@ -346,7 +346,7 @@ def _add_agreed_points(
         ]
         for number, row in enumerate(table.rows, start=1)
     ]
-    paper.table(columns, rows)
+    paper.add_table(columns, rows)
     for warning in (
         *score_table_words.explain_run_offs(table, t),
         *score_table_words.list_warnings(table, t),
@@ -365,7 +365,7 @@ def _add_reviewed_totals(paper: Official, table: ScoreTable, t: Translator) -> N
     ]
     if all(row.layers.get(x, row.final) == row.final for row in table.rows for x in layers):
         return
-    paper.point(t("The totals before the points were agreed:"), bold=False)
+    paper.add_point(t("The totals before the points were agreed:"), bold=False)
     columns = [
         Column(t("Unit"), 16 - 2.6 * len(layers)),
         *(
@@ -377,7 +377,7 @@ def _add_reviewed_totals(paper: Official, table: ScoreTable, t: Translator) -> N
         [row.name, *(score_table_words.format_plain_points(row.layers.get(x), t) for x in layers)]
         for row in table.rows
     ]
-    paper.table(columns, rows)
+    paper.add_table(columns, rows)
 
 
 def split_programme(programme: str) -> list[str]:
@@ -411,7 +411,7 @@ def _add_ending(paper: Official, state: Minutes, later: Sequence[str], t: Transl
         return
     # The mark “./.” ends a paper's whole text, so it moves to the last note.
     paper.say(closing.removesuffix("/."))
-    paper.heading(t("NOTE AFTER THE MEETING"))
+    paper.add_heading(t("NOTE AFTER THE MEETING"))
     for note in notes[:-1]:
         paper.say(note)
     paper.say(f"{notes[-1].removesuffix('.')}./.", before_signing=True)
@@ -424,7 +424,7 @@ def _add_signatures(paper: Official, state: Minutes, t: Translator) -> None:
     title = t("Recipients:")
     recipients = list_recipients(state.issuing, t)
     if secretary["name"]:
-        paper.signatures([secretary, chair])
-        paper.recipients(title, recipients)
+        paper.add_signatures([secretary, chair])
+        paper.add_recipients(title, recipients)
     else:
-        paper.closing(title, recipients, chair)
+        paper.add_closing(title, recipients, chair)

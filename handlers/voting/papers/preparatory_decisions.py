@@ -27,7 +27,7 @@ def list_decisions(preparation: Preparation, t: Translator) -> list[str]:
 
 def add_decisions(paper: Official, preparation: Preparation, part: str, t: Translator) -> None:
     """Add the part of a conference's minutes that takes up the preparatory meeting."""
-    paper.heading(f"{part}. {to_paper_text(t('RESULTS OF THE PREPARATORY MEETING'))}")
+    paper.add_heading(f"{part}. {to_paper_text(t('RESULTS OF THE PREPARATORY MEETING'))}")
     day = t.date(preparation.held_at)
     lead = t("The preparatory meeting was held on %(day)s.", day=day)
     if preparation.number:
@@ -38,12 +38,12 @@ def add_decisions(paper: Official, preparation: Preparation, part: str, t: Trans
         )
     paper.say(lead)
     if preparation.results:
-        paper.point(t("Decided before this meeting:"), bold=False)
+        paper.add_point(t("Decided before this meeting:"), bold=False)
     for result, line in zip(preparation.results, list_decisions(preparation, t), strict=False):
         paper.say(line)
         add_criteria_changes(paper, result, t, "+")
         add_corrections(paper, t, result)
     if preparation.score_changes or preparation.table_events:
         heading = to_paper_text(t("POINTS CHANGED AT THE MEETING")).capitalize()
-        paper.point(f"{heading} ({day}):", bold=False, sticky=True)
+        paper.add_point(f"{heading} ({day}):", bold=False, sticky=True)
         add_score_changes(paper, preparation, preparation.change_votes, t)

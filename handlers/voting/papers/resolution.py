@@ -140,13 +140,13 @@ def add_resolutions(
         title = format_question_heading(number, votes[0], t)
         heading = results_words.punctuate_title(title).unescape()
         if len(votes) > 1:
-            paper.point(heading)
+            paper.add_point(heading)
             for index, text in enumerate(texts):
                 paper.say(f"- {name_round(votes, index, t)}: {text}")
                 add_criteria_changes(paper, votes[index], t, "+")
                 add_corrections(paper, t, votes[index])
         else:
-            paper.point(f"{number}." if _names_its_subject(votes[0]) else heading, texts[0])
+            paper.add_point(f"{number}." if _names_its_subject(votes[0]) else heading, texts[0])
             add_criteria_changes(paper, votes[0], t, "-")
             add_corrections(paper, t, votes[0])
 

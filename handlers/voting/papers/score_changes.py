@@ -44,7 +44,7 @@ def add_score_changes(
         for change in meeting.score_changes
     ]
     if rows:
-        paper.table(columns, rows, may_break=True)
+        paper.add_table(columns, rows, may_break=True)
     for event in meeting.table_events:
         sentences = (
             _describe_event(event, t),

@@ -58,7 +58,7 @@ def list_sessions(turn: Turn, cluster_id: int, page: PageNumber = 0) -> Screen:
     """List the cluster's scoring sessions."""
     name = access.get_seat(turn.me, cluster_id).cluster_name
     reviews = list_cluster_sessions(turn.session, cluster_id)
-    year = reviews[0].year if reviews else turn.this_year(cluster_id)
+    year = reviews[0].year if reviews else turn.get_current_year(cluster_id)
     own_year = access.get_year_to_finish(turn.me, cluster_id)
     prepares = holds_right(turn.me, cluster_id, Right.PREPARE, own_year)
     runs = holds_right(turn.me, cluster_id, Right.RUN) or has_own_decisions(turn, cluster_id)

@@ -19,7 +19,7 @@ def put_comments_to_vote(turn: Turn, consultation_id: int, comment_id: int) -> S
     """Put a comment to the vote; `comment_id` 0 stands for all that have no answer."""
     consultation = commenting.load_consultation(turn, consultation_id)
     cluster = turn.session.get_one(Cluster, consultation.cluster_id)
-    year = turn.this_year(cluster.id)
+    year = turn.get_current_year(cluster.id)
     _, source = make_motion_wording(cluster.locale, cluster.kind, year, cluster.year_kind)
     session_id, added = put_to_vote(
         turn.session,

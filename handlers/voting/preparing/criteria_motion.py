@@ -33,7 +33,7 @@ def put_criteria_to_vote(turn: Turn, cluster_id: int, year: int, session_id: int
     if version is None:
         return show_criteria_table(turn, cluster_id, year)
     cluster = session.get_one(Cluster, cluster_id)
-    title = make_session_title(cluster.locale, turn.this_year(cluster_id), cluster.year_kind)
+    title = make_session_title(cluster.locale, turn.get_current_year(cluster_id), cluster.year_kind)
     review_id = session_id or ensure_current_session(
         session, me, cluster_id, title, turn.draft_id, turn.now
     )

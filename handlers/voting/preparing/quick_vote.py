@@ -431,7 +431,7 @@ def open_vote(turn: Turn, cluster_id: int, stamp: str, minutes: int, is_secret: 
         closes_at = _find_deadline(turn, question, minutes)
         content = _read_content(turn, question, form, closes_at)
         t = in_cluster_language(turn, cluster_id).t
-        title = t("Quick votes, %(year)s", year=turn.this_year(cluster_id)).unescape()
+        title = t("Quick votes, %(year)s", year=turn.get_current_year(cluster_id)).unescape()
         motion = add_quick_vote(
             turn.session, turn.me, cluster_id, content, title, stamp, turn.now, minutes, closes_at
         )

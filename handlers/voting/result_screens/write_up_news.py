@@ -126,7 +126,7 @@ def preview_objection(turn: Turn, version_id: int) -> Screen:
 @on.show("writeup.objection", holds=describe_kept_text(view.OBJECTION))
 def redraw_objection(turn: Turn, version_id: int) -> Screen:
     """Show the unsent objection again, or ask for one."""
-    why = turn.kept_text(view.OBJECTION)
+    why = turn.get_kept_text(view.OBJECTION)
     if not why:
         return ask_objection(turn, version_id)
     return view.confirm_objection(_load_version(turn, version_id), why, turn.t)
@@ -136,7 +136,7 @@ def redraw_objection(turn: Turn, version_id: int) -> Screen:
 def send_objection(turn: Turn, version_id: int) -> Screen:
     """Send the previewed objection to the head."""
     occasion = _load_version(turn, version_id).occasion
-    why = turn.kept_text(view.OBJECTION)
+    why = turn.get_kept_text(view.OBJECTION)
     if not why:  # a second press
         return show_write_up(turn, occasion)
     object_to_write_up(turn.session, turn.me, version_id, why, turn.now)

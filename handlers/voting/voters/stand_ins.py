@@ -101,7 +101,7 @@ def _bring_in(turn: Turn, meeting_id: int, unit_id: int, name: str) -> Screen:
     cluster_id = load_meeting(turn.session, turn.me, meeting_id).cluster_id
     people = list_representatives(turn.session, cluster_id, turn.today, unit_id=unit_id)
     speaker = next(person for person in people if person.mandate_id == mandate_id)
-    links = find_ways_in(turn).links(code)
+    links = find_ways_in(turn).make_links(code)
     screen = _render_code_card(turn, cluster_id, meeting_id, unit_id, speaker)
     screen = replace(screen, secrets=(view.describe_code(code, links, turn.t),))
     if turn.by_zalo or not links:

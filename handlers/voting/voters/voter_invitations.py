@@ -50,7 +50,7 @@ def list_missing_units(turn: Turn, session_id: int, page: int = 0) -> Screen:
     plan = get_vote_opening_plan(turn.kept, session_id)
     topic = make_cluster_topic(state.cluster_id)
     return compose(
-        layout, rows, route=current_page.route, topic=topic, kept=plan.kept() if plan else {}
+        layout, rows, route=current_page.route, topic=topic, kept=plan.to_kept() if plan else {}
     )
 
 
@@ -91,7 +91,7 @@ def issue_voter_invitation_codes(
     messages = tuple(escape(format_plain_invitation(person, entrances)) for person in invitations)
     if turn.by_zalo:  # it carries no files
         return replace(screen, secrets=messages)
-    if unit_id and (links := entrances.links(invitations[0].code)):
+    if unit_id and (links := entrances.make_links(invitations[0].code)):
         draw = partial(render_qr_picture, links[0])
         caption = escape(invitations[0].place)
         screen = follow_unit_code(turn, session_id, page, unit_id)

@@ -55,7 +55,7 @@ def _filled(folder):
     """A cluster of thirty, submitted, cross-scored by two and appraised, by rows and actions."""
     from bot.database import Database
     from bot.files.import_export import import_cluster, import_criteria
-    from bot.timing.clock import system_clock
+    from bot.timing.clock import read_system_clock
     from models.scoring.actions import period
     from models.scoring.tables import PeriodCode
     from models.shared.dates import compute_day_end, get_local_date
@@ -63,7 +63,7 @@ def _filled(folder):
 
     database = Database(f"sqlite:///{folder / 'bench.db'}")
     database.upgrade()
-    now = system_clock()
+    now = read_system_clock()
     year = get_local_date(now).year
     bench_clusters.UNITS = UNITS
 
@@ -169,13 +169,13 @@ def _rows(session, period_id, now):
 
 
 def _open(session, period_id):
-    from bot.timing.clock import system_clock
+    from bot.timing.clock import read_system_clock
     from models.scoring.queries.score_table.ranking import load_score_table
     from models.scoring.tables import Period
     from models.scoring.visibility import build_reader
     from models.shared.dates import get_local_date
 
-    now = system_clock()
+    now = read_system_clock()
     period = session.get(Period, period_id)
     reader = build_reader(session, _head(session, now), period, get_local_date(now))
     table_state = load_score_table(session, period, reader, now, get_local_date(now))

@@ -9,7 +9,7 @@ from functools import partial
 from sqlalchemy import update
 
 from bot.database import Database
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from models.people.tables import Account
 from models.reminders.actions.due_reminders import set_alarms
 from models.shared.messaging_tables import Alarm
@@ -43,7 +43,7 @@ def fill(database, people):
     def work(session):
         for old, new in users.items():
             session.execute(update(Account).where(Account.user_id == old).values(user_id=new))
-        now = system_clock()
+        now = read_system_clock()
         due = day_end(now.date() + timedelta(days=3))
         open_everywhere(country, session, now - timedelta(days=20), due)
         set_alarms(session, now)

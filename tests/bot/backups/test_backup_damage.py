@@ -191,8 +191,8 @@ def test_the_commands_end_with_an_error_unless_all_is_there(flat, made, tmp_path
     expect(run("backup", made.path), 1, "is not written over")
     expect(run("backup", "--verify"), 1, "no nightly backup")
     lost, rotten, *_ = made.papers
-    flat.store.path_of(lost).unlink()
-    flat.store.path_of(rotten).write_bytes(b"something else")
+    flat.store.get_path(lost).unlink()
+    flat.store.get_path(rotten).write_bytes(b"something else")
     short = tmp_path / "short.tar"
     expect(run("backup", short), 1, "and so in the backup: 2 files")
     expect(run("backup", short, "--verify"), 1, "lacks files")

@@ -12,13 +12,13 @@ from bot.backups.schedule import back_up_if_due
 from bot.config import load_config
 from bot.database import Database
 from bot.settings.installation_folder import HOME
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from models.shared.dates import convert_to_local
 from tests.bot.backups.backup_helpers import unheard
 from tests.bot.backups.test_backup import empty_postgresql  # noqa: F401 - a fixture
 from tests.bot.cli_helpers import ROSTER, run
 
-NOW = system_clock().replace(microsecond=0)
+NOW = read_system_clock().replace(microsecond=0)
 
 
 def days_ago(days):

@@ -68,7 +68,7 @@ def test_one_is_made_each_night_or_as_soon_as_the_machine_is_on_again(flat, conf
 def test_the_last_complete_backup_outlasts_the_incomplete_ones(flat, config):
     (paper,) = attach_papers(flat, 1)
     run_at(flat, config, at(9, 3))
-    flat.store.path_of(paper).unlink()
+    flat.store.get_path(paper).unlink()
 
     kept = run_at(flat, config, at(10, 3), at(11, 3), at(12, 3))
     assert kept == [at(12, 3), at(11, 3), at(9, 3)]
@@ -100,7 +100,7 @@ def test_room_is_made_even_if_the_databases_copy_would_not_fit(flat, config, mon
 def test_none_is_deleted_in_vain_and_never_the_newest_complete_one(flat, config, monkeypatch):
     (paper,) = attach_papers(flat, 1)
     run_at(flat, config, at(9, 3))
-    flat.store.path_of(paper).unlink()
+    flat.store.get_path(paper).unlink()
     run_at(flat, config, at(10, 3))
     grow(config, 9, 10**8)
     limit_disk(monkeypatch, config, measure_folder(config.backup_dir) - LOW_BELOW + FULL_BELOW)

@@ -175,7 +175,7 @@ def test_a_restore_says_up_to_when_it_knows_the_sign_outs(office, tmp_path, monk
     office.note()
     noted_at = office.stage.clock()
     office.stage.clock.advance(timedelta(days=2))
-    monkeypatch.setattr("bot.timing.service_clock.system_clock", office.stage.clock)
+    monkeypatch.setattr("bot.timing.service_clock.read_system_clock", office.stage.clock)
 
     def restore_with(notes):
         monkeypatch.setenv("THIDUA_HOME", mkdtemp(dir=tmp_path))
@@ -313,7 +313,7 @@ def test_the_seats_of_a_unit_that_has_left_return_with_the_unit(office):
 
 
 def test_a_command_notes_whom_it_has_erased(office, tmp_path, monkeypatch):
-    monkeypatch.setattr("bot.timing.service_clock.system_clock", office.stage.clock)
+    monkeypatch.setattr("bot.timing.service_clock.read_system_clock", office.stage.clock)
     monkeypatch.setenv("THIDUA_HOME", str(tmp_path))
     for name in ("database_url", "files_dir"):
         monkeypatch.setenv(name.upper(), str(getattr(office.config, name)))

@@ -12,7 +12,7 @@ from telegram.error import TimedOut
 
 from bot.files.store import Store
 from bot.playground.bot_api.params import Upload
-from bot.playground.telegram.user_actions import new_group, send_file, send_user_text
+from bot.playground.telegram.user_actions import create_group, send_file, send_user_text
 from bot.sending.channel import LARGEST_FILE
 from bot.telegram.channel import Telegram
 from bot.turns import inbox, uploads
@@ -79,7 +79,7 @@ async def fetched(stage, phone, change=None):
 
 
 def calls(stage, name):
-    return [row for row in stage.world.calls.after(0) if row["method"] == name]
+    return [row for row in stage.world.calls.list_after(0) if row["method"] == name]
 
 
 # -- taken ------------------------------------------------------------------------------------
@@ -138,7 +138,7 @@ async def test_a_photo_is_kept_without_the_place_where_it_was_taken(stage, desk)
 
 async def test_accepted_uploads_are_deleted_from_the_chat(stage, desk):
     phone = await at_desk(stage)
-    album, before = stage.world.next_album(), len(phone.posts)
+    album, before = stage.world.take_next_album(), len(phone.posts)
     for number in range(10):
         await phone.send_file(f"{number}.pdf", sample.pdf(number + 1), album=album, settle=False)
     await stage.settle()
@@ -264,7 +264,7 @@ async def test_a_person_who_has_lost_the_seat_is_not_served_on_an_old_card(stage
 
 async def test_files_in_a_group_are_nobodys_business(stage, desk):
     phone = await stage.joins("Kho bạc")
-    group = stage.world.chats[new_group(stage.world, "Cụm 10", [phone.user_id])]
+    group = stage.world.chats[create_group(stage.world, "Cụm 10", [phone.user_id])]
     await stage.settle()
     before = len(group.posts)
     stored = stage.world.files.keep(Upload("a.pdf", "application/pdf", sample.pdf()), "document")

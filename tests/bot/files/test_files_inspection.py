@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from PIL import Image
 
 from bot.files import inspection
-from bot.files.inspection import NAME_LIMIT, inspect_upload, safe_name
+from bot.files.inspection import NAME_LIMIT, inspect_upload, make_safe_name
 from bot.files.pictures import fits_photo
 from models.shared.refusals import (
     FileDamaged,
@@ -339,15 +339,15 @@ def test_fits_photo_applies_telegrams_limits():
     ],
 )
 def test_names_are_made_harmless(name, safe):
-    assert safe_name(name, ".pdf") == safe
+    assert make_safe_name(name, ".pdf") == safe
 
 
 @given(st.text())
 def test_no_name_leads_out_of_its_folder_or_hides_anything(name):
-    safe = safe_name(name, ".docx")
+    safe = make_safe_name(name, ".docx")
 
     assert len(safe) <= NAME_LIMIT
     assert safe.endswith(".docx")
     assert safe.isprintable()
     assert not set("/\\") & set(safe)
-    assert safe == safe_name(safe, ".docx")
+    assert safe == make_safe_name(safe, ".docx")

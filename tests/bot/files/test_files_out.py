@@ -72,7 +72,7 @@ async def instantly(_seconds):
 
 
 def calls(stage, name):
-    return [row for row in stage.world.calls.after(0) if row["method"] == name]
+    return [row for row in stage.world.calls.list_after(0) if row["method"] == name]
 
 
 async def hangs_for(monkeypatch, chat_id):
@@ -353,7 +353,7 @@ async def test_killed_before_sending_the_card_is_shown_and_the_button_works(eith
 async def test_files_go_out_and_come_in_over_http():
     world = World(tokens=[DEFAULT_TOKEN])
     person = world.add_person("An")
-    world.person(person).started = True
+    world.get_person(person).started = True
     async with serve(world, 0) as url:
         bot = make_bot(DEFAULT_TOKEN, url)
         async with bot:

@@ -8,7 +8,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlmodel import select
 
-from bot.commands.disk_report import disk_report
+from bot.commands.disk_report import write_disk_report
 from bot.config import Config
 from bot.files import store as module
 from bot.files.store import Store
@@ -122,7 +122,7 @@ def test_a_full_store_refuses_what_is_new_until_there_is_room(tmp_path):
     with pytest.raises(StoreFull):
         store.put(b"1234567")
     assert store.put(b"123456") == first, "what is there takes no more room"
-    store.path_of(first).unlink()  # swept by another process
+    store.get_path(first).unlink()  # swept by another process
 
     assert store.get(store.put(b"1234567")) == b"1234567"
 
@@ -137,7 +137,7 @@ def test_the_disk_report_lists_evidence_by_cluster_and_year(flat):
     config = Config(
         _env_file=None, database_url=flat.url, files_dir=flat.store.root, files_most_gb=5
     )
-    lines = [line.split() for line in disk_report(flat.database, config, translator("en"))]
+    lines = [line.split() for line in write_disk_report(flat.database, config, translator("en"))]
 
     assert [line[0] for line in lines] == ["3.0", "0.0", "1.0", "4.0"]
     assert lines[0][2:6] == ["cum-10-thanh-hoa,", "evidence", "of", "2026:"]
@@ -161,7 +161,7 @@ def test_a_file_that_another_writer_has_just_stored_counts_as_stored(tmp_path, m
     name = store.put(b"minutes")
 
     assert store.get(name) == b"minutes"
-    assert [path.name for path in store.path_of(name).parent.iterdir()] == [name]
+    assert [path.name for path in store.get_path(name).parent.iterdir()] == [name]
 
 
 def test_a_damaged_file_that_cannot_be_replaced_is_an_error(tmp_path, monkeypatch):

@@ -59,7 +59,7 @@ async def test_a_double_press_edits_the_card_once(either_stage):
         await either_stage.settle()
     edits = [
         row["error_code"]
-        for row in either_stage.world.calls.after(start)
+        for row in either_stage.world.calls.list_after(start)
         if row["method"] == "editMessageText"
     ]
 
@@ -159,7 +159,7 @@ async def test_a_card_that_somebody_deleted_is_sent_anew(stage):
     phone = await at_item(stage, 1)
     old = phone.card_id
     stage.world.faults.order({"method": "editMessageText", "times": 1, "error_code": 400})
-    phone.chat.remove(phone.chat.posts[old], stage.world.next_version())
+    phone.chat.remove(phone.chat.posts[old], stage.world.take_next_version())
     stage.world.faults.mend()
     colleague = await at_item(stage, 1, role=Role.OFFICER)
     await colleague.tap("95%")

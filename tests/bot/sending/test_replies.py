@@ -11,7 +11,7 @@ REMINDER = "10h thứ sáu nhắc tôi xin chữ ký"
 
 async def restart(stage):
     await stage.restart()
-    stage.app.on_telegram(stage.app.ways.telegram)
+    stage.app.use_telegram(stage.app.ways.telegram)
     await stage.later(seconds=5)
 
 

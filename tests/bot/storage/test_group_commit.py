@@ -101,11 +101,11 @@ async def loop_errors():
 
 async def test_a_group_whose_work_was_cancelled_before_it_began_ends_quietly(database, loop_errors):
     held = Event()
-    database.in_thread(held.wait)
-    cancelled = database.soon(lambda: database.do(put("a")))
+    database.run_in_thread(held.wait)
+    cancelled = database.run_soon(lambda: database.do(put("a")))
     database._committer.cancel_queued()
     held.set()
-    await database.in_thread(list)
+    await database.run_in_thread(list)
 
     assert await database.run(names) == []
     assert cancelled.cancelled()
@@ -131,12 +131,12 @@ async def test_running_work_is_committed_when_the_rest_is_cancelled_under_it(dat
 
 async def test_work_after_closing_is_refused_and_running_work_is_reported(database, loop_errors):
     started = Event()
-    running = database.soon(lambda: started.set() or database.do(put("a")))
+    running = database.run_soon(lambda: started.set() or database.do(put("a")))
     started.wait()
     database.close()
 
     with pytest.raises(RuntimeError, match="closed"):
-        database.soon(lambda: database.do(put("b")))
+        database.run_soon(lambda: database.do(put("b")))
     assert await running == "a"
     assert loop_errors == []
 

@@ -40,7 +40,7 @@ async def test_recording_a_letter_holds_nothing_while_it_waits_for_a_card(postgr
 
     with Session(stage.database.engine) as turn:
         turn.get(Card, phone.user_id, with_for_update=True)
-        recording = stage.database.soon(partial(stage.database.do, record))
+        recording = stage.database.run_soon(partial(stage.database.do, record))
         while not _somebody_waits(stage):  # noqa: ASYNC110 - only the database knows
             await asyncio.sleep(0.01)
         free = select(Letter.id).where(Letter.id == letter.id).with_for_update(skip_locked=True)
@@ -257,8 +257,8 @@ async def test_a_reminder_that_is_locked_is_outdated_later(postgresql_stage):
 async def test_a_refusal_holds_nothing_while_another_process_runs_its_update(postgresql_stage):
     stage, now = postgresql_stage, postgresql_stage.clock()
     phone = await stage.joins("Cục Hải quan")
-    person = stage.world.person(phone.user_id)
-    send_user_text(stage.world, person, stage.world.chat_for(person), "/start")
+    person = stage.world.get_person(phone.user_id)
+    send_user_text(stage.world, person, stage.world.get_chat(person), "/start")
     [update] = await stage.pull()
     stage.do(partial(inbox.store_updates, raws=[update], now=now))
     refuse = partial(stage.app.dispatcher.show_refusal, refusal=StaleCard(), now=now)

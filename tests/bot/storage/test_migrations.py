@@ -10,7 +10,7 @@ from alembic import command
 from sqlalchemy import Engine, event, inspect, text
 from sqlmodel import col, select
 
-from bot.database import Database, alembic_config
+from bot.database import Database, make_alembic_config
 from bot.system.refusals import NewerDatabase
 from handlers.toolkit.i18n import translator
 from models.dossier.tables import Dossier, DossierDraft
@@ -41,7 +41,7 @@ def database(either_url):
 
 
 def test_the_newest_schema_equals_the_tables(database):
-    command.check(alembic_config(database.url))
+    command.check(make_alembic_config(database.url))
 
 
 def test_the_schema_knows_that_it_is_the_newest(database):
@@ -49,7 +49,7 @@ def test_the_schema_knows_that_it_is_the_newest(database):
 
 
 def test_going_back_leaves_nothing_and_forward_again_works(database):
-    command.downgrade(alembic_config(database.url), "base")
+    command.downgrade(make_alembic_config(database.url), "base")
 
     assert set(inspect(database.engine).get_table_names()) == {"alembic_version"}
     assert not database.is_current()
@@ -135,7 +135,7 @@ def test_an_address_that_signed_in_before_it_was_a_choice_still_does(database):
     confirmed = NotificationAddress(person_id=1, kind=AddressKind.MAIL, address="an@tinh.gov.vn")
     asked = NotificationAddress(person_id=2, kind=AddressKind.MAIL, asked="binh@tinh.gov.vn")
     database.do(lambda session: session.add_all([confirmed, asked]))
-    command.downgrade(alembic_config(database.url), "0036")
+    command.downgrade(make_alembic_config(database.url), "0036")
     database.upgrade()
     allowed = select(NotificationAddress.person_id).where(col(NotificationAddress.signs_in))
 
@@ -163,7 +163,7 @@ def test_short_names_that_were_cut_become_whole(database):
             session.add(Mandate(person_id=person.id, role=Role.LEADER, **place))
 
     database.do(store)
-    command.downgrade(alembic_config(database.url), "0051")
+    command.downgrade(make_alembic_config(database.url), "0051")
     database.upgrade()
     query = (
         select(UnitName.short_name, Person.name)
@@ -191,7 +191,7 @@ def test_a_tick_no_longer_hides_an_unconfirmed_handover(database):
                 session.add(StepDone(**key, code=code, unit_id=1, by=1, at=now))
 
     database.do(store)
-    command.downgrade(alembic_config(database.url), "0051")
+    command.downgrade(make_alembic_config(database.url), "0051")
     database.upgrade()
     ticks = database.do(lambda session: session.exec(select(StepDone.year, StepDone.code)).all())
 
@@ -211,7 +211,7 @@ def test_a_sent_dossier_keeps_the_numbers_that_its_correction_cites(database):
         )
 
     database.do(store)
-    command.downgrade(alembic_config(database.url), "0066")
+    command.downgrade(make_alembic_config(database.url), "0066")
     database.upgrade()
     query = select(DossierDraft.sent_numbers).order_by(DossierDraft.year)
 
@@ -227,7 +227,7 @@ def test_only_a_table_that_the_units_have_seen_keeps_its_self_scores(database):
     ]
 
     database.do(lambda session: session.add_all(periods))
-    command.downgrade(alembic_config(database.url), "0099")
+    command.downgrade(make_alembic_config(database.url), "0099")
     database.upgrade()
     query = select(Period.stage).filter_by(keeps_self_scores=True)
     stages = database.do(lambda session: set(session.exec(query)))

@@ -281,7 +281,7 @@ def test_control_characters_from_anywhere_do_not_break_the_file(held):
     paper = Paper("a", "b", "vi")
     paper.say("một\x0bhai\x00ba\ud800")
 
-    assert "mộthaiba" in words(paper.content())
+    assert "mộthaiba" in words(paper.to_bytes())
 
 
 def test_an_office_programme_opens_the_minutes(held, tmp_path):

@@ -256,7 +256,7 @@ def walk_demo(folder):
         walk = Walk(session, keys)
         for persona in cast.personas:
             walk.visit(persona.user_id, BEGINS)
-        for persona in cast.leading():
+        for persona in cast.list_leading():
             walk.visit(persona.user_id, AFTER_DEADLINES)
         return walk
 

@@ -8,7 +8,7 @@ import pytest
 from sqlalchemy.exc import OperationalError
 
 from bot.page import endpoints, forms
-from bot.page.assets import asset_url
+from bot.page.assets import make_asset_url
 from tests.documents import sample_files as sample
 from tests.page.tab import Tab
 from tests.page.visitor import Visitor, served
@@ -101,7 +101,7 @@ async def test_a_file_is_linked_for_as_long_as_it_is_kept(stage, head):
 
 
 async def test_styles_are_compressed_and_kept_for_good_only_under_their_hash(head):
-    current = await head.wire.get(asset_url("page.css"))
+    current = await head.wire.get(make_asset_url("page.css"))
     outdated = await head.wire.get("/look/0123/page.css")
 
     assert current.headers["Content-Encoding"] == head.answer.headers["Content-Encoding"] == "gzip"

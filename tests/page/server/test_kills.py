@@ -2,7 +2,7 @@
 
 import asyncio
 
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from models.shared.audit import Audit
 from tests.bench import programs
 from tests.kills.nursery import Forked
@@ -12,7 +12,7 @@ from tests.stage import Stage
 
 async def test_each_answer_is_saved_once_though_the_program_is_killed(sqlite_url, tmp_path):
     stage = Stage(sqlite_url)
-    stage.moment = system_clock()  # the program's own
+    stage.moment = read_system_clock()  # the program's own
     tokens = seated(stage)
     stage.database.close()
     port = programs.free_port()

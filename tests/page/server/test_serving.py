@@ -11,7 +11,7 @@ from sqlmodel import select
 
 from bot.database import Database
 from bot.playground.mail_server import LocalMailServer
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from models.people.actions import mandates
 from models.people.queries.members import list_representatives
 from models.people.tables import Cluster
@@ -28,7 +28,7 @@ def installation(sqlite_url, tmp_path):
     database = Database(sqlite_url)
 
     def work(session):
-        now = system_clock()
+        now = read_system_clock()
         cluster = session.exec(select(Cluster)).first()
         who = list_representatives(session, cluster.id, get_local_date(now))[0]
         return mandates.create_invitation(session, None, who.mandate_id, now, SystemRandom())
@@ -96,8 +96,8 @@ async def test_a_person_who_has_only_the_page_sets_up_e_mail_in_the_running_prog
     installation, tmp_path
 ):
     url, code = installation
-    port, server = programs.free_port(), LocalMailServer(system_clock)
-    async with server.listening() as mail:
+    port, server = programs.free_port(), LocalMailServer(read_system_clock)
+    async with server.listen() as mail:
         program = Forked(
             tmp_path, "bot", "-m", "bot", "run",
             DATABASE_URL=url, WEB_LISTEN=f"127.0.0.1:{port}", SMTP_HOST="127.0.0.1",

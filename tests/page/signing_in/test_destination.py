@@ -113,8 +113,8 @@ async def test_processes_count_wrong_tries_together_for_an_hour(either_stage):
 
     first, second = (WrongTries(stage.database, stage.clock, sleep) for _ in range(2))
     for process, address in ((first, "a"), (second, "a"), (first, "a"), (second, "b")):
-        await process.wrong(address)
+        await process.count_wrong_try(address)
     await stage.later(hours=1)
-    await second.wrong("a")
+    await second.count_wrong_try("a")
 
     assert delays == [0, 0.5, 1, 0, 0]

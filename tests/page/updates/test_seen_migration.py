@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from alembic import command
 
-from bot.database import alembic_config
+from bot.database import make_alembic_config
 from models.shared.messaging_tables import Card, PageLetter
 
 
@@ -19,7 +19,7 @@ async def test_only_the_letters_after_her_last_act_stay_new(either_stage):
     ]
     either_stage.do(lambda session: session.add_all(rows))
 
-    command.downgrade(alembic_config(either_stage.url), "0094")
-    command.upgrade(alembic_config(either_stage.url), "head")
+    command.downgrade(make_alembic_config(either_stage.url), "0094")
+    command.upgrade(make_alembic_config(either_stage.url), "head")
 
     assert [letter.seen_at for letter in either_stage.rows(PageLetter)] == [before, None, None]

@@ -5,7 +5,7 @@ from contextlib import AsyncExitStack
 from types import SimpleNamespace
 
 from bot.page.signing_in.visitor_cookies import name_plain_http_cookie
-from bot.timing.clock import system_clock
+from bot.timing.clock import read_system_clock
 from tests.bench import programs
 from tests.page.scoring.worksheet import Worksheet
 from tests.page.server.kills_helpers import seated
@@ -34,7 +34,7 @@ async def hold_request(grid):
 
 async def test_a_cell_saved_in_one_process_ends_the_wait_in_the_other(postgresql_url, tmp_path):
     stage = Stage(postgresql_url)
-    stage.moment = system_clock()
+    stage.moment = read_system_clock()
     sheet_id, token = next(iter(seated(stage).items()))
     stage.database.close()
     async with AsyncExitStack() as stack:

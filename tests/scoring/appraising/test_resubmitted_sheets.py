@@ -8,7 +8,7 @@ import pytest
 from alembic import command
 from sqlalchemy import update
 
-from bot.database import alembic_config
+from bot.database import make_alembic_config
 from models.criteria.rules.answers import Answer
 from models.scoring.actions import appraisal, explanations
 from models.scoring.actions.cancelling import undo_return
@@ -94,7 +94,7 @@ def resubmit_as_in_0_9_5(way):
 
 
 def upgrade(stage):
-    command.downgrade(alembic_config(stage.database.url), "0103")
+    command.downgrade(make_alembic_config(stage.database.url), "0103")
     stage.database.upgrade()
 
 

@@ -121,7 +121,7 @@ async def test_another_format_than_the_table_asks_for_is_told_and_taken(stage):
 async def test_an_album_of_five_leaves_one_card_with_five_pieces(stage):
     phone = await at_evidence(stage, B4)
     cards = len(phone.posts)
-    album = stage.world.next_album()
+    album = stage.world.take_next_album()
     for side in range(5):
         content = sample.picture(size=(60 + side, 40))
         await phone.send_photo(content, album=album, settle=False)

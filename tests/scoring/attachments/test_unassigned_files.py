@@ -45,7 +45,7 @@ async def test_a_file_sent_at_home_is_asked_what_it_proves(stage):
 async def test_photos_that_come_together_are_kept_together(stage):
     phone = await with_an_unproven_bonus(stage)
     await open_overview(phone)
-    album = stage.world.next_album()
+    album = stage.world.take_next_album()
     await phone.send_photo(picture(), album=album, settle=False)
     await phone.send_photo(picture(size=(31, 17)), album=album)
 

@@ -117,7 +117,7 @@ async def test_secret_ballots_from_before_and_after_two_calls_are_counted(stage)
 
     assert votes.motion(motion.id).result["votes"] == {"abstain": 0, "no": 1, "yes": 6}
     assert list_elected_heads(stage) == [votes.unit("Kho bạc")]
-    assert stage.keys.seals() == []
+    assert stage.keys.list_seals() == []
     assert checked(stage).startswith("ĐẠT")
 
 

@@ -6,7 +6,7 @@ from datetime import timedelta
 import pytest
 from alembic import command
 
-from bot.database import alembic_config
+from bot.database import make_alembic_config
 from handlers.people.second_office import give_consent
 from models.elections.refusals import VoteReplaced
 from models.honours.actions import honours
@@ -135,7 +135,7 @@ def test_an_honour_withdrawn_by_an_earlier_version_is_noted_under_its_vote(eithe
     year = Honours(stage, TWO).all_voted()
     proposal = year.proposal("Kho bạc")
     year.by(honours.withdraw_proposal, proposal.id, WHY)
-    config = alembic_config(stage.database.url)
+    config = make_alembic_config(stage.database.url)
     command.downgrade(config, "0067")
 
     command.upgrade(config, "head")

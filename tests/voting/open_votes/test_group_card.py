@@ -104,7 +104,7 @@ async def test_thirty_units_count_once_with_their_last_choice_whatever_arrives(e
             await stage.app.accept(arriving)
         await stage.later(seconds=1)
     await stage.later(seconds=5)
-    calls = stage.world.calls.after(first_call)
+    calls = stage.world.calls.list_after(first_call)
     to_group = [row for row in calls if int(row["params"].get("chat_id", 0)) == group.chat.id]
 
     assert [vote.marks for vote in stage.rows(OpenVote)] == [MARKS[last] for _, last in presses]

@@ -108,7 +108,7 @@ async def test_too_few_make_it_void_and_what_they_cast_stays_unread(town):
     motion = town.motion(motion_id)
     assert (motion.state, motion.void_why) == (MotionState.VOID, "no_quorum")
     assert town.rows(Ballot) == town.rows(Turnout) == town.rows(Envelope) == []
-    assert town.keys.seals() == []
+    assert town.keys.list_seals() == []
     assert len(entries(town, "void")) == 1
 
 
@@ -314,9 +314,9 @@ async def test_a_key_that_could_not_be_destroyed_is_destroyed_later(town, monkey
     with monkeypatch.context() as patched:
         patched.setattr("bot.key_places.ballot_key_store.shred", fails)
         assert await town.tick() == 1
-    assert town.keys.seals() == [town.motion(motion_id).seal]
+    assert town.keys.list_seals() == [town.motion(motion_id).seal]
     await town.tick()
-    assert town.keys.seals() == []
+    assert town.keys.list_seals() == []
 
 
 # -- meddling -------------------------------------------------------------------------------------
@@ -393,10 +393,10 @@ async def test_postgresql_gone_in_the_middle_of_a_count(pg, words):
     assert town.motion(motion_id).state is MotionState.OPEN
     assert len(town.rows(Envelope)) == UNITS
     assert town.rows(Ballot) == []
-    assert town.keys.seals() != []
+    assert town.keys.list_seals() != []
     assert await town.tick() == 1
     assert len(town.rows(Ballot)) == UNITS
-    assert town.keys.seals() == []
+    assert town.keys.list_seals() == []
 
 
 def test_a_named_vote_is_counted_by_name(town):

@@ -83,14 +83,14 @@ def _submit(turn: Turn, place: TypingPlace, sheet: UnitAppraisal, text: str) -> 
     is_shown = place.asks and sheet.sheet_id == place.exchange.appraised_sheet
     if is_shown and not _sends_too_early(turn, text):
         return submit_text(replace(turn, text=text), place.route, place.asks)
-    if turn.kept_text("typed"):
+    if turn.get_kept_text("typed"):
         return place.redraw().with_notice(turn.t("Save these points first, or go back."))
     return _submit_to_sheet(turn, sheet, text)
 
 
 def _sends_too_early(turn: Turn, text: str) -> bool:
     """Say whether a text asks to send the result while points are only proposed."""
-    return bool(turn.kept_text("typed")) and parse_appraisal_command(text) is Order.SEND
+    return bool(turn.get_kept_text("typed")) and parse_appraisal_command(text) is Order.SEND
 
 
 def _drop_names(text: str, statement: Sentence) -> str:

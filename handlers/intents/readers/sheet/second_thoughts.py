@@ -137,7 +137,9 @@ def _offer_both_readings(turn: Turn, proposal: Screen, rival: Screen) -> Screen:
 def _correct_listed_answer(turn: Turn, place: TypingPlace, figure: LoneFigure) -> Reply | None:
     """Read a list of answers back again, with the figure in its last row."""
     sheet = load_sheet(turn, int(unpack(place.route)[1][0]))
-    lines = replace(turn, text=turn.kept_text("typed")).parse_pairs(len(turn.kept_text("typed")))
+    lines = replace(turn, text=turn.get_kept_text("typed")).parse_pairs(
+        len(turn.get_kept_text("typed"))
+    )
     items = [(sheet.loaded.find_item(key), text) for key, text in lines]
     figures = {sheet.items[item.code].number: text for item, text in items if item}
     if not figures or len(figures) != len(lines) or _has_other_matter(turn, place):

@@ -345,7 +345,7 @@ def _describe_preview(turn: Turn, sheet_id: int) -> UnsavedInput | None:
         work=Work.SHEET,
         work_ids=(sheet_id,),
         is_file=True,
-        source=PASTE if PASTE in turn.kept else turn.kept_text("source"),
+        source=PASTE if PASTE in turn.kept else turn.get_kept_text("source"),
     )
     if file is None:
         return points

@@ -173,7 +173,7 @@ def make_state(words, answer=None):
 @pytest.mark.parametrize(("typed", "shown", "points"), [("có", "Có", 2), ("Không", "Không", 0)])
 def test_a_bonus_that_is_earned_once_asks_yes_or_no(typed, shown, points):
     state = make_state("Có mô hình mới cộng 2 điểm", typed)
-    [offers] = get_kind_view(state.item).offers(state, T)
+    [offers] = get_kind_view(state.item).list_offers(state, T)
 
     assert [(x.label, x.chosen) for x in offers] == [("Có", bool(points)), ("Không", not points)]
     assert make_cells(state, T)["result"].choices == (("1", "Có"), ("0", "Không"))
