@@ -17,7 +17,6 @@ def make_job_turn(session: Session, person: Actor | None, now: datetime) -> Turn
         now=now,
         t=choose_translator(),
         rng=SystemRandom(),
-        bot_name="",
         chat_id=0,
         person=person,
     )

@@ -88,7 +88,6 @@ class PaperSender:
             now=self._clock(),
             t=choose_translator(),
             rng=SystemRandom(),
-            bot_name="",
             chat_id=0,
         )
         turn = make_reader_turn(blank, mail.person_id)

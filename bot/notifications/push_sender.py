@@ -21,7 +21,7 @@ from bot.sending.channel import (
 from bot.system.logs import LOG, log_error
 from bot.timing.clock import Clock
 from handlers.toolkit.i18n import choose_translator
-from handlers.toolkit.turn import Turn
+from handlers.toolkit.turn import Installation, Turn
 from models.shared.channel_status import record_send_error
 from models.shared.shared_reads import share_reads
 
@@ -70,9 +70,8 @@ class PushSender:
             now=self._clock(),
             t=t,
             rng=self._rng,
-            bot_name="",
             chat_id=0,
-            page=self._address,
+            installation=Installation(page=self._address),
         )
         with share_reads(session):
             return push_queue.claim_due_pushes(blank)

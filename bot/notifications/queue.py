@@ -22,7 +22,7 @@ from handlers.meetings.invitation_reply import make_public_calendar_file
 from handlers.reminders import notification_text
 from handlers.routing_tables import on
 from handlers.toolkit.i18n import choose_translator
-from handlers.toolkit.turn import Turn
+from handlers.toolkit.turn import Installation, Turn
 from models.people import access
 from models.people.actions.channels.notification_addresses import (
     MAIL_CODE_LASTS,
@@ -121,9 +121,8 @@ class NotificationQueue:
             now=now,
             t=choose_translator(),
             rng=self.rng,
-            bot_name=self.get_bot_name(),
             chat_id=0,
-            page=self.page,
+            installation=Installation(bot_name=self.get_bot_name(), page=self.page),
         )
         own = [self._prepare_code_or_test(blank, address_row) for address_row in rows]
         alerts = [

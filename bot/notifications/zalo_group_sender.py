@@ -24,7 +24,7 @@ from bot.system.logs import log_error
 from bot.timing.clock import Clock
 from handlers.home.groups.posts import Params, is_post_wanted, merge_posts, write_post
 from handlers.toolkit.i18n import load_cluster_translator
-from handlers.toolkit.turn import Turn
+from handlers.toolkit.turn import Installation, Turn
 from models.people.actions.channels.zalo_group import record_posting
 from models.people.rules.zalo_posts import (
     MEETING_CHECKED_EVERY,
@@ -112,10 +112,9 @@ class GroupSender:
             now=now,
             t=t,
             rng=self._rng,
-            bot_name="",
             chat_id=0,
             private=False,
-            page=self._page,
+            installation=Installation(page=self._page),
         )
         waiting = [(post.id, post.kind, post.params) for post in posts.values()]
         written = [

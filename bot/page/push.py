@@ -70,7 +70,7 @@ class PushRoutes:
 
 
 def _require_push(turn: Turn) -> None:
-    if PUSH not in turn.notifier_contacts:
+    if PUSH not in turn.installation.notifier_contacts:
         raise HTTPException(404)
 
 

@@ -37,7 +37,7 @@ from handlers.reminders.letters import write_letter
 from handlers.routing_tables import on
 from handlers.toolkit.i18n import choose_translator, load_cluster_translator
 from handlers.toolkit.screen import Screen
-from handlers.toolkit.turn import Turn
+from handlers.toolkit.turn import Installation, Turn
 from models.people import access
 from models.people.outbox import GROUP_NEWS, invalidate_screens
 from models.people.rules.quiet_hours import skip_quiet_hours
@@ -149,9 +149,8 @@ def _make_blank_turn(
         now=now,
         t=choose_translator(),
         rng=rng,
-        bot_name=bot_name,
         chat_id=0,
-        page=page,
+        installation=Installation(bot_name=bot_name, page=page),
     )
 
 
@@ -269,7 +268,7 @@ def _hold_letter(
     letter.held_until = turn.now + HOLD
     if routes := list_reply_routes([button.to for button in screen.buttons]):
         letter.params = {**letter.params, REPLY_ROUTES: routes}
-    letter.tells = [list(duty) for duty in screen.tells]
+    letter.tells = [list(duty) for duty in screen.letter.tells]
     watch_call(letter, screen)
     # Marked open before sending, so that a duty done meanwhile is noticed.
     letter.open = _is_open(letter)
@@ -286,7 +285,7 @@ def _hold_letter(
         turn.chat_id,
         stored,
         letter.attempts,
-        screen.silent,
+        screen.letter.silent,
         message_id=messages.get(turn.chat_id, 0),
         page_id=page,
         on_page=messages.get(page, 0),
@@ -361,7 +360,7 @@ def _show_on_page(blank: Turn, letter: Letter) -> int:
         stop_watching(letter)
     else:
         watch_call(letter, screen)
-    letter.tells = [list(duty) for duty in screen.tells]
+    letter.tells = [list(duty) for duty in screen.letter.tells]
     letter.open = _is_open(letter)
     return turn.chat_id
 
@@ -411,7 +410,7 @@ def _prepare_edit(blank: Turn, letter: Letter) -> OutgoingLetter | None:
         return None
     letter.held_until = turn.now + HOLD
     letter.attempts += 1
-    tells = [list(duty) for duty in screen.tells]
+    tells = [list(duty) for duty in screen.letter.tells]
     stored = serialize_screen(screen)
     page = _find_page_chat(chats)
     return OutgoingLetter(

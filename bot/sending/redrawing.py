@@ -40,7 +40,9 @@ def is_dialog(screen: Screen) -> bool:
     holds_input = bool(screen.kept.keys() - {*on.WAYS_BACK, ASIDE})
     # Home itself has its cluster's topic, so here another screen has borrowed its route.
     has_no_address = not screen.route or is_home(screen.route)
-    return screen.is_dialog or holds_input or has_no_address or bool(screen.asks or screen.fills)
+    return (
+        screen.is_dialog or holds_input or has_no_address or bool(screen.asks or screen.page.fills)
+    )
 
 
 def is_reply(stored: StoredScreen) -> bool:
@@ -104,7 +106,7 @@ def _is_same_step(card: Card, fresh: Screen) -> bool:
 def _carry_notice(card: Card, fresh: Screen) -> Screen:
     """Add what the last turn put on the screen: its notice, with its buttons and typed text."""
     stored = card.screen
-    fresh = replace(fresh, under_finger=stored.get("under_finger", ""))
+    fresh = fresh.with_chat(under_finger=stored.get("under_finger", ""))
     notice = stored.get("notice", "").removesuffix(stored.get("drawn_notice", fresh.notice)).strip()
     if not notice:
         return fresh

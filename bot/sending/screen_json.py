@@ -11,7 +11,7 @@ from markupsafe import Markup
 
 from bot.sending.redrawing import is_dialog
 from handlers.toolkit.layout import to_html
-from handlers.toolkit.screen import Button, Screen
+from handlers.toolkit.screen import Button, ChatParts, Screen
 from models.shared.messaging_tables import Card
 from models.shared.stored_screen import StoredButton, StoredScreen, is_encrypted
 from models.voting.ballot_sealing import KeyLost, Keys, StoreAway
@@ -20,15 +20,15 @@ from models.voting.ballot_sealing import KeyLost, Keys, StoreAway
 def serialize_screen(screen: Screen, *, with_layout: bool = True) -> StoredScreen:
     """Convert a screen's text, buttons and page-only parts to JSON values."""
     stored = _serialize_page_parts(screen, with_layout=with_layout)
-    if screen.under_finger:
-        stored["under_finger"] = screen.under_finger
-    if screen.led_by:
-        stored["led_by"] = screen.led_by
-        stored["follows_answer"] = screen.follows_answer
+    if screen.chat.under_finger:
+        stored["under_finger"] = screen.chat.under_finger
+    if screen.chat.led_by:
+        stored["led_by"] = screen.chat.led_by
+        stored["follows_answer"] = screen.chat.follows_answer
     if screen.drawn_notice:
         stored["drawn_notice"] = str(screen.drawn_notice)
-    if screen.thread:
-        stored["thread"] = screen.thread
+    if screen.chat.thread:
+        stored["thread"] = screen.chat.thread
     stored["text"] = truncate_to_message(screen.text)
     stored["rows"] = [[_serialize_button(button) for button in row] for row in screen.rows]
     return stored
@@ -55,20 +55,25 @@ def _serialize_page_parts(screen: Screen, *, with_layout: bool) -> StoredScreen:
     if screen.notice and body.startswith(screen.notice):
         parts["notice"] = screen.notice
         body = body[len(screen.notice) :]
-    if screen.grid:
-        parts["grid"] = screen.grid
-        parts["opens_grid"] = not screen.grid_is_optional
-    plain = {"per_device": screen.per_device, "expects": screen.expects, "fills": screen.fills}
+    if screen.page.grid:
+        parts["grid"] = screen.page.grid
+        parts["opens_grid"] = not screen.page.grid_is_optional
+    plain = {
+        "per_device": screen.page.per_device,
+        "expects": screen.page.expects,
+        "fills": screen.page.fills,
+    }
     parts |= {key: value for key, value in plain.items() if value}
-    if screen.file_grid:
-        parts["file_grid"] = asdict(screen.file_grid)
-    if screen.fields:
+    if screen.page.file_grid:
+        parts["file_grid"] = asdict(screen.page.file_grid)
+    if screen.page.fields:
         parts["fields"] = [
-            {key: value for key, value in asdict(field).items() if value} for field in screen.fields
+            {key: value for key, value in asdict(field).items() if value}
+            for field in screen.page.fields
         ]
-    if screen.table:
-        parts["table"] = asdict(screen.table)
-        parts["listed"] = screen.listed
+    if screen.page.table:
+        parts["table"] = asdict(screen.page.table)
+        parts["listed"] = screen.page.listed
     stored: StoredScreen = json.loads(json.dumps(parts)) if parts else {}
     if screen.layout and with_layout:
         # Handlers may add paragraphs around a composed screen; the page must show those too.
@@ -120,8 +125,7 @@ def restore_screen(card: Card) -> Screen:
         takes=card.takes,
         kept=card.kept,
         is_dialog=True,
-        is_redrawn=True,
-        beside=card.route,
+        chat=ChatParts(is_redrawn=True, beside=card.route),
     )
 
 

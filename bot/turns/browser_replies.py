@@ -88,9 +88,9 @@ def record_reply(session: Session, event: Event, screen: Screen, now: datetime, 
     # Until a newcomer is seated, a PIN that he chose would be that of the browser's owner.
     accepts = event.kind == "tap" and on.accepts_invitation(event.text)
     content: dict[str, Any] = {
-        "toast": screen.toast,
+        "toast": screen.chat.toast,
         "typed": echo.unused_text,
-        "loud": echo.loud and bool(screen.toast),
+        "loud": echo.loud and bool(screen.chat.toast),
         "secrets": screen.secrets,
         "joined": accepts and screen.notice_tone.confirms,
         "download": bool(screen.files) and _asks_for_files(event),

@@ -46,7 +46,9 @@ def render_card_route(turn: Turn, card: Card) -> Screen:
     is_same_question = (screen.route, screen.asks) == (card.route, card.asks)
     has_file_handler = get_route_name(card.takes) in on.FILES
     keeps_file = is_same_question and has_file_handler and (screen.takes or turn.by_zalo)
-    return replace(screen, beside=card.route, takes=card.takes if keeps_file else screen.takes)
+    return replace(screen, takes=card.takes if keeps_file else screen.takes).with_chat(
+        beside=card.route
+    )
 
 
 def _is_unopened(card: Card) -> bool:

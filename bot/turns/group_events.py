@@ -34,7 +34,7 @@ def handle_vote_press(turn: Turn, event: Event, update_id: int) -> Effects:
     overtaken_at = inbox.list_overtaking_times(turn.session, event.user_id, update_id, turn.now)
     _, args = unpack(event.text)
     screen = on.IDEMPOTENT_ACTS[VOTE_ROUTE](replace(turn, args=args, overtaken_at=overtaken_at))
-    return answer_presser(event, update_id, screen.toast, is_alert=turn.me.loud)
+    return answer_presser(event, update_id, screen.chat.toast, is_alert=turn.me.loud)
 
 
 def refuse_vote_press(turn: Turn, event: Event, update_id: int, refusal: Refusal) -> Effects:

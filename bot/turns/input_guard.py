@@ -224,7 +224,7 @@ class _InputGuard:
     def _show_whole(self, card: Card) -> Screen:
         # Of a screen that is only redrawn, Zalo would send the notice without the choices.
         screen = render_card_route(self._turn, card)
-        return replace(screen, below=self._turn.by_zalo, unasked=True)
+        return screen.with_chat(below=self._turn.by_zalo, unasked=True)
 
     def _offer(self, reply: Screen, held: WaitingInput | None) -> Screen:
         """Add the way back to the newest input that is not on screen."""
@@ -238,7 +238,7 @@ class _InputGuard:
                 self._lose(waiting)
 
         due = [x for x in others if x in self._inputs and x.offers < MOST_OFFERS]
-        if not due or (reply.is_redrawn and due[-1].offers):
+        if not due or (reply.chat.is_redrawn and due[-1].offers):
             return reply
         waiting = due[-1]
         if self._event.kind != "file":  # of an album, she reads only the last reply

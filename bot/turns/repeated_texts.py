@@ -9,7 +9,6 @@ cannot have seen the next question.
 """
 
 import re
-from dataclasses import replace
 from datetime import datetime, timedelta
 
 from bot.sending.screen_json import restore_buttons
@@ -40,8 +39,8 @@ def note_leading_text(turn: Turn, text: str, card: Card, reply: Screen) -> Scree
         return reply
 
     opens_field = bool(reply.asks) and reply.asks != card.asks
-    if reply.unasked or opens_field or _changes_tick(card, reply):
-        return replace(reply, led_by=_hash_text(text))
+    if reply.chat.unasked or opens_field or _changes_tick(card, reply):
+        return reply.with_chat(led_by=_hash_text(text))
     return reply
 
 

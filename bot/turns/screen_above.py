@@ -26,7 +26,7 @@ def remember_screen_above(card: Card, reply: Screen) -> Screen:
 def carry_screen_above(card: Card, reply: Screen) -> Screen:
     """Let a reply that is only drawn again, as below thanks, go on remembering the screen above."""
     above = Conversation.load(card.kept).screen_above
-    return _attach(reply, above) if reply.beside == card.route else reply
+    return _attach(reply, above) if reply.chat.beside == card.route else reply
 
 
 def move_card_to_screen_above(event: Event, card: Card) -> ScreenAbove | None:
@@ -58,7 +58,7 @@ def serve_press_above(turn: Turn, event: Event, card: Card) -> HandlerResult | N
 def _attach(reply: Screen, above: ScreenAbove | None) -> Screen:
     if above is None:
         return reply
-    return replace(Conversation(screen_above=above).add_to(reply), below=True)
+    return Conversation(screen_above=above).add_to(reply).with_chat(below=True)
 
 
 def _describe_screen(card: Card) -> ScreenAbove | None:

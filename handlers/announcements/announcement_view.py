@@ -14,6 +14,7 @@ from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
     Button,
     File,
+    LetterParts,
     Rows,
     Screen,
     button,
@@ -150,9 +151,11 @@ def render_letter(
     return compose(
         replace(lay_out_announcement(announcement, t), question=question),
         (make_confirm_row(announcement, t), *list_file_rows(announcement, t)),
-        matter=question if again else t("An announcement waits to be read"),
-        link=button(t("Announcement"), "announce.show", announcement.announcement_id),
-        tells=_list_duties(announcement, units, t),
+        letter=LetterParts(
+            matter=question if again else t("An announcement waits to be read"),
+            link=button(t("Announcement"), "announce.show", announcement.announcement_id),
+            tells=_list_duties(announcement, units, t),
+        ),
     )
 
 
@@ -182,7 +185,7 @@ def render_updated_letter(
     rows = make_rows(
         bool(owing) and make_confirm_row(announcement, t), *list_file_rows(announcement, t)
     )
-    return compose(layout, rows, tells=_list_duties(announcement, owing, t))
+    return compose(layout, rows, letter=LetterParts(tells=_list_duties(announcement, owing, t)))
 
 
 def make_confirm_row(announcement: Announced, t: Translator) -> tuple[Button, ...]:

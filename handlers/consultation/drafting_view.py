@@ -22,7 +22,15 @@ from handlers.toolkit.layout_parts import collect, list_warnings, make_rows
 from handlers.toolkit.navigation import back_button, make_back_row
 from handlers.toolkit.paging import select_page
 from handlers.toolkit.route import pack
-from handlers.toolkit.screen import Button, Screen, button, compose, join_lines, split_into_rows
+from handlers.toolkit.screen import (
+    Button,
+    PageParts,
+    Screen,
+    button,
+    compose,
+    join_lines,
+    split_into_rows,
+)
 from models.consultation.queries import CommentState, ConsultationState, ConsultedTable, DraftState
 from models.consultation.rules.consultation import Article, CommentVerdict, ConsultedKind, DiffPiece
 from models.shared.topic_names import make_cluster_topic
@@ -128,8 +136,8 @@ def render_unsent_draft(
         route=pager.route,
         topic=make_cluster_topic(consultation.cluster_id),
         asks=pack("consult.more", consultation_id),
-        expects="text",
         takes=pack("consult.enclose", consultation_id),
+        page=PageParts(expects="text"),
     )
 
 
@@ -173,8 +181,8 @@ def ask_new_text(consultation: ConsultationState, draft: DraftState, t: Translat
         ((back,),),
         route=pack("consult.replace", consultation_id),
         asks=pack("consult.replaced", consultation_id),
-        expects="text",
         takes=pack("consult.reread", consultation_id),
+        page=PageParts(expects="text"),
     )
 
 
@@ -237,7 +245,7 @@ def ask_article_text(
         rows,
         route=pager.route,
         asks=pack("consult.edited", consultation_id, draft.version, key),
-        expects="text",
+        page=PageParts(expects="text"),
     )
 
 
@@ -264,7 +272,7 @@ def ask_comment_deadline(
         make_rows(*split_into_rows(days, 2), _make_text_button(consultation, t)),
         route=pack("consult.date", consultation_id),
         asks=pack("consult.dated", consultation_id),
-        expects="date",
+        page=PageParts(expects="date"),
     )
 
 
@@ -288,7 +296,7 @@ def ask_more_time(
         make_rows(*split_into_rows(days, 2), back_button(t, "consult.ending", consultation_id)),
         route=pack("consult.time", consultation_id),
         asks=pack("consult.extended", consultation_id),
-        expects="date",
+        page=PageParts(expects="date"),
     )
 
 

@@ -23,7 +23,7 @@ from handlers.toolkit.formatting import format_deadline
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.layout import Entry, Layout
 from handlers.toolkit.layout_parts import collect, group, make_rows
-from handlers.toolkit.screen import Screen, button, compose, to_plain_text
+from handlers.toolkit.screen import LetterParts, Screen, button, compose, to_plain_text
 from models.consultation.queries import ConsultationState
 from models.consultation.rules.consultation import Article, CommentVerdict
 from models.shared.duties import make_duty_key
@@ -98,7 +98,7 @@ def render_request_letter(
         bool(waiting)
         and button(t("✅ Agree to all"), "consult.agree", consultation_id, draft.number),
     )
-    return compose(layout, rows, tells=tells)
+    return compose(layout, rows, letter=LetterParts(tells=tells))
 
 
 def _count_unnamed(total: int, t: Translator) -> list[Markup]:

@@ -22,6 +22,7 @@ from handlers.toolkit.screen import (
     NAMES_SHOWN,
     Button,
     InputField,
+    PageParts,
     Rows,
     Screen,
     button,
@@ -148,7 +149,7 @@ def render_outline(table: Editable, page: int, t: Translator) -> Screen:
         rows,
         route=paging.route,
         asks=pack("outline.find", table.set_id),
-        grid=pack("grid.outline", table.set_id),
+        page=PageParts(grid=pack("grid.outline", table.set_id)),
     )
 
 
@@ -416,7 +417,11 @@ def compose_rewrite_question(
         title = to_plain_text(layout.question, NAMES_SHOWN)
         field = InputField("text", title, kind="lines", value=present, needed=True, asked=True)
         return compose(
-            replace(layout, question=""), rows, route=route, asks=asks, fields=(field,), fills=asks
+            replace(layout, question=""),
+            rows,
+            route=route,
+            asks=asks,
+            page=PageParts(fields=(field,), fills=asks),
         )
     copy = present and Markup("<code>{}</code>").format(to_plain_text(present, NAMES_SHOWN))
     return compose(

@@ -22,6 +22,7 @@ from handlers.toolkit.paging import select_page
 from handlers.toolkit.route import pack, url_of
 from handlers.toolkit.screen import (
     Button,
+    PageParts,
     Rows,
     Screen,
     button,
@@ -121,8 +122,9 @@ def render_reading(
         topic=make_cluster_topic(transcript.cluster_id),
         asks=pack("transcript.number", *args) if has_start else "",
         takes=pack("criteria.take", *_name_table(transcript)),
-        fills=pack("transcript.correct", transcript.id) if grid else "",
-        file_grid=grid,
+        page=PageParts(
+            fills=pack("transcript.correct", transcript.id) if grid else "", file_grid=grid
+        ),
     )
 
 
@@ -169,10 +171,10 @@ def render_issue(
 
 def offer_grid_link(turn: Turn, route: str, *, needs_code: bool) -> Rows:
     """Return a chat's link to a grid, and the way into the page for somebody who has none."""
-    if turn.by_page or not turn.page:
+    if turn.by_page or not turn.installation.page:
         return ()
     t = turn.t
-    url = turn.page.rstrip("/") + url_of(route)
+    url = turn.installation.page.rstrip("/") + url_of(route)
     link = (Button(to_plain_text(t("🔎 Check and correct in the web app")), url=url),)
     code = (button(t("🔑 Get a code for the web app"), "ways.code"),)
     return (link, code) if needs_code else (link,)

@@ -108,7 +108,7 @@ def download_draft(turn: Turn, cluster_id: int, year: int) -> Screen:
     file = files.keep_download(turn, snapshot)
     progress = replace(_check_progress(turn, snapshot), is_downloaded=True)
     # The second tap of a double tap must not record it as sent.
-    return replace(_send_draft(turn, progress, file), unasked=True)
+    return _send_draft(turn, progress, file).with_chat(unasked=True)
 
 
 def _is_complete(turn: Turn, snapshot: files.DossierSnapshot) -> bool:
@@ -262,7 +262,7 @@ def show_editable_papers(turn: Turn, cluster_id: int, year: int) -> Screen:
 def _render_editable_papers(turn: Turn, progress: DossierProgress) -> Screen:
     render = view.render_correction if progress.dossier.sent_on else view.render_draft
     # Zalo carries no files, so she has to go to the page anyway.
-    refers_to_form = turn.by_zalo and bool(turn.page or turn.local_page)
+    refers_to_form = turn.by_zalo and bool(turn.installation.page or turn.installation.local_page)
     return render(progress, turn.t, refers_to_form=refers_to_form)
 
 

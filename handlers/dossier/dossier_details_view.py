@@ -8,7 +8,15 @@ from handlers.toolkit.i18n import Translator
 from handlers.toolkit.layout import Entry, Layout
 from handlers.toolkit.navigation import back_button
 from handlers.toolkit.route import pack
-from handlers.toolkit.screen import Button, InputField, Screen, button, compose, to_plain_text
+from handlers.toolkit.screen import (
+    Button,
+    InputField,
+    PageParts,
+    Screen,
+    button,
+    compose,
+    to_plain_text,
+)
 from models.dossier.queries.paper_details import PaperDetails
 from models.dossier.rules.paper_details import LONG_TEXTS, NUMBERS, PaperDetail
 from models.scoring.tables import PeriodCode
@@ -128,8 +136,7 @@ def render_form(
         layout,
         ((_offer_back(details, t),),),
         route=pack("dossier.details", *args),
-        fields=fields,
-        fills=pack("dossier.filled", *args),
+        page=PageParts(fields=fields, fills=pack("dossier.filled", *args)),
     )
 
 

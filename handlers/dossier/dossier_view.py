@@ -21,6 +21,7 @@ from handlers.toolkit.navigation import home_button
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
     Button,
+    PageParts,
     Rows,
     Screen,
     WideRow,
@@ -211,8 +212,8 @@ def _compose_papers(
             section=progress.dossier.cluster_name,
         ),
         rows,
-        table=WideTable(columns, tuple(map(_tabulate_entry, entries))),
         topic=make_cluster_topic(key[0]),
+        page=PageParts(table=WideTable(columns, tuple(map(_tabulate_entry, entries)))),
         **fields,
     )
 

@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Mapping
-from dataclasses import replace
 from datetime import date, datetime, timedelta
 from typing import Any
 
@@ -119,5 +118,5 @@ def write_election_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | Non
     if "thread" in params and (result := write_counted_hands(turn, params)):
         days = view.format_term(term.from_on, term.to_on, t)
         letter = extend_letter(result, footnote=t("Term: %(days)s", days=days))
-        return replace(letter, silent=True)  # the result has been told
+        return letter.with_letter(silent=True)  # the result has been told
     return view.render_election_letter(state, term, t)

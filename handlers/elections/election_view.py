@@ -13,6 +13,7 @@ from handlers.toolkit.navigation import list_ways_back
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
     Button,
+    LetterParts,
     Rows,
     Screen,
     button,
@@ -165,5 +166,5 @@ def render_election_letter(election: Election, term: TermState, t: Translator) -
     return compose(
         layout,
         ((button(t("See the election"), "election.show", election.motion_id),),),
-        matter=layout.title,
+        letter=LetterParts(matter=layout.title),
     )

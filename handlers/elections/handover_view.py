@@ -16,6 +16,7 @@ from handlers.toolkit.paging import page_menu
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
     Button,
+    LetterParts,
     Screen,
     button,
     compose,
@@ -208,7 +209,7 @@ def _compose_letter(state: HandoverState, body: str, style: str, t: Translator) 
     return compose(
         layout,
         ((button(label, "handover.show", state.cluster_id, state.year, style=style),),),
-        duty=f"{state.cluster_id}/step:{state.year}:handover",
+        letter=LetterParts(duty=f"{state.cluster_id}/step:{state.year}:handover"),
     )
 
 

@@ -90,7 +90,9 @@ def _plan_change(
         honour=change.honour,
     )
     if review.meeting:
-        conference = load_conference(session, review.meeting, turn.now, has_page=bool(turn.page))
+        conference = load_conference(
+            session, review.meeting, turn.now, has_page=bool(turn.installation.page)
+        )
         draft = fit_to_hall(draft, conference)
 
     title = write_title(draft)

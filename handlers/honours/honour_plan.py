@@ -1,7 +1,5 @@
 """The year's honours: the head chooses them by the ranking, and has them voted on or recorded."""
 
-from dataclasses import replace
-
 from handlers.honours import honour_plan_view as view
 from handlers.honours.honour_year_view import render_planned_honours, render_proposals
 from handlers.honours.unvoted_proposals import read_back_proposals
@@ -91,7 +89,7 @@ def _show_result(turn: Turn, cluster_id: int, year: int, meeting_id: int) -> Scr
         return show_decision(turn, cluster_id, year, PeriodCode.YEAR_END, Decision.HONOURS)
     if meeting_id:
         # The ranking's main button opens votes, so it ignores the second tap of a double tap.
-        return replace(show_step(turn, meeting_id, StepKind.HONOURS), unasked=True)
+        return show_step(turn, meeting_id, StepKind.HONOURS).with_chat(unasked=True)
     return show_honours(turn, cluster_id, year)
 
 

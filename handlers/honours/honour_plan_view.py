@@ -15,6 +15,7 @@ from handlers.toolkit.paging import select_page
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
     Button,
+    PageParts,
     Rows,
     Screen,
     WideRow,
@@ -244,7 +245,7 @@ def render_units(plan: HonourPlan, meeting_id: int, page: int, t: Translator) ->
     if meeting_id == BEFORE_VOTE and not plan.is_settled:
         go_on = button(t("Go on with this list"), "decide.honours", *key, style="primary")
     rows = make_rows(go_on, *current_page.turning, _offer_back(plan, meeting_id, t))
-    return compose(layout, rows, route=current_page.route, table=ranking.table)
+    return compose(layout, rows, route=current_page.route, page=PageParts(table=ranking.table))
 
 
 def ask_honour(plan: HonourPlan, row: PlanRow, meeting_id: int, t: Translator) -> Screen:

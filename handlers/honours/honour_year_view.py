@@ -26,6 +26,7 @@ from handlers.toolkit.paging import select_page
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
     Button,
+    PageParts,
     Rows,
     Screen,
     button,
@@ -93,7 +94,7 @@ def render_planned_honours(
     links = [*others, *list_plan_links(plan, 0, t), button(t("Quotas"), "honours.quotas", *key)]
     rows = ((replace(main, style="primary"),), *_list_exits(honours, links, t))
     route = pack("honours.show", *key)
-    return compose(layout, rows, route=route, table=ranking.table)
+    return compose(layout, rows, route=route, page=PageParts(table=ranking.table))
 
 
 def _lay_out_honours(honours: YearHonours, t: Translator) -> Layout:

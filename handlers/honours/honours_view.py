@@ -15,6 +15,7 @@ from handlers.toolkit.paging import select_page
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
     Button,
+    LetterParts,
     Rows,
     Screen,
     button,
@@ -247,7 +248,11 @@ def render_honour_letter(
         t("See the proposals"), "honours.show", proposal.cluster_id, proposal.year
     )
     way = home_button(t) if has_left else see_proposals  # the others' proposals are for members
-    return compose(layout, ((way,),), matter=t("The proposal to honour your unit has a new state"))
+    return compose(
+        layout,
+        ((way,),),
+        letter=LetterParts(matter=t("The proposal to honour your unit has a new state")),
+    )
 
 
 def render_added_honours_letter(proposals: Sequence[ProposedHonour], t: Translator) -> Screen:
@@ -259,7 +264,11 @@ def render_added_honours_letter(proposals: Sequence[ProposedHonour], t: Translat
         for proposal in proposals
     )
     see_proposals = button(t("See the proposals"), "honours.show", first.cluster_id, first.year)
-    return compose(Layout(title, body=join_lines(*lines)), ((see_proposals,),), matter=title)
+    return compose(
+        Layout(title, body=join_lines(*lines)),
+        ((see_proposals,),),
+        letter=LetterParts(matter=title),
+    )
 
 
 def _describe_news(proposal: ProposedHonour, cluster_name: str, t: Translator) -> Markup:

@@ -199,7 +199,7 @@ def _skip_question(turn: Turn, place: TypingPlace) -> str | Screen:
 
     screen = place.redraw()
     if turn.by_zalo:  # where the notice would come without the choices that it points to
-        screen = replace(screen, is_redrawn=False, below=True)
+        screen = screen.with_chat(is_redrawn=False, below=True)
     return screen.with_notice(turn.t("Nothing was saved. Choose a button, or type “back”."))
 
 

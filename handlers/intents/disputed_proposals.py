@@ -54,7 +54,7 @@ def read_back_again(turn: Turn, screen: Screen, route: str) -> Screen:
     )
     screen = replace(screen, kept=drop_keys(screen.kept, DISPUTED))
     if turn.by_zalo:  # which would send the notice alone, although it points to what is below
-        screen = replace(screen, is_redrawn=False, below=True)
+        screen = screen.with_chat(is_redrawn=False, below=True)
     return _restyle(screen, [route], "primary").with_notice(notice)
 
 

@@ -73,7 +73,7 @@ class Facts:
         """A former member has no seat and no cluster here, but only these periods."""
         if self.places:
             self.unit = self.places[0].unit_id
-        self.offers_notifications = turn.by_page and bool(turn.notifier_contacts)
+        self.offers_notifications = turn.by_page and bool(turn.installation.notifier_contacts)
         self.may_name_leavers = True
         """False once the request is known to be about something else than sheets and scores."""
         self.named_unit = self.named_item = 0

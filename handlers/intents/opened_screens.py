@@ -1,7 +1,5 @@
 """Present a screen that a typed text has opened, or has only brought again."""
 
-from dataclasses import replace
-
 from handlers.intents.current_screen import TypingPlace, is_ended_ballot
 from handlers.intents.fields.read_back import mark_as_guessed
 from handlers.intents.parsing.sentence_types import ControlWord, match_control_phrase
@@ -26,7 +24,7 @@ def present_requested_screen(turn: Turn, opening: ScreenOpening, screen: Screen)
         offer = render_reply(sentence, [opening.link], turn.t, route="ask.offer")
         screen = keep_way_back(turn, offer)
     if opening.notice:  # which Zalo would send alone, if that screen is already open
-        screen = replace(screen.with_notice(opening.notice), below=True)
+        screen = screen.with_notice(opening.notice).with_chat(below=True)
     return screen if opening.is_explicit else mark_as_guessed(screen)
 
 

@@ -6,7 +6,6 @@ anything else it points to the button, or in Zalo to its verb.
 
 import re
 from collections.abc import Sequence
-from dataclasses import replace
 from typing import NamedTuple
 
 from markupsafe import Markup
@@ -136,7 +135,7 @@ def _confirm(
 
 
 def _show_whole(turn: Turn, place: TypingPlace) -> Screen:
-    return replace(place.redraw(), is_redrawn=False, below=turn.by_zalo)
+    return place.redraw().with_chat(is_redrawn=False, below=turn.by_zalo)
 
 
 def spell_out_thumb(text: str) -> str:

@@ -55,4 +55,4 @@ def say_draft_is_dropped(t: Translator) -> Markup:
 def _add_sentence(turn: Turn, screen: Screen, sentence: Markup) -> Screen:
     # Zalo would send a lone notice without the screen, if that has not changed.
     needs_screen = turn.by_zalo and not screen.notice
-    return replace(screen.extend_notice(sentence), below=screen.below or needs_screen)
+    return screen.extend_notice(sentence).with_chat(below=screen.chat.below or needs_screen)

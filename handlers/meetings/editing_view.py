@@ -21,7 +21,7 @@ from handlers.toolkit.layout_parts import count_units, make_rows
 from handlers.toolkit.navigation import back_button, home_button
 from handlers.toolkit.paging import page_menu, select_page
 from handlers.toolkit.route import pack
-from handlers.toolkit.screen import Button, Rows, Screen, button, compose, join_lines
+from handlers.toolkit.screen import Button, PageParts, Rows, Screen, button, compose, join_lines
 from models.meetings.queries.meeting import MeetingState
 from models.meetings.rules import PAPERS_AT_MOST, TIMES, Changes, MeetingField, Value
 from models.people.queries.members import MemberUnit
@@ -143,8 +143,10 @@ def render_form(
         rows,
         route=pack("meeting.part", meeting_id, asked),
         kept=serialize_changes(meeting_id, changes),
-        fields=list_page_fields(MEETING, names, replace(state, **values), asked, today, t),
-        fills=pack("meeting.filled", meeting_id),
+        page=PageParts(
+            fields=list_page_fields(MEETING, names, replace(state, **values), asked, today, t),
+            fills=pack("meeting.filled", meeting_id),
+        ),
     )
 
 

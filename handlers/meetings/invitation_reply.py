@@ -169,7 +169,7 @@ def _record_answer(
         answer=letters.format_reply(own, turn.t),
     )
     # With a substitute the invitation offers new steps, such as her code.
-    return replace(screen.with_notice(notice), is_redrawn=answer.reply is not Reply.SUBSTITUTE)
+    return screen.with_notice(notice).with_chat(is_redrawn=answer.reply is not Reply.SUBSTITUTE)
 
 
 @on.act("invited.vote", idempotent=True, light=True)
@@ -388,7 +388,7 @@ def write_invitation_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | N
     is_author = turn.session.get_one(Meeting, state.meeting_id).made_by == turn.me.person_id
     letter = letters.render_invitation(state, own, turn.t)
     if is_author and own.stands:  # her copy asks for no answer
-        return replace(letter, rows=letters.make_paper_rows(state, turn.t), silent=True)
+        return replace(letter, rows=letters.make_paper_rows(state, turn.t)).with_letter(silent=True)
     return letter
 
 
@@ -509,5 +509,5 @@ def make_public_calendar_file(turn: Turn, meeting_id: int) -> File | None:
 
 def _make_calendar_file(turn: Turn, meeting: Meeting, state: MeetingState) -> File:
     stamped_at = meeting.cancelled_at or meeting.called_at or meeting.made_at
-    host = find_calendar_host(turn.session, turn.bot_name, meeting.called_at)
+    host = find_calendar_host(turn.session, turn.installation.bot_name, meeting.called_at)
     return view.make_calendar_file(state, host, stamped_at, turn.t)

@@ -31,7 +31,16 @@ from handlers.toolkit.layout_parts import collect, list_warnings, make_rows
 from handlers.toolkit.navigation import back_button, home_button, make_back_row
 from handlers.toolkit.paging import select_page
 from handlers.toolkit.route import pack
-from handlers.toolkit.screen import Button, File, Rows, Screen, button, compose, join_lines
+from handlers.toolkit.screen import (
+    Button,
+    File,
+    PageParts,
+    Rows,
+    Screen,
+    button,
+    compose,
+    join_lines,
+)
 from handlers.year.ics import CalendarEvent, render_calendar_file
 from models.meetings.queries.meeting import InvitedUnit, MeetingState
 from models.meetings.tables import Reply
@@ -251,9 +260,11 @@ def render_substitute_form(
         ),
         route=pack("invited.substitute", *args),
         kept=serialize_draft(state.meeting_id, draft),
-        fields=list_page_fields(ANSWER, ("name", "title"), draft, "name", today, t),
-        fills=pack("invited.filled", *args),
         asks=pack("invited.named", *args),
+        page=PageParts(
+            fields=list_page_fields(ANSWER, ("name", "title"), draft, "name", today, t),
+            fills=pack("invited.filled", *args),
+        ),
     )
 
 

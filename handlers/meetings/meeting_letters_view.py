@@ -16,6 +16,7 @@ from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
     Button,
     File,
+    LetterParts,
     Screen,
     button,
     compose,
@@ -304,7 +305,9 @@ def _render_letter(
         t("Open the meeting") if invitee.stands else t("Please answer the invitation to a meeting")
     )
     link = button(action, "invited.show", state.meeting_id, 0, invitee.unit_id, style="primary")
-    return compose(layout, rows, link=link, tells=() if invitee.stands else ((key, label),))
+    return compose(
+        layout, rows, letter=LetterParts(link=link, tells=() if invitee.stands else ((key, label),))
+    )
 
 
 def _make_open_row(t: Translator, *args: int) -> tuple[Button, ...]:

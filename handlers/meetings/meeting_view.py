@@ -26,7 +26,7 @@ from handlers.toolkit.layout_parts import collect, count_units, list_warnings, m
 from handlers.toolkit.navigation import back_button, home_button, make_back_row
 from handlers.toolkit.paging import select_page
 from handlers.toolkit.route import pack
-from handlers.toolkit.screen import Button, Screen, button, compose, shorten_names
+from handlers.toolkit.screen import Button, PageParts, Screen, button, compose, shorten_names
 from models.meetings.queries.meeting import InvitedUnit, ListedMeeting, MeetingState, Repeated
 from models.meetings.queries.past_meeting import Occasion
 from models.meetings.rules import MeetingField
@@ -218,7 +218,7 @@ def ask_start_time(
         rows,
         route=pack("meeting.new", *args),
         asks=pack("meeting.when", *args),
-        expects="moment",
+        page=PageParts(expects="moment"),
     )
 
 

@@ -18,7 +18,15 @@ from handlers.toolkit.layout_parts import collect, count_units, make_rows
 from handlers.toolkit.navigation import make_back_row
 from handlers.toolkit.paging import select_page
 from handlers.toolkit.route import pack
-from handlers.toolkit.screen import Screen, WideRow, WideTable, button, compose, to_plain_text
+from handlers.toolkit.screen import (
+    PageParts,
+    Screen,
+    WideRow,
+    WideTable,
+    button,
+    compose,
+    to_plain_text,
+)
 from models.meetings.queries.meeting import InvitedUnit, MeetingState
 from models.meetings.tables import Reply
 
@@ -67,7 +75,7 @@ def render_invitation_answers(
         *current.turning,
         make_back_row(t, "meeting.show", state.meeting_id),
     )
-    return compose(layout, rows, route=current.route, table=table)
+    return compose(layout, rows, route=current.route, page=PageParts(table=table))
 
 
 def _make_answer_entry(meeting_id: int, invitee: InvitedUnit, t: Translator) -> Entry:

@@ -13,6 +13,8 @@ from handlers.toolkit.paging import select_page
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
     Button,
+    LetterParts,
+    PageParts,
     Rows,
     Screen,
     WideRow,
@@ -157,7 +159,7 @@ def render_attendance(state: Roll, page: int, now: datetime, t: Translator) -> S
         make_exit_row(state, t),
     )
     table = _tabulate_units(state, t) if state.may_look else None
-    return compose(layout, rows, route=current.route, table=table)
+    return compose(layout, rows, route=current.route, page=PageParts(table=table))
 
 
 def _tabulate_units(state: Roll, t: Translator) -> WideTable:
@@ -359,7 +361,11 @@ def render_roll_letter(state: Roll, now: datetime, t: Translator) -> Screen | No
         for unit in waiting
     ]
     open_button = button(t("📝 Roll call"), "rollcall.show", state.meeting_id)
-    return compose(layout, (*rows, (open_button,)), matter=t("Roll call is open: please check in"))
+    return compose(
+        layout,
+        (*rows, (open_button,)),
+        letter=LetterParts(matter=t("Roll call is open: please check in")),
+    )
 
 
 # -- ticking --------------------------------------------------------------------------------------

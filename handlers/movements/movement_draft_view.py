@@ -18,6 +18,8 @@ from handlers.toolkit.navigation import back_button
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
     Button,
+    LetterParts,
+    PageParts,
     Rows,
     Screen,
     button,
@@ -102,8 +104,10 @@ def render_form(draft: MovementDraft, asked: str, today: date, t: Translator) ->
         make_rows(_make_back_button(draft, t)),
         route=pack("movement.ask", draft.cluster_id, asked),
         kept=serialize_draft(draft),
-        fields=list_page_fields(MOVEMENT, names, draft, asked, today, t),
-        fills=pack("movement.filled", draft.cluster_id),
+        page=PageParts(
+            fields=list_page_fields(MOVEMENT, names, draft, asked, today, t),
+            fills=pack("movement.filled", draft.cluster_id),
+        ),
     )
 
 
@@ -184,7 +188,7 @@ def render_proposal_letter(
     layout = lay_out_movement(plan, join_lines(cluster_name, proposal), t)
     label = t("🚩 Read and launch it")
     open_button = button(label, "movement.proposed", cluster_id, by, plan.stamp, style="primary")
-    return compose(layout, ((open_button,),), matter=proposal)
+    return compose(layout, ((open_button,),), letter=LetterParts(matter=proposal))
 
 
 def _list_day_off_warnings(draft: MovementDraft, today: date, t: Translator) -> Iterator[Entry]:

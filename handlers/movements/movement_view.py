@@ -16,6 +16,8 @@ from handlers.toolkit.paging import select_page
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
     Button,
+    LetterParts,
+    PageParts,
     Screen,
     WideRow,
     WideTable,
@@ -259,7 +261,7 @@ def render_movement_progress_board(
         tuple(WideRow((entry.label, entry.value, entry.note), entry.to) for entry in entries),
     )
     rows = (*pager.turning, make_back_row(t, "movement.show", movement.movement_id))
-    return compose(layout, rows, route=pager.route, table=table)
+    return compose(layout, rows, route=pager.route, page=PageParts(table=table))
 
 
 def _make_unit_entry(movement: MovementState, unit: UnitProgress, t: Translator) -> Entry:
@@ -356,7 +358,7 @@ def render_launch_letter(
         ),
         button(t("Open the movement"), "movement.show", movement.movement_id),
     )
-    return compose(layout, rows, tells=tells)
+    return compose(layout, rows, letter=LetterParts(tells=tells))
 
 
 def make_join_duty_key(movement: MovementState, unit_id: int) -> str:
@@ -387,5 +389,5 @@ def render_end_letter(movement: MovementState, today: date, t: Translator) -> Sc
     return compose(
         layout,
         make_rows(button(t("Open the movement"), "movement.show", movement.movement_id)),
-        matter=t("An emulation movement has ended"),
+        letter=LetterParts(matter=t("An emulation movement has ended")),
     )

@@ -47,7 +47,12 @@ def get_zalo_link(contacts: Mapping[str, str]) -> str:
 
 def find_ways_in(turn: Turn) -> WaysIn:
     """Return where the codes that are made in this turn can be used."""
-    return WaysIn(turn.page, turn.bot_name, get_zalo_link(turn.notifier_contacts), turn.t.locale)
+    return WaysIn(
+        turn.installation.page,
+        turn.installation.bot_name,
+        get_zalo_link(turn.installation.notifier_contacts),
+        turn.t.locale,
+    )
 
 
 def build_invitations_workbook(made: Sequence[InvitedPerson], ways: WaysIn) -> bytes:

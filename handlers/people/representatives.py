@@ -87,7 +87,7 @@ def _render_units(turn: Turn, cluster_id: int, page: int = 0) -> Screen:
     )
     if not turn.by_page:
         return screen
-    return replace(screen, table=view.make_units_table(cluster_id, units, people, turn.t))
+    return screen.with_page(table=view.make_units_table(cluster_id, units, people, turn.t))
 
 
 def find_member_unit(turn: Turn, cluster_id: int, unit_id: int) -> MemberUnit:
@@ -343,7 +343,7 @@ def write_joined_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     letter = view.render_joined_letter(*joined[0], cluster_id, turn.t, joined)
     if not access.holds_right(turn.me, cluster_id, Right.INVITE):
         letter = replace(letter, rows=())  # its button opens the head's list
-    return replace(letter, silent=True)
+    return letter.with_letter(silent=True)
 
 
 @on.letter("unreachable")
@@ -375,5 +375,5 @@ def write_missing_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None
         return None
     has_group = turn.session.get_one(Cluster, cluster_id).group_chat_id is not None
     return view.render_missing_letter(
-        cluster_id, unreached, turn.bot_name, turn.t, has_group=has_group
+        cluster_id, unreached, turn.installation.bot_name, turn.t, has_group=has_group
     )

@@ -576,7 +576,7 @@ def render_missing_letter(
             has_group and t("The cluster's group needs the new bot, too: please add it there."),
         ),
     )
-    return replace(_compose_letter(layout, cluster_id, t), matter=layout.title)
+    return _compose_letter(layout, cluster_id, t).with_letter(matter=layout.title)
 
 
 def render_unreachable_letter(name: str, place: str, cluster_id: int, t: Translator) -> Screen:

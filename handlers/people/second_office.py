@@ -109,7 +109,6 @@ def _repeat(session: Session, request: ConsentRequest, now: datetime) -> None:
         now,
         translator(asker.locale),
         SystemRandom(),
-        bot_name="",
         chat_id=0,
         person=asker,
         args=tuple(asked["args"]),

@@ -8,7 +8,7 @@ from handlers.toolkit import on
 from handlers.toolkit.correction_preview import Correction, preview_correction
 from handlers.toolkit.layout import Layout
 from handlers.toolkit.route import pack
-from handlers.toolkit.screen import Screen, button, compose
+from handlers.toolkit.screen import LetterParts, Screen, button, compose
 from handlers.toolkit.turn import Turn
 from models.people import access
 from models.people.queries.unit_spelling import check_respelling
@@ -82,7 +82,7 @@ def write_respelling_letter(turn: Turn, params: Mapping[str, Any]) -> Screen:
         context=access.get_seat(turn.me, params["cluster"]).cluster_name,
         body=f"{_join_names(old)} → {_join_names(new)}",
     )
-    return compose(layout, silent=True)
+    return compose(layout, letter=LetterParts(silent=True))
 
 
 def _join_names(names: Mapping[str, str]) -> str:

@@ -15,6 +15,7 @@ from handlers.toolkit.paging import page_menu
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
     Button,
+    PageParts,
     Screen,
     button,
     compose,
@@ -219,8 +220,8 @@ def render_preview(
         other_rows=tuple((other,) for other in others),
         route=pack("units.preview", cluster_id),
         asks=pack("units.day", cluster_id),
-        expects="date",
         kept={KEPT: request.serialize()},
+        page=PageParts(expects="date"),
     )
 
 

@@ -15,6 +15,7 @@ from handlers.toolkit.paging import select_page
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
     Button,
+    LetterParts,
     Screen,
     button,
     compose,
@@ -357,7 +358,7 @@ def render_signing_letter(
     open_button = button(label, "agreement.show", agreement.agreement_id, style="primary")
     if agreement.replaced:
         open_button = _make_new_text_button(agreement, t)
-    return compose(layout, ((open_button,),), tells=tells)
+    return compose(layout, ((open_button,),), letter=LetterParts(tells=tells))
 
 
 def render_signed_letter(agreement: AgreementState, t: Translator) -> Screen:

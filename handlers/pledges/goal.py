@@ -1,7 +1,6 @@
 """Targets of the year: each unit reports its progress, and the head sees who has not."""
 
 from collections.abc import Mapping
-from dataclasses import replace
 from typing import Any
 
 from handlers.pledges import goal_view as view
@@ -140,7 +139,7 @@ def _render_board(turn: Turn, state: GoalsState, page: int = 0) -> Screen:
     is_head = holds_right(turn.me, state.cluster_id, Right.RUN)
     screen = view.render_goal_progress_board(state, page, turn.t, runs=is_head)
     return (
-        replace(screen, table=view.build_goal_progress_table(state, turn.t))
+        screen.with_page(table=view.build_goal_progress_table(state, turn.t))
         if turn.by_page
         else screen
     )

@@ -387,7 +387,7 @@ def list_unit_registrations(
         state, page, turn.now, turn.t, reminds=reminds, runs=is_head
     )
     return (
-        replace(screen, table=view.build_registration_table(state, turn.t))
+        screen.with_page(table=view.build_registration_table(state, turn.t))
         if turn.by_page
         else screen
     )

@@ -20,7 +20,7 @@ from handlers.toolkit.layout_parts import collect, make_rows
 from handlers.toolkit.navigation import back_button
 from handlers.toolkit.paging import select_page
 from handlers.toolkit.route import pack
-from handlers.toolkit.screen import Button, Screen, button, compose, join_lines
+from handlers.toolkit.screen import Button, PageParts, Screen, button, compose, join_lines
 from models.pledges.queries.registration import Registered, UnitRegistration
 from models.pledges.rules.agreement import AgreementItem, deserialize_contents, serialize_contents
 
@@ -169,8 +169,8 @@ def ask_targets(
         rows,
         route=pager.route,
         asks=pack("registration.typed", *draft.at),
-        expects="text",
         kept=draft.to_kept(),
+        page=PageParts(expects="text"),
     )
 
 

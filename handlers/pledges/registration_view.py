@@ -16,6 +16,7 @@ from handlers.toolkit.paging import select_page
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
     Button,
+    LetterParts,
     Screen,
     WideRow,
     WideTable,
@@ -363,5 +364,5 @@ def render_confirmation_letter(
     return compose(
         replace(lay_out_heading(registration.year, unit.name, t), body=body),
         ((open_button,),),
-        duty=f"{registration.cluster_id}/step:{registration.year}:registration",
+        letter=LetterParts(duty=f"{registration.cluster_id}/step:{registration.year}:registration"),
     )

@@ -20,6 +20,7 @@ from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
     Button,
     File,
+    PageParts,
     Screen,
     button,
     compose,
@@ -248,9 +249,11 @@ def render_form(draft: PracticeDraft, asked: str, today: date, t: Translator) ->
         make_rows(_make_list_button(draft.cluster_id, t)),
         route=pack("practice.ask", draft.cluster_id, asked),
         kept=serialize_draft(draft),
-        fields=list_page_fields(PRACTICE, PRACTICE.fields, draft, asked, today, t),
-        fills=pack("practice.filled", draft.cluster_id),
         takes=pack("practice.take", draft.cluster_id),
+        page=PageParts(
+            fields=list_page_fields(PRACTICE, PRACTICE.fields, draft, asked, today, t),
+            fills=pack("practice.filled", draft.cluster_id),
+        ),
     )
 
 

@@ -1,7 +1,6 @@
 """Tell people what an absence of the bot means for them."""
 
 from collections.abc import Mapping
-from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -77,4 +76,4 @@ def write_repeated_ballot(turn: Turn, params: Mapping[str, Any]) -> Screen | Non
     since = datetime.fromisoformat(params["since"])
     absence = describe_absence(turn.t, since, datetime.fromisoformat(params["until"]))
     request = turn.t("If you voted during that time, please vote again.")
-    return replace(ballot, tells=()).with_notice(Markup("{} {}").format(absence, request))
+    return ballot.with_letter(tells=()).with_notice(Markup("{} {}").format(absence, request))

@@ -8,7 +8,7 @@ from markupsafe import Markup
 from handlers.reminders import reminders_view as view
 from handlers.toolkit.layout import Layout
 from handlers.toolkit.route import pack
-from handlers.toolkit.screen import Screen, compose, join_lines, join_paragraphs
+from handlers.toolkit.screen import LetterParts, Screen, compose, join_lines, join_paragraphs
 from handlers.toolkit.turn import Turn
 from handlers.voting.ballot_screens.ballot_call import render_call
 from handlers.voting.ballot_screens.choice import BallotPaper
@@ -57,9 +57,9 @@ def _put_ballot_last(
     screen = compose(
         layout,
         (*call.rows, *filter(None, links)),
-        silent=reminder.silent,
-        tells=reminder.tells,
-        link=call.link,
+        letter=LetterParts(
+            silent=reminder.letter.silent, tells=reminder.letter.tells, link=call.letter.link
+        ),
     )
     return screen.with_notice(join_paragraphs(_describe_other_duties(turn, state, duty), heading))
 

@@ -60,10 +60,14 @@ def write_letter(turn: Turn, kind: str, params: Mapping[str, Any]) -> Screen | N
     except Refusal:
         return None
     if letter and turn.person and params.get("author") == turn.person.person_id:
-        letter = replace(letter, silent=True)  # she has just done it herself
+        letter = letter.with_letter(silent=True)  # she has just done it herself
     if letter is None or letter.layout is None:
         return letter
-    layout = _add_deadline(turn, letter.layout, letter.duty) if letter.duty else letter.layout
+    layout = (
+        _add_deadline(turn, letter.layout, letter.letter.duty)
+        if letter.letter.duty
+        else letter.layout
+    )
     if cluster := find_implied_cluster(turn):
         parts = (part for part in escape(layout.context).split(" · ") if part != escape(cluster))
         layout = replace(layout, context=Markup(" · ").join(parts))
@@ -119,4 +123,6 @@ def find_letter_link(letter: Screen) -> Button | None:
     """Return the button to the screen on which a letter is answered; it changes nothing."""
     buttons = [button for row in letter.rows for button in row]
     shown = [button for button in buttons if get_route_name(button.to) in ROUTES]
-    return letter.link or min(shown, key=lambda button: button.style != "primary", default=None)
+    return letter.letter.link or min(
+        shown, key=lambda button: button.style != "primary", default=None
+    )

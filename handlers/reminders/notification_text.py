@@ -95,7 +95,9 @@ class _Excerpt:
 
 def make_blank_alert(turn: Turn) -> Alert:
     """Make the alert that only points to the page."""
-    return Alert(_name_cluster(turn, ()), turn.t("A new message").striptags(), "", turn.page)
+    return Alert(
+        _name_cluster(turn, ()), turn.t("A new message").striptags(), "", turn.installation.page
+    )
 
 
 def sum_up_letters(turn: Turn, letters: Letters, told: Collection[str] = ()) -> Alert | None:
@@ -111,7 +113,11 @@ def sum_up_letters(turn: Turn, letters: Letters, told: Collection[str] = ()) -> 
     first = ranked[0]
     heads = (find_letter_checkpoint(turn.session, *letter) for letter in reversed(letters))
     head = next(filter(None, heads), None)
-    link = turn.page.rstrip("/") + url_of(first.route) if turn.page and first.route else turn.page
+    link = (
+        turn.installation.page.rstrip("/") + url_of(first.route)
+        if turn.installation.page and first.route
+        else turn.installation.page
+    )
     return Alert(
         cluster=first.cluster,
         what=to_plain_text(first.headline.removesuffix("."), MAX_ALERT_LENGTH),
@@ -159,14 +165,14 @@ def _cut_letter(
     if letter is None:
         return None
     layout = letter.layout or Layout("", body=letter.text)
-    if letter.matter:
+    if letter.letter.matter:
         layout = replace(layout, body="", entries=())
     if layout.details and not turn.by_zalo:  # a mail has no further message to hold them
         layout = replace(layout, footnote=join_lines(layout.details.text, layout.footnote))
     public = dict.fromkeys(_list_lines(layout, t, _list_seat_names(turn)))
     lines = [line for line in public if not t.mentions_person(line)]
     dates = list(filter(t.has_date, lines))
-    matter = _strip(letter.matter) or _keep_public(layout.title, t) or next(iter(lines), "")
+    matter = _strip(letter.letter.matter) or _keep_public(layout.title, t) or next(iter(lines), "")
     meeting = meetings.get(params.get("meeting", 0))
     if meeting and meeting.place and dates:
         lines.append(turn.t("Venue: %(place)s", place=meeting.place).striptags())
@@ -208,7 +214,12 @@ def _rank_letter(
 ) -> tuple[int, ...]:
     # A letter that only edited a message must not hide a new one.
     is_edit = "alerted_at" in params
-    return is_edit, (*_WARNINGS, kind).index(kind), not (letter.tells or letter.duty), not has_date
+    return (
+        is_edit,
+        (*_WARNINGS, kind).index(kind),
+        not (letter.letter.tells or letter.letter.duty),
+        not has_date,
+    )
 
 
 def _name_action(letter: Screen, headline: str, t: PublicTranslator) -> tuple[str, str]:
@@ -222,9 +233,9 @@ def _name_action(letter: Screen, headline: str, t: PublicTranslator) -> tuple[st
 
 def _name_context(letter: Screen, t: PublicTranslator) -> str:
     """Return what a letter's context says besides names, and how its duty stands."""
-    if letter.layout is None or letter.matter:
+    if letter.layout is None or letter.letter.matter:
         return ""
-    status = letter.layout.status if letter.tells else None
+    status = letter.layout.status if letter.letter.tells else None
     lines = (*escape(letter.layout.context).splitlines(), status.label if status else "")
     parts = (part for line in lines for part in _keep_public(line, t).split(" · "))
     return " · ".join(part for part in parts if part and part not in t.altered)
@@ -265,8 +276,8 @@ def _end_sentence(text: str) -> str:
 
 def _list_clusters(turn: Turn, letter: Screen, params: Mapping[str, Any]) -> list[int]:
     """List those of the reader's clusters that a letter may be about."""
-    if letter.tells:
-        return [int(letter.tells[0][0].partition("/")[0])]
+    if letter.letter.tells:
+        return [int(letter.letter.tells[0][0].partition("/")[0])]
     if "cluster" in params:
         return [params["cluster"]]
     seats = turn.person.everywhere if turn.person else ()

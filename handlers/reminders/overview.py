@@ -84,7 +84,10 @@ def _link_to_group(turn: Turn, overview: ReminderOverview) -> Button | None:
 
     cluster_id = overview.seat.cluster_id
     route = "zalo.show" if overview.may_run else "zalo.text"
-    uses_zalo = "zalo" in turn.notifier_contacts or GROUP_INVITATION in turn.notifier_contacts
+    uses_zalo = (
+        "zalo" in turn.installation.notifier_contacts
+        or GROUP_INVITATION in turn.installation.notifier_contacts
+    )
     if uses_zalo or turn.by_zalo or load_group(turn.session, cluster_id).is_linked:
         return button(turn.t("Zalo group"), route, cluster_id, role="link")
     cluster = access.load_own_cluster(turn.session, turn.me, cluster_id)

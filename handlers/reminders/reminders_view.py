@@ -29,6 +29,7 @@ from handlers.toolkit.paging import select_page
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
     Button,
+    LetterParts,
     Screen,
     button,
     compose,
@@ -116,9 +117,11 @@ def render_reminder(state: Reminder, now: datetime, t: Translator) -> Screen:
     return compose(
         layout,
         tuple(_make_rows(state, now, t)),
-        silent=silent,
-        link=_link_to_all_duties(own, t),
-        tells=tuple(_list_mentioned_duties(state, t)),
+        letter=LetterParts(
+            silent=silent,
+            link=_link_to_all_duties(own, t),
+            tells=tuple(_list_mentioned_duties(state, t)),
+        ),
     )
 
 
@@ -306,7 +309,9 @@ def render_pass_on_letter(state: Silent, now: datetime, t: Translator) -> Screen
     due = join_parts(
         name_shared_duty(state.nearest, t), format_duty_deadline(state.nearest, now, t)
     )
-    return compose(replace(layout, due=due), ((home_button(t),),), matter=layout.title)
+    return compose(
+        replace(layout, due=due), ((home_button(t),),), letter=LetterParts(matter=layout.title)
+    )
 
 
 def _lay_out_unreached(state: Silent, now: datetime, t: Translator) -> Layout:

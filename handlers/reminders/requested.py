@@ -21,7 +21,15 @@ from handlers.toolkit.formatting import quote
 from handlers.toolkit.layout import Layout
 from handlers.toolkit.layout_parts import join_parts
 from handlers.toolkit.navigation import home_button, make_home_row
-from handlers.toolkit.screen import Button, Screen, button, compose, join_lines, to_plain_text
+from handlers.toolkit.screen import (
+    Button,
+    LetterParts,
+    Screen,
+    button,
+    compose,
+    join_lines,
+    to_plain_text,
+)
 from handlers.toolkit.turn import Turn
 from models.people.queries.delivery_settings import (
     find_quiet_hours_ends,
@@ -65,7 +73,7 @@ def promise_reminder(turn: Turn, at: datetime) -> tuple[Markup, list[Button]]:
         when=when,
     )
     set_up = button(t("Notifications"), "bells.show", role="notice")
-    return warning, [set_up] if turn.notifier_contacts else []
+    return warning, [set_up] if turn.installation.notifier_contacts else []
 
 
 def _name_timing(turn: Turn, timing: Timing) -> Markup:
@@ -274,8 +282,10 @@ def write_own_reminder(turn: Turn, params: Mapping[str, Any]) -> Screen:
     return compose(
         Layout(title, body=join_lines(*lines, _describe_standing(turn, params))),
         tuple(rows),
-        matter=t("%(reminder)s. Open the web app to read it", reminder=title),
-        link=button(t("Read the reminder"), "reminders.pending", style="primary"),
+        letter=LetterParts(
+            matter=t("%(reminder)s. Open the web app to read it", reminder=title),
+            link=button(t("Read the reminder"), "reminders.pending", style="primary"),
+        ),
     )
 
 
@@ -301,4 +311,8 @@ def write_units_receipt(turn: Turn, params: Mapping[str, Any]) -> Screen:
     is_inherited = "is_inherited" in params
     origin = is_inherited and t("An earlier office holder set this reminder. It is yours now.")
     layout = Layout(title, body=join_lines(origin, body, _describe_standing(turn, params)))
-    return compose(layout, ((home_button(t),),), silent=units is not None and not is_inherited)
+    return compose(
+        layout,
+        ((home_button(t),),),
+        letter=LetterParts(silent=units is not None and not is_inherited),
+    )

@@ -11,7 +11,7 @@ from handlers.toolkit import on
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.layout import Entry, Layout
 from handlers.toolkit.navigation import home_button
-from handlers.toolkit.screen import Button, Screen, button, compose, join_lines
+from handlers.toolkit.screen import Button, LetterParts, Screen, button, compose, join_lines
 from handlers.toolkit.turn import Turn
 from models.people import access
 from models.people.access import Right
@@ -47,7 +47,7 @@ def write_restore_letter(turn: Turn, params: Mapping[str, Any]) -> Screen:
     ]
     rows = (*([(people,)] if people else []), *sign_outs, (home_button(t),))
     matter = Markup("{}. {}").format(loss.title, _describe_loss(params, t))
-    return compose(layout, rows, matter=matter, link=home_button(t))
+    return compose(layout, rows, letter=LetterParts(matter=matter, link=home_button(t)))
 
 
 def render_loss(params: Mapping[str, Any], t: Translator) -> Layout:

@@ -16,7 +16,15 @@ from handlers.toolkit.layout_parts import collect, count_units, make_rows
 from handlers.toolkit.navigation import back_button, home_button, make_back_row
 from handlers.toolkit.paging import select_page
 from handlers.toolkit.route import pack
-from handlers.toolkit.screen import Button, Screen, button, compose, join_lines, to_plain_text
+from handlers.toolkit.screen import (
+    Button,
+    PageParts,
+    Screen,
+    button,
+    compose,
+    join_lines,
+    to_plain_text,
+)
 from models.pledges.queries.goal import Goal
 from models.reports.queries.report import Reports, ReportState, UnitFacts
 from models.reports.rules import PART_AT_MOST
@@ -262,8 +270,10 @@ def render_form(report: ReportState, asked: str, today: date, t: Translator) -> 
         _lay_out_heading(report, t),
         (make_back_row(t, "report.show", *args),),
         route=pack("report.part", *args, asked),
-        fields=list_page_fields(REPORT, REPORT.fields, report.words, asked, today, t),
-        fills=pack("report.filled", *args),
+        page=PageParts(
+            fields=list_page_fields(REPORT, REPORT.fields, report.words, asked, today, t),
+            fills=pack("report.filled", *args),
+        ),
     )
 
 

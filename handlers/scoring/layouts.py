@@ -73,9 +73,9 @@ def keep_to_notice(screen: Screen) -> Screen:
     minor = [replace(b, role="link") if b.role == "notice" else b for b in buttons]
     if any(button.to.startswith("sheet.rest") for button in buttons):  # its word is in the question
         notice = Markup(" ").join((screen.notice + ".", screen.layout.question))
-        return replace(screen, rows=(tuple(minor),), notice=notice, is_redrawn=True)
+        return replace(screen, rows=(tuple(minor),), notice=notice).with_chat(is_redrawn=True)
     row = tuple(replace(b, role="notice") if b.style == "primary" else b for b in minor)
-    return replace(screen, rows=(row,), is_redrawn=True)
+    return replace(screen, rows=(row,)).with_chat(is_redrawn=True)
 
 
 def add_entries(screen: Screen, entries: tuple[Entry, ...]) -> Screen:

@@ -76,8 +76,7 @@ def return_to_question(
         add_reply(question, reply.notice, ways, is_minor=True),
         takes=handler if is_further_file else reply.takes,
         kept=Conversation(evidence_field=reply.asks).add_to(question).kept,
-        below=reads_back and turn.by_zalo,
-    )
+    ).with_chat(below=reads_back and turn.by_zalo)
 
 
 def _confirm_rest_of_album(turn: Turn, reply: Screen, album: str) -> Screen:

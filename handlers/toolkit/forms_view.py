@@ -145,7 +145,7 @@ def add_form_faults(
         )
         if field.key in reasons
         else replace(field, asked=False)
-        for field in shown.fields
+        for field in shown.page.fields
     )
     notice = join_lines(
         *(
@@ -154,7 +154,7 @@ def add_form_faults(
             if field.key in reasons
         )
     )
-    shown = replace(shown, fields=fields)
+    shown = shown.with_page(fields=fields)
     return shown.with_notice(notice) if notice else shown
 
 

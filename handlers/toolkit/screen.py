@@ -148,6 +148,77 @@ class NoticeCue(Enum):
 
 
 @dataclass(frozen=True, slots=True)
+class PageParts:
+    """What only the web app shows of a screen."""
+
+    expects: Literal["", "date", "moment", "text"] = ""
+    """The input for a typed reply; `text` is a field for several pages of text."""
+    fields: tuple[InputField, ...] = ()
+    """A form that the page shows at once; a chat asks for it step by step."""
+    fills: str = ""
+    """The FORMS handler, with its arguments, that receives `fields`."""
+    table: WideTable | None = None
+    """Shown on a wide page in place of `listed`."""
+    listed: Markup = NO_WORDS
+    """The part of the screen's text that lists the same as `table`."""
+    grid: str = ""
+    """The route of the worksheet that a wide page opens in place of this screen."""
+    grid_is_optional: bool = False
+    """The page only links to the worksheet."""
+    file_grid: FileGrid | None = None
+    """An uploaded file as the page shows it; `fills` receives the changes to its reading."""
+    per_device: bool = False
+    """It speaks of the browser that shows it, so the page draws it anew for each one."""
+
+
+@dataclass(frozen=True, slots=True)
+class LetterParts:
+    """What a screen says about itself when it is a letter."""
+
+    silent: bool = False
+    """For a letter that is not urgent: send it without a sound or notification."""
+    tells: tuple[tuple[str, str], ...] = ()
+    """The duties that a letter mentions, as (key, text); it is edited once one is done."""
+    matter: str = ""
+    """What a letter's notification says for title, body and list, if these may hold a choice."""
+    link: Button | None = None
+    """Where a letter's notification leads, if the letter's own buttons act at once."""
+    duty: str = ""
+    """The `Duty.thing` that a letter calls to, after its cluster's id and a slash unless it is
+    unique. The reader's deadline is added to the letter."""
+    urgency: Urgency | None = None
+    """A letter's urgency. Its writer sets it only to differ from what its kind has declared."""
+
+
+@dataclass(frozen=True, slots=True)
+class ChatParts:
+    """Where a screen goes in its chat, and how it stands to the messages before it."""
+
+    toast: str = ""
+    """The short answer to the button press that led here."""
+    below: bool = False
+    """Shown as a new message at the bottom of the chat, not in place of the card."""
+    stays: bool = False
+    """In Telegram its message is kept: a screen with another topic comes below it."""
+    in_place: bool = False
+    """In Telegram it is written into the letter whose button was pressed, if that is possible."""
+    thread: int = 0
+    """The topic of a Telegram forum in which it answers."""
+    unasked: bool = False
+    """The screen follows an answer to something else, so nobody has read it yet."""
+    under_finger: str = field(default="", repr=False)
+    """The payload of the action that has taken the place of the one just pressed."""
+    led_by: str = field(default="", repr=False)
+    """The hash of the text that it replies to, if that text would also answer it."""
+    follows_answer: bool = False
+    """It is a step of a draft sheet or write-up, where the same reply is usual."""
+    beside: str = ""
+    """The route of the card that it only draws again or answers beside; its reply letters stay."""
+    is_redrawn: bool = False
+    """The reader has this screen already, so a chat without edits sends only the notice."""
+
+
+@dataclass(frozen=True, slots=True)
 class Screen:
     """What a handler returns: a chat's current screen (its card), or an outbox message."""
 
@@ -159,82 +230,31 @@ class Screen:
     """What it follows besides its reader's clusters; see `models.shared.topic_names`."""
     asks: str = ""
     """The ANSWERS handler, with its arguments, that receives a typed reply."""
-    expects: Literal["", "date", "moment", "text"] = ""
-    """The page's input for that reply; `text` is a field for several pages of text."""
     takes: str = ""
     """The FILES handler, with its arguments, that receives a file."""
     kept: Mapping[str, Any] = field(default_factory=dict)
     """Unconfirmed input, stored with the card and passed to the next turn."""
-    toast: str = ""
-    """The short answer to the button press that led here."""
     secrets: tuple[Markup, ...] = ()
     """Messages sent once after the card and never stored, such as invitation codes."""
     files: tuple[File, ...] = ()
     """Sent once, in order, before the card, which then stands below them."""
-    unasked: bool = False
-    """The screen follows an answer to something else, so nobody has read it yet."""
-    below: bool = False
-    """Shown as a new message at the bottom of the chat, not in place of the card."""
-    silent: bool = False
-    """For a letter that is not urgent: send it without a sound or notification."""
     secret_version: tuple[str, Screen] | None = field(default=None, repr=False)
     """A ballot's seal, and the version of this screen that shows the uncast choice.
 
     That version is stored only encrypted with the ballot's key.
     """
-    tells: tuple[tuple[str, str], ...] = ()
-    """The duties that a letter mentions, as (key, text); it is edited once one is done."""
-
-    fields: tuple[InputField, ...] = ()
-    """A form that the page shows at once; a chat asks for it step by step."""
-    table: WideTable | None = None
-    """Shown on a wide page in place of `listed`."""
-    listed: Markup = NO_WORDS
-    """The part of `text` that lists the same as `table`."""
-    fills: str = ""
-    """The FORMS handler, with its arguments, that receives `fields`."""
     layout: Layout | None = None
     """The structure from which `text` was made; see `compose`."""
     notice: Markup = NO_WORDS
     """The beginning of `text` that says what has just happened."""
-    grid: str = ""
-    """The route of the worksheet that a wide page opens in place of this screen."""
-    grid_is_optional: bool = False
-    """The page only links to the worksheet."""
-    per_device: bool = False
-    """It speaks of the browser that shows it, so the page draws it anew for each one."""
-    under_finger: str = field(default="", repr=False)
-    """The payload of the action that has taken the place of the one just pressed."""
-    file_grid: FileGrid | None = None
-    """An uploaded file as the page shows it; `fills` receives the changes to its reading."""
     is_dialog: bool = False
     """A confirmation or receipt without a question: a change in the cluster does not replace it."""
     drawn_notice: Markup = NO_WORDS
     """The end of `notice` that the route draws from data, and that a redraw must not keep."""
-    matter: str = ""
-    """What a letter's notification says for title, body and list, if these may hold a choice."""
-    link: Button | None = None
-    """Where a letter's notification leads, if the letter's own buttons act at once."""
-    duty: str = ""
-    """The `Duty.thing` that a letter calls to, after its cluster's id and a slash unless it is
-    unique. The reader's deadline is added to the letter."""
-    is_redrawn: bool = False
-    """The reader has this screen already, so a chat without edits sends only the notice."""
-    thread: int = 0
-    """The topic of a Telegram forum in which it answers."""
-    led_by: str = field(default="", repr=False)
-    """The hash of the text that it replies to, if that text would also answer it."""
-    follows_answer: bool = False
-    """It is a step of a draft sheet or write-up, where the same reply is usual."""
-    beside: str = ""
-    """The route of the card that it only draws again or answers beside; its reply letters stay."""
     cue: NoticeCue | None = None
-    urgency: Urgency | None = None
-    """A letter's urgency. Its writer sets it only to differ from what its kind has declared."""
-    stays: bool = False
-    """In Telegram its message is kept: a screen with another topic comes below it."""
-    in_place: bool = False
-    """In Telegram it is written into the letter whose button was pressed, if that is possible."""
+    page: PageParts = PageParts()
+    letter: LetterParts = LetterParts()
+    chat: ChatParts = ChatParts()
 
     def __post_init__(self) -> None:
         """Leave the style `primary` to the first button that has it, and keep labels distinct."""
@@ -261,7 +281,7 @@ class Screen:
     def warns(self) -> bool:
         """Whether it begins with a warning, as a notice or as its own text, or refuses a field."""
         is_warning = read_tone(self.text) is NoticeTone.WARNING
-        return is_warning or any(input_field.wrong for input_field in self.fields)
+        return is_warning or any(input_field.wrong for input_field in self.page.fields)
 
     def without_notice(self) -> Screen:
         """Return a copy without its notice."""
@@ -274,8 +294,9 @@ class Screen:
         secret = secret and (secret[0], secret[1].with_notice(notice))
         toast = to_plain_text(notice, TOAST_LIMIT)
         notices = join_paragraphs(notice, self.notice)
+        chat = replace(self.chat, toast=toast)
         return replace(
-            self, text=text, secret_version=secret, toast=toast, notice=notices, cue=cue or self.cue
+            self, text=text, secret_version=secret, notice=notices, cue=cue or self.cue, chat=chat
         )
 
     def extend_notice(self, sentence: Markup) -> Screen:
@@ -285,6 +306,18 @@ class Screen:
             return self.with_notice(sentence)
         notice = join_paragraphs(own, sentence, self.drawn_notice)
         return replace(self, notice=notice, text=self.text.replace(self.notice, notice, 1))
+
+    def with_page(self, **changes: Any) -> Screen:
+        """Return a copy with these fields of its `PageParts` changed."""
+        return replace(self, page=replace(self.page, **changes))
+
+    def with_letter(self, **changes: Any) -> Screen:
+        """Return a copy with these fields of its `LetterParts` changed."""
+        return replace(self, letter=replace(self.letter, **changes))
+
+    def with_chat(self, **changes: Any) -> Screen:
+        """Return a copy with these fields of its `ChatParts` changed."""
+        return replace(self, chat=replace(self.chat, **changes))
 
     def with_files(self, *files: File) -> Screen:
         """Return a copy that is shown after these files have been sent."""

@@ -51,6 +51,26 @@ class LoginMoved(Exception):  # noqa: N818 - an end of the turn, not an error
 
 
 @dataclass(frozen=True, slots=True)
+class Installation:
+    """What a turn knows of the running program. A job, which answers nobody, knows none of it."""
+
+    bot_name: str = ""
+    """Its username in Telegram."""
+    page: str = ""
+    """The page's address; empty if other people cannot open it."""
+    local_page: str = ""
+    """Its address on the computer that runs the bot; empty if there is no page."""
+    notifier_contacts: Mapping[str, str] = field(default_factory=dict)
+    """The configured kinds of notification, each with the contact at which people subscribe."""
+    mail_signs_in: bool = True
+    """Whether codes that open a page may be sent through this installation's mail server."""
+    keys: Keys = field(default_factory=NoKeys, repr=False)
+    """The keys of open secret ballots."""
+    read_sample_table: Callable[[], dict[str, Any]] | None = field(default=None, repr=False)
+    """Returns the criteria table that comes with the program."""
+
+
+@dataclass(frozen=True, slots=True)
 class Turn:
     """A handler's argument: who acts, when, with what input. A redraw has no text and no user."""
 
@@ -59,12 +79,11 @@ class Turn:
     t: Translator
     """Translates a message into the reader's language: `t("Saved")`."""
     rng: Random
-    bot_name: str
     chat_id: int
     user_id: int = 0
-    first_name: str = ""
     private: bool = True
     person: Actor | None = None
+    installation: Installation = field(default_factory=Installation)
     args: tuple[str, ...] = ()
     """What follows the route's name in the pressed button's payload."""
     text: str = field(default="", repr=False)
@@ -74,23 +93,11 @@ class Turn:
     """Unconfirmed input that the chat's previous screen has passed on."""
     upload: Upload | None = field(default=None, repr=False)
     """For an `on.file` handler: the file that was sent."""
-    keys: Keys = field(default_factory=NoKeys, repr=False)
-    """The keys of open secret ballots."""
-    page: str = ""
-    """The page's address; empty if other people cannot open it."""
-    local_page: str = ""
-    """Its address on the computer that runs the bot; empty if there is no page."""
-    notifier_contacts: Mapping[str, str] = field(default_factory=dict)
-    """The configured kinds of notification, each with the contact at which people subscribe."""
     read: dict[tuple[int, ...], Any] = field(default_factory=dict, repr=False)
     """A cache of what units still have to do, shared by messages that are rendered together."""
     parser: Parser | None = field(default=None, repr=False)
     device: str = ""
     """Which of the person's browsers pressed the button; empty for anything else."""
-    mail_signs_in: bool = True
-    """Whether codes that open a page may be sent through this installation's mail server."""
-    read_sample_table: Callable[[], dict[str, Any]] | None = field(default=None, repr=False)
-    """Returns the criteria table that comes with the program."""
     overtaken_at: frozenset[datetime] = frozenset()
     """For a press in a group: when the person's later updates arrived, if they came first."""
     sent_at: int = 0

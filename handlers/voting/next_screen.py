@@ -109,7 +109,7 @@ def show_vote(turn: Turn, motion_id: int) -> Screen:
         if is_shown and list_votes_to_cast([ballot], turn.now):
             screen = add_own_ballot(turn, screen, ballot)
     return (
-        replace(screen, table=progress_view.tabulate_turnout(state, turn.t))
+        screen.with_page(table=progress_view.tabulate_turnout(state, turn.t))
         if turn.by_page
         else screen
     )

@@ -55,10 +55,10 @@ def ask_question(meeting: PastMeeting, question: Question, *, is_answered: bool 
     if is_answered and not any(choice and choice.to == keep.to for choice in choices):
         choices = [*choices, keep]
     screen = compose_step(meeting, layout, choices, pack("writeup.ask", *args))
-    screen = replace(screen, follows_answer=True)  # the next vote often has the same figures
+    screen = screen.with_chat(follows_answer=True)  # the next vote often has the same figures
 
     if question.topic is Topic.CONTENTS:
-        return replace(screen, asks=pack("writeup.contents", *args), expects="text")
+        return replace(screen, asks=pack("writeup.contents", *args)).with_page(expects="text")
     if question.topic is Topic.SIGNING:
         takes = pack("writeup.page", *meeting.occasion)
         return replace(screen, asks=pack("writeup.contents", *args), takes=takes)

@@ -71,7 +71,9 @@ def _compose(meeting: PastMeeting, layout: Layout, send: Button | None) -> Scree
         others = button(t("Correct something else"), "repairs.list", occasion.cluster_id)
     screen = compose_step(meeting, layout, [send, others], pack("writeup.show", *occasion))
     takes = pack("writeup.page", *occasion) if meeting.takes_page else ""
-    return replace(screen, asks=pack("writeup.line", *occasion), takes=takes, unasked=True)
+    return replace(screen, asks=pack("writeup.line", *occasion), takes=takes).with_chat(
+        unasked=True
+    )
 
 
 def _lay_out(meeting: PastMeeting, lines: Mapping[str, Markup]) -> Layout:

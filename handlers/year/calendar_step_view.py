@@ -122,8 +122,10 @@ def _ask_for_date(
     if state.step in MAIN_CONFERENCES:
         return replace(screen, asks=pack("calendar.dates", *key, *shown_at))
     if state.step in DATED_IN_WORDS:
-        return replace(screen, asks=pack("calendar.dates", *key, *shown_at), expects="date")
-    return replace(screen, asks=pack("calendar.move", *key), expects="date")
+        return replace(screen, asks=pack("calendar.dates", *key, *shown_at)).with_page(
+            expects="date"
+        )
+    return replace(screen, asks=pack("calendar.move", *key)).with_page(expects="date")
 
 
 def _format_date(calendar: YearCalendar, state: StepState, t: Translator) -> str:

@@ -14,6 +14,7 @@ from handlers.toolkit.navigation import home_button, make_back_row
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
     Button,
+    PageParts,
     Rows,
     Screen,
     WideRow,
@@ -97,7 +98,9 @@ def render_calendar(
         rows,
         route=pack("calendar.show", *get_calendar_key(calendar)),
         topic=make_topic(calendar),
-        table=WideTable(headings, tuple(line.row for line in lines)) if lines else None,
+        page=PageParts(
+            table=WideTable(headings, tuple(line.row for line in lines)) if lines else None
+        ),
     )
 
 

@@ -218,7 +218,7 @@ _OPEN = _select_unconfirmed(
 
 
 def make_unread_key(cluster_id: int, announcement_id: int, unit_id: int) -> str:
-    """Return the key in `Screen.tells` for an announcement that a unit has to confirm."""
+    """Return the key in `LetterParts.tells` for an announcement that a unit has to confirm."""
     return f"{cluster_id}/announce:{announcement_id}/{announcement_id}/{unit_id}"
 
 

@@ -16,7 +16,7 @@ from handlers.routing_tables import on
 from handlers.toolkit.i18n import translator
 from handlers.toolkit.route import unpack
 from handlers.toolkit.screen import NO_WORDS, Screen
-from handlers.toolkit.turn import LoginMoved, Turn, Upload
+from handlers.toolkit.turn import Installation, LoginMoved, Turn, Upload
 from models.people import access
 from models.shared.dates import get_local_date
 from models.shared.refusals import Refusal
@@ -206,14 +206,16 @@ class Play:
             self.now,
             translator("vi"),
             Random(self.now.timestamp()),  # noqa: S311 - the same chance for every role
-            "thidua_bot",
             chat_id=chat_id or account,
             user_id=account,
             person=access.find_actor(session, account, get_local_date(self.now)),
-            keys=self.keys,
-            page="https://thidua.example",
-            notifier_contacts=NOTIFIER_CONTACTS,
-            read_sample_table=read_sample_criteria,
+            installation=Installation(
+                bot_name="thidua_bot",
+                keys=self.keys,
+                page="https://thidua.example",
+                notifier_contacts=NOTIFIER_CONTACTS,
+                read_sample_table=read_sample_criteria,
+            ),
             **request,
         )
 

@@ -7,7 +7,7 @@ from sqlmodel import select
 from handlers.routing_tables import on
 from handlers.toolkit.i18n import translator
 from handlers.toolkit.route import unpack
-from handlers.toolkit.turn import Turn
+from handlers.toolkit.turn import Installation, Turn
 from models.scoring.tables import Period, Sheet
 from models.voting.tables import Motion, MotionState
 from tests.home.walking import list_buttons
@@ -27,7 +27,15 @@ AFTER_CONFERENCE = ("dossier", "handover", "report", "decide")
 def find_stale_task(life, session, actor):
     """Return the main button and the text of somebody's home if it is outdated, else None."""
     stage = life.stage
-    turn = Turn(session, stage.clock(), translator("vi"), stage.rng, "bot", 0, person=actor)
+    turn = Turn(
+        session,
+        stage.clock(),
+        translator("vi"),
+        stage.rng,
+        0,
+        person=actor,
+        installation=Installation(bot_name="bot"),
+    )
     screen = on.ROUTES["home.show"](turn)
     [main] = [button.to for button in list_buttons(screen) if button.style == "primary"]
 

@@ -6,7 +6,7 @@ from markupsafe import Markup, escape
 from bot.page.rendering.screen_content import read_content
 from bot.sending.screen_json import restore_notice, serialize_screen
 from handlers.toolkit.notice_tone import NoticeTone, find_tones
-from handlers.toolkit.screen import InputField, Screen
+from handlers.toolkit.screen import InputField, PageParts, Screen
 
 SHEET = Screen(Markup("✅ Submitted"))
 
@@ -39,7 +39,9 @@ def test_the_newest_of_several_notices_sets_the_tone():
 
 def test_a_screen_may_warn_without_a_notice():
     refusal = Screen(Markup("⚠️ The file cannot be read."))
-    form = Screen(Markup("Dates"), fields=(InputField("day", "Day", wrong="It has passed."),))
+    form = Screen(
+        Markup("Dates"), page=PageParts(fields=(InputField("day", "Day", wrong="It has passed."),))
+    )
 
     assert [screen.warns for screen in (refusal, form, SHEET)] == [True, True, False]
     assert refusal.notice_tone is NoticeTone.PLAIN

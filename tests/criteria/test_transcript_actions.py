@@ -50,4 +50,4 @@ async def test_a_chat_links_to_the_grid_and_offers_a_code_for_the_page(stage):
     targets = [button.url or button.to for row in screen.rows for button in row]
 
     assert targets[1:3] == ["https://thidua.example/s/transcript.show:1", "ways.code"]
-    assert screen.file_grid is None
+    assert screen.page.file_grid is None

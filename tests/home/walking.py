@@ -3,7 +3,7 @@
 from handlers.routing_tables import on
 from handlers.toolkit.i18n import translator
 from handlers.toolkit.route import unpack
-from handlers.toolkit.turn import Turn
+from handlers.toolkit.turn import Installation, Turn
 from models.people.access import find_actor
 from models.shared.dates import get_local_date
 from models.shared.refusals import Refusal
@@ -15,7 +15,16 @@ def draw(stage, phone, route):
         me = find_actor(session, phone.user_id, get_local_date(now))
         t = translator("vi")
         return on.ROUTES[name](
-            Turn(session, now, t, stage.rng, "bot", phone.user_id, person=me, args=args)
+            Turn(
+                session,
+                now,
+                t,
+                stage.rng,
+                phone.user_id,
+                person=me,
+                args=args,
+                installation=Installation(bot_name="bot"),
+            )
         )
 
     return stage.do(work)

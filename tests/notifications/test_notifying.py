@@ -21,7 +21,7 @@ from bot.sending.channel import (
 )
 from handlers.reminders.notification_text import MAX_ALERT_LENGTH, sum_up_letters
 from handlers.toolkit.i18n import LOCALES, translator
-from handlers.toolkit.turn import Turn
+from handlers.toolkit.turn import Installation, Turn
 from models.people import access
 from models.people.actions.channels.notification_addresses import queue_test_message
 from models.people.tables import (
@@ -280,8 +280,16 @@ async def test_the_longest_names_fit_and_the_deadline_stays(stage, locale):
         def said(session, name=name):
             session.get_one(Cluster, stage.period().cluster_id).name = name
             me = access.find_actor(session, phone.user_id, stage.clock().date())
-            turn = Turn(session, stage.clock(), translator(locale), stage.rng, "", 0)
-            turn = Turn(session, stage.clock(), turn.t, stage.rng, "", 0, person=me, page=page)
+            turn = Turn(session, stage.clock(), translator(locale), stage.rng, 0)
+            turn = Turn(
+                session,
+                stage.clock(),
+                turn.t,
+                stage.rng,
+                0,
+                person=me,
+                installation=Installation(page=page),
+            )
             return sum_up_letters(turn, [("opened", {"period": 1})]).to_text(turn.t)
 
         subject, text = stage.do(said)

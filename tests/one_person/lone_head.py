@@ -19,7 +19,7 @@ from handlers.toolkit import on
 from handlers.toolkit.i18n import translator
 from handlers.toolkit.route import get_route_name, unpack
 from handlers.toolkit.screen import NO_WORDS, Screen
-from handlers.toolkit.turn import Turn, Upload
+from handlers.toolkit.turn import Installation, Turn, Upload
 from models.elections.actions.election import record_due_term
 from models.people.access import find_actor
 from models.people.queries.members import list_member_units
@@ -135,10 +135,12 @@ class LoneHead:
                 moves.append(
                     Move(f"{name_kind(screen.asks)} “{text:.20}”", "", event, is_main=True)
                 )
-            for field in screen.fields if screen.fills else ():
-                filled = {other.key: other.value for other in screen.fields} | {field.key: text}
+            for field in screen.page.fields if screen.page.fills else ():
+                filled = {other.key: other.value for other in screen.page.fields} | {
+                    field.key: text
+                }
                 event = self._make_event("filled", filled=filled)
-                moves.append(Move(name_kind(screen.fills), f"{field.key} = {text:.20}", event))
+                moves.append(Move(name_kind(screen.page.fills), f"{field.key} = {text:.20}", event))
         return moves
 
     def play(self, position, move):
@@ -193,13 +195,13 @@ class LoneHead:
             now,
             translator("vi"),
             self._rng,
-            "thidua_bot",
             chat_id=self._user_id,
             user_id=self._user_id,
             person=person,
             kept=card.kept,
-            keys=self._keys,
-            read_sample_table=read_sample_criteria,
+            installation=Installation(
+                bot_name="thidua_bot", keys=self._keys, read_sample_table=read_sample_criteria
+            ),
         )
         screen = handle_event(turn, event, card).screen if event else render_card_route(turn, card)
         if screen.secret_version:

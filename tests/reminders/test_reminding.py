@@ -1,6 +1,5 @@
 """Talks about reminders: who is reminded, when, in which words, and when it stops."""
 
-from dataclasses import replace
 from datetime import timedelta
 
 import pytest
@@ -229,7 +228,7 @@ async def test_a_message_that_goes_on_telling_of_what_is_done_is_edited_once(sta
     def stubborn(turn, params, tells):
         edited.append(tells)
         assert len(edited) < 5, "again and again"
-        return replace(follow(turn, params, tells), tells=tuple(tells))
+        return follow(turn, params, tells).with_letter(tells=tuple(tells))
 
     follow = on.FOLLOW_UPS["remind"]
     monkeypatch.setitem(on.FOLLOW_UPS, "remind", stubborn)

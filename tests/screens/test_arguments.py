@@ -5,7 +5,7 @@ from typing import NamedTuple
 import pytest
 
 from handlers.toolkit.arguments import PageNumber, with_args
-from handlers.toolkit.turn import Turn
+from handlers.toolkit.turn import Installation, Turn
 from models.scoring.rules.stages import Stage
 from models.shared.refusals import UnknownButton
 
@@ -33,7 +33,17 @@ def echo_step(turn, step: Step, code: str):
 
 
 def press(payload, handler=echo):
-    return handler(Turn(None, NOON, None, None, "bot", 1, args=tuple(payload.split(":"))))
+    return handler(
+        Turn(
+            None,
+            NOON,
+            None,
+            None,
+            1,
+            args=tuple(payload.split(":")),
+            installation=Installation(bot_name="bot"),
+        )
+    )
 
 
 def test_arguments_arrive_with_their_types_and_defaults():

@@ -58,7 +58,7 @@ def perform_meaning(  # noqa: C901, PLR0911 - one case for each meaning
         case Show(route):
             return _open_route(turn, event, card, route)
         case ResumeTask(route):
-            screen = replace(_open_route(turn, event, card, route), below=True)
+            screen = _open_route(turn, event, card, route).with_chat(below=True)
             return screen.with_notice(view.ask_to_read_again(turn.t), NoticeCue.ASKED_AGAIN)
         case RunCommand(command, notice):
             screen = _run_command(turn, event, card, command)

@@ -76,11 +76,12 @@ def refer_to_secret_ballot(turn: Turn, route: str) -> Screen:
             state = load_ballot(turn.session, turn.me, int(match["id"]), turn.now)
             if state.takes_ballots(turn.now):
                 return Screen(
-                    view.render_secret_ballot_notice([state], turn.page, turn.t), route=route
+                    view.render_secret_ballot_notice([state], turn.installation.page, turn.t),
+                    route=route,
                 )
     except Refusal:
         pass  # the page will say why
-    return view.refer_secret_ballot(turn.page, route, turn.t)
+    return view.refer_secret_ballot(turn.installation.page, route, turn.t)
 
 
 def refer_to_page(turn: Turn, title: str, route: str, origin: str) -> Screen:
@@ -88,7 +89,7 @@ def refer_to_page(turn: Turn, title: str, route: str, origin: str) -> Screen:
     if match := is_secret_ballot(turn.session, route) and _BALLOT.match(route):
         return refer_to_secret_ballot(turn, f"ballot.show:{match['id']}")
     back = origin if is_offered(turn.session, origin) else HOME
-    url = view.build_screen_url(turn.page, route)
+    url = view.build_screen_url(turn.installation.page, route)
     screen = view.refer_to_page(title, url, back, turn.t, turn.me.seat)
     text = join_lines(screen.text, _find_local_address(turn))
     return replace(screen, text=text, kept=turn.kept)
@@ -96,7 +97,11 @@ def refer_to_page(turn: Turn, title: str, route: str, origin: str) -> Screen:
 
 def _find_local_address(turn: Turn) -> str:
     """Return the page's address for somebody who is sent to the computer that runs the bot."""
-    return turn.local_page if not turn.page and view.uses_bots_computer(turn.me.seat) else ""
+    return (
+        turn.installation.local_page
+        if not turn.installation.page and view.uses_bots_computer(turn.me.seat)
+        else ""
+    )
 
 
 def drop_page_buttons(turn: Turn, screen: Screen) -> Screen:
@@ -107,7 +112,7 @@ def drop_page_buttons(turn: Turn, screen: Screen) -> Screen:
     dropped = [button for button in screen.buttons if not is_offered(turn.session, button.to)]
     rows = [tuple(button for button in row if button not in dropped) for row in screen.rows]
     substitutes = map_substitutes(turn, screen)
-    opens_page = turn.page or view.uses_bots_computer(turn.me.seat)
+    opens_page = turn.installation.page or view.uses_bots_computer(turn.me.seat)
     if not opens_page:
         dropped = [button for button in dropped if button.to not in substitutes]
 
@@ -118,13 +123,13 @@ def drop_page_buttons(turn: Turn, screen: Screen) -> Screen:
     is_due = has_documents or any(b.style == "primary" and b.to not in secret for b in named)
     is_due = is_due or lacks_paper(screen, named)
     is_question = screen.layout is not None and screen.layout.kind == "question"
-    url = view.build_screen_url(turn.page, screen.route)
+    url = view.build_screen_url(turn.installation.page, screen.route)
     pointer = Markup() if opens_page else say_who_has_files(turn, screen, named)
     if not pointer and (is_due or (labels and not is_question)):
         pointer = view.point_to_page(labels, url, turn.me.seat, turn.t, is_due=is_due)
         pointer = join_lines(pointer, _find_local_address(turn))
 
-    ballot = secret and view.refer_secret_ballot(turn.page, secret[0], turn.t).text
+    ballot = secret and view.refer_secret_ballot(turn.installation.page, secret[0], turn.t).text
     text = join_paragraphs(screen.text, join_lines(ballot, pointer))
     rows.append(tuple(substitutes.values()))
     return replace(screen, text=text, rows=tuple(filter(None, rows)), files=())
@@ -136,10 +141,14 @@ def restrict_to_zalo(turn: Turn, screen: Screen, origin: str) -> Screen:
         return screen if is_home(screen.route) else show_home(turn)
     is_public = not screen.secret_version and not is_secret_ballot(turn.session, screen.route)
     if get_route_name(screen.route) == "help.show":
-        shown = view.render_zalo_help(turn.page, turn.t, turn.me.seat)
+        shown = view.render_zalo_help(turn.installation.page, turn.t, turn.me.seat)
     elif is_public and not on.get_traits(screen.route).needs:
         return drop_page_buttons(turn, screen)
-    elif get_route_name(screen.route) == "sheet.downloads" and not turn.page and can_mail(turn):
+    elif (
+        get_route_name(screen.route) == "sheet.downloads"
+        and not turn.installation.page
+        and can_mail(turn)
+    ):
         shown = ask_address(turn, MailedPaper.SHEET, read_subject_id(screen.route))
     else:
         title = screen.layout.title if screen.layout and is_public else ""

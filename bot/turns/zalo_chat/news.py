@@ -53,7 +53,7 @@ class News:
     @property
     def urgency(self) -> Urgency | None:
         """The urgency that its letter has declared; None for a summary."""
-        return self.letter.urgency if self.letter else None
+        return self.letter.letter.urgency if self.letter else None
 
 
 def read_summary(text: str, page: str) -> News:
@@ -99,7 +99,9 @@ def _separate_ballots(turn: Turn, letters: Sequence[Letter], news: list[News]) -
 
 def _names_other_duty(item: News) -> bool:
     """Say whether news name a duty other than a vote."""
-    return item.letter is None or not all(read_duty_session(key) for key, _ in item.letter.tells)
+    return item.letter is None or not all(
+        read_duty_session(key) for key, _ in item.letter.letter.tells
+    )
 
 
 def _rank_news(item: News) -> tuple[bool, bool, bool]:

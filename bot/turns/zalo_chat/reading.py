@@ -128,7 +128,7 @@ def _decline_message(turn: Turn, event: Event, card: Card) -> Screen | None:
         if allowed_routes.invites_secret_choice(turn.session, card.route):
             return allowed_routes.refer_to_secret_ballot(turn, card.route)
         return render_card_route(turn, card)
-    if event.kind == "file" and event.file is None and not turn.page:
+    if event.kind == "file" and event.file is None and not turn.installation.page:
         return render_card_route(turn, card).with_notice(view.say_message_unreadable(turn.t))
     return None
 
@@ -188,7 +188,7 @@ def _note_photo_timing(turn: Turn, event: Event, card: Card, prompt: Prompt) -> 
     notification has pushed aside. Raises PhotosOnly if Zalo has passed on no file.
     """
     if event.file is None:
-        raise PhotosOnly(view.build_screen_url(turn.page, card.route))
+        raise PhotosOnly(view.build_screen_url(turn.installation.page, card.route))
 
     is_of_album = prompt.after_photo and event.sent_at >= prompt.heard
     is_interrupted = prompt.is_unasked and prompt.interruptions

@@ -29,7 +29,9 @@ def create_login_code(turn: Turn) -> Screen:
     screen = show_logins(turn)
     account = turn.me.chat
     code = create_sign_in_code(turn.session, account, turn.now, turn.rng)
-    return view.attach_login_code(screen, code, turn.page, turn.bot_name, turn.t)
+    return view.attach_login_code(
+        screen, code, turn.installation.page, turn.installation.bot_name, turn.t
+    )
 
 
 @on.act("ways.forget", needs="pin")

@@ -11,6 +11,7 @@ from handlers.toolkit.layout import Entry, Layout, Status
 from handlers.toolkit.layout_parts import make_rows
 from handlers.toolkit.navigation import back_button, home_button, make_home_row
 from handlers.toolkit.screen import (
+    LetterParts,
     Screen,
     button,
     compose,
@@ -127,7 +128,7 @@ def warn_of_new_chat(t: Translator) -> Screen:
 def warn_of_new_zalo(t: Translator) -> Screen:
     """Warn that a Zalo account was added. It is silent, since that account would be notified."""
     title = t("A Zalo account has been added and can act in your name.")
-    return compose(Layout(title, body=_advise_on_new_chat(t)), silent=True)
+    return compose(Layout(title, body=_advise_on_new_chat(t)), letter=LetterParts(silent=True))
 
 
 def _advise_on_new_chat(t: Translator) -> Markup:

@@ -17,7 +17,7 @@ from models.shared.refusals import UnknownButton
 
 def _require_channel(turn: Turn, kind: AddressKind) -> None:
     """Raise UnknownButton unless the operator has set up this channel."""
-    if kind not in turn.notifier_contacts:
+    if kind not in turn.installation.notifier_contacts:
         raise UnknownButton
 
 
@@ -32,19 +32,19 @@ def show_notification_settings(turn: Turn) -> Screen:
     devices = _list_devices(turn)
     return view.render_notification_settings(
         addresses,
-        turn.notifier_contacts,
+        turn.installation.notifier_contacts,
         _get_topic(turn),
         turn.t,
         devices,
         turn.device,
-        offers_sign_in=turn.mail_signs_in,
+        offers_sign_in=turn.installation.mail_signs_in,
     )
 
 
 def _list_devices(turn: Turn) -> tuple[PushDevice, ...]:
     return (
         list_signed_in_browsers(turn.session, turn.me.person_id)
-        if PUSH in turn.notifier_contacts
+        if PUSH in turn.installation.notifier_contacts
         else ()
     )
 
@@ -92,7 +92,7 @@ def confirm_mail_code(turn: Turn) -> Screen:
 def add_zalo_login(turn: Turn, kind: AddressKind) -> Screen:
     """Show a sign-in code to send in Zalo, where its sender is asked to agree to work there."""
     _require_channel(turn, kind)
-    place = turn.notifier_contacts[kind]
+    place = turn.installation.notifier_contacts[kind]
     if not place:
         return show_notification_settings(turn).with_notice(view.say_zalo_unavailable(turn.t))
     code = create_sign_in_code(turn.session, turn.me.chat, turn.now, turn.rng)
@@ -103,10 +103,12 @@ def add_zalo_login(turn: Turn, kind: AddressKind) -> Screen:
 def connect_zalo(turn: Turn, kind: AddressKind) -> Screen:
     """Show a code that connects the Zalo account from which it is sent, for reminders only."""
     _require_channel(turn, kind)
-    if not turn.notifier_contacts[kind]:
+    if not turn.installation.notifier_contacts[kind]:
         return show_notification_settings(turn).with_notice(view.say_zalo_unavailable(turn.t))
     code = act.make_zalo_code(turn.session, turn.me, kind, turn.now, turn.rng)
-    return view.render_zalo_code(kind, turn.notifier_contacts[kind], code, _get_topic(turn), turn.t)
+    return view.render_zalo_code(
+        kind, turn.installation.notifier_contacts[kind], code, _get_topic(turn), turn.t
+    )
 
 
 @on.act("bells.try", needs="token")

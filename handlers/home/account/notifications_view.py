@@ -10,7 +10,7 @@ from handlers.toolkit.formatting import bold
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.layout import Details, Entry, Layout, Status
 from handlers.toolkit.navigation import make_back_row
-from handlers.toolkit.screen import Button, Screen, button, compose, to_plain_text
+from handlers.toolkit.screen import Button, PageParts, Screen, button, compose, to_plain_text
 from models.people.queries.delivery_settings import AddressState
 from models.people.queries.push import PushDevice, PushState
 from models.people.tables import AddressKind, AddressProblem
@@ -95,7 +95,7 @@ def render_notification_settings(
         route="bells.show",
         topic=topic,
         asks="bells.code" if awaits_code else "",
-        per_device=bool(devices),
+        page=PageParts(per_device=bool(devices)),
     )
 
 
@@ -138,7 +138,7 @@ def explain_push(kind: str, t: Translator) -> Screen:
         (button(t("Try again"), "bells.device", style="primary"),),
         (button(t("Choose another way"), "bells.show", role="link"),),
     )
-    return compose(layout, rows, route="bells.device", per_device=True)
+    return compose(layout, rows, route="bells.device", page=PageParts(per_device=True))
 
 
 def _make_setup_button(kind: AddressKind, t: Translator) -> Button:

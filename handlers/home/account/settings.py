@@ -31,7 +31,7 @@ def show_settings(turn: Turn) -> Screen:
         name_own_seats(turn),
         turn.t,
         by_page=turn.by_page,
-        offers_notifications=bool(turn.notifier_contacts),
+        offers_notifications=bool(turn.installation.notifier_contacts),
     )
 
 

@@ -24,7 +24,14 @@ from handlers.toolkit import on
 from handlers.toolkit.formatting import bold, bot_button
 from handlers.toolkit.handler_tables import log_unknown_letter
 from handlers.toolkit.on import GROUP_LETTERS
-from handlers.toolkit.screen import Rows, Screen, join_lines, join_paragraphs
+from handlers.toolkit.screen import (
+    ChatParts,
+    LetterParts,
+    Rows,
+    Screen,
+    join_lines,
+    join_paragraphs,
+)
 from handlers.toolkit.turn import Turn
 from handlers.voting.result_screens.write_up_news import find_earlier_outcome
 from handlers.voting.result_screens.write_up_view import describe_days, format_lines
@@ -79,10 +86,16 @@ def write_news_letter(turn: Turn, params: Params) -> Screen | None:
     if kind == "ballot-opened":
         return write_call(turn, news)
     text = write_post(turn, cluster_id, kind, news)
-    rows = _link_answer_to_table(turn, params) or ((bot_button(turn.bot_name, turn.t),),)
+    rows = _link_answer_to_table(turn, params) or (
+        (bot_button(turn.installation.bot_name, turn.t),),
+    )
     is_silent = bool(params.get("forwarded"))
     thread = params.get("thread", 0)
-    return Screen(text, rows, silent=is_silent, thread=thread) if text else None
+    return (
+        Screen(text, rows, letter=LetterParts(silent=is_silent), chat=ChatParts(thread=thread))
+        if text
+        else None
+    )
 
 
 def _rewrite_vote_reminder(turn: Turn, params: Params) -> Screen | None:
@@ -99,7 +112,7 @@ def _link_answer_to_table(turn: Turn, params: Params) -> Rows:
     if motion_id and (link := link_to_voted_table(turn, [motion_id])):
         return link
     published = find_last_published_period(turn.session, params["cluster"])
-    return link_to_table(published.id, turn.bot_name, turn.t) if published else ()
+    return link_to_table(published.id, turn.installation.bot_name, turn.t) if published else ()
 
 
 @on.group_letter("ranking")
@@ -109,11 +122,15 @@ def write_ranking(turn: Turn, params: Params) -> Screen | None:
     checkpoint = format_queued_checkpoint(turn, params)
     is_muted = PostTopic.RESULTS in load_group(turn.session, params["cluster"]).muted
     if is_muted or table.stage is not Stage.PUBLISHED:
-        return Screen(checkpoint, silent=True) if checkpoint else None
+        return Screen(checkpoint, letter=LetterParts(silent=True)) if checkpoint else None
 
-    text = join_paragraphs(view.describe_table(table, turn.page, turn.t), checkpoint)
+    text = join_paragraphs(view.describe_table(table, turn.installation.page, turn.t), checkpoint)
     is_night = find_daytime(turn.now) > turn.now
-    return Screen(text, link_to_table(table.period_id, turn.bot_name, turn.t), silent=is_night)
+    return Screen(
+        text,
+        link_to_table(table.period_id, turn.installation.bot_name, turn.t),
+        letter=LetterParts(silent=is_night),
+    )
 
 
 @on.group_letter("meeting-summary")
@@ -121,7 +138,7 @@ def write_meeting_summary(turn: Turn, params: Params) -> Screen:
     """Post what a written-up meeting has decided; only the checkpoint if results are muted."""
     checkpoint = format_queued_checkpoint(turn, params)
     if PostTopic.RESULTS in load_group(turn.session, params["cluster"]).muted:
-        return Screen(checkpoint, silent=True)
+        return Screen(checkpoint, letter=LetterParts(silent=True))
 
     meeting = turn.session.get_one(Meeting, params["meeting"])
     parts = [bold(meeting.title)]
@@ -135,11 +152,11 @@ def write_meeting_summary(turn: Turn, params: Params) -> Screen:
     has_same_ranking = sent and before and before.ranking == sent.outcome.ranking
     if period and period.stage is Stage.PUBLISHED and not has_same_ranking:
         table = load_public_table(turn.session, period.id, turn.today)
-        parts.append(view.describe_table(table, turn.page, turn.t))
+        parts.append(view.describe_table(table, turn.installation.page, turn.t))
     if sent:
         parts.append(format_lines(turn, sent, (), before, keys=list(HallMatter)))
     is_night = find_daytime(turn.now) > turn.now
-    return Screen(join_paragraphs(*parts, checkpoint), silent=is_night)
+    return Screen(join_paragraphs(*parts, checkpoint), letter=LetterParts(silent=is_night))
 
 
 def is_post_wanted(kind: str, age: timedelta, muted: Collection[PostTopic]) -> bool:
@@ -176,7 +193,7 @@ def _write_reminder(turn: Turn, cluster_id: int, params: Params) -> Markup:
         if find_topic(duty) in params["topics"]
     ]
     text = describe_public_duties(load_public_duties(turn, cluster_id, duties), turn.now, turn.t)
-    if not text or turn.page or is_in_telegram(turn):
+    if not text or turn.installation.page or is_in_telegram(turn):
         return text
     return join_paragraphs(text, turn.t("To do it, send MENU to the bot in a private chat."))
 
@@ -185,7 +202,9 @@ def _write_meeting(turn: Turn, _cluster_id: int, params: Params) -> Markup:
     notice = load_meeting_notice(turn.session, params["meeting"])
     if notice.starts_at <= turn.now:
         return Markup()
-    return view.describe_meeting(notice, turn.page, turn.now, turn.t, news=params["news"])
+    return view.describe_meeting(
+        notice, turn.installation.page, turn.now, turn.t, news=params["news"]
+    )
 
 
 def _write_meeting_eve(turn: Turn, cluster_id: int, params: Params) -> Markup:
@@ -215,7 +234,7 @@ def _write_table(turn: Turn, cluster_id: int, params: Params) -> Markup:
     muted = load_group(turn.session, cluster_id).muted
     if until_count and (is_in_telegram(turn) or PostTopic.VOTES not in muted):
         return Markup()
-    return view.describe_table(table, turn.page, turn.t, until_count=until_count)
+    return view.describe_table(table, turn.installation.page, turn.t, until_count=until_count)
 
 
 def _write_cancellation(turn: Turn, _cluster_id: int, params: Params) -> Markup:
@@ -237,9 +256,9 @@ def _write_answer(turn: Turn, cluster_id: int, params: Params) -> Markup:
     if question is GroupQuestion.FILE:
         return t("Files in the group are not read. Please send it to the bot in your own chat.")
     if question in (GroupQuestion.PERSONAL, GroupQuestion.NEW_VOTE):
-        return view.refer_personal_matter(turn.page, t)
+        return view.refer_personal_matter(turn.installation.page, t)
     if question in (GroupQuestion.UNKNOWN, GroupQuestion.HELP):
-        ways = view.explain_questions(turn.page, t, is_telegram=is_in_telegram(turn))
+        ways = view.explain_questions(turn.installation.page, t, is_telegram=is_in_telegram(turn))
         return join_paragraphs(warning, ways)
     if question is GroupQuestion.CHOICE:
         no_vote = params.get("asked") and view.say_nothing_about(PostTopic.VOTES, t)
@@ -266,7 +285,9 @@ def describe_topic(turn: Turn, cluster_id: int, topic: PostTopic) -> Markup:
         return _write_reminder(turn, cluster_id, {"things": None, "topics": [*PostTopic]})
     if topic is PostTopic.MEETINGS:
         notices = list_coming_meetings(session, cluster_id, turn.now)[:2]
-        return join_paragraphs(*(view.describe_meeting(n, turn.page, turn.now, t) for n in notices))
+        return join_paragraphs(
+            *(view.describe_meeting(n, turn.installation.page, turn.now, t) for n in notices)
+        )
     if topic is PostTopic.VOTES:
         return _describe_open_votes(turn, cluster_id)
     if topic is PostTopic.RESULTS:
@@ -274,7 +295,7 @@ def describe_topic(turn: Turn, cluster_id: int, topic: PostTopic) -> Markup:
         return join_paragraphs(
             _describe_open_votes(turn, cluster_id),
             describe_last_result(turn, cluster_id),
-            table and view.describe_table(table, turn.page, t),
+            table and view.describe_table(table, turn.installation.page, t),
         )
     return describe_checkpoint(find_chain_head(session, cluster_id), turn.today, t)
 
@@ -285,7 +306,7 @@ def _describe_open_votes(turn: Turn, cluster_id: int) -> Markup:
         return Markup()
     name = turn.session.get_one(Cluster, cluster_id).name
     status = render_voting_status(cluster_id, name, votes, "", turn.now, turn.t)
-    return join_lines(status.text, format_link(turn.page, "", turn.t))
+    return join_lines(status.text, format_link(turn.installation.page, "", turn.t))
 
 
 def merge_posts(

@@ -37,7 +37,7 @@ def show_group_status(turn: Turn) -> Screen:
 def explain_linking(turn: Turn, cluster_id: int) -> Screen:
     """Tell the head how her group is linked."""
     require_right(turn.me, cluster_id, Right.RUN)
-    return view.render_link_steps(cluster_id, turn.bot_name, turn.t)
+    return view.render_link_steps(cluster_id, turn.installation.bot_name, turn.t)
 
 
 @on.act("group.link", in_group=True)
@@ -50,7 +50,9 @@ def link_group_chat(turn: Turn) -> Screen:
     chosen = current if current in seats and current else seats[0]
     act.link_group(turn.session, turn.me, chosen.cluster_id, turn.chat_id, turn.now)
     repost_open_calls(turn.session, chosen.cluster_id, turn.now)
-    return replace(_show_status(turn, turn.session.get_one(Cluster, chosen.cluster_id)), below=True)
+    return _show_status(turn, turn.session.get_one(Cluster, chosen.cluster_id)).with_chat(
+        below=True
+    )
 
 
 def _show_status(turn: Turn, cluster: Cluster) -> Screen:
@@ -58,7 +60,7 @@ def _show_status(turn: Turn, cluster: Cluster) -> Screen:
     votes = list_open_vote_progress(turn.session, cluster.id, turn.now)
     screen = view.add_open_votes(_render_progress(turn, cluster, t), votes, turn.now, t)
     if find_group_restriction(turn.session, turn.chat_id):
-        return view.add_pin_request(screen, turn.bot_name, t)
+        return view.add_pin_request(screen, turn.installation.bot_name, t)
     return screen
 
 
@@ -69,7 +71,7 @@ def _render_progress(turn: Turn, cluster: Cluster, t: Translator) -> Screen:
         return view.render_idle_status(cluster.id, cluster.name, t)
     board = load_board(turn.session, period, None, turn.now, turn.today)
     state = replace(board, awaits_new_vote=awaits_new_vote(turn.session, period))
-    return view.render_scoring_status(state, turn.bot_name, turn.now, t)
+    return view.render_scoring_status(state, turn.installation.bot_name, turn.now, t)
 
 
 @on.letter("barred")
@@ -80,5 +82,5 @@ def write_missing_rights_letter(turn: Turn, params: Mapping[str, Any]) -> Screen
         return None
     cluster = find_cluster_of_group(turn.session, params["chat"])
     return view.render_missing_rights_letter(
-        cluster.name if cluster else "", turn.bot_name, turn.t, bar=bar
+        cluster.name if cluster else "", turn.installation.bot_name, turn.t, bar=bar
     )

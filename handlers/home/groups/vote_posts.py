@@ -12,7 +12,7 @@ from handlers.reminders.public_duties_view import format_link
 from handlers.toolkit import on
 from handlers.toolkit.formatting import bold, bot_button, small
 from handlers.toolkit.route import pack
-from handlers.toolkit.screen import Rows, Screen, join_lines, join_paragraphs
+from handlers.toolkit.screen import ChatParts, Rows, Screen, join_lines, join_paragraphs
 from handlers.toolkit.turn import Turn
 from handlers.voting.outcome.results_letters import select_announced
 from handlers.voting.wording.motion_words import explain_restored_vote, format_title
@@ -80,9 +80,9 @@ def write_call(turn: Turn, params: Params) -> Screen | None:
         ending,
     )
     choices = view.list_choice_buttons(votes[0], t) if is_card and len(opened) == 1 else ()
-    rows = choices or view.link_to_ballot(votes, turn.bot_name, t)
+    rows = choices or view.link_to_ballot(votes, turn.installation.bot_name, t)
     scores = link_to_voted_table(turn, [vote.motion_id for vote in votes])
-    return Screen(text, (*rows, *scores), thread=_find_topic(turn, params))
+    return Screen(text, (*rows, *scores), chat=ChatParts(thread=_find_topic(turn, params)))
 
 
 def _render_ended_call(turn: Turn, votes: Sequence[VoteProgress], ending: Markup) -> Screen:
@@ -123,7 +123,7 @@ def link_to_voted_table(turn: Turn, motion_ids: Sequence[int]) -> Rows:
     for motion_id in motion_ids:
         period = find_voted_period(turn.session, turn.session.get_one(Motion, motion_id))
         if period and period.stage.is_open:
-            return view.link_to_table(period.id, turn.bot_name, turn.t)
+            return view.link_to_table(period.id, turn.installation.bot_name, turn.t)
     return ()
 
 
@@ -138,10 +138,10 @@ def _say_where_to_vote(turn: Turn, votes: Sequence[VoteProgress]) -> Markup:
     first = votes[0]
     if all(vote.form is VotingForm.PAPER or vote.is_by_hands for vote in votes):
         return Markup()
-    if turn.page:
+    if turn.installation.page:
         several = pack("ballot.list", first.session_id)
         route = several if len(votes) > 1 else pack("ballot.show", first.motion_id)
-        return format_link(turn.page, route, turn.t)
+        return format_link(turn.installation.page, route, turn.t)
     if VotingForm.SECRET in forms:
         return turn.t(
             "Secret ballots cannot be cast in Zalo. Use Telegram, or ask the head where to vote."
@@ -178,7 +178,7 @@ def cast_group_vote(turn: Turn, motion_id: int, stamp: str, index: int) -> Scree
     cast_vote(session, voter, motion_id, unit.unit_id, marks, turn.now, turn.rng)
 
     receipt = view.acknowledge_press(vote, unit, marks, t)
-    return Screen(receipt, toast=receipt.unescape())
+    return Screen(receipt, chat=ChatParts(toast=receipt.unescape()))
 
 
 @on.group_letter("ballot-counted")
@@ -190,12 +190,16 @@ def write_results(turn: Turn, params: Params) -> Screen | None:
     text = join_paragraphs(
         _describe_results(turn, params, results), format_queued_checkpoint(turn, params)
     )
-    return Screen(text, ((bot_button(turn.bot_name, turn.t),),), thread=_find_topic(turn, params))
+    return Screen(
+        text,
+        ((bot_button(turn.installation.bot_name, turn.t),),),
+        chat=ChatParts(thread=_find_topic(turn, params)),
+    )
 
 
 def _describe_results(turn: Turn, params: Params, results: Sequence[Result]) -> Markup:
     size = _choose_size(turn)
-    link = format_link(turn.page, pack("results.list", params["agenda"]), turn.t)
+    link = format_link(turn.installation.page, pack("results.list", params["agenda"]), turn.t)
     return join_paragraphs(
         view.describe_results(results, size, turn.t), len(results) > size.votes and link
     )

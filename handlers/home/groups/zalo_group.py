@@ -26,7 +26,7 @@ WARNED_DAYS = 7
 
 
 def _can_join(turn: Turn) -> bool:
-    return bool(turn.notifier_contacts.get(GROUP_INVITATION))
+    return bool(turn.installation.notifier_contacts.get(GROUP_INVITATION))
 
 
 def _preview(turn: Turn, cluster_id: int, topic: PostTopic, right: Right) -> str:
@@ -50,7 +50,7 @@ def make_link_code(turn: Turn, cluster_id: int) -> Screen:
         return show_zalo_group(turn, cluster_id)
     code = act.make_link_code(turn.session, turn.me, cluster_id, turn.now, turn.rng)
     return view.render_link_steps(
-        cluster_id, turn.notifier_contacts[GROUP_INVITATION], code, turn.t
+        cluster_id, turn.installation.notifier_contacts[GROUP_INVITATION], code, turn.t
     )
 
 

@@ -42,7 +42,7 @@ def load_paper(turn: Turn, kind: MailedPaper, subject_id: int) -> Paper:
 
 def can_mail(turn: Turn) -> bool:
     """Say whether the operator has set up mail."""
-    return AddressKind.MAIL in turn.notifier_contacts
+    return AddressKind.MAIL in turn.installation.notifier_contacts
 
 
 def _load_paper_to_mail(turn: Turn, kind: MailedPaper, subject_id: int) -> Paper:

@@ -9,7 +9,7 @@ from handlers.toolkit.i18n import Translator
 from handlers.toolkit.layout import Layout
 from handlers.toolkit.navigation import make_home_row
 from handlers.toolkit.route import pack
-from handlers.toolkit.screen import Button, File, Screen, button, compose, join_lines
+from handlers.toolkit.screen import Button, File, LetterParts, Screen, button, compose, join_lines
 from models.people.tables import MailedPaper
 
 ADDRESS = "mail_to"
@@ -68,7 +68,9 @@ def render_failure(paper: Paper, holder: str, t: Translator) -> Screen:
     title = t("The paper could not be mailed")
     advice = t("Please check the address and try again, or ask %(unit)s for the file.", unit=holder)
     layout = Layout(title, body=join_lines(paper.title, advice))
-    return compose(layout, ((offer_mail(paper.kind, paper.subject_id, t),),), matter=title)
+    return compose(
+        layout, ((offer_mail(paper.kind, paper.subject_id, t),),), letter=LetterParts(matter=title)
+    )
 
 
 def write_mail(paper: Paper, asker: str, t: Translator) -> tuple[str, str]:

@@ -5,7 +5,7 @@ from markupsafe import Markup
 from handlers.toolkit.formatting import bold, quote
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.layout import Layout, Status, to_html
-from handlers.toolkit.screen import NO_WORDS, Rows, Screen, button, compose, join_lines
+from handlers.toolkit.screen import NO_WORDS, PageParts, Rows, Screen, button, compose, join_lines
 
 CONFIRM = "ask.confirm"
 APPEND = "ask.append"
@@ -95,5 +95,5 @@ def _cover_question(
         route=question.route,
         topic=question.topic,
         takes=question.takes,
-        expects=question.expects,
+        page=PageParts(expects=question.page.expects),
     )

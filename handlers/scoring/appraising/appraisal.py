@@ -137,7 +137,7 @@ def _list_other_sheets(state: AppraisalOverview, sheet_id: int) -> list[int]:
 def check_sheet(turn: Turn, sheet_id: int) -> Screen:
     """Show a sheet's list also on a PC, where it is the check before accepting."""
     screen = show_sheet(turn, sheet_id)
-    return replace(screen, route=pack("appraisal.whole", sheet_id), grid_is_optional=True)
+    return replace(screen, route=pack("appraisal.whole", sheet_id)).with_page(grid_is_optional=True)
 
 
 @on.show("appraisal.item", about={"item", "appraisal"})
@@ -421,7 +421,7 @@ def _show_next_item(turn: Turn, sheet_id: int, *saved_codes: str) -> Screen:
         screen = _render_sheet(turn, appraisal).with_notice(notice)
     else:
         screen = _render_item(turn, appraisal, item).with_notice(notice)
-    return replace(screen, unasked=True)
+    return screen.with_chat(unasked=True)
 
 
 @on.act("appraisal.rest", concludes=Work.APPRAISAL)
@@ -465,7 +465,7 @@ def accept_sheet(turn: Turn, sheet_id: int, item_count: int, hundredths: int) ->
     period_id = appraisal.sheet.status.period.period_id
     notice = view.describe_acceptance(appraisal, turn.t)
     if others := _list_other_sheets(read_overview(turn, period_id), sheet_id):
-        return replace(show_sheet(turn, others[0]).with_notice(notice), unasked=True)
+        return show_sheet(turn, others[0]).with_notice(notice).with_chat(unasked=True)
     return show_overview(turn, period_id).with_notice(notice)
 
 
@@ -517,7 +517,7 @@ def send_question(turn: Turn, sheet_id: int, number: int) -> Screen:
         if _load_appraisal(turn, sheet_id).unreachable
         else t("✅ The question is being sent to the unit.")
     )
-    return replace(show_item(turn, sheet_id, number).with_notice(notice), unasked=True)
+    return show_item(turn, sheet_id, number).with_notice(notice).with_chat(unasked=True)
 
 
 def load_exchange(

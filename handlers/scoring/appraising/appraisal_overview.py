@@ -1,7 +1,6 @@
 """A period's appraisal: the list of its sheets, who appraises, which explanations wait."""
 
 from collections.abc import Mapping
-from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
@@ -60,7 +59,7 @@ def show_overview(turn: Turn, period_id: int, page: PageNumber | None = None) ->
     screen = view.render_overview(state, page, waiting, checksum, turn.t)
     # A table of all units would show more sheets than the page's button accepts.
     if turn.by_page and not waiting:
-        return replace(screen, table=view.tabulate_appraisal(state, turn.t))
+        return screen.with_page(table=view.tabulate_appraisal(state, turn.t))
     return screen
 
 
@@ -74,19 +73,19 @@ def accept_listed_sheets(turn: Turn, period_id: int, page: PageNumber, checksum:
     rows = view.list_acceptable(state, page)
     if not rows:
         notice = turn.t("No sheet on that page is waiting for you any more.")
-        return replace(show_overview(turn, period_id).with_notice(notice), unasked=True)
+        return show_overview(turn, period_id).with_notice(notice).with_chat(unasked=True)
 
     desks = [act.open_appraisal(turn.session, turn.me, row.sheet_id, turn.now) for row in rows]
     if compute_list_checksum(desk.view for desk in desks) != checksum:
         notice = turn.t("⚠️ A sheet has just changed, so none was accepted. Please check again.")
-        return replace(show_overview(turn, period_id, page).with_notice(notice), unasked=True)
+        return show_overview(turn, period_id, page).with_notice(notice).with_chat(unasked=True)
 
     until = choose_time_to_explain(turn, state.period)
     for desk in desks:
         act.accept_sheet(desk, until)
     held_back = {desk.sheet_id for desk in desks if desk.view.awaited}
     notice = view.describe_accepted_sheets(rows, held_back, turn.t)
-    return replace(show_overview(turn, period_id).with_notice(notice), unasked=True)
+    return show_overview(turn, period_id).with_notice(notice).with_chat(unasked=True)
 
 
 @on.act("appraisal.begin")

@@ -32,6 +32,7 @@ from handlers.toolkit.paging import list_neighbour_buttons, select_page
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
     Button,
+    PageParts,
     Rows,
     Screen,
     button,
@@ -106,10 +107,11 @@ def render_sheet(
             *_list_links(view, may_run=may_run, t=t),
         ),
         route=pack("appraisal.sheet", status.sheet_id),
-        grid=pack("grid.appraisal", status.sheet_id),
-        grid_is_optional=not can_appraise(view),
         topic=make_sheet_topic(status.sheet_id),
         asks=_route_typing(view) if can_appraise(view) else "",
+        page=PageParts(
+            grid=pack("grid.appraisal", status.sheet_id), grid_is_optional=not can_appraise(view)
+        ),
     )
 
 

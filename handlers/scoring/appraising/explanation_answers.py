@@ -1,7 +1,5 @@
 """The appraiser answers a unit's explanation: she types, reads the answer back, and sends it."""
 
-from dataclasses import replace
-
 from handlers.scoring.appraising import appraised_item_view as view
 from handlers.scoring.appraising.answer_drafts import read_answer_back, weigh_answer
 from handlers.scoring.appraising.appraisal import describe_judged_item, load_exchange
@@ -86,4 +84,6 @@ def send_answer(turn: Turn, exchange_id: int, checksum: str) -> Screen:
     if not waiting:
         return show_explanation(turn, exchange_id).with_notice(notice)
     notice = join_lines(notice, turn.t("The next explanation:"))
-    return replace(show_explanation(turn, waiting[0].exchange_id).with_notice(notice), unasked=True)
+    return (
+        show_explanation(turn, waiting[0].exchange_id).with_notice(notice).with_chat(unasked=True)
+    )

@@ -37,6 +37,7 @@ from handlers.toolkit.navigation import make_back_row, make_home_row
 from handlers.toolkit.paging import select_page
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
+    LetterParts,
     Rows,
     Screen,
     button,
@@ -371,7 +372,7 @@ def render_appointed_letter(period: PeriodState, t: Translator) -> Screen:
     """Tell a unit that the head has appointed it to appraise."""
     layout = lay_out_news(t("The head has appointed your unit as an appraiser"), period, t)
     start = button(t("⚖️ Appraisal"), "appraisal.show", period.period_id, style="primary")
-    return compose(layout, ((start,),), duty=f"appraisal:{period.period_id}")
+    return compose(layout, ((start,),), letter=LetterParts(duty=f"appraisal:{period.period_id}"))
 
 
 def render_result_letter(view: AppraisalDetails, now: datetime, t: Translator) -> Screen:
@@ -404,7 +405,9 @@ def render_question_letter(
     )
     title = t("The appraiser has a question for your unit")
     layout = _lay_out_exchange(title, view, appraised, exchange, t)
-    return compose(layout, ((answer,),), duty=f"question:{view.sheet.status.sheet_id}")
+    return compose(
+        layout, ((answer,),), letter=LetterParts(duty=f"question:{view.sheet.status.sheet_id}")
+    )
 
 
 def render_reply_letter(
@@ -445,7 +448,7 @@ def render_explained_letter(
             question=t("Type new points and a reason, or keep the appraised points."),
         )
         answer = replace(answer, to=pack("appraisal.exchange", only.exchange_id))
-    return compose(layout, ((answer,),), duty=f"explanation:{status.sheet_id}")
+    return compose(layout, ((answer,),), letter=LetterParts(duty=f"explanation:{status.sheet_id}"))
 
 
 def render_answer_letter(

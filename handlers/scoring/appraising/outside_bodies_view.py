@@ -22,6 +22,7 @@ from handlers.toolkit.layout import Entry, Layout, Status
 from handlers.toolkit.navigation import make_back_row
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
+    LetterParts,
     Rows,
     Screen,
     button,
@@ -220,5 +221,7 @@ def render_charged_letter(state: AppraisalOverview, t: Translator) -> Screen:
     )
     layout = lay_out_news(t("Appraisal"), state.period, t, body=body)
     return compose(
-        layout, offer_waiting_sheets(state, t), duty=f"appraisal:{state.period.period_id}"
+        layout,
+        offer_waiting_sheets(state, t),
+        letter=LetterParts(duty=f"appraisal:{state.period.period_id}"),
     )

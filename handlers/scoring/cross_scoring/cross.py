@@ -251,7 +251,7 @@ def _show_next_item(turn: Turn, task_id: int, *saved_codes: str) -> Screen:
     screen = (
         view.render_cross_scoring_task(task, t) if item is None else view.render_item(task, item, t)
     )
-    return replace(screen.with_notice(notice), unasked=True)
+    return screen.with_notice(notice).with_chat(unasked=True)
 
 
 @on.show("cross.sure")

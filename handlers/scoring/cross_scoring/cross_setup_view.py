@@ -16,6 +16,7 @@ from handlers.toolkit.paging import select_page
 from handlers.toolkit.route import encode_moment, pack
 from handlers.toolkit.screen import (
     Button,
+    PageParts,
     Rows,
     Screen,
     button,
@@ -121,7 +122,7 @@ def ask_new_deadline(
         route = pack("cross.move", period_id)
     back = make_back_row(t, "cross.progress", period_id)
     asks = pack("cross.move", period_id)
-    return compose(layout, (*rows, back), route=route, asks=asks, expects="date")
+    return compose(layout, (*rows, back), route=route, asks=asks, page=PageParts(expects="date"))
 
 
 def confirm_closing(state: RoundProgress, now: datetime, *, own: bool, t: Translator) -> Screen:
@@ -245,8 +246,8 @@ def render_cross_scoring_setup(
         _list_setup_buttons(state, draft, offers, now, t),
         route=pack("cross.setup", draft.period_id),
         asks=pack("cross.due", draft.period_id),
-        expects="date",
         kept=draft.to_kept(),
+        page=PageParts(expects="date"),
     )
 
 

@@ -7,6 +7,7 @@ from handlers.toolkit.i18n import Translator
 from handlers.toolkit.navigation import home_button, make_back_row, make_home_row
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
+    LetterParts,
     Screen,
     button,
     compose,
@@ -114,7 +115,9 @@ def render_restored_letter(period: PeriodState, t: Translator) -> Screen:
     """Announce that a cancelled period is restored."""
     body = t("Its deadlines and all that was entered are kept.")
     layout = lay_out_news(t("The period is restored"), period, t, body=body)
-    return compose(layout, ((home_button(t),),), duty=f"sheet:{period.period_id}")
+    return compose(
+        layout, ((home_button(t),),), letter=LetterParts(duty=f"sheet:{period.period_id}")
+    )
 
 
 def render_return_undone_letter(status: SheetStatus, t: Translator, *, is_lapsed: bool) -> Screen:

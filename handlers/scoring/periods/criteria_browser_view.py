@@ -18,7 +18,14 @@ from handlers.toolkit.layout import Entry, Layout, Status
 from handlers.toolkit.navigation import make_back_row, make_home_row
 from handlers.toolkit.paging import select_page
 from handlers.toolkit.route import pack
-from handlers.toolkit.screen import Screen, button, compose, join_lines, split_into_rows
+from handlers.toolkit.screen import (
+    LetterParts,
+    Screen,
+    button,
+    compose,
+    join_lines,
+    split_into_rows,
+)
 from models.criteria.queries import Outline
 from models.criteria.rules.table import CriteriaTable, Item
 from models.criteria.rules.terms import UNCAPPED
@@ -123,4 +130,4 @@ def render_adopted_letter(
         ),
     )
     to_table = button(t("📑 Read the table"), "criteria.read", state.version.set_id, 0, 0)
-    return compose(layout, ((to_table,),), silent=True)
+    return compose(layout, ((to_table,),), letter=LetterParts(silent=True))

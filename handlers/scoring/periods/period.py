@@ -211,11 +211,12 @@ def _render_parts(
 def draft_sample_table(turn: Turn, cluster_id: int, year: int, code: PeriodCode) -> Screen:
     """Make the sample the draft of a year without a criteria table, for the head to adopt."""
     access.require_right(turn.me, cluster_id, Right.RUN)
-    if turn.read_sample_table is None or year not in list_editable_years(turn, cluster_id):
+    read_sample_table = turn.installation.read_sample_table
+    if read_sample_table is None or year not in list_editable_years(turn, cluster_id):
         raise UnknownButton
     if find_current(turn.session, cluster_id, year) is not None:
         return ask_deadline(turn, cluster_id, year, code)
-    sample = move_to_year(turn.parse(turn.read_sample_table), year)
+    sample = move_to_year(turn.parse(read_sample_table), year)
     row = store_draft(turn.session, turn.me, cluster_id, sample, turn.now)
     notice = turn.t("This is a sample, not an official table. The head can change any item.")
     return show_draft(turn, row).with_notice(notice)

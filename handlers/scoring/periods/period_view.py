@@ -25,6 +25,8 @@ from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
     NO_WORDS,
     Button,
+    LetterParts,
+    PageParts,
     Screen,
     button,
     compose,
@@ -175,7 +177,7 @@ def ask_due(
         rows.append((make_secondary_button(restore, "period.restore", cancelled_id),))
     back = make_back_row(t, "period.new", cluster_id)
     route = pack("period.due", *args)
-    return compose(layout, (*rows, back), route=route, asks=route, expects="date")
+    return compose(layout, (*rows, back), route=route, asks=route, page=PageParts(expects="date"))
 
 
 def render_component_periods(
@@ -423,7 +425,7 @@ def ask_new_deadline(period: PeriodState, now: datetime, t: Translator) -> Scree
     )
     back = make_back_row(t, "board.show", period.period_id)
     route = pack("period.move", period.period_id)
-    return compose(layout, (back,), route=route, asks=route, expects="date")
+    return compose(layout, (back,), route=route, asks=route, page=PageParts(expects="date"))
 
 
 def confirm_deadline_change(
@@ -460,7 +462,9 @@ def render_opened_letter(
     layout = _lay_out_announcement(period.cluster_name, period_of(period, t), period.due_at, t, now)
     late = describe_late_terms(period, t)
     rows = _offer_sheet_or_board(period, sheet_id, t("📋 Start self-scoring"), t)
-    return compose(replace(layout, footnote=late), rows, duty=f"sheet:{period.period_id}")
+    return compose(
+        replace(layout, footnote=late), rows, letter=LetterParts(duty=f"sheet:{period.period_id}")
+    )
 
 
 def _offer_sheet_or_board(

@@ -60,7 +60,7 @@ def show_board(turn: Turn, period_id: int, page: int = 0) -> Screen:
     screen = progress_board_view.render_board(state, page, turn.now, turn.t, unit_id, links)
     if not turn.by_page:
         return screen
-    return replace(screen, table=progress_board_view.tabulate_board(state, turn.t, unit_id))
+    return screen.with_page(table=progress_board_view.tabulate_board(state, turn.t, unit_id))
 
 
 def _list_board_links(turn: Turn, period: Period, board: Board) -> Rows:

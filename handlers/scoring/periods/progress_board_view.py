@@ -25,6 +25,7 @@ from handlers.toolkit.paging import select_page
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
     Button,
+    LetterParts,
     Rows,
     Screen,
     WideRow,
@@ -374,7 +375,9 @@ def render_reminder(status: SheetStatus, key: str, now: datetime, t: Translator)
     label = t("📋 Continue self-scoring") if status.answered else t("📋 Start self-scoring")
     to_sheet = button(label, "sheet.next", status.sheet_id, style="primary")
     subject = t("Self-assessment, %(period)s", period=period_of(status.period, t))
-    return compose(layout, ((to_sheet,),), tells=((key, str(subject.striptags())),))
+    return compose(
+        layout, ((to_sheet,),), letter=LetterParts(tells=((key, str(subject.striptags())),))
+    )
 
 
 def render_returned_letter(status: SheetStatus, now: datetime, t: Translator) -> Screen:

@@ -36,6 +36,7 @@ from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
     NO_WORDS,
     Button,
+    LetterParts,
     Rows,
     Screen,
     button,
@@ -359,7 +360,9 @@ def render_objection_letter(objection: Objection, t: Translator) -> Screen:
     """Tell whoever appraises the sheet that a unit objects."""
     answer = button(t("💬 Answer"), "objections.objection", objection.exchange_id, style="primary")
     return compose(
-        _lay_out_objection(objection, t), ((answer,),), duty=f"objection:{objection.sheet_id}"
+        _lay_out_objection(objection, t),
+        ((answer,),),
+        letter=LetterParts(duty=f"objection:{objection.sheet_id}"),
     )
 
 

@@ -181,7 +181,7 @@ def show_table(turn: Turn, period_id: int, page: PageNumber = 0) -> Screen:
     warnings = (*_warn_of_own_request(turn, period), *doubts, *deviations)
     screen = view.render_table(state, page, steps, t, unit_id, warnings, is_head=is_head)
     return (
-        replace(screen, table=view.tabulate_scores(state, t, unit_id)) if turn.by_page else screen
+        screen.with_page(table=view.tabulate_scores(state, t, unit_id)) if turn.by_page else screen
     )
 
 

@@ -1,7 +1,6 @@
 """The scores as a meeting goes through them: units by parts, a unit's items, the changes made."""
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import replace
 from decimal import Decimal
 
 from markupsafe import Markup
@@ -241,8 +240,8 @@ def render_items(
         WideRow((*line.cells, str(evidence.get(item.code, ""))), entry.to)
         for line, item, entry in zip(wide.rows, items, entries, strict=True)
     )
-    return replace(
-        screen, table=WideTable((*wide.columns, to_plain_text(t("Evidence"))), tuple(rows))
+    return screen.with_page(
+        table=WideTable((*wide.columns, to_plain_text(t("Evidence"))), tuple(rows))
     )
 
 

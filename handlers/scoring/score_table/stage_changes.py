@@ -330,7 +330,7 @@ def write_stage_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
             return view.render_appraisal_call(state, duty, turn.t)
     announces_appraisal = "without_appraisal" not in params
     letter = view.render_closed_letter(state, turn.t, announces_appraisal=announces_appraisal)
-    return replace(letter, silent=not owes_sheet(turn.session, period.id, own))
+    return letter.with_letter(silent=not owes_sheet(turn.session, period.id, own))
 
 
 def _find_own_result(

@@ -21,7 +21,16 @@ from handlers.scoring.wording.objection_time import announce_objection_time
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.navigation import make_back_row
 from handlers.toolkit.route import pack
-from handlers.toolkit.screen import Button, Rows, Screen, button, compose, join_lines
+from handlers.toolkit.screen import (
+    Button,
+    LetterParts,
+    PageParts,
+    Rows,
+    Screen,
+    button,
+    compose,
+    join_lines,
+)
 from models.criteria.rules.settings import Layer
 from models.people.access import Actor, Right, may_in_review
 from models.scoring.queries.period import PeriodState
@@ -190,7 +199,7 @@ def confirm_opening(
         (*rows, make_back_row(t, "ranking.show", period_id, 0)),
         route=pack("agreeing.next", period_id),
         asks=pack("agreeing.until", period_id),
-        expects="moment",
+        page=PageParts(expects="moment"),
     )
 
 
@@ -335,7 +344,7 @@ def render_appraisal_call(period: PeriodState, duty: Duty, t: Translator) -> Scr
     )
     layout = lay_out_news(t("Self-scoring is closed"), period, t, body=body)
     appraise = button(t("⚖️ Appraisal"), "appraisal.show", period.period_id, style="primary")
-    return compose(layout, ((appraise,),), duty=duty.thing)
+    return compose(layout, ((appraise,),), letter=LetterParts(duty=duty.thing))
 
 
 def render_table_opened_letter(
@@ -359,7 +368,7 @@ def render_table_agreed_letter(
         t("The score table is agreed and locked") if is_agreed else t("The score table is locked")
     )
     letter = _lead_to_result(title, period, t)
-    return replace(letter, silent=True)
+    return letter.with_letter(silent=True)
 
 
 def render_published_letter(

@@ -62,7 +62,7 @@ def omit_known_list(turn: Turn, screen: Screen, listed: int) -> Screen:
 def add_follow_ups(screen: Screen, follow_ups: Rows) -> Screen:
     """Mark a screen as one that came by itself, and add buttons for the step before it."""
     *rows, back = screen.rows
-    return replace(screen, rows=(*rows, *follow_ups, back), unasked=True)
+    return replace(screen, rows=(*rows, *follow_ups, back)).with_chat(unasked=True)
 
 
 @on.show("sheet.next", takes_reply="points")
@@ -75,7 +75,9 @@ def show_first_step(turn: Turn, sheet_id: int) -> Screen:
     step = find_first_step(sheet)
     screen = render_step(turn, sheet, step)
     return (
-        replace(screen, grid=pack("grid.sheet", sheet_id)) if sheet.list_missing_items() else screen
+        screen.with_page(grid=pack("grid.sheet", sheet_id))
+        if sheet.list_missing_items()
+        else screen
     )
 
 
@@ -116,7 +118,7 @@ def confirm_rest(
     parts = [state.part for state in sheet.items.values() if state.batch == batch]
     if not parts:
         notice = t("⚠️ This part has just changed, so nothing was saved. Please check it again.")
-        return replace(render_step(turn, sheet, place), unasked=True).with_notice(notice)
+        return render_step(turn, sheet, place).with_chat(unasked=True).with_notice(notice)
     notice = _confirm_batch(sheet, parts, t)
     # As Zalo's first letter, it would be sent by those who only want to go on.
     undo = replace(
@@ -149,7 +151,7 @@ def undo_rest(turn: Turn, sheet_id: int, batch: int) -> Screen:
         "↩️ Undone: %(count)s items are unanswered again.",
         len(codes),
     )
-    return replace(render_step(turn, sheet, place), unasked=True).with_notice(notice)
+    return render_step(turn, sheet, place).with_chat(unasked=True).with_notice(notice)
 
 
 @on.act("sheet.later", idempotent=True, light=True)
@@ -159,7 +161,7 @@ def postpone_item(turn: Turn, sheet_id: int, number: int) -> Screen:
     act.postpone_item(turn.session, turn.me, sheet_id, code, turn.now)
     sheet = load_sheet(turn, sheet_id)
     screen = render_step(turn, sheet, find_step_after_item(sheet, code))
-    return replace(screen, unasked=True, follows_answer=True)
+    return screen.with_chat(unasked=True, follows_answer=True)
 
 
 @on.act("sheet.singly", light=True)
@@ -187,4 +189,4 @@ def declare_extras(turn: Turn, sheet_id: int) -> Screen:
     """Remember that there are no further bonuses or penalties, and go on."""
     act.declare_extras(turn.session, turn.me, sheet_id, turn.now)
     sheet = load_sheet(turn, sheet_id)
-    return replace(render_step(turn, sheet, find_first_step(sheet)), unasked=True)
+    return render_step(turn, sheet, find_first_step(sheet)).with_chat(unasked=True)

@@ -51,6 +51,7 @@ from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
     NO_WORDS,
     Button,
+    PageParts,
     Rows,
     Screen,
     button,
@@ -171,12 +172,11 @@ def ask_item(
             *(set_button_role("link", links) if fields else links),
             offer_way_back(view, state, t),
         ),
-        fields=fields,
-        fills=pack("sheet.entered", *item_args) if fields else "",
         route=pack("sheet.item", *item_args, *origin),
         topic=make_sheet_topic(status.sheet_id),
         asks=pack("sheet.typed", *item_args, state.version, *guard) if status.editable else "",
         takes=takes,
+        page=PageParts(fields=fields, fills=pack("sheet.entered", *item_args) if fields else ""),
     )
 
 

@@ -107,7 +107,7 @@ def copy_midyear_attachments(turn: Turn, sheet_id: int, number: int) -> Screen:
     midyear.copy_attachments(turn.session, turn.me, sheet_id, code, turn.now)
 
     # The button is gone now, so in Zalo its letter may stand for an answer.
-    screen = replace(render_item(turn, load_sheet(turn, sheet_id), code), unasked=turn.by_zalo)
+    screen = render_item(turn, load_sheet(turn, sheet_id), code).with_chat(unasked=turn.by_zalo)
     return screen.with_notice(turn.t("✅ The mid-year note and evidence have been copied."))
 
 
@@ -152,10 +152,10 @@ def confirm_and_advance(
     fault = 1 if partial_answers.lacks_counts(state.item, state.answer) else next_fault
     if 0 < fault <= len(state.item.counted):
         question = follow_up_question_view.ask_count(sheet, state, fault, turn.t)
-        return replace(question, unasked=True, follows_answer=True).with_notice(confirmation)
+        return question.with_chat(unasked=True, follows_answer=True).with_notice(confirmation)
 
     step = _find_step_after(sheet, saved)
-    screen = replace(render_step(turn, sheet, step, state.number), follows_answer=True)
+    screen = render_step(turn, sheet, step, state.number).with_chat(follows_answer=True)
     if not isinstance(step, ItemState):
         part_index = step.part_index if step else None
         screen = replace(screen, takes=pack_file_route(sheet, part_index, state))
@@ -192,6 +192,6 @@ def undo_answer(turn: Turn, sheet_id: int, audit_id: int) -> Screen:
     code = act.undo_answer(turn.session, turn.me, sheet_id, audit_id, turn.now)
 
     sheet = load_sheet(turn, sheet_id)
-    screen = replace(render_item(turn, sheet, code), unasked=True)
+    screen = render_item(turn, sheet, code).with_chat(unasked=True)
     item = cite_item(sheet.items[code].item.label, turn.t)
     return screen.with_notice(turn.t("↩️ The last change to %(code)s has been undone.", code=item))

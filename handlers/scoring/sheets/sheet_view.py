@@ -37,6 +37,7 @@ from handlers.toolkit.navigation import make_back_row, make_home_row
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
     NO_WORDS,
+    PageParts,
     Rows,
     Screen,
     button,
@@ -95,8 +96,9 @@ def render_sheet(
         topic=make_sheet_topic(status.sheet_id),
         asks=pack("sheet.typed", status.sheet_id) if status.editable else "",
         takes=pack("workbook.take", status.sheet_id) if status.editable and takes_tables else "",
-        grid=pack("grid.sheet", status.sheet_id),
-        grid_is_optional=not status.editable,
+        page=PageParts(
+            grid=pack("grid.sheet", status.sheet_id), grid_is_optional=not status.editable
+        ),
     )
 
 

@@ -221,7 +221,9 @@ def save_lines(
     screen = screen.with_notice(
         join_lines(confirmation, *_list_receipts(sheet, states, turn.t), *errors)
     )
-    return replace(screen, fields=sheet_fields.mark_refused_fields(screen.fields, refused, turn.t))
+    return screen.with_page(
+        fields=sheet_fields.mark_refused_fields(screen.page.fields, refused, turn.t)
+    )
 
 
 def _show_step_after(
@@ -239,9 +241,9 @@ def _show_step_after(
     if not is_whole:
         return None
     if find_first_step(sheet) is None:
-        return replace(render_step(turn, sheet, None), unasked=True)
+        return render_step(turn, sheet, None).with_chat(unasked=True)
     if page and not (is_extra(sheet, page.part_index) or list_missing(sheet, page)):
-        return replace(render_step(turn, sheet, find_step_after_page(sheet, page)), unasked=True)
+        return render_step(turn, sheet, find_step_after_page(sheet, page)).with_chat(unasked=True)
     return None
 
 

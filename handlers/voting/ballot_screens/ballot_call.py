@@ -10,6 +10,7 @@ from handlers.toolkit.i18n import Translator
 from handlers.toolkit.layout import Layout, Status
 from handlers.toolkit.screen import (
     Button,
+    LetterParts,
     Rows,
     Screen,
     button,
@@ -42,14 +43,15 @@ def render_call(turn: Turn, state: BallotState, heading: str) -> Screen:
     )
     # Zalo follows the main button by itself, and asks the ballot behind it.
     if turn.by_zalo or not fits_other_message(state):
-        return compose(layout, ((_make_vote_button(turn, state),),), matter=heading)
+        return compose(
+            layout, ((_make_vote_button(turn, state),),), letter=LetterParts(matter=heading)
+        )
     rows = (*list_choice_buttons(turn, state), *view.list_subject_links(state, t, state.mine[0]))
     question = join_lines(choice_view.ask_for_one(state, t), choice_view.list_long_names(rows))
     return compose(
         replace(layout, question=question),
         rows,
-        matter=heading,
-        link=_make_vote_button(turn, state),
+        letter=LetterParts(matter=heading, link=_make_vote_button(turn, state)),
     )
 
 
@@ -92,7 +94,7 @@ def keep_subject(turn: Turn, screen: Screen, state: BallotState, unit_id: int) -
     if turn.by_page:
         return extend_letter(screen, footnote=subject)
     layout = replace(screen.layout, body=join_paragraphs(subject, screen.layout.body))
-    return replace(screen, text=layout.to_text(), layout=layout, stays=True)
+    return replace(screen, text=layout.to_text(), layout=layout).with_chat(stays=True)
 
 
 def add_own_ballot(turn: Turn, board: Screen, state: BallotState) -> Screen:

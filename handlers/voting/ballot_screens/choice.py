@@ -102,7 +102,7 @@ class BallotPaper:
                 for choice in choices
             }
         with _require_keys():
-            return self.turn.keys.make_tokens(state.seal, context, choices)
+            return self.turn.installation.keys.make_tokens(state.seal, context, choices)
 
     def read_token(self, step: str, choices: Collection[str], word: str) -> str:
         """Return the choice that a button's token stands for. Raises StaleBallot if none does."""
@@ -162,7 +162,9 @@ class BallotPaper:
             # Up to 0.6.0, each honour was a paper of its own, under its own seal.
             for seal in dict.fromkeys((self._seal, self.state.seal)):
                 with _require_keys(), suppress(ValueError):  # another paper's
-                    return dict(json.loads(self.turn.keys.decrypt_choice(seal, encrypted)))
+                    return dict(
+                        json.loads(self.turn.installation.keys.decrypt_choice(seal, encrypted))
+                    )
         return {}
 
     def _encode_uncast(self, uncast: Uncast, chosen: Choices) -> dict[str, Any]:
@@ -178,7 +180,9 @@ class BallotPaper:
             return {"uncast": plain}
         plain["chosen"] = [*chosen.items()]
         with _require_keys():
-            encrypted = self.turn.keys.encrypt_choice(self._seal, json.dumps(plain).encode())
+            encrypted = self.turn.installation.keys.encrypt_choice(
+                self._seal, json.dumps(plain).encode()
+            )
         stored = {"veiled": base64.b64encode(encrypted).decode()}
         return stored | {"device": self._device} if self._device else stored
 

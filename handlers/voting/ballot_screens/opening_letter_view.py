@@ -6,7 +6,7 @@ from dataclasses import replace
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.layout import Entry, Layout, Status
 from handlers.toolkit.route import pack
-from handlers.toolkit.screen import Screen, button, compose, join_lines
+from handlers.toolkit.screen import LetterParts, Screen, button, compose, join_lines
 from handlers.voting.ballot_screens.vote_list_and_receipt_view import (
     PER_PAGE,
     summarize_own_votes,
@@ -50,7 +50,7 @@ def render_opening_letter(
             footnote=join_lines(until, summarize_own_votes(votes, t)),
         ),
         ((vote,),),
-        tells=tuple(tells.items()),
+        letter=LetterParts(tells=tuple(tells.items())),
     )
 
 

@@ -303,7 +303,7 @@ def cast_tapped_choice(turn: Turn, motion_id: int, unit_id: int, token: str) -> 
         return _show_turnout(turn, state, _get_ballot(states, motion_id).get_line(unit_id))
     # A reason that the screen holds was given for the vote that this one replaces.
     receipt = _render_receipt(replace(turn, kept={}), states, motion_id, unit_id)
-    return replace(receipt, in_place=not motion.voter_notes)  # only the letter has these notes
+    return receipt.with_chat(in_place=not motion.voter_notes)  # only the letter has these notes
 
 
 def _to_marks(choice: str) -> tuple[str, ...]:
@@ -447,7 +447,7 @@ def write_opening_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None
     if all(line.voted for _, line in list_votes_to_cast(states, turn.now)):
         return None
     letter = _render_letter(turn, title, states, params)
-    return replace(letter, silent="notify_within" in params)
+    return letter.with_letter(silent="notify_within" in params)
 
 
 def _render_letter(
@@ -465,7 +465,7 @@ def _render_letter(
 
     if len(states) == 1:
         call = render_call(turn, states[0], turn.t("Please vote"))
-        letter = replace(call, tells=tuple(tells.items()))
+        letter = call.with_letter(tells=tuple(tells.items()))
     else:
         letter = render_opening_letter(title, states, votes, tells, turn.t)
 

@@ -123,14 +123,16 @@ def _show_step(turn: Turn, session_id: int, step: str) -> Screen | None:
     meeting_id = meeting_id or load_session(turn.session, turn.me, session_id).meeting_id
     if not (step and meeting_id):
         return None
-    return replace(show_step(turn, meeting_id, step), unasked=True)
+    return show_step(turn, meeting_id, step).with_chat(unasked=True)
 
 
 @on.act("hands.confirm", idempotent=True, coded=True)
 def attest_hand_lists(turn: Turn, session_id: int, checksum: str) -> Screen:
     """Confirm the lists on screen, which makes their results final."""
     try:
-        final = act.confirm_hands(turn.session, turn.keys, turn.me, session_id, checksum, turn.now)
+        final = act.confirm_hands(
+            turn.session, turn.installation.keys, turn.me, session_id, checksum, turn.now
+        )
     except HandsChanged:
         return _show_changed(turn, session_id)
     screen = find_chair_screen(turn, session_id)
@@ -145,7 +147,7 @@ def _show_changed(turn: Turn, session_id: int) -> Screen:
     notice = HandsChanged().describe(turn.t)
     if not list_hand_lists(turn.session, session_id, turn.now):
         notice = turn.t("There is nothing left for you to confirm.")
-    return replace(show_hands_to_witness(turn, session_id), unasked=True).with_notice(notice)
+    return show_hands_to_witness(turn, session_id).with_chat(unasked=True).with_notice(notice)
 
 
 @on.act("hands.object", idempotent=True)
@@ -193,7 +195,7 @@ def _show_after_denial(turn: Turn, session_id: int, motion_id: int) -> Screen:
         screen = _render_request(turn, lists, _load_reader(turn, session_id))
     else:
         screen = results.show_result(turn, motion_id)
-    return replace(screen, unasked=True).with_notice(notice)
+    return screen.with_chat(unasked=True).with_notice(notice)
 
 
 # -- the unit's own hands -------------------------------------------------------------------------

@@ -13,6 +13,7 @@ from handlers.toolkit.navigation import back_button, make_home_row
 from handlers.toolkit.paging import page_menu
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
+    LetterParts,
     Rows,
     Screen,
     button,
@@ -114,7 +115,9 @@ def render_witness_request(
         (button(t("Not right"), "hands.object", *args),),
     )
     screen = _compose_screen(layout, rows if may_object else rows[:1], "hands.check", reader, t)
-    return replace(screen, matter=Markup("{}. {}").format(name_witness_request(lists, t), notice))
+    return screen.with_letter(
+        matter=Markup("{}. {}").format(name_witness_request(lists, t), notice)
+    )
 
 
 def _cut_middle(title: str) -> str:
@@ -414,7 +417,7 @@ def render_entered_hands(hands: Sequence[OwnHand], reader: WitnessReader, t: Tra
         footnote=t("If that is wrong, open the vote and cast your own, which replaces this."),
     )
     matter = Markup("{}. {}").format(layout.title, layout.footnote)
-    return replace(_compose_screen(layout, (), "hands.mine", reader, t), matter=matter)
+    return _compose_screen(layout, (), "hands.mine", reader, t).with_letter(matter=matter)
 
 
 def render_counted_hands(
@@ -487,9 +490,9 @@ def add_own_hands(
             label = t("Our vote was recorded wrongly: %(title)s", title=title)
             dispute = replace(dispute, full_label=label.unescape())
     matter = Markup("{}. {}").format(
-        t("A vote recorded for your unit was counted: please check it"), message.matter
+        t("A vote recorded for your unit was counted: please check it"), message.letter.matter
     )
-    return compose(layout, (*message.rows, (dispute,)), matter=matter)
+    return compose(layout, (*message.rows, (dispute,)), letter=LetterParts(matter=matter))
 
 
 def add_void_hands(message: Screen, hands: Sequence[OwnHand], t: Translator) -> Screen:
@@ -574,7 +577,7 @@ def render_last_call(hands: Sequence[OwnHand], reader: WitnessReader, t: Transla
         footnote=t("If that is right, there is nothing to do."),
     )
     dispute = button(t("That is not how we voted"), "hands.counted", reader.session_id)
-    return compose(layout, ((dispute,),), matter=layout.title)
+    return compose(layout, ((dispute,),), letter=LetterParts(matter=layout.title))
 
 
 def render_settled_request(reader: WitnessReader, t: Translator) -> Screen:
@@ -594,5 +597,5 @@ def render_dispute_notice(result: Result, reservations: Sequence[Markup], t: Tra
     return compose(
         layout,
         ((button(t("📊 See the results"), "results.show", result.motion_id),),),
-        matter=layout.title,
+        letter=LetterParts(matter=layout.title),
     )

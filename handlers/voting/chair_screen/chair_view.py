@@ -94,7 +94,9 @@ def load_meeting_step(turn: Turn, meeting_id: int, kind: str = "") -> StepContex
     meeting = load_meeting(turn.session, turn.me, meeting_id, Right.SEE_BOARD)
     if meeting.cancelled_at is not None:
         raise MeetingCancelled
-    conference = load_conference(turn.session, meeting, turn.now, has_page=bool(turn.page))
+    conference = load_conference(
+        turn.session, meeting, turn.now, has_page=bool(turn.installation.page)
+    )
     return StepContext(turn, conference, conference.find_step(kind) or conference.current)
 
 
@@ -123,7 +125,7 @@ def show_chair_screen(turn: Turn, meeting_id: int, receipt: Markup = NO_WORDS) -
     if receipt and not turn.by_page:
         screen = screen.with_notice(receipt)
     # In a chat, the messages about each vote would push the card out of sight.
-    return replace(screen, unasked=True, below=not turn.by_page)
+    return screen.with_chat(unasked=True, below=not turn.by_page)
 
 
 @on.show("chair.show", about={"room"}, is_step=True, has_papers=True)
@@ -208,13 +210,13 @@ def render_conference_step(context: StepContext) -> Screen:
         ended = []
     route = "chair.nominees" if context.lists_all_units else "chair.show"
     screen = _compose(context, panel.layout, rows, pack(route, conference.meeting_id))
-    screen = replace(screen, table=panel.table, asks=panel.asks)
+    screen = replace(screen, asks=panel.asks).with_page(table=panel.table)
     # Read from the votes, not the press: it outlasts a redraw, and the clock counts, too.
     # In Zalo every drawing is a message, so only the reply to the count tells the result.
     if not ended or (context.turn.by_zalo and ended[-1].closed_at != context.turn.now):
         return screen
     results = announce_results(context, ended)
-    return replace(screen.with_notice(results), toast="", drawn_notice=results)
+    return replace(screen.with_notice(results), drawn_notice=results).with_chat(toast="")
 
 
 def _offer_write_up(context: StepContext, panel: Panel) -> Panel:
@@ -335,7 +337,7 @@ def _render_aside(context: StepContext, panel: Panel) -> Screen:
     layout = replace(panel.layout, status=panel.layout.status or _describe_state(context, step))
     route = pack("chair.show", meeting_id, step.kind)
     screen = _compose(context, layout, (*panel.list_rows(), (back,)), route)
-    return replace(screen, table=panel.table)
+    return screen.with_page(table=panel.table)
 
 
 def _offer_back(context: StepContext) -> Button:

@@ -58,4 +58,4 @@ def nominate_unit(
         replace(load_meeting_step(turn, meeting_id), lists_all_units=lists_all)
     )
     # The button that opens the vote may now lie under the finger.
-    return replace(screen, unasked=not lists_all)
+    return screen.with_chat(unasked=not lists_all)

@@ -223,7 +223,7 @@ class PlannedVote:
 def plan_vote(turn: Turn, review: ReviewState, decision: Decision) -> PlannedVote:
     """Plan a decision's next votes, with the choices that the card keeps for them."""
     session = turn.session
-    has_page = bool(turn.page)
+    has_page = bool(turn.installation.page)
     _, source = make_cluster_wording(review.cluster, review.year)
     votes = plan_decision(session, review, decision, source)
     is_paper_only = must_use_paper(session, review.cluster.id, turn.now, has_page=has_page)

@@ -1,7 +1,6 @@
 """Read a review's decision back to the head, let her change it, and open its vote."""
 
 from collections.abc import Callable, Sequence
-from dataclasses import replace
 from datetime import datetime
 
 from handlers.honours import honour_plan_view
@@ -133,7 +132,7 @@ def _read_back(plan: PlannedVote) -> Screen:
     if plan.takes_nominees and not plan.nominees:
         return view.ask_nominees(plan)
     # The button that opens the vote may lie under the finger that has just chosen something.
-    return replace(view.render_read_back(plan), unasked=True)
+    return view.render_read_back(plan).with_chat(unasked=True)
 
 
 @on.show("decide.show")
@@ -291,7 +290,11 @@ def _warn_of_shortage(plan: PlannedVote) -> Screen | None:
     with open_savepoint(turn.session) as trial:
         [motion] = _draft_motions(plan)
         state = load_opening(
-            turn.session, turn.me, motion.session_id, turn.now, has_page=bool(turn.page)
+            turn.session,
+            turn.me,
+            motion.session_id,
+            turn.now,
+            has_page=bool(turn.installation.page),
         )
         draft = next(draft for draft in state.drafts if draft.motion_id == motion.id)
         trial.undo()

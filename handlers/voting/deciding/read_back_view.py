@@ -17,6 +17,8 @@ from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
     NO_WORDS,
     Button,
+    ChatParts,
+    PageParts,
     Rows,
     Screen,
     button,
@@ -129,7 +131,7 @@ def render_shortage(plan: PlannedVote, state: Opening, draft: MotionToOpen) -> S
         make_back_row(t, "decide.show", *plan.args),
     )
     layout = replace(lay_out_shortage(state, [draft], t), entries=tuple(_list_warnings(plan)))
-    return _compose(plan, layout, rows, "decide.show", unasked=True)
+    return _compose(plan, layout, rows, "decide.show", chat=ChatParts(unasked=True))
 
 
 def _compose(plan: PlannedVote, layout: Layout, rows: Rows, route: str, **fields: Any) -> Screen:
@@ -313,4 +315,4 @@ def ask_deadline(plan: PlannedVote) -> Screen:
         footnote=t("You can also type a closing time: 17:00, or 17:00 28/11."),
     )
     asks = pack("decide.typed", *plan.args)
-    return _compose(plan, layout, rows, "decide.when", asks=asks, expects="moment")
+    return _compose(plan, layout, rows, "decide.when", asks=asks, page=PageParts(expects="moment"))

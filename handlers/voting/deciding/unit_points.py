@@ -1,7 +1,5 @@
 """Lead from the list of decisions to the item whose points are to be put to the vote."""
 
-from dataclasses import replace
-
 from handlers.scoring.rulings.typed_points import restore_ruling
 from handlers.scoring.score_table.correcting import preview_ruling
 from handlers.scoring.score_table.session_view import render_items
@@ -17,7 +15,7 @@ from handlers.toolkit.layout_parts import make_rows
 from handlers.toolkit.navigation import make_back_row
 from handlers.toolkit.reply_words import Word
 from handlers.toolkit.route import pack
-from handlers.toolkit.screen import Screen, button, compose
+from handlers.toolkit.screen import ChatParts, Screen, button, compose
 from handlers.toolkit.turn import Turn
 from handlers.voting.deciding.planned_vote import hash_table_state
 from handlers.voting.due_decisions.table_view import explain_presenting, offer_appraising_first
@@ -57,7 +55,7 @@ def ask_unit(turn: Turn, review: ReviewState, period: Period) -> Screen:
             t("Present the scores"), "decide.present", period.id, stamp, style="primary"
         )
         rows = make_rows(present, offer_appraising_first(table, t), back)
-        return compose(layout, rows, route=route, kept=ordered.kept, unasked=True)
+        return compose(layout, rows, route=route, kept=ordered.kept, chat=ChatParts(unasked=True))
 
     change = OrderedChange(*ordered.change) if ordered.change else None
     if change and any(row.submitted and row.sheet_id == change.sheet_id for row in table.rows):
@@ -86,7 +84,7 @@ def _read_change_back(turn: Turn, change: OrderedChange) -> Screen:
         screen = preview_ruling(turn, change.sheet_id, change.number, ruling, for_vote=True)
     except Refusal as refusal:  # which must not undo the presenting of the table
         return ask_item(turn, change.sheet_id).with_notice(refusal.describe(turn.t))
-    return replace(screen, unasked=True)
+    return screen.with_chat(unasked=True)
 
 
 @on.act("decide.present", word=Word.PRESENT)

@@ -161,4 +161,6 @@ def add_consequences(turn: Turn, screen: Screen, motion_id: int) -> Screen:
 def lead_with_step(screen: Screen, step: Button) -> Screen:
     """Make a step the screen's main button, above those that it has."""
     others = (tuple(replace(link, style="") for link in row) for row in screen.rows)
-    return replace(screen, rows=((replace(step, style="primary"),), *others), urgency="normal")
+    return replace(screen, rows=((replace(step, style="primary"),), *others)).with_letter(
+        urgency="normal"
+    )

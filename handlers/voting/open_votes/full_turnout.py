@@ -5,7 +5,7 @@ from typing import Any
 
 from handlers.toolkit import on
 from handlers.toolkit.layout import Layout
-from handlers.toolkit.screen import Screen, button, compose
+from handlers.toolkit.screen import LetterParts, Screen, button, compose
 from handlers.toolkit.turn import Turn
 from handlers.voting.ballot_screens.opening_letter_view import render_ended_letter
 from handlers.voting.open_votes.opening import confirm_end, end_vote
@@ -51,7 +51,7 @@ def write_full_turnout_letter(turn: Turn, params: Mapping[str, Any]) -> Screen |
         layout = Layout(title, entries=doubts)
     count = button(label, "voting.count", vote.motion_id, style="primary")
     link = button(label, "voting.show", vote.motion_id, style="primary")
-    return compose(layout, ((count,),), link=link)
+    return compose(layout, ((count,),), letter=LetterParts(link=link))
 
 
 @on.follow_up("ballot-complete")

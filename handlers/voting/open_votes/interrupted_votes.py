@@ -50,7 +50,9 @@ def extend_held_votes(turn: Turn, motion_id: int, missed: datetime) -> Screen:
 def count_held_votes(turn: Turn, motion_id: int, missed: datetime) -> Screen:
     """Count the votes that are held since this closing time."""
     if _is_current(turn, motion_id, missed):
-        interruptions.count_held_votes(turn.session, turn.keys, turn.me, motion_id, turn.now)
+        interruptions.count_held_votes(
+            turn.session, turn.installation.keys, turn.me, motion_id, turn.now
+        )
     return follow_vote(turn, motion_id)
 
 

@@ -75,7 +75,9 @@ MEETING_MINUTES = 30
 
 
 def _load_opening(turn: Turn, session_id: int) -> Opening:
-    return load_opening(turn.session, turn.me, session_id, turn.now, has_page=bool(turn.page))
+    return load_opening(
+        turn.session, turn.me, session_id, turn.now, has_page=bool(turn.installation.page)
+    )
 
 
 def _load_plan(turn: Turn, state: Opening) -> OpeningPlan:
@@ -298,13 +300,13 @@ def open_selected_motions(
                 prepare()
             open_motions(
                 turn.session,
-                turn.keys,
+                turn.installation.keys,
                 turn.me,
                 *args,
                 turn.now,
                 turn.rng,
                 by_hands=plan.by_hands,
-                has_page=bool(turn.page),
+                has_page=bool(turn.installation.page),
             )
     except AlreadyDecided as decided:
         return replace(render_reason_question(turn, decided.motion_id), kept=plan.to_kept())
@@ -529,11 +531,11 @@ def end_vote(turn: Turn, motion_id: int, is_warned: bool = False) -> Screen:
     """Count now; ask first if that would make the vote void or leave out a unit in the room."""
     state = _find_open_board(turn, motion_id)
     if state is not None and progress_view.is_count_overdue(state.progress, turn.now):
-        counting.close_due(turn.session, turn.keys, motion_id, turn.now, turn.me)
+        counting.close_due(turn.session, turn.installation.keys, motion_id, turn.now, turn.me)
     elif state and state.progress.form is not VotingForm.PAPER and not (state.can_end or is_warned):
         return confirm_end(turn, motion_id)
     else:
-        count_or_ask(turn.session, turn.keys, turn.me, [motion_id], turn.now)
+        count_or_ask(turn.session, turn.installation.keys, turn.me, [motion_id], turn.now)
     return follow_vote(turn, motion_id)
 
 
@@ -556,7 +558,7 @@ def end_finished_votes(turn: Turn, session_id: int) -> Screen:
     boards = [_load_board(turn, motion_id) for motion_id in motion_ids]
     if any(board.progress.is_open and not board.can_end for board in boards):
         return confirm_ending_all(turn, session_id)
-    count_or_ask(turn.session, turn.keys, turn.me, motion_ids, turn.now)
+    count_or_ask(turn.session, turn.installation.keys, turn.me, motion_ids, turn.now)
     boards = [_load_board(turn, motion_id) for motion_id in motion_ids]
     if waiting := [board.progress for board in boards if board.progress.is_open]:
         return follow_vote(turn, waiting[0].motion_id)

@@ -9,7 +9,7 @@ from handlers.documents.stored_editions import in_cluster_language
 from handlers.toolkit import on
 from handlers.toolkit.layout import Layout
 from handlers.toolkit.layout_parts import make_rows
-from handlers.toolkit.screen import File, Screen, button, compose, join_lines
+from handlers.toolkit.screen import File, LetterParts, Screen, button, compose, join_lines
 from handlers.toolkit.turn import Turn
 from handlers.voting.next_screen import follow_session
 from handlers.voting.open_votes import opening
@@ -40,7 +40,9 @@ def move_to_paper(turn: Turn, session_id: int, opens: bool) -> Screen:
     if plan is None:  # a second press
         return follow_session(turn, session_id)
     move_drafts_to_paper(turn.session, turn.me, session_id, plan.versions, turn.now)
-    state = load_opening(turn.session, turn.me, session_id, turn.now, has_page=bool(turn.page))
+    state = load_opening(
+        turn.session, turn.me, session_id, turn.now, has_page=bool(turn.installation.page)
+    )
     plan = replace(
         plan, versions={draft.motion_id: draft.version for draft in plan.list_chosen(state)}
     )
@@ -139,5 +141,5 @@ def write_agreement_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | No
     return compose(
         Layout(format_title(state.title, state.round, t), body=body),
         rows,
-        matter=t("The tellers' counts agree"),
+        letter=LetterParts(matter=t("The tellers' counts agree")),
     )

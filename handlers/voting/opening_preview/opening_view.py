@@ -11,6 +11,7 @@ from handlers.toolkit.layout import Details, Entry, Figure, Layout, Status
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
     Button,
+    PageParts,
     Rows,
     Screen,
     button,
@@ -75,8 +76,8 @@ def render_preview(
         # A warning follows the cluster, so that it lifts as soon as the missing units have joined.
         topic=make_cluster_topic(state.cluster_id),
         asks=pack("voting.typed", session_id),
-        expects="" if short else "moment",
         kept=plan.to_kept(),
+        page=PageParts(expects="" if short else "moment"),
     )
 
 

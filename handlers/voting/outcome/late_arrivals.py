@@ -1,7 +1,6 @@
 """When tellers have more ballots than the roll has units, lead to the roll and back."""
 
 from collections.abc import Mapping
-from dataclasses import replace
 from typing import Any
 
 from handlers.toolkit import on
@@ -52,7 +51,7 @@ def record_late_arrival(turn: Turn, motion_id: int, unit_id: int) -> Screen:
 
     mark_units_present(turn.session, turn.me, roll.meeting_id, {unit_id}, turn.now)
     receipt = turn.t("✅ Recorded as present: %(unit)s.", unit=names[0])
-    return replace(resume_count(turn, motion_id), unasked=True).with_notice(receipt)
+    return resume_count(turn, motion_id).with_chat(unasked=True).with_notice(receipt)
 
 
 @on.show("tellers.resume")

@@ -9,7 +9,7 @@ from handlers.record.record_view import describe_checkpoint
 from handlers.toolkit import on
 from handlers.toolkit.layout import Layout
 from handlers.toolkit.route import get_route_name, pack
-from handlers.toolkit.screen import Screen, compose, join_lines
+from handlers.toolkit.screen import LetterParts, Screen, compose, join_lines
 from handlers.toolkit.turn import Turn
 from handlers.voting.due_decisions.next_step import add_consequences
 from handlers.voting.result_screens import results_letters_view
@@ -82,14 +82,21 @@ def write_meeting_checkpoint(turn: Turn, params: Params) -> Screen | None:
     cluster = turn.session.get_one(Cluster, meeting.cluster_id)
     # A silent letter would stay out of mail and Zalo; in Telegram the results have rung already.
     is_silent = not (turn.by_page or turn.by_zalo)
-    return compose(Layout(title, context=cluster.name, body=body), matter=title, silent=is_silent)
+    return compose(
+        Layout(title, context=cluster.name, body=body),
+        letter=LetterParts(matter=title, silent=is_silent),
+    )
 
 
 @on.group_letter("meeting-checkpoint")
 def write_closing_post(turn: Turn, params: Params) -> Screen | None:
     """Give the cluster's group the checkpoint of a meeting."""
     body = _describe_meeting_checkpoint(turn, params)
-    return compose(Layout(turn.t("The meeting is over"), body=body), silent=True) if body else None
+    return (
+        compose(Layout(turn.t("The meeting is over"), body=body), letter=LetterParts(silent=True))
+        if body
+        else None
+    )
 
 
 def _describe_meeting_checkpoint(turn: Turn, params: Params) -> Markup:

@@ -112,14 +112,14 @@ def confirm_tiebreak_draw(turn: Turn, motion_id: int, mark: str) -> Screen:
 def write_lot_announcement(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Announce a coming lot in the cluster's group."""
     result = load_group_result(turn.session, params["motion"])
-    return results_letters_view.render_lot_announcement(result, turn.bot_name, turn.t)
+    return results_letters_view.render_lot_announcement(result, turn.installation.bot_name, turn.t)
 
 
 @on.group_letter("lot-result")
 def write_lot_group_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell the cluster's group what the lot has decided."""
     return results_letters_view.render_lot_group_letter(
-        load_group_result(turn.session, params["motion"]), turn.bot_name, turn.t
+        load_group_result(turn.session, params["motion"]), turn.installation.bot_name, turn.t
     )
 
 

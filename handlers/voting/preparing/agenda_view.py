@@ -17,6 +17,7 @@ from handlers.toolkit.paging import select_page
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
     Button,
+    LetterParts,
     Rows,
     Screen,
     button,
@@ -481,7 +482,7 @@ def render_voter_notice(agenda: Agenda, unit: VotingUnit, by: str, t: Translator
     return compose(
         layout,
         ((button(t("🗳 See the session"), "agenda.show", agenda.session_id),),),
-        matter=t("Your unit's voter has changed: please check"),
+        letter=LetterParts(matter=t("Your unit's voter has changed: please check")),
     )
 
 

@@ -391,7 +391,11 @@ def _render_preview(turn: Turn, question: QuickQuestion, minutes: int) -> Screen
     if not (meeting or minutes or question.until):
         question = question._replace(until=encode_moment(choose_closing_time(turn.now)))
     needs_paper = must_use_paper(
-        turn.session, question.cluster_id, turn.now, has_page=bool(turn.page), closes_at=closes_at
+        turn.session,
+        question.cluster_id,
+        turn.now,
+        has_page=bool(turn.installation.page),
+        closes_at=closes_at,
     )
     secret_form = VotingForm.PAPER if needs_paper else VotingForm.SECRET
     ballot = PlannedBallot(

@@ -14,6 +14,7 @@ from handlers.toolkit.navigation import back_button, make_home_row
 from handlers.toolkit.route import decode_moment, pack
 from handlers.toolkit.screen import (
     Button,
+    PageParts,
     Rows,
     Screen,
     button,
@@ -102,7 +103,9 @@ def render_question_prompt(cluster_id: int, t: Translator) -> Screen:
     )
     route = pack("quick.new", cluster_id)
     asks = pack("quick.typed", cluster_id)
-    return compose(layout, (make_home_row(t),), route=route, asks=asks, expects="text")
+    return compose(
+        layout, (make_home_row(t),), route=route, asks=asks, page=PageParts(expects="text")
+    )
 
 
 def ask_for_options(
@@ -121,8 +124,8 @@ def ask_for_options(
         ((proposal,), make_home_row(t)) if may_be_proposal else (make_home_row(t),),
         route=pack("quick.new", question.cluster_id, minutes),
         asks=pack("quick.typed", question.cluster_id, minutes, 1, 1),
-        expects="text",
         kept={"quick": list(question)},
+        page=PageParts(expects="text"),
     )
 
 
@@ -173,8 +176,8 @@ def ask_next_option(
         (changes, make_home_row(t)),
         route=pack("quick.new", *args),
         asks=pack("quick.typed", *args, 0, 1),
-        expects="text",
         kept={"quick": list(question)},
+        page=PageParts(expects="text"),
     )
 
 
@@ -384,8 +387,8 @@ def ask_change(
         (*split_into_rows(choices, 1 if moments else 3), (back,)),
         route=pack("quick.edit", *args),
         asks=pack("quick.typed", *args),
-        expects="" if spans else "text",
         kept={"quick": list(question)},
+        page=PageParts(expects="" if spans else "text"),
     )
 
 

@@ -12,6 +12,7 @@ from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
     NO_WORDS,
     Button,
+    PageParts,
     Screen,
     button,
     compose,
@@ -69,8 +70,8 @@ def ask_later_closing_time(state: VoteBoard, now: datetime, t: Translator) -> Sc
         (choices, _list_back_links(progress, t)),
         route=pack("voting.more", motion_id),
         asks=pack("voting.later", motion_id),
-        expects="moment",
         topic=make_turnout_topic(motion_id),
+        page=PageParts(expects="moment"),
     )
 
 

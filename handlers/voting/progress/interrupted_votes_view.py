@@ -9,7 +9,15 @@ from handlers.toolkit.i18n import Translator
 from handlers.toolkit.layout import Layout
 from handlers.toolkit.navigation import home_button
 from handlers.toolkit.route import pack
-from handlers.toolkit.screen import Button, Screen, button, compose, join_lines, join_paragraphs
+from handlers.toolkit.screen import (
+    Button,
+    LetterParts,
+    Screen,
+    button,
+    compose,
+    join_lines,
+    join_paragraphs,
+)
 from handlers.voting.wording.motion_words import (
     explain_missing_ballots,
     explain_missing_key,
@@ -115,5 +123,7 @@ def _compose_choice(
         (*((choice,) for choice in choices), (home_button(t),)),
         route=pack("voting.show", vote.motion_id),
         topic=make_turnout_topic(vote.motion_id),
-        link=button(t("Decide on the vote"), "voting.show", vote.motion_id, style="primary"),
+        letter=LetterParts(
+            link=button(t("Decide on the vote"), "voting.show", vote.motion_id, style="primary")
+        ),
     )

@@ -16,6 +16,7 @@ from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
     NO_WORDS,
     Button,
+    PageParts,
     Rows,
     Screen,
     WideRow,
@@ -93,7 +94,11 @@ def render_turnout_board(
     rows = (*steps, *more, _list_board_exits(progress, t))
     route = pack("voting.show", progress.motion_id)
     return compose(
-        layout, rows, route=route, topic=make_turnout_topic(progress.motion_id), listed=listed
+        layout,
+        rows,
+        route=route,
+        topic=make_turnout_topic(progress.motion_id),
+        page=PageParts(listed=listed),
     )
 
 

@@ -59,4 +59,4 @@ def _find_params(turn: Turn, motion_id: int) -> Mapping[str, Any] | None:
 
 def _add_checkpoint(turn: Turn, screen: Screen, params: Mapping[str, Any]) -> Screen:
     footnote = describe_checkpoint(read_checkpoint(params), turn.today, turn.t)
-    return replace(extend_letter(screen, footnote=footnote), stays=True)
+    return extend_letter(screen, footnote=footnote).with_chat(stays=True)

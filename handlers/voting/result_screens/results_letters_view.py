@@ -9,6 +9,7 @@ from handlers.toolkit.formatting import bot_button
 from handlers.toolkit.i18n import Translator, translator
 from handlers.toolkit.layout import Entry, Layout
 from handlers.toolkit.screen import (
+    LetterParts,
     Screen,
     button,
     compose,
@@ -71,7 +72,7 @@ def render_results_letter(
     layout = _announce_results(session_results, results, t)
     if unheard := results_words.describe_unheard_units(results, t):
         layout = replace(layout, body=join_paragraphs(layout.body, unheard))
-    return compose(layout, rows, matter=_sum_up_results(results, t))
+    return compose(layout, rows, letter=LetterParts(matter=_sum_up_results(results, t)))
 
 
 def _announce_results(

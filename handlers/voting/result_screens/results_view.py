@@ -15,6 +15,7 @@ from handlers.toolkit.paging import Page, select_page
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
     Button,
+    PageParts,
     Rows,
     Screen,
     WideRow,
@@ -102,7 +103,7 @@ def render_results(
     )
     table = _tabulate_results(results.results, reader, t)
     route = pack("results.latest", results.session_id) if scores or ranking else current_page.route
-    return compose(layout, rows, route=route, table=table)
+    return compose(layout, rows, route=route, page=PageParts(table=table))
 
 
 def describe_result(result: Result, t: Translator) -> Entry:

@@ -97,7 +97,7 @@ def confirm_version(turn: Turn, version_id: int) -> Screen:
     try:
         confirm_write_up(make_recorder(turn, occasion), version_id)
     except (WriteUpReplaced, NothingToConfirm, CorrectionTooLate) as refusal:  # nothing is written
-        screen = replace(show_write_up(turn, occasion), unasked=True)
+        screen = show_write_up(turn, occasion).with_chat(unasked=True)
         return screen.with_notice(refusal.describe(turn.t))
 
     sent = _load_version(turn, version_id)
@@ -198,7 +198,9 @@ def show_meeting(turn: Turn, meeting_id: int) -> Screen:
 @on.act("writeup.confirm", idempotent=True, coded=True)
 def confirm_entered_hands(turn: Turn, meeting_id: int, stamp: str) -> Screen:
     """Witness the hands of a letter of release 0.10.0, or lead to the ordinary screens."""
-    is_done = confirm_half_finished(turn.session, turn.keys, turn.me, meeting_id, stamp, turn.now)
+    is_done = confirm_half_finished(
+        turn.session, turn.installation.keys, turn.me, meeting_id, stamp, turn.now
+    )
     screen = show_meeting(turn, meeting_id)
     return screen.with_notice(turn.t("✅ Confirmed. Thank you.")) if is_done else screen
 

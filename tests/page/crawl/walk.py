@@ -22,7 +22,7 @@ from bot.turns.routing import handle_event
 from handlers.routing_tables import on
 from handlers.toolkit.i18n import translator
 from handlers.toolkit.route import get_route_name
-from handlers.toolkit.turn import Turn
+from handlers.toolkit.turn import Installation, Turn
 from models.people import access
 from models.people.tables import PAGE_NUMBERS
 from models.shared.dates import get_local_date
@@ -165,14 +165,20 @@ class Walk:
             self.now,
             translator("vi"),
             self.rng,
-            "thidua_bot",
             PAGE_NUMBERS,
             self.user_id,
             person=access.find_actor(self.session, self.user_id, get_local_date(self.now)),
             kept=kept,
-            keys=self.keys,
-            page=ADDRESS,
-            notifier_contacts={"mail": "", "push": "key", "zalo_bot": "https://zalo.example/bot"},
+            installation=Installation(
+                bot_name="thidua_bot",
+                keys=self.keys,
+                page=ADDRESS,
+                notifier_contacts={
+                    "mail": "",
+                    "push": "key",
+                    "zalo_bot": "https://zalo.example/bot",
+                },
+            ),
         )
 
     def respond(self, card, kind, text):

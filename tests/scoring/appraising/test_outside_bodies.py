@@ -248,9 +248,7 @@ async def test_an_outside_scorer_can_open_only_their_own_screens(stage):
         )
         for name, handler in {**on.ROUTES, **on.IDEMPOTENT_ACTS}.items():
             for args in several:
-                turn = Turn(
-                    session, now, turn_words, stage.rng, "", 5, 5, person=me, args=tuple(args)
-                )
+                turn = Turn(session, now, turn_words, stage.rng, 5, 5, person=me, args=tuple(args))
                 try:
                     handler(turn)
                 except Refusal:

@@ -137,7 +137,7 @@ def add_file(
     if filled_table and turn.by_page:
         fills = pack(f"{way}.correct", sheet_id)
         return add_grid(preview, filled_table, table, fills, t, mismatches)
-    if not turn.page:
+    if not turn.installation.page:
         return preview
     needs_code = "page" not in list_channels(turn.session, turn.me.person_id, signed_in=True)
     link = offer_grid_link(turn, pack(f"{way}.grid", sheet_id), needs_code=needs_code)
@@ -178,7 +178,7 @@ def add_grid(
             all=len(table.codes),
         ).unescape(),
     )
-    return replace(screen, file_grid=grid, fills=fills)
+    return screen.with_page(file_grid=grid, fills=fills)
 
 
 def _describe_status(

@@ -244,7 +244,7 @@ def correct_preview(turn: Turn, sheet: SheetDetails, answers: Mapping[str, Answe
         )
         for code, answer in answers.items()
     )
-    return replace(preview, below=turn.by_zalo).with_notice(join_lines(*lines))
+    return preview.with_chat(below=turn.by_zalo).with_notice(join_lines(*lines))
 
 
 def _apply_corrections(

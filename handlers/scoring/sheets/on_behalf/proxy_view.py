@@ -32,6 +32,8 @@ from handlers.toolkit.route import pack
 from handlers.toolkit.screen import (
     Button,
     InputField,
+    LetterParts,
+    PageParts,
     Screen,
     button,
     compose,
@@ -338,9 +340,11 @@ def render_form(
         (make_back_row(t, "proxy.show", status.sheet_id),),
         route=pack("proxy.form", status.sheet_id),
         kept=draft.kept,
-        fields=fields,
-        fills=pack("proxy.filled", status.sheet_id),
-        grid=pack("grid.proxy", status.sheet_id),
+        page=PageParts(
+            fields=fields,
+            fills=pack("proxy.filled", status.sheet_id),
+            grid=pack("grid.proxy", status.sheet_id),
+        ),
     )
 
 
@@ -364,8 +368,8 @@ def ask_day_sheet_received(
         ),
         route=pack("proxy.day", status.sheet_id),
         asks=pack("proxy.dated", status.sheet_id),
-        expects="date",
         kept=draft.kept,
+        page=PageParts(expects="date"),
     )
 
 
@@ -408,4 +412,8 @@ def compose_sheet_notice(text: Markup, status: SheetStatus, t: Translator, *, ow
     route = "sheet.show" if own else "board.unit"
     link = button(t("📋 Open the sheet"), route, status.sheet_id, style="primary")
     layout = Layout(t("Self-assessment sheet"), context=name_sheet(status, t), body=text)
-    return compose(layout, ((link,),), duty=f"sheet:{status.period.period_id}" if own else "")
+    return compose(
+        layout,
+        ((link,),),
+        letter=LetterParts(duty=f"sheet:{status.period.period_id}" if own else ""),
+    )

@@ -22,7 +22,7 @@ from handlers.toolkit.i18n import Translator
 from handlers.toolkit.layout import Layout
 from handlers.toolkit.navigation import make_back_row
 from handlers.toolkit.route import pack
-from handlers.toolkit.screen import Screen, button, compose, join_lines
+from handlers.toolkit.screen import LetterParts, Screen, button, compose, join_lines
 from models.reports.queries.papers import SheetPaper
 from models.scoring.queries.sheets.sheet import SheetDetails, SheetStatus
 from models.shared.topic_names import make_sheet_topic
@@ -88,4 +88,4 @@ def render_return_letter(status: SheetStatus, t: Translator) -> Screen:
         body=quote(status.handed_back_why),
     )
     link = button(t("📋 Open the sheet"), "sheet.show", status.sheet_id, style="primary")
-    return compose(layout, ((link,),), duty=f"sheet:{status.period.period_id}")
+    return compose(layout, ((link,),), letter=LetterParts(duty=f"sheet:{status.period.period_id}"))

@@ -65,7 +65,7 @@ def confirm_full_marks(turn: Turn, sheet_id: int, batch: int) -> Screen:
     claims = _list_full_marks(load_sheet(turn, sheet_id))
     stamps = [claim.stamp for claim in claims] if identify_batch(claims) == batch else []
     confirm_together(turn.session, turn.me, sheet_id, stamps, turn.now)
-    return replace(show_checklist(turn, sheet_id), unasked=True)
+    return show_checklist(turn, sheet_id).with_chat(unasked=True)
 
 
 @on.show("sheet.short")
