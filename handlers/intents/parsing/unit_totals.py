@@ -78,7 +78,8 @@ def find_lone_day(text: str, today: date) -> date | None:
     sentence = Sentence.read(text).drop(ENDING)
     if not sentence.find(f"^{_DAY_RECEIVED}$"):
         return None
-    [day] = _mark_days(sentence, today).list_values(DAY)
+    days: list[date] = _mark_days(sentence, today).list_values(DAY)
+    [day] = days
     return day
 
 

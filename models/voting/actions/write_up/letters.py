@@ -68,7 +68,8 @@ def notify_units(session: Session, me: Actor, version: WriteUpVersion, now: date
 
 def _list_readers(session: Session, version_id: int) -> set[int]:
     has_key = col(Letter.key).startswith(f"{SENT}:{version_id}:")
-    return set(session.exec(select(Letter.person_id).where(has_key, ~IS_WAITING)))
+    readers = session.exec(select(Letter.person_id).where(has_key, ~IS_WAITING))
+    return {person_id for person_id in readers if person_id is not None}
 
 
 def announce_lapsing(session: Session, me: Actor, key: tuple[int, int], now: datetime) -> None:
