@@ -121,7 +121,7 @@ class Config(BaseSettings):
     days_off: str = Field(
         default="",
         description="Public holidays decreed since this version: "
-        "27/07/2027 Ngày Thương binh - Liệt sĩ; ...",
+        "31/12/2027 Nghỉ Tết Dương lịch; ...",
     )
     days_at_work: str = Field(
         default="",

@@ -464,7 +464,7 @@ _swapped: set[date] = set()
 
 
 def read_days(typed: str) -> dict[date, str]:
-    """Parse dates with optional names: `27/07/2027 Ngày Thương binh - Liệt sĩ; 2026-01-02`.
+    """Parse dates with optional names: `31/12/2027 Nghỉ Tết Dương lịch; 2026-01-02`.
 
     Raises ValueError, which names the entry that is no date.
     """
@@ -492,7 +492,10 @@ def enter_days(off: Mapping[date, str], open_days: Iterable[date]) -> None:
 
 
 _INVALIDS_DAY_SINCE = 2027
-"""By the amendment of the Labour Code of 21 November 2026, which `holidays` does not know yet."""
+"""By the amendment of the Labour Code of 21 November 2026, which `holidays` does not know yet.
+
+The source is second-hand: other projects report the amendment, but its text has not been seen.
+"""
 _CORRECTED_NAMES = {
     "29 Tết": "Nghỉ Tết Nguyên Đán",
     "29 of Lunar New Year": "Lunar New Year holiday",

@@ -79,15 +79,16 @@ def entered():
 
 
 def test_the_operator_can_enter_further_days_off(entered):
-    veterans, saturday, bridge = date(2027, 7, 27), date(2026, 1, 10), date(2026, 1, 2)
-    typed = "27/07/2027  Ngày Thương binh - Liệt sĩ;\n2026-01-02;"
+    eve, saturday, bridge = date(2027, 12, 31), date(2026, 1, 10), date(2026, 1, 2)
+    typed = "31/12/2027  Nghỉ Tết - Dương lịch;\n2026-01-02;"
 
-    assert read_days(typed) == {veterans: "Ngày Thương binh - Liệt sĩ", bridge: ""}
+    assert read_days(typed) == {eve: "Nghỉ Tết - Dương lịch", bridge: ""}
+    assert is_working(eve)
 
     entered(read_days(typed), read_days("10-1-2026"))
 
-    assert [is_working(day) for day in (veterans, saturday, bridge)] == [False, True, False]
-    assert name_holiday(veterans) == "Ngày Thương binh - Liệt sĩ"
+    assert [is_working(day) for day in (eve, saturday, bridge)] == [False, True, False]
+    assert name_holiday(eve) == "Nghỉ Tết - Dương lịch"
     assert name_holiday(bridge) == "Ngày nghỉ"
     for wrong in ("27/13/2027", "27/07", "Tết", "1/1/20277"):
         with pytest.raises(ValueError, match="is no day such as"):
