@@ -75,7 +75,7 @@ class Player:
         self.play.step(self, "ANSWERS", self.find(payload), {"text": text}, **options)
 
     def fill(self, payload, fields, **options):
-        filled = {form_field.key: form_field.value for form_field in self.card.fields} | fields
+        filled = {form_field.key: form_field.value for form_field in self.card.page.fields} | fields
         self.play.step(self, "FORMS", self.find(payload), {"filled": filled}, **options)
 
     def upload(self, payload, content=PHOTO, kind="image", caption="", **options):
@@ -98,7 +98,7 @@ class Player:
     def find(self, pattern):
         if "*" not in pattern:
             return pattern
-        offered = [self.card.asks, self.card.takes, self.card.fills, *self.list_buttons()]
+        offered = [self.card.asks, self.card.takes, self.card.page.fills, *self.list_buttons()]
         matches = [payload for payload in offered if fnmatchcase(payload, pattern)]
         assert matches, f"no {pattern} in {offered} on {self.card.text.striptags()[:300]!r}"
         return matches[0]
