@@ -9,7 +9,8 @@ from models.shared.grammar.vocabulary import CLOSING, THANKS
 from models.year.refusals import UnclearDates
 
 _LEAD_IN = (
-    r"(?:(?:địa điểm|nơi họp|venue|place)(?: họp)?(?: (?::|là|is|tại|ở|sang|thành))*|tại|ở|at)"
+    r"(?:(?:địa điểm|nơi họp|venue|place)(?: họp)?(?: (?::|là|is|tại|ở|sang|thành))*"
+    r"|(?<!hiện )tại(?! vì| sao)|ở|at)"
     rf"(?= )(?! {DAY}| {HOUR})"
 )
 _BEFORE_PLACE = (*BREAKS, DAY, HOUR, "sang", "in")
@@ -98,7 +99,9 @@ def _continues_address(words: Sentence, names: tuple[str, ...]) -> bool:
     if clause is None or clause.tokens[0].value is not None or clause.find("|".join(names)):
         return False
     typed = clause.typed
-    is_name = typed.istitle() or (words.tokens[0].word == "," and typed[0].isupper())
+    sign = words.tokens[0]
+    is_same_line = "\n" not in words.text[sign.start : clause.tokens[0].start]
+    is_name = (is_same_line and typed.istitle()) or (sign.word == "," and typed[0].isupper())
     return is_name or typed[0].isdigit() or resembles_venue(typed)
 
 

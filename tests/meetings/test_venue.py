@@ -17,7 +17,9 @@ def test_a_kind_of_place_or_a_name_resembles_a_venue(text):
     assert resembles_venue(text)
 
 
-@pytest.mark.parametrize("text", [UNKNOWN_ORDER, "Tải biên bản", "bạn in giấy mời đi", "Gửi", ""])
+@pytest.mark.parametrize(
+    "text", [UNKNOWN_ORDER, "Tải biên bản", "bạn in giấy mời đi", "Gửi", "", "Đồng Ý", "Dạ Cảm Ơn"]
+)
 def test_another_text_does_not(text):
     assert not resembles_venue(text)
 

@@ -64,6 +64,11 @@ READINGS = {
     "họp 28/12, Sở Nội vụ chủ trì": "|28/12|",
     "họp 28/12 ở trụ sở UBND huyện cũ": "|28/12|trụ sở UBND huyện cũ",
     "chuyển sang hội trường B": "||hội trường B",
+    "họp 28/12. Trân Trọng": "|28/12|",
+    "họp 28/12 Đồng Ý": "|28/12|",
+    "họp 28/12 tại hội trường\nNguyễn Thị Lan": "|28/12|hội trường",
+    "lùi họp sang 30/12 tại vì sếp bận": "|30/12|",
+    "hiện tại dự kiến họp 28/12": "|28/12|",
     "hop 28/12 nha": "|28/12|",
     "han nop lui sang 15/12": "15/12||",
 }
@@ -152,6 +157,9 @@ def test_a_meeting_is_known_by_its_name(text, conference):
     [
         ("họp 15h", True),
         ("tại hội trường B", True),
+        ("ở Sầm Sơn", True),
+        ("Đồng Ý", False),
+        ("Cảm Ơn", False),
         ("in giấy mời", False),
         ("xem kết quả ở cụm", False),
         ("nhắc tôi nộp báo cáo 10/12", False),

@@ -14,16 +14,22 @@ _PLACE = (
     "|hall|room"
 )
 _BEGINS_WITH_PLACE = rf"{_LEAD_IN}(?:{_PLACE})\b"
+_LEADS_TO_NAME = f"{_LEAD_IN}(?:địa điểm(?: là)?|ở|tại)[ :]+"
 
 
 def resembles_venue(text: str) -> bool:
-    """Say whether a text begins with a kind of place, or is a name such as “Sầm Sơn”."""
+    """Say whether a text begins with a kind of place, or leads to a name: “ở Sầm Sơn”.
+
+    Capitals alone say nothing, since people also write “Cảm Ơn” and their own names so.
+    """
     typed = normalize("NFC", text).strip()
-    pattern = _BEGINS_WITH_PLACE
-    if typed.isascii():
-        pattern = fold_text(pattern)
-    if re.match(pattern, typed, re.IGNORECASE):
+    if _match_start(_BEGINS_WITH_PLACE, typed):
         return True
 
-    name = re.sub(rf"^{_LEAD_IN}", "", typed, flags=re.IGNORECASE)
+    lead_in = _match_start(_LEADS_TO_NAME, typed)
+    name = typed[lead_in.end() :] if lead_in else ""
     return " " in name and name.istitle()
+
+
+def _match_start(pattern: str, typed: str) -> re.Match[str] | None:
+    return re.match(fold_text(pattern) if typed.isascii() else pattern, typed, re.IGNORECASE)
