@@ -64,6 +64,7 @@ def parse_unit_totals(text: str, units: Sequence[MemberUnit], today: date) -> li
         unit_id = _identify_unit(name, units)
         if len(figure.tokens) != 1:
             raise OneTotalNeeded(strip_hidden_characters(f"{name.typed} {figure.typed}".strip()))
+        _refuse_figure_in_name(name, figure, unit_id, units)
         if unit_id in unit_ids:
             raise UnitNamedTwice(strip_hidden_characters(name.typed))
         unit_ids.append(unit_id)
@@ -153,6 +154,18 @@ def _identify_unit(name: Sentence, units: Sequence[MemberUnit]) -> int:
     if len(namesakes) > 1:
         raise NameFitsSeveral(shown, "; ".join(x.name for x in units if x.unit_id in namesakes))
     raise NameFitsNone(shown)
+
+
+def _refuse_figure_in_name(
+    name: Sentence, figure: Sentence, unit_id: int, units: Sequence[MemberUnit]
+) -> None:
+    """Refuse “Hậu Lộc 2,95” if there is a Hậu Lộc 2 too, whose total may be 95."""
+    typed = name.text[name.tokens[0].start : figure.tokens[0].end]
+    before_decimals = re.sub("[,.][0-9][0-9.,]*$", "", typed)
+    other_id = find_lone_unit(before_decimals, units)
+    if other_id not in (None, unit_id):
+        names = "; ".join(x.name for x in units if x.unit_id in (unit_id, other_id))
+        raise NameFitsSeveral(strip_hidden_characters(typed), names)
 
 
 def _spell(name: str) -> str:
