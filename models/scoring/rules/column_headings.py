@@ -1,6 +1,7 @@
 """Tell from a heading's words that it stands above other figures than her self-scores."""
 
 import re
+from collections.abc import Sequence
 
 from models.criteria.rules.transcript.vocabulary import (
     BONUS,
@@ -49,6 +50,7 @@ _POINTS = re.compile(r"\b(diem|cham)\b")
 _GIVEN_POINTS = re.compile(r"(?<!tong )\bdiem (cham|dat|thuc hien)\b")
 """Scores, wherever they stand: these words never head the maxima."""
 _RESULTS = re.compile(r"^(ket qua|thuc hien|t[yi] le|so luong|results?)\b")
+_BARE_RESULT = re.compile(r"ket qua( thuc hien| dat duoc)?")
 _LAST_YEAR = re.compile(r"\b(nam|ky) (truoc|ngoai)\b|\b(last|previous) (year|period)\b")
 _YEAR = re.compile(r"(?:^|(?<!cham )\bdiem )(?:nam )?(20[0-9]{2})\b(?! ?[-–/] ?[0-9])")
 """A year that heads a column, as in “Điểm năm 2025”. A school year has two, and is not meant."""
@@ -75,11 +77,15 @@ def may_head_appraisal(words: str) -> bool:
 
     That holds even if they name self-scores too, unless they only ask for these to be appraised.
     """
-    lines = [fold_text(line) for line in words.splitlines()]
     if not mentions_self_scores(words):
-        return names_appraisals(" ".join(lines))
-    headings = "\n".join(filter(_may_be_heading, lines))
-    return names_appraisals(headings) or _names_second_score_column(headings)
+        return names_appraisals(" ".join(words.splitlines()))
+    typed = [line for line in words.splitlines() if _may_be_heading(fold_text(line))]
+    headings = "\n".join(map(fold_text, typed))
+    return (
+        names_appraisals(headings)
+        or _names_second_score_column(headings)
+        or _has_bare_score_heading(typed)
+    )
 
 
 def _may_be_heading(line: str) -> bool:
@@ -94,6 +100,24 @@ def _names_second_score_column(headings: str) -> bool:
     others, own_count = _OWN_HEADING.subn("|", headings[start:])
     others = _ABOUT_SCORING.sub("|", others)
     return own_count > 0 and bool(_POINTS.search(others))
+
+
+def _has_bare_score_heading(lines: Sequence[str]) -> bool:
+    """Return whether “Kết quả”, or “Điểm” besides the maxima, heads a column other than hers."""
+    names = [fold_text(name) for line in lines for name in _split_at_capitals(line)]
+    others = [name for name in names if not _OWN_HEADING.search(name)]
+    if len(others) in (1, len(names)):  # one other may be the upper row of her own heading
+        return False
+    names_maxima = any(map(_OTHER_FIGURES.search, others))
+    return any(map(_BARE_RESULT.fullmatch, others)) or (names_maxima and "diem" in others)
+
+
+def _split_at_capitals(line: str) -> list[str]:
+    """Split a line into its headings: “Điểm Tự chấm” holds two, and “Điểm tự chấm” one."""
+    if line.isupper() or line.istitle():
+        return [line]
+    words = (f"\n{word}" if word[0].isupper() else word for word in line.split())
+    return [name.strip() for name in " ".join(words).strip().splitlines()]
 
 
 def names_results(heading: str) -> bool:

@@ -55,6 +55,24 @@ def test_beside_her_own_column_no_other_is_hers(other, own, way):
     assert paste_two_columns((own, other), other, way).filled.answers == {}
 
 
+@pytest.mark.parametrize("other", ["Điểm", "Kết quả", "Kết quả thực hiện"])
+@pytest.mark.parametrize("own", [OWN, "Tự chấm", "Điểm tự chấm"])
+@pytest.mark.parametrize("way", ["spaces", "lines"])
+def test_a_bare_heading_beside_hers_is_asked_about_if_the_columns_are_lost(other, own, way):
+    for headings in ((other, own), (own, other)):
+        pasted = paste_two_columns(headings, other, way)
+
+        assert (pasted.filled.answers, pasted.is_doubtful) == ({}, True)
+
+
+@pytest.mark.parametrize(
+    "own", ["Điểm đơn vị tự chấm", "Kết quả tự chấm", "ĐIỂM TỰ CHẤM", "Điểm Tự Chấm"]
+)
+@pytest.mark.parametrize("way", ["spaces", "lines"])
+def test_these_words_may_begin_her_own_heading(own, way):
+    assert list_points(paste_two_columns((own,), own, way).filled) == SHORT_POINTS
+
+
 def read_file(headings, fill):
     """Read a file whose last cells `fill` makes of each row's maximum and points."""
     rows = [(*CRITERIA_HEADINGS, *headings), *((*row[:3], *fill(*row[2:])) for row in ROWS)]
