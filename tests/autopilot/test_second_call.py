@@ -27,7 +27,7 @@ STEPS = {
 
 
 class Overlooking(Life):
-    """The head keeps no diary, and does a step only when she is asked for the last time."""
+    """The head keeps no diary, and does each step only when she is asked for the second time."""
 
     aftermath = timedelta()
 
@@ -49,7 +49,7 @@ class Overlooking(Life):
         steps = [step for words, step in STEPS.items() if words in news]
         for step in steps if person is self.people[0] else ():
             self.asked.setdefault(step, []).append(f"{self.today:%d/%m}")
-            if len(self.asked[step]) == (1 if step == "appraisal" else 2):
+            if len(self.asked[step]) == 2:
                 await self.do_step(person, step)
         await super().answer_messages(person)
 
@@ -80,7 +80,7 @@ async def test_a_head_who_overlooks_each_first_message_is_in_time(empty_url, tmp
     assert life.asked == {
         "date": ["18/10", "10/12"],
         "scoring": ["15/12", "22/12"],
-        "appraisal": ["04/01"],
+        "appraisal": ["04/01", "07/01"],
         "table": ["14/01", "17/01"],
     }
     assert life.today < life.conferences[0].day

@@ -108,6 +108,10 @@ def steps_of(debt, span, person):
         debt_steps = sorted({in_time[0], in_time[-1], debt_steps[-1]})
         if is_advice(debt):
             debt_steps = in_time[-1:]
+        if ":close/" in debt.key and is_advice(debt):
+            eve = last_call("appraisal", until - timedelta(days=30), person.zone)
+            earliest = datetime.combine(working_days_after(due, 1), time(9), ZoneInfo(person.zone))
+            debt_steps = [*debt_steps, (max(eve, earliest.astimezone(UTC)), True, "ol")]
     if debt.kind == "sheet" and until:
         is_own = debt.unit.cluster.own_ladder
         call = last_call(debt.kind, until, person.zone, OWN_LADDER[-1][1] if is_own else 9)
