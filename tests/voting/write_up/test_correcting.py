@@ -8,17 +8,25 @@ import pytest
 
 from bot import verify
 from handlers.toolkit.route import pack
+from models.elections.actions.succession import name_successor, withdraw_naming
 from models.elections.tables import Handover
 from models.honours.actions.honour_plan import set_level
-from models.honours.actions.honours import forward_proposals, propose_units, withdraw_proposal
+from models.honours.actions.honours import (
+    forward_proposals,
+    propose_units,
+    record_award,
+    withdraw_proposal,
+)
 from models.honours.tables import HonourProposal
 from models.meetings.tables import Presence
 from models.people.tables import Office, OfficeTerm, Person
-from models.pledges.actions.agreement import record_paper_signature
+from models.pledges.actions.agreement import publish_agreement, record_paper_signature
+from models.pledges.rules.agreement import read_contents
 from models.pledges.tables import Agreement, AgreementWord
 from models.record.actions import append_entry
 from models.record.tables import RecordEntry
 from models.scoring.actions.score_table.correcting import ask_correction
+from models.scoring.rules.evidence import Decision
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Reopening, ScoreChange
 from models.voting.actions.corrections.table_corrections import confirm_correction
@@ -367,6 +375,66 @@ async def test_a_waiting_correction_does_not_lapse_in_silence(either_stage):
 
     assert any("không cần trả lời nữa" in text for text in unit.texts)
     assert not any("writeup.right" in str(post.data) for post in unit.chat.posts.values())
+
+
+async def test_an_award_ends_a_waiting_correction_and_says_so(stage):
+    unit = await stage.joins("Dự trữ")
+    _, past = await begin(stage)
+    past.record(past.draft(Way.AGREED))
+    past.send(past.draft(Way.AGREED, absent=()))
+    await past.wait()
+
+    for number in (1, 2):
+        past.by(record_award, number, Decision(f"{number}/QĐ", date(2026, 12, 18), "UBND tỉnh"))
+        await past.wait()
+
+    assert sum("Bản ghi trước giữ nguyên" in text for text in unit.texts) == 1
+    assert not any("writeup.right" in str(post.data) for post in unit.chat.posts.values())
+    with pytest.raises(CorrectionTooLate):
+        past.confirm()
+
+
+@pytest.mark.parametrize("is_waiting", [False, True])
+def test_a_head_who_was_named_anew_stays_while_the_venue_is_corrected(flat, is_waiting):
+    past = PastConference(flat)
+    told = draft_offices(past, way=Way.AGREED)
+    corrected = replace(told, draft_id="again", place="Phòng họp số 1", absent=())
+    past.record(told)
+    flat.clock.advance(timedelta(hours=1))
+    if is_waiting:
+        past.send(corrected)
+    past.by(withdraw_naming, 1, 2026)
+    past.by(name_successor, 1, 2026, past.units[4], None)
+    flat.clock.advance(timedelta(hours=1))
+    terms = list_new_terms(flat)
+
+    if not is_waiting:
+        past.send(corrected)
+    past.confirm()
+
+    assert (past.row.place, list_new_terms(flat)) == (corrected.place, terms)
+    assert [row.incoming_id for row in flat.rows(Handover)] == [past.units[4]]
+    verify.verify(exported(flat))
+    with pytest.raises(ChangedSinceWriteUp):
+        past.rehearse(draft_offices(past, head=5, way=Way.AGREED))
+
+
+def test_a_later_text_of_the_agreement_stays_while_the_attendance_is_corrected(flat):
+    past = PastConference(flat)
+    past.record(past.draft(Way.AGREED))
+    flat.clock.advance(timedelta(hours=1))
+    contents = read_contents("1. Một nội dung mới")
+    later_id = past.by(publish_agreement, 1, 2027, "later", contents, JANUARY)
+    flat.clock.advance(timedelta(hours=1))
+
+    past.record(past.draft(Way.AGREED, absent=()))
+
+    assert {stay.unit_id for stay in flat.rows(Presence)} == {*past.units}
+    assert [row.id for row in flat.rows(Agreement, replaced_at=None)] == [later_id]
+    assert flat.rows(AgreementWord, agreement_id=later_id) == []
+    verify.verify(exported(flat))
+    with pytest.raises(ChangedSinceWriteUp):
+        past.rehearse(past.draft(Way.AGREED, absent=(), contents="1. Một nội dung khác"))
 
 
 # -- terms that have begun ------------------------------------------------------------------------
