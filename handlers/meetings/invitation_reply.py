@@ -20,6 +20,7 @@ from handlers.toolkit.screen import File, Screen
 from handlers.toolkit.steering import require_name
 from handlers.toolkit.turn import Turn
 from handlers.toolkit.unsaved_input import describe_kept_text
+from handlers.year.review_deadlines import list_dates_for_invitation
 from models.meetings.actions import invitation_reply as act
 from models.meetings.queries.meeting import (
     InvitedUnit,
@@ -385,8 +386,9 @@ def write_invitation_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | N
     if invitation is None:
         return None
     state, own = invitation
-    is_author = turn.session.get_one(Meeting, state.meeting_id).made_by == turn.me.person_id
-    letter = letters.render_invitation(state, own, turn.t)
+    meeting = turn.session.get_one(Meeting, state.meeting_id)
+    is_author = meeting.made_by == turn.me.person_id
+    letter = letters.render_invitation(state, own, list_dates_for_invitation(turn, meeting), turn.t)
     if is_author and own.stands:  # her copy asks for no answer
         return replace(letter, rows=letters.make_paper_rows(state, turn.t)).with_letter(silent=True)
     return letter
@@ -494,7 +496,8 @@ def update_invitation_letter(
     invitation = _find_invitation(turn, meeting, params)
     if invitation is None:
         raise NotInvited
-    return letters.render_follow_up(*invitation, turn.now, turn.t)
+    deadlines = list_dates_for_invitation(turn, meeting)
+    return letters.render_follow_up(*invitation, deadlines, turn.now, turn.t)
 
 
 def make_public_calendar_file(turn: Turn, meeting_id: int) -> File | None:

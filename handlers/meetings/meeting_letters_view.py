@@ -319,9 +319,12 @@ def unescape_markup(words: Markup) -> str:
     return words.unescape()
 
 
-def render_invitation(state: MeetingState, own: InvitedUnit, t: Translator) -> Screen:
+def render_invitation(
+    state: MeetingState, own: InvitedUnit, deadlines: Sequence[Entry], t: Translator
+) -> Screen:
     """Render the invitation letter, with the unit's answer if a colleague has given one."""
-    return _render_letter(state, own, lay_out_own_invitation(state, own, t), t)
+    layout = lay_out_own_invitation(state, own, t)
+    return _render_letter(state, own, replace(layout, entries=(*layout.entries, *deadlines)), t)
 
 
 def render_reminder(state: MeetingState, own: InvitedUnit, t: Translator) -> Screen:
@@ -416,12 +419,14 @@ def render_delegate_released(state: MeetingState, own: InvitedUnit, t: Translato
     return compose(layout, (_make_open_row(t, state.meeting_id),))
 
 
-def render_follow_up(state: MeetingState, own: InvitedUnit, now: datetime, t: Translator) -> Screen:
+def render_follow_up(
+    state: MeetingState, own: InvitedUnit, deadlines: Sequence[Entry], now: datetime, t: Translator
+) -> Screen:
     """Render a sent invitation again after it is answered, cancelled or overtaken by time."""
     if state.is_cancelled:
         return render_cancellation(state, own, t)
     if state.is_upcoming(now):
-        return render_invitation(state, own, t)
+        return render_invitation(state, own, deadlines, t)
     layout = Layout(
         state.title,
         body=t("The time to answer this invitation has passed."),

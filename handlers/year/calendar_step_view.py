@@ -291,11 +291,16 @@ def confirm_step_rescheduling(
         if along and MoveMode.ALONE not in ways
         else ""
     )
+    name = name_calendar_step(state.step, t)
+    is_first = venue is not None and not calendar.is_dated(conference)
+    dates = (
+        Entry(t("Current date"), _format_date(calendar, conference, t)),
+        Entry(t("New date"), format_step_date(new, t)),
+    )
     layout = Layout(
-        t("Move: %(step)s", step=name_calendar_step(state.step, t)),
+        name if is_first else t("Move: %(step)s", step=name),
         entries=(
-            Entry(t("Current date"), _format_date(calendar, conference, t)),
-            Entry(t("New date"), format_step_date(new, t)),
+            *((Entry(t("Time"), format_step_date(new, t)),) if is_first else dates),
             *(venue.list_entries(t) if venue else ()),
             *list_warnings(day_off, *repair),
             *list_warnings(warnings, t("Another date"), pack("calendar.move", *key)),
@@ -311,8 +316,9 @@ def confirm_step_rescheduling(
         ),
         footnote=_describe_effects(calendar, changes, t),
     )
+    invites = venue is not None and venue.invites
     rows = make_rows(
-        *_list_confirm_buttons(key, ways, new, t, invites=venue is not None and venue.invites),
+        *_list_confirm_buttons(key, ways, new, t, invites=invites, is_first=is_first),
         button(t("Another date"), "calendar.move", *key, role="link"),
         make_back_row(t, "calendar.step", *key),
     )
@@ -370,10 +376,12 @@ def _list_confirm_buttons(
     t: Translator,
     *,
     invites: bool,
+    is_first: bool,
 ) -> Iterator[Button]:
+    alone = t("✅ Confirm the date") if is_first else t("✅ Move the date")
     labels = {
         MoveMode.ALONG: t("✅ Move these too"),
-        MoveMode.ALONE: t("Only this one") if MoveMode.ALONG in ways else t("✅ Move the date"),
+        MoveMode.ALONE: t("Only this one") if MoveMode.ALONG in ways else alone,
     }
     if invites:
         labels[next(iter(ways))] = t("✅ Confirm the dates and invite")

@@ -1,6 +1,7 @@
 """The venue at a read-back of dates. Confirming the dates with one sends the invitation."""
 
 from dataclasses import dataclass
+from datetime import datetime
 
 from markupsafe import Markup
 
@@ -8,8 +9,9 @@ from handlers.toolkit.i18n import Translator
 from handlers.toolkit.layout import Entry
 from handlers.toolkit.screen import NO_WORDS
 from handlers.toolkit.turn import Turn
-from models.meetings.queries.meeting import load_meeting
-from models.year.queries.calendar_state import YearCalendar
+from models.meetings.queries.meeting import find_own_invitation, list_invited_units, load_meeting
+from models.meetings.tables import Meeting
+from models.year.queries.calendar_state import LinkKind, YearCalendar
 from models.year.rules.steps import YearStep
 
 VENUE = "typed_venue"
@@ -56,3 +58,13 @@ def load_planned_venue(turn: Turn, calendar: YearCalendar, step: YearStep) -> Pl
     link = calendar.get_conference(step).link
     called = load_meeting(turn.session, turn.me, link.ref).place if link else None
     return PlannedVenue(turn.get_kept_text(VENUE), called)
+
+
+def find_invitation_time(turn: Turn, calendar: YearCalendar, step: YearStep) -> datetime | None:
+    """Return when a step's meeting was called, if the reader's unit is invited to it."""
+    link = calendar.get_conference(step).link
+    if link is None or link.kind is not LinkKind.MEETING:
+        return None
+    meeting = turn.session.get_one(Meeting, link.ref)
+    invited = list_invited_units(turn.session, meeting, turn.today)
+    return meeting.called_at if find_own_invitation(turn.me, meeting.cluster_id, invited) else None

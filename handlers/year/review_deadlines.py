@@ -1,18 +1,25 @@
 """Ask the head for a review's two dates, and read back what follows from them."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from datetime import date, datetime, time, timedelta
 from typing import Any
 
 from handlers.toolkit import on
+from handlers.toolkit.layout import Entry
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import Screen
 from handlers.toolkit.turn import Turn
 from handlers.year import review_deadlines_view as view
-from handlers.year.planned_venue import VENUE, PlannedVenue, load_planned_venue
+from handlers.year.planned_venue import (
+    VENUE,
+    PlannedVenue,
+    find_invitation_time,
+    load_planned_venue,
+)
 from models.meetings.actions.review_deadlines import propose_schedule
+from models.meetings.tables import Meeting
 from models.people import access
 from models.people.access import Right
 from models.scoring.tables import PeriodCode
@@ -21,11 +28,13 @@ from models.shared.refusals import Refusal, UnknownButton
 from models.year.queries.beginning import can_correct_beginning
 from models.year.queries.calendar import load_year_calendar
 from models.year.queries.calendar_rows import load_records
+from models.year.queries.calendar_state import YearCalendar
 from models.year.queries.current_review import find_current_review
 from models.year.queries.open_conferences import YearConference, list_open_conferences
 from models.year.queries.review_deadlines import REVIEW_OF
 from models.year.queries.scored_periods import map_derived_periods
 from models.year.refusals import ConferenceTooSoon
+from models.year.rules.review_deadlines import Schedule
 from models.year.rules.steps import YearStep, make_moment_at_hour
 
 _NEAR_PLAN = timedelta(days=92)
@@ -179,16 +188,16 @@ def get_other_conference(code: PeriodCode) -> YearStep:
 
 @on.letter("schedule")
 def write_schedule_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
-    """Tell of adopted deadlines, unless others have been adopted since."""
+    """Tell of adopted deadlines, unless others have been adopted since or an invitation does."""
     seat = access.get_seat(turn.me, params["cluster"])
     year = params["year"]
     code = PeriodCode(params["code"])
     calendar = load_year_calendar(turn.session, seat.cluster_id, year, turn.now, seat.unit_id)
-    schedule = calendar.reviews[code]
+    schedule = _get_told_schedule(calendar, code)
     if schedule.adopted_at != datetime.fromisoformat(params["at"]):
         return None
-    if schedule.preparatory_at:  # without an hour, unless the head gave one
-        schedule = replace(schedule, preparatory_at=calendar.plan[YearStep.PREPARATORY])
+    if find_invitation_time(turn, calendar, REVIEW_OF[code].conference) == schedule.adopted_at:
+        return None
     return view.render_adopted_deadlines_letter(
         seat.cluster_name,
         year,
@@ -198,3 +207,24 @@ def write_schedule_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | Non
         is_moved=params.get("moved", False),
         is_derived=_is_derived(turn, seat.cluster_id, year, code),
     )
+
+
+def list_dates_for_invitation(turn: Turn, meeting: Meeting) -> Sequence[Entry]:
+    """List the deadlines that were adopted with a meeting's call, and so have no letter."""
+    code = next((code for code, review in REVIEW_OF.items() if review.kind == meeting.kind), None)
+    if code is None:
+        return ()
+    key = (meeting.cluster_id, meeting.year)
+    unit_id = access.get_seat(turn.me, meeting.cluster_id).unit_id
+    schedule = _get_told_schedule(load_year_calendar(turn.session, *key, turn.now, unit_id), code)
+    if schedule.adopted_at != meeting.called_at:
+        return ()
+    is_derived = _is_derived(turn, *key, code)
+    return view.list_dates_before_conference(code, schedule, turn.t, is_derived=is_derived)
+
+
+def _get_told_schedule(calendar: YearCalendar, code: PeriodCode) -> Schedule:
+    schedule = calendar.reviews[code]
+    if schedule.preparatory_at:  # without an hour, unless the head gave one
+        return replace(schedule, preparatory_at=calendar.plan[YearStep.PREPARATORY])
+    return schedule

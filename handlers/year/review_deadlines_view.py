@@ -247,7 +247,17 @@ def render_adopted_deadlines_letter(
 def _lay_out_deadlines(
     year: int, code: PeriodCode, schedule: Schedule, t: Translator, *, is_derived: bool
 ) -> Layout:
-    """List the units' next deadline and the meetings. A derived period takes no sheets."""
+    entries = list_dates_before_conference(code, schedule, t, is_derived=is_derived)
+    if at := schedule.conference_at:
+        entries.append(Entry(REVIEW_OF[code].conference.describe(t), format_step_date(at, t)))
+    title = t("Deadlines: %(period)s", period=period_name(code, year, t))
+    return Layout(title, entries=tuple(entries))
+
+
+def list_dates_before_conference(
+    code: PeriodCode, schedule: Schedule, t: Translator, *, is_derived: bool
+) -> list[Entry]:
+    """List the units' next deadline and a preparatory meeting. A derived period takes no sheets."""
     due_at = schedule.deadlines.get(Milestone.SCORING)
     listed: tuple[Milestone, ...] = (Milestone.OBJECTIONS,)
     if due_at:
@@ -265,15 +275,9 @@ def _lay_out_deadlines(
             entries.append(Entry(t("No late sheets")))
         elif at:
             entries.append(Entry(name, f"{t.time(at)} {t.day(at)}"))
-    meetings = {
-        YearStep.PREPARATORY: schedule.preparatory_at,
-        REVIEW_OF[code].conference: schedule.conference_at,
-    }
-    entries += (
-        Entry(step.describe(t), format_step_date(at, t)) for step, at in meetings.items() if at
-    )
-    title = t("Deadlines: %(period)s", period=period_name(code, year, t))
-    return Layout(title, entries=tuple(entries))
+    if at := schedule.preparatory_at:
+        entries.append(Entry(YearStep.PREPARATORY.describe(t), format_step_date(at, t)))
+    return entries
 
 
 def describe_conference_start(at: datetime, t: Translator, code: PeriodCode) -> Markup:

@@ -199,3 +199,39 @@ async def test_three_meetings_take_twelve_messages_in_zalo(stage):
         (MeetingKind.MID_YEAR, "14:00 09/07", HALL),
         (MeetingKind.YEAR_END, "08:00 28/12", HALL),
     ]
+
+
+async def test_a_unit_gets_one_message_whose_deadlines_outlast_its_answer(either_stage):
+    stage = either_stage
+    unit = await stage.joins("Kho bạc")
+    head = await type_dates(stage, WHOLE)
+    told = len(unit.texts)
+    await head.tap(INVITE)
+    await stage.later(minutes=1)
+
+    [letter] = unit.texts[told:]
+    assert all(words in letter for words in ("GIẤY MỜI", HALL, "08/12", "10/12", "25/12"))
+
+    await unit.tap(unit.buttons[0])
+    await stage.later(minutes=1)
+
+    assert any("GIẤY MỜI" in text and "10/12" in text for text in unit.texts)
+
+
+async def test_a_first_date_of_the_signing_is_no_change_and_is_told_once(stage):
+    jump_to(stage, 2026, 2, 2)
+    unit = await stage.joins("Kho bạc")
+    head = await stage.head()
+    await stage.later(minutes=1)
+    await head.tap_data("schedule.day:1")
+    await head.send("họp ký giao ước 23/2")
+
+    assert "Đổi ngày" not in " ".join((head.card, *head.buttons))
+
+    told = len(unit.texts)
+    await head.send(HALL)
+    await head.tap(INVITE)
+    await stage.later(minutes=1)
+
+    [letter] = unit.texts[told:]
+    assert "GIẤY MỜI" in letter
