@@ -235,3 +235,16 @@ async def test_a_first_date_of_the_signing_is_no_change_and_is_told_once(stage):
 
     [letter] = unit.texts[told:]
     assert "GIẤY MỜI" in letter
+
+
+@pytest.mark.parametrize(
+    ("name", "kind"),
+    [("ký giao ước", MeetingKind.SIGNING), ("bàn dự thảo giao ước", MeetingKind.THEMATIC)],
+)
+async def test_an_order_calls_the_signing_by_its_name(stage, name, kind):
+    jump_to(stage, 2026, 2, 2)
+    (head,) = await join_without_page(stage, "Cục Thuế")
+    await head.send(f"mời họp {name} 8h 23/2 tại Hội trường A")
+    await head.send("GỬI")
+
+    assert list_called(stage) == [(kind, "08:00 23/02", "Hội trường A")]

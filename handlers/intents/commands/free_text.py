@@ -73,6 +73,7 @@ _OF_REVIEW = {
     MeetingKind.YEAR_END: (
         "tổng kết(?: năm)?|cuối năm|year end|end of(?: the)? year|annual(?= review)"
     ),
+    MeetingKind.SIGNING: "ký(?: kết)? giao ước(?: thi đua)?",
 }
 _BEFORE_REVIEW = (
     "(?:họp|hội nghị)(?: (?:hội nghị|cụm|khối|thi đua|bình xét|đánh giá))*"
@@ -171,7 +172,7 @@ def find_meeting_kind(sentence: Sentence) -> str:
 
 
 def find_review_name(sentence: Sentence) -> ReviewName | None:
-    """Find the words that call a sentence's first meeting a review: “họp giữa năm”.
+    """Find the words that call a sentence's first meeting a review or the signing: “họp giữa năm”.
 
     A later meeting is only its subject: “họp chuẩn bị hội nghị tổng kết”.
     """
