@@ -66,7 +66,7 @@ def test_a_sentence_is_english_by_its_own_words_and_not_by_names_or_loans():
     vietnamese = ["deadline khi nao", "the a", "hanj noopj", "thông báo: the office is closed"]
 
     assert [text for text in english + vietnamese if Sentence.read(text).is_english] == english
-    assert Sentence.read("I choose my own").find_line == "i choose my own"
+    assert Sentence.read("I choose my own").line == "i choose my own"
 
 
 def test_a_vietnamese_order_may_begin_with_a_capital_and_dictate_english():
@@ -79,8 +79,8 @@ def test_a_vietnamese_order_may_begin_with_a_capital_and_dictate_english():
 
 
 def test_a_yes_in_telex_is_not_english():
-    assert Sentence.read("cos").find_line == "co"
-    assert Sentence.read("cos we were late").find_line == "cos we were late"
+    assert Sentence.read("cos").line == "co"
+    assert Sentence.read("cos we were late").line == "cos we were late"
 
 
 def test_a_stored_network_gives_the_probabilities_of_its_weights():

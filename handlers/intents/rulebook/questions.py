@@ -108,9 +108,7 @@ def _pack_rule(facts: Facts, topic: RuleTopic, subject: int, figures: str = "") 
 
 def _find_by_name(facts: Facts, sentence: Sentence) -> int:
     """Return the one item whose name a question holds, beside its words for a cut; else 0."""
-    words = sentence.drop(
-        f"{UNIT}|điểm|bị|trừ|thẩm định|kết quả|đơn vị|tự chấm|lý do|mục"
-    ).find_line
+    words = sentence.drop(f"{UNIT}|điểm|bị|trừ|thẩm định|kết quả|đơn vị|tự chấm|lý do|mục").line
     names = (
         find_item_names(words.lower(), [*facts.criteria.items.values()]) if facts.criteria else []
     )
