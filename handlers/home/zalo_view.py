@@ -65,7 +65,7 @@ def repeat_receipt(receipt: Markup, at: datetime, t: Translator) -> Markup:
     """Answer a verb that has been sent before with what it got then."""
     time = f"{convert_to_local(at):%H:%M}"
     return join_lines(
-        receipt, t("That message already arrived at %(time)s, so nothing more was done.", time=time)
+        receipt, t("That was my reply at %(time)s. This time nothing more was done.", time=time)
     )
 
 

@@ -1,6 +1,7 @@
 """Work out what a sentence comes to if it has a given intent: a command, an answer or a screen."""
 
 from dataclasses import dataclass, replace
+from itertools import takewhile
 
 from handlers.intents.answering.guides import link_guide
 from handlers.intents.answering.small_talk import Remark
@@ -64,6 +65,7 @@ _NAMED_DISPUTES = ("named_explanation", "named_objection")
 _NAMED_ROWS = frozenset({"appraised_sheet", *_NAMED_DISPUTES})
 _DICTATED_TO = ("explaining.item", "appraisal.item")
 """The screens whose fields show a sentence's rest as a draft, and never save it."""
+_FIGURE = r"[0-9]\S*"
 _SHORT = 5
 _MIN_STATEMENT_TOKENS = 3
 
@@ -178,9 +180,19 @@ def read_as_intent(facts: Facts, sentence: Sentence, last: LastQuestion, intent:
             plain, command=command, offers=offers, is_question=is_asked, unused=(*leftovers,)
         )
     _note_slots(facts, sentence, last, intent)
+    if _corrects_entered_total(facts, sentence, intent):
+        intent = "proxy"
     if links := link_rules(facts, sentence, last, intent):
         return replace(plain, offers=links, is_sure=len(links) <= 1, is_question=True)
     return _offer_target(facts, sentence, plain, intent, guide)
+
+
+def _corrects_entered_total(facts: Facts, sentence: Sentence, intent: str) -> bool:
+    """Say whether a change of points is about a sheet that was entered for the named unit."""
+    if intent not in ("correct", "appraise") or not sentence.find(_FIGURE):
+        return False
+    rows = facts.rows if facts.named_unit and facts.look_up("scoring") else ()
+    return any(row.may_enter and row.proxy for row in rows if row.unit_id == facts.named_unit)
 
 
 def _link_stated_points(
@@ -231,6 +243,8 @@ def _offer_target(
     dictated = _quote_after_item(sentence) if link.to.startswith(_DICTATED_TO) else ""
     if link.to.startswith("appraisal.item") and (stated := find_stated_points(sentence)):
         dictated = " because ".join(filter(None, (stated.points, stated.reason)))
+    if link.to.startswith("proxy.units") and sentence.find(UNIT) and not plain.is_question:
+        dictated = _drop_opening_remarks(sentence)
     return replace(
         plain,
         offers=(link,),
@@ -241,6 +255,13 @@ def _offer_target(
         unused=() if dictated else _list_unused(facts, sentence, intent, target),
         strangers=_list_strangers(sentence, intent),
     )
+
+
+def _drop_opening_remarks(sentence: Sentence) -> str:
+    """Return a text without its first clauses that name nothing: “gõ nhầm, …” (I mistyped, …)."""
+    opening = takewhile(lambda token: token.value is None, sentence.tokens)
+    ends = [place for place, token in enumerate(opening, 1) if token.word in (",", ";", ":")]
+    return sentence.cut(max(ends, default=0)).typed_with_rest
 
 
 def _quote_after_item(sentence: Sentence) -> str:

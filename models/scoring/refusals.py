@@ -326,6 +326,10 @@ class UnknownItem(Refusal):
         return {"text": self.text[:30]}
 
 
+class ItemNeeded(Refusal):
+    words = "No points were changed. Which item is it? Please try again with its code or name."
+
+
 @dataclass(eq=False)
 class ItemUnclear(Refusal):
     name: str

@@ -14,6 +14,7 @@ from tests.intents.commands_helpers import route_of
 from tests.intents.test_unexplained_words import clinic, document
 from tests.remembered import remembered_conversation
 from tests.scoring.appraising.appraisal_helpers import PLACE, UNIT, closed, rows, to_item, to_sheet
+from tests.scoring.appraising.explaining_helpers import explains
 from tests.scoring.way import PeriodDriver
 from tests.year.calendar_helpers import Year
 
@@ -259,3 +260,62 @@ async def test_a_meeting_that_is_not_called_yet_is_told_by_its_planned_day(stage
     day = get_local_date(year.state(YearStep.YEAR_REVIEW).at)
 
     assert f"{day:%d/%m}" in unit.card.partition("Dự kiến: ")[2]
+
+
+UPHELD = "đề tài 215 chưa có số liệu kèm theo nên khối vẫn giữ mức trừ 2 điểm"
+
+
+@pytest.mark.parametrize(
+    ("text", "route", "shown"),
+    [
+        (f"Trả lời Hải quan: {UPHELD}", "appraisal.granting", ("I.1.", f"· {UPHELD}")),
+        (f"Hải quan {UPHELD}", "appraisal.granting", ("I.1.", f"· {UPHELD}")),
+        ("Trả lời Hải quan: đề tài chưa đủ, giữ nguyên", "appraisal.granting", ("I.1.", "Giữ")),
+        ("Hải quan trừ 2 điểm vì thiếu dấu", "appraisal.granting", ("I.1.", "bao nhiêu điểm")),
+        ("Hải quan tài chính vẫn giữ mức trừ 2 điểm", "appraisal.why", ("II.2.", "bao nhiêu điểm")),
+        ("Hải quan bệnh án điện tử chỉ trừ 1 vì thiếu dấu", "appraisal.why", ("II.1.", "nhận: 4")),
+    ],
+)
+async def test_a_waiting_explanation_takes_what_means_no_other_item(clinic, text, route, shown):
+    head, unit, _ = await told(clinic)
+    await explains(unit, code="I.1")
+    await head.send("/start")
+    await head.send(text)
+
+    assert route_of(clinic, head).partition(":")[0] == route
+    assert head.card.startswith(shown[0])
+    assert shown[1] in head.card
+
+
+async def test_an_answer_that_fits_several_explanations_asks_for_its_item(clinic):
+    head, unit, _ = await told(clinic)
+    for code in ("I.1", "II.2"):
+        await explains(unit, code=code)
+    await head.send("/start")
+    await head.send(f"Trả lời Hải quan: {UPHELD}")
+
+    assert "chưa rõ mục nào" in head.card
+
+    await head.send("Trả lời Hải quan: II.2 giữ nguyên vì thiếu dấu")
+
+    assert head.card.startswith("II.2.")
+    assert route_of(clinic, head).startswith("appraisal.granting")
+
+
+async def test_points_for_no_item_ask_for_it(clinic):
+    head, way = await closed(clinic, {})
+    await head.tap_data(f"appraisal.show:{way.period_id}")
+    for text in ("Trừ Hải quan 2 điểm vì thiếu minh chứng", "cho Hải quan 50 điểm"):
+        await head.send(text)
+
+        assert head.card.startswith("⚠️ Chưa sửa điểm, vì chưa rõ mục nào.")
+
+    await head.send("gửi thông báo cho Hải quan: đơn vị bị trừ 2 điểm")
+
+    assert route_of(clinic, head).startswith("ask.")
+
+    await head.send("/start")
+    await head.send("Trừ Hải quan 2 điểm mục tài chính vì thiếu minh chứng")
+    await head.tap("Lưu mục II.2: 3")
+
+    assert list_saved(clinic, way) == {"II.2": (3, "thiếu minh chứng")}

@@ -52,6 +52,8 @@ def read(text):
         ("BHXH 925, Ngoại vụ 920", [("BHXH", "925"), ("Ngoại vụ", "920")]),
         ("bhxh 925 ngoai vu 920đ nhé", [("BHXH", "925"), ("Ngoại vụ", "920")]),
         ("1. Kho bạc - 915 điểm\n2. BHXH = 9.5", [("Kho bạc", "915"), ("BHXH", "9.5")]),
+        ("BHXH là 88 chứ không phải 86, Kho bạc 90", [("BHXH", "88"), ("Kho bạc", "90")]),
+        ("nhập thay BHXH 93", [("BHXH", "93")]),
         ("Phường 1 925 và Phường 10 10", [("Phường 1", "925"), ("Phường 10", "10")]),
         ("Phường 1:925,Phường 10:900", [("Phường 1", "925"), ("Phường 10", "900")]),
         ("Trường THPT số 2: 915,5", [("THPT số 2", "915,5")]),

@@ -149,3 +149,14 @@ async def test_the_rest_of_a_long_table_is_read_back_as_a_count(stage, size, yes
     await chat.send(yes)
     points = [float(answer["actual"]) for answer in read_answers(stage).values()]
     assert sum(points) == 30 * size - 27
+
+
+async def test_all_met_in_other_words_is_not_called_the_same_message(stage):
+    adopt_free_table(stage, [2, 4])
+    chat = await at_first_list(stage)
+    await chat.send("các phần còn lại đạt hết")
+    reply = await chat.send("đạt hết")
+
+    assert "; lần này không làm gì thêm." in reply
+    assert "ĐẠT HẾT 2" in reply
+    assert len(read_answers(stage)) == 2

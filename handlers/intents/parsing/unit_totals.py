@@ -37,7 +37,8 @@ _NAME = f"(?:{UNIT}|{STRANGER})"
 _POINTS = "điểm|đ|points?"
 _AFTER_TOTAL = f"(?<=[0-9] )(?:(?:{_POINTS})(?: và| and)?|và|and)"
 _BEFORE_TOTAL = "(?:(?:tổng|điểm|là|được|thành) ){0,3}(?:tổng|điểm|là|được|thành)(?= [0-9])"
-_LEADING = "và|and|còn|à|nhầm|sửa|lại|nhập|cho|điểm|đơn vị|bên|xã|phường|trường|phòng|ban"
+_WRONG_TOTAL = "(?:chứ )?không phải(?: là)? [0-9][0-9.,]*"
+_LEADING = "và|and|còn|à|nhầm|sửa|lại|nhập|thay|cho|điểm|đơn vị|bên|xã|phường|trường|phòng|ban"
 _BEFORE_NAME = f"(?:(?:{_LEADING}) ){{0,3}}(?:{_LEADING})(?= {_NAME})"
 _PAIR = f"{_NAME}(?: [,:])? [0-9][0-9.,]*(?: (?:{_POINTS}))?(?:$| [,;]| và| {_NAME})"
 
@@ -118,6 +119,7 @@ def _mark_days(sentence: Sentence, today: date) -> Sentence:
 
 
 def _drop_fillers(sentence: Sentence) -> Sentence:
+    sentence = sentence.drop(_WRONG_TOTAL)
     return sentence.drop(_AFTER_TOTAL).drop("[,;:]").drop(_BEFORE_TOTAL).drop(_BEFORE_NAME)
 
 

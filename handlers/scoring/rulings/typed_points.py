@@ -14,7 +14,7 @@ from models.criteria.queries import LoadedCriteria
 from models.criteria.rules.item_names import list_rival_items
 from models.criteria.rules.numbering import spell_as_code
 from models.criteria.rules.sentence_answers.answers import read_worded_answer
-from models.scoring.refusals import ItemUnclear, UnknownItem
+from models.scoring.refusals import ItemNeeded, ItemUnclear, UnknownItem
 from models.scoring.rules.appraiser_replies import (
     Choice,
     ends_by_keeping,
@@ -127,7 +127,7 @@ def list_subjects(
 
     `listed` is the running number of an item of the part whose list is on screen. A list of one
     item shows that item.
-    Raises UnknownItem, ItemUnclear, TextTooLong.
+    Raises ItemNeeded, UnknownItem, ItemUnclear, TextTooLong.
     """
     if listed and (row := find_meant_item(loaded, turn.text.strip(" ."), listed)):
         return [Subject(loaded.number_of[row.code], "")]
@@ -136,6 +136,8 @@ def list_subjects(
     )
     if part and len(part.items) == 1:
         shown = listed
+    elif len(loaded.items) == 1:  # only the sheet's total is known
+        shown = 1
     lines = turn.text.splitlines() if turn.parse_pairs(TYPED_AT_MOST) else [turn.text]
     name_item = partial(_name_keyed_item, loaded, shown or listed)
     texts = (_KEY.sub(name_item, line) for line in lines if line.strip() or len(lines) <= 1)
@@ -211,7 +213,7 @@ def _read_subjects(
     if address.corrects_last and just_saved and not is_proposing:
         return [Subject(just_saved, address.rest, corrects_saved=True)]
     if not shown:
-        raise UnknownItem(turn.text)
+        raise ItemNeeded if names_points(turn.text) else UnknownItem(turn.text)
     is_other = address.code and first.item != on_screen
     # “xin lỗi, loại khá mới đúng” corrects the points, and is no reason for them.
     is_corrected = address.corrects_last and first.item == on_screen

@@ -318,9 +318,10 @@ def _read_statement(ruling: Ruling, text: str, judged: JudgedItem) -> TypedReply
     if difference is None or reply.value:
         return replace(reply, reason="") if is_only_keeping(text, allows_reason=False) else reply
     reason = strip_because(reply.reason) or read_verdict(text).reason
-    stance = (
-        Stance.ACCEPTS if parse_points_and_reason(text).stance is Stance.ACCEPTS else Stance.NONE
-    )
+    said = parse_points_and_reason(text).stance
+    if said is Stance.DECLINES and reason and not BECAUSE.search(text):
+        reason = text  # without the cut that it upholds, the sentence would break off
+    stance = Stance.ACCEPTS if said is Stance.ACCEPTS else Stance.NONE
     return _apply_difference(ruling, difference, judged, TypedReply("", reason, stance))
 
 

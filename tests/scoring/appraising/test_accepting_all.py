@@ -91,6 +91,8 @@ async def test_one_act_keeps_her_change_and_leaves_each_unit_its_days(stage):
     until = compute_working_day_end(stage.clock(), 3)
     assert "Đã công nhận 7 bảng" in head.card
     assert "Bot không nhắn được cho" in head.card
+    assert line(head, UNIT).endswith("đã gửi kết quả")
+    assert head.card.count("đã thẩm định, cần tự báo đơn vị") == 6
     assert [sheet.explain_until for sheet in stage.rows(Sheet)].count(until) == 7
     assert read_sheet(way, "Cục Thuế").appraised_at is None
     assert rows(stage, way, "Cục Thuế") == {}
@@ -215,7 +217,7 @@ async def test_only_the_whole_verb_accepts_and_only_once(stage):
 
     await head.send("duyệt hết ạ")
     letters = len(stage.rows(Letter, kind="appraised"))
-    assert "Tin này bot đã nhận" in await head.send("DUYỆT HẾT")
+    assert "Bot đã báo như trên" in await head.send("DUYỆT HẾT")
     assert len(list_told(stage)) == 7
     assert len(stage.rows(Letter, kind="appraised")) == letters
 

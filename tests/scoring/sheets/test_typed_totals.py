@@ -265,3 +265,35 @@ async def test_typed_totals_lead_back_to_the_vote_that_waits_for_them(stage):
     await head.tap("Lưu 2 bảng")
 
     assert OPEN in head.buttons
+
+
+@pytest.mark.parametrize("entered", ["Kho bạc 915", "Kho bạc 915, BHXH 900, Thống kê 900"])
+async def test_an_entered_total_is_corrected_in_words(stage, entered):
+    [head] = await join_without_page(stage, "Cục Thuế")
+    period = miss_sheets(stage)
+    await stage.later(seconds=30)
+    for texts, total in (
+        ([f"nhập thay {entered}"], 915),
+        (["Chị gõ nhầm, Kho bạc là 888 chứ không phải 915"], 888),
+        (["MENU", "Sửa điểm Kho bạc thành 890"], 890),
+    ):
+        for text in (*texts, "LƯU"):
+            await head.send(text)
+
+        assert map_entered(period)["Kho bạc"] == total
+
+    await head.send("MENU")
+    reply = await head.send("trừ Kho bạc 2 điểm")
+
+    assert "Chưa lưu" not in reply, "a cut is no total"
+    assert "tên và tổng điểm" in reply
+
+
+async def test_a_cut_of_a_lone_total_needs_no_item(stage):
+    _, head = await open_list(stage)
+    await head.send("Kho bạc 915, BHXH 900, Thống kê 900")
+    await head.tap("Lưu 3 bảng")
+    await head.tap("Chốt tự chấm")
+    await head.send("Trừ Kho bạc 2 điểm vì thiếu minh chứng")
+
+    assert "Sẽ công nhận: 913 · thiếu minh chứng" in head.card

@@ -14,16 +14,19 @@ from handlers.intents.fields.unconfirmed_text import submit_text
 from handlers.intents.follow_ups import FILLERS, OWN_UNIT
 from handlers.intents.parsing import sentence_types
 from handlers.intents.parsing.slots import mark_slots
+from handlers.intents.parsing.splitting import read_message
 from handlers.intents.replies import ScreenOpening, pass_on_dictated
 from handlers.intents.request import LONGEST, extract_meaningful_words
 from handlers.intents.rulebook.subjects import find_item_subject
 from handlers.scoring.rulings.proposed_rulings import load_rulings
-from handlers.toolkit.grammar.examples import UNIT
+from handlers.toolkit.grammar.examples import ITEM, UNIT
 from handlers.toolkit.grammar.sentence import Sentence
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import Screen, button
 from handlers.toolkit.turn import Turn
+from models.scoring.queries.appraisal import load_appraisal
 from models.scoring.queries.appraisal_overview import UnitAppraisal
+from models.scoring.refusals import ItemNeeded
 from models.scoring.rules.appraiser_replies import (
     Order,
     Stance,
@@ -33,9 +36,11 @@ from models.scoring.rules.appraiser_replies import (
     restores_points,
 )
 from models.scoring.rules.clauses import GROUNDS, Clause, read_clauses
+from models.shared.grammar.amounts import split_off_difference
 from models.shared.grammar.leftovers import refuse_leftovers
 
 _FIELDS = ("appraisal.typed", "appraisal.because")
+_ANSWERING = re.compile(r"^tr[ảa] l[ờo]i\b\W*", re.IGNORECASE)
 _WRONG_UNIT = "không|phải|nhầm|sai|là|mà|chứ|mới đúng|đây|này|ý|tôi"
 
 
@@ -61,14 +66,25 @@ def propose_named_cuts(turn: Turn, place: TypingPlace) -> Reply | None:
     sheet = facts.waiting.find_sheet(meant[0])
     is_order = units and parse_appraisal_command(text)
     is_shown = is_in_field and sheet and sheet.sheet_id == place.exchange.appraised_sheet
-    if sheet and units and not is_shown and (reply := _serve_other_unit(facts, place, sheet, text)):
-        return reply
+    is_itemless = not any(x.items or x.code for x in clauses) and _gives_points(turn, place, text)
+    if sheet and units and not (is_shown and (place.exchange.item or place.holds_input)):
+        if place.holds_input:
+            reply = _move_points(facts, place, sheet, text)
+        else:
+            reply = _draft_answer(facts, sheet, text, is_itemless=is_itemless)
+        if reply:
+            return reply
     # What names a unit and an item must never reach the field of another unit.
     is_stated = "=" in text or any(
         x.items and (is_in_field or restores_points(x.words) or _states_result(x)) for x in clauses
     )
     is_agreed = is_order is Order.AGREE_WITH_REST and not facts.votes
-    is_ruling = has_points or (units and is_stated) or (is_order and is_in_field) or is_agreed
+    is_ruling = (
+        has_points
+        or (units and (is_stated or is_itemless))
+        or (is_order and is_in_field)
+        or is_agreed
+    )
     if sheet is None or not (is_ruling or _sends_too_early(turn, text)):
         return None
     refuse_leftovers((), statement.list_typed(UNIT)[1:] if len(meant) > 1 else ())
@@ -125,36 +141,66 @@ def _ask_which_unit(facts: Facts, place: TypingPlace, statement: Sentence) -> Re
     return ScreenOpening(button("", "appraisal.show", facts.period), question, is_explicit=True)
 
 
-def _serve_other_unit(
-    facts: Facts, place: TypingPlace, sheet: UnitAppraisal, text: str
-) -> Screen | None:
-    """Serve a text that names another unit than the one on screen, in two cases; else return None.
+def _gives_points(turn: Turn, place: TypingPlace, text: str) -> bool:
+    """Say whether a text cuts, adds or sets points, and is no other request with a figure in it."""
+    if not names_points(text):
+        return False
+    request = read_message(turn, turn.text, place.exchange)[0]
+    is_difference = split_off_difference(text)[0] is not None
+    return request.intents == ("appraise",) or (is_difference and request.command is None)
 
-    While points are proposed, “nhầm, Hải quan” (wrong one, Customs) moves them to that unit.
-    Otherwise a text that accepts or declines becomes the draft of the answer to that unit's
-    explanation.
-    """
+
+def _move_points(facts: Facts, place: TypingPlace, sheet: UnitAppraisal, text: str) -> Reply | None:
+    """Move proposed points to another unit at “nhầm, Hải quan” (wrong one, Customs); else None."""
     turn = facts.turn
     sentence = Sentence.read(text[:LONGEST])
     rulings = load_rulings(turn, place.exchange.item, 0).rows
-    if rulings and place.asks.startswith(_FIELDS):
-        is_moved = (
-            sentence.find(_WRONG_UNIT) and not sentence.drop(f"{_WRONG_UNIT}|{FILLERS}").tokens
-        )
-        lines = (
-            f"{item.code}={ruling.value} vì {ruling.reason}".removesuffix(" vì ")
-            for number, (ruling, _) in rulings.items()
-            if (item := facts.get_item(number))
-        )
-        return _submit_to_sheet(turn, sheet, "\n".join(lines)) if is_moved else None
-    if parse_points_and_reason(text).stance not in (Stance.ACCEPTS, Stance.DECLINES):
+    is_moved = sentence.find(_WRONG_UNIT) and not sentence.drop(f"{_WRONG_UNIT}|{FILLERS}").tokens
+    if not (rulings and place.asks.startswith(_FIELDS) and is_moved):
         return None
+    lines = (
+        f"{item.code}={ruling.value} vì {ruling.reason}".removesuffix(" vì ")
+        for number, (ruling, _) in rulings.items()
+        if (item := facts.get_item(number))
+    )
+    return _submit_to_sheet(turn, sheet, "\n".join(lines))
+
+
+def _draft_answer(
+    facts: Facts, sheet: UnitAppraisal, text: str, *, is_itemless: bool
+) -> Reply | None:
+    """Draft the answer to a unit's waiting explanation; None if a text is about something else.
+
+    The text calls itself an answer, restates a cut, accepts, declines, or gives points for no item.
+    """
+    turn = facts.turn
+    answer = _ANSWERING.sub("", text)
+    stance = parse_points_and_reason(answer).stance
+    difference = split_off_difference(answer)[0]
+    is_restated = stance is Stance.DECLINES and difference and difference.is_restated
+    is_about_cut = is_restated or answer != text
+    is_verdict = stance in (Stance.ACCEPTS, Stance.DECLINES)
+    if not (is_about_cut or is_verdict or is_itemless) or parse_appraisal_command(text):
+        return None
+
     named = facts.renew()
     named.focus((sheet.unit_id,), "")
-    named.named_item = find_item_subject(named, next(sentence.split(",|;"), sentence))
-    if not named.named_explanation or parse_appraisal_command(text):
-        return None
-    return pass_on_dictated(turn, button("", "appraisal.exchange", named.named_explanation), text)
+    sentence = mark_slots(facts, answer[:LONGEST])
+    opening = next(sentence.split(",|;"), sentence)
+    if codes := opening.list_values(ITEM):
+        named.named_item = facts.find_item(codes[0])
+    elif number := find_item_subject(named, opening):
+        # An item that was never cut shares its words with the reason only by chance.
+        cuts = load_appraisal(turn.session, turn.me, sheet.sheet_id, turn.now).differing
+        is_cut = any(item.state.number == number for item in cuts)
+        named.named_item = number if is_cut or not is_about_cut else 0
+    if named.named_explanation:
+        link = button("", "appraisal.exchange", named.named_explanation)
+        return pass_on_dictated(turn, link, answer) or ScreenOpening(link, is_explicit=True)
+    is_waiting = any(x.short_name == sheet.short_name for x in facts.waiting.explanations)
+    if is_about_cut and is_waiting and not named.named_item:
+        raise ItemNeeded
+    return None
 
 
 def _submit_to_sheet(turn: Turn, sheet: UnitAppraisal, text: str) -> Screen:

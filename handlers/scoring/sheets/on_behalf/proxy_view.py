@@ -97,7 +97,7 @@ def list_units(
             )
             for row in current_page.rows
         ),
-        question=_ask_for_totals(missing, example_points, t) if waiting else "",
+        question=_ask_for_totals(missing, example_points, t) if rows else "",
         footnote=footnote,
     )
     onward = []
@@ -115,12 +115,14 @@ def list_units(
         (*main, *current_page.turning, (back,)),
         route=current_page.route,
         topic=make_board_topic(period_id),
-        asks=pack("batch.typed", period_id) if waiting else "",
+        asks=pack("batch.typed", period_id) if rows else "",
         takes=pack("batch.take", period_id) if takes_files else "",
     )
 
 
 def _ask_for_totals(names: Sequence[str], points: int, t: Translator) -> Markup:
+    if not names:
+        return t("To correct a total, type the unit's name and the right total.")
     example = ", ".join(f"{name} {points - place}" for place, name in enumerate(names[:2]))
     return t(
         "Choose a unit, or type names and totals at once, such as: %(example)s", example=example
