@@ -85,7 +85,7 @@ async def test_the_address_is_tried_and_invitations_link_to_it(admin):
 
 
 async def test_a_zalo_bot_is_asked_who_it_is(admin, monkeypatch):
-    transport = httpx.ASGITransport(BotPlatform(admin.stage.clock, "17:good").make_app)
+    transport = httpx.ASGITransport(BotPlatform(admin.stage.clock, "17:good").app)
 
     def imitated(config, *_):
         token = config.zalo_bot_token.get_secret_value()

@@ -27,7 +27,7 @@ PUBLIC = "https://thidua.example.vn"
 
 
 def create_imitated_bot(config, *_):
-    transport = httpx.ASGITransport(BotPlatform(lambda: MONDAY, TOKEN).make_app)
+    transport = httpx.ASGITransport(BotPlatform(lambda: MONDAY, TOKEN).app)
     token = config.zalo_bot_token.get_secret_value()
     return {AddressKind.ZALO_BOT: ZaloBot(token, "http://zalo", transport)}
 

@@ -133,7 +133,7 @@ class Explorer:
         promise = (hope + self.gains[kind]) / (1 + self.tries[kind])
         repeats = situation.tries[kind] / len(offers) ** 0.5
         detours = sum(not (move.is_main or self.gains[move.kind]) for move in first.trail)
-        is_usual = first.move.event is not None and kind in self.situations["start"].list_offers
+        is_usual = first.move.event is not None and kind in self.situations["start"].offers
         return promise**2 / 3**detours / (20 if is_usual else 1) / (1 + 2 * repeats) ** 6
 
     def _follow(self, situation, offer):

@@ -117,7 +117,7 @@ async def test_signing_in_an_upload_and_a_ballot(start_proxy, sqlite_url, tmp_pa
         await visitor.look(f"/s/ballot.show:{motion}")
         for choice in CHOICES:
             paper = await visitor.tap(choice)  # no compression may undo its padding
-            assert paper.num_bytes_downloaded == len(paper.to_bytes) > BALLOT_BLOCK
+            assert paper.num_bytes_downloaded == len(paper.content) > BALLOT_BLOCK
         assert not visitor.tree.xpath("//*[@id='unencrypted']")
         await visitor.tap("Xác nhận")
         assert len(sitting.envelopes(motion)) == 1

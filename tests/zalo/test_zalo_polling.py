@@ -122,7 +122,7 @@ class FailingPolls(Network):
     """Lets the first polls time out, each after its number of `seconds`."""
 
     def __init__(self, seconds):
-        super().__init__(BotPlatform(read_system_clock, "1").make_app)
+        super().__init__(BotPlatform(read_system_clock, "1").app)
         self.seconds = list(seconds)
 
     async def handle_async_request(self, request):

@@ -335,7 +335,7 @@ def test_whatever_a_table_says_its_answers_end_in_a_document_without_faults(seed
     for transcript in tables:
         answers = []
         while (draft := build_draft(transcript, answers, YEARS)).doubts:
-            answers.append(rng.choice(draft.doubts[0].list_offers))
+            answers.append(rng.choice(draft.doubts[0].offers))
             assert len(answers) < 200
 
         if draft.base:

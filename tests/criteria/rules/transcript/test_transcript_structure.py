@@ -138,7 +138,7 @@ def test_a_wrong_subtotal_is_not_explained_away_by_a_coincidence():
 
 def test_a_group_whose_points_are_a_cap_can_be_scored_as_one_item():
     (table,) = find_criteria_tables(make_rows(HEADINGS, PARTS.replace("| 15", "| 35"), TOTAL))
-    answer = write_document(table)[1][0].list_offers[-2]
+    answer = write_document(table)[1][0].offers[-2]
     data, doubts = write_document(table, [answer])
 
     assert (answer.what, doubts, shape(data)) == (Say.ONE_ITEM, (), [[40, 20], [40]])
@@ -302,8 +302,8 @@ def test_every_word_and_number_is_in_the_document_or_its_report(seed):
             assert set(re.findall(r"[0-9]{3}", text)) - written == set()
             if not doubts:
                 break
-            keeping = [offer for offer in doubts[0].list_offers if offer.what is not Say.POINTS]
-            answers.append(rng.choice(keeping or doubts[0].list_offers))
+            keeping = [offer for offer in doubts[0].offers if offer.what is not Say.POINTS]
+            answers.append(rng.choice(keeping or doubts[0].offers))
         assert len(answers) <= 5
 
 
