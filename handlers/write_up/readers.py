@@ -53,10 +53,15 @@ _ABSENCES = Vocabulary(
 )
 _HAS_EXCUSE = r"\b(?:c[óo]|(?P<no>kh[ôo]ng)(?: c[óo])?) (?:l[ýyíi] do|ph[ée]p)\b"
 _BECAUSE = r"\b(?:(?:b[ởo]i )?v[ìi]|(?:l[ýyíi] )?do|because(?: of)?) "
+_BRACKETED = (
+    r"(?P<bracket>(?<=\())(?![^)]*\b(?:kh[ôo]ng|mu[ộo]n|tr[ễe])\b)"
+    r"(?=(?:[đd]i|b[ậa]n|(?:b[ịi] )?[ốo]m|ngh[ỉi]|c[ôo]ng t[áa]c|c[óo] vi[ệe]c)\b[^,;()]*\))"
+)
+"""A bracket needs no “vì” if it tells of an errand or an illness; others may hold any remark."""
 _WHY = r"(?P<why>(?:(?!\bv[ắa]ng\b)[^,;\n()#])+)(?=[,;\n)]|$)"
 """A reason runs to the end of its clause, and has no other absence and no unit, masked by #."""
 _EXCUSE = re.compile(
-    rf"\(?(?:{_HAS_EXCUSE})?(?: ?\(?{_BECAUSE}{_WHY})?\)?",
+    rf"\(?(?:{_HAS_EXCUSE})?(?: ?\(?(?:{_BECAUSE}|{_BRACKETED}){_WHY})?\)?",
     re.IGNORECASE,
 )
 _EXCUSED = "excused"
@@ -215,8 +220,11 @@ def read_excused_units(
         # “Vắng có phép: Y tế” names its units afterwards.
         phrase = f"{names} có lý do" if names.strip() else f"có lý do {text[start:]}"
         states = read_unit_list(phrase, _EXCUSES, members, invited).states
+        unit_ids = [unit_id for unit_id, state in states.items() if state == _EXCUSED]
+        if excuse["bracket"] is not None and len(unit_ids) != 1:
+            raise UnitsNotRead
         why = clean_line(excuse["why"].rstrip(". "), NAME_LIMIT) if excuse["why"] else ""
-        excused |= {unit_id: why for unit_id, state in states.items() if state == _EXCUSED}
+        excused |= dict.fromkeys(unit_ids, why)
     return excused
 
 

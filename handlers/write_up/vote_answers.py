@@ -79,8 +79,9 @@ def enter_nomination(meeting: PastMeeting, nomination: Nomination) -> PastMeetin
     for office in HallMatter:
         if office in nomination.candidates:
             meeting = _enter_candidates(meeting, office, nomination.candidates[office])
-        if office in nomination.candidates and nomination.is_rotation:
-            meeting = set_way(meeting, office, Way.AGREED)
+        way = nomination.ways.get(office)
+        if way and way is not meeting.draft.ways.get(office):
+            meeting = set_way(meeting, office, way)
     return meeting
 
 

@@ -50,7 +50,8 @@ class Nomination(NamedTuple):
     """What a text says of some offices."""
 
     candidates: Mapping[HallMatter, Candidates]
-    is_rotation: bool
+    ways: Mapping[HallMatter, Way]
+    """The manners that it states."""
 
 
 def mark_candidate(unit_id: int) -> str:
@@ -88,7 +89,12 @@ def read_nominees(text: str, offices: Sequence[HallMatter], members: Members) ->
     """
     sentence = mark_units(Sentence.read(text), members)
     is_rotation = bool(sentence.find(_ROTATION))
+    ways = {}
     for office, words in _OFFICES.items():
+        on_slips = f"(?:{words}) (?:: )?(?:{_WAYS[Way.SLIPS]})"
+        if not is_rotation and sentence.find(on_slips):
+            ways[office] = Way.SLIPS
+            sentence = _put_slots(sentence, on_slips, _OFFICE, office)
         sentence = _put_slots(sentence, words, _OFFICE, office)
     sentence = sentence.drop(f"{_ROTATION}|{_BESIDE_NOMINEES}|{_BESIDE_FIGURES}")
 
@@ -98,7 +104,7 @@ def read_nominees(text: str, offices: Sequence[HallMatter], members: Members) ->
         candidates = _read_offices_in_order(sentence, offices)
     if not candidates or not candidates.keys() <= {*offices}:
         raise NomineesNotRead
-    return Nomination(candidates, is_rotation)
+    return Nomination(candidates, dict.fromkeys(candidates, Way.AGREED) if is_rotation else ways)
 
 
 def _read_named_offices(sentence: Sentence) -> dict[HallMatter, Candidates]:
