@@ -90,9 +90,11 @@ def _list_letter_routes(card: Card, letter: Letter | None) -> list[str]:
     """List the screens that take a reply to a letter. In Zalo, the letter has become the card."""
     if letter:
         return list(letter.params.get(REPLY_ROUTES, ()))
-    if not is_notification(card.screen):
-        return []
-    return list_reply_routes([card.route, *(button.to for button in restore_buttons(card.screen))])
+    routes = [button.to for button in restore_buttons(card.screen)]
+    if is_notification(card.screen):
+        return list_reply_routes([card.route, *routes])
+    # An objection begins with its button's label, so it also answers a screen that she has opened.
+    return [route for route in routes if on.get_traits(route).takes_reply == "objection"]
 
 
 def _has_open_question(turn: Turn, card: Card, letter_question: Card) -> bool:

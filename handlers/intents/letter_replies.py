@@ -20,6 +20,7 @@ from handlers.toolkit.deadlines import parse_deadline
 from handlers.toolkit.grammar.dates_and_times import DAY, mark_times
 from handlers.toolkit.grammar.sentence import Sentence
 from handlers.toolkit.route import is_ballot_route, pack, unpack
+from handlers.toolkit.steering import states_objection
 from handlers.toolkit.turn import Turn
 from models.scoring.rules.typed_figures import rewrite_colon_pairs, split_figure_list
 from models.shared.refusals import NotADate, Refusal
@@ -55,6 +56,8 @@ def _fits(turn: Turn, route: str, *, is_quoted: bool) -> bool:
             return _states_date(turn) or _gives_day_among_words(turn)
         case "text":
             return is_quoted or _has_no_other_use(turn)
+        case "objection":
+            return states_objection(turn.text)
         case None:  # the letter was sent by an earlier release
             return False
     assert_never(kind)

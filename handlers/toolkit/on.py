@@ -49,7 +49,7 @@ ScreenSubject = Literal["item", "appraisal", "dispute", "proposal", "room"]
 - proposal: what the bot has understood of a typed text, which the next text may correct.
 - room: what the chair reports of the meeting, such as raised hands or nominees.
 """
-LetterReply = Literal["points", "date", "text"]
+LetterReply = Literal["points", "date", "text", "objection"]
 """What a screen takes from somebody who answers a letter that leads to it, without a press."""
 Joining = Literal["seat", "login"]
 """What somebody gets by confirming a code: an invitation's seat, or one more login of her own."""

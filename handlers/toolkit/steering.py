@@ -12,6 +12,10 @@ from models.shared.refusals import NotAName
 _STEERING = (
     "(?:đã )?(?:xong|hết)|(?:à |ghi |gõ |gửi )?nhầm|sai|công bố|done|finished|oops|wrong|publish"
 )
+_OBJECTION_OPENING = re.compile(
+    r"^\s*(?:(?:ch[ưu]a|kh[ôo]ng) [đd][úu]ng|not right)(?:\s*[,.:;!\n–-]| v[ìi] )\s*(?=\w+\W+\w)",
+    re.IGNORECASE,
+)
 _LONGEST = 400
 """Characters beyond which a text is no mere word for the bot."""
 
@@ -29,6 +33,16 @@ def is_steering_word(text: str) -> bool:
 
 def _says_done_or_wrong(sentence: Sentence) -> bool:
     return bool(sentence.drop(f"{POLITE}|{MILD}").find(f"^(?:(?:{_STEERING}) ?)+$"))
+
+
+def states_objection(text: str) -> bool:
+    """Say whether a text is “chưa đúng” (not right) with a reason after it."""
+    return _OBJECTION_OPENING.match(text) is not None
+
+
+def strip_objection_opening(text: str) -> str:
+    """Return the reason in “Chưa đúng, …”, and any other text as it is."""
+    return _OBJECTION_OPENING.sub("", text)
 
 
 def require_name(text: str) -> str:

@@ -121,7 +121,8 @@ def _format_unanimous_votes(result: Result, t: Translator) -> str:
 
 def _explain_issued(result: Result, t: Translator) -> list[str]:
     """Say why more or fewer ballots were issued than units were present."""
-    if result.count is None or result.form is VotingForm.OPEN or result.is_remote:
+    is_untold = result.form is VotingForm.OPEN or result.are_slips_confirmed
+    if result.count is None or is_untold or result.is_remote:
         return []
 
     notes: list[str] = []

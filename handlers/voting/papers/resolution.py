@@ -252,11 +252,12 @@ def _measure_votes(result: Result, key: str, t: Translator) -> dict[str, object]
     votes = count.votes.get(key, 0) if count else 0
     size = results_words.get_base_size(result)
     share = results_words.format_percentage(votes, size, t)
-    # “6/7 phiếu” would claim a ballot that nobody cast.
-    if count and result.form is not VotingForm.OPEN and count.named_base is not Base.VALID:
+    if count and count.named_base is not Base.VALID:
         base = results_words.name_threshold_base(count.named_base, t)
         of_base = t("%(share)s of all %(size)s %(base)s", share=share, size=size, base=base)
-        return {"votes": format_votes(result, votes, t), "share": of_base}
+        # “6/7 phiếu” would claim a ballot that nobody cast.
+        part = f"{votes}/{size}" if result.form is VotingForm.OPEN else votes
+        return {"votes": format_votes(result, part, t), "share": of_base}
     return {"votes": format_votes(result, f"{votes}/{size}", t), "share": share}
 
 

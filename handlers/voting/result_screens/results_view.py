@@ -312,7 +312,7 @@ def _format_turnout(result: Result, t: Translator) -> Markup:
     ]
     rows = (figures[:2], figures[2:4] if result.form is not VotingForm.OPEN else figures[2:3])
     validity = figures[sum(map(len, rows)) :]
-    return join_lines(*(Markup(" · ").join(row) for row in (*rows, validity)))
+    return join_lines(*(Markup(" · ").join(row) for row in (*rows, validity) if row))
 
 
 def list_votes(result: Result, room: int, t: Translator) -> tuple[Entry, ...]:

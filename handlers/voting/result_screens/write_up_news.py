@@ -13,6 +13,7 @@ from handlers.toolkit.layout_parts import make_rows
 from handlers.toolkit.navigation import make_home_row
 from handlers.toolkit.route import pack
 from handlers.toolkit.screen import Button, Screen, button, compose
+from handlers.toolkit.steering import states_objection, strip_objection_opening
 from handlers.toolkit.turn import Turn
 from handlers.toolkit.unsaved_input import describe_kept_text
 from handlers.voting.result_screens import write_up_view as view
@@ -106,7 +107,7 @@ def confirm_version(turn: Turn, version_id: int) -> Screen:
     return screen.with_notice(turn.t("✅ Confirmed. Thank you."))
 
 
-@on.show("writeup.wrong")
+@on.show("writeup.wrong", takes_reply="objection")
 def ask_objection(turn: Turn, version_id: int) -> Screen:
     """Ask what is wrong in a version; show its successor if it has been replaced."""
     sent = _load_version(turn, version_id)
@@ -115,12 +116,11 @@ def ask_objection(turn: Turn, version_id: int) -> Screen:
     return view.ask_objection(sent, turn.t)
 
 
-@on.text("writeup.why", kind=ForOthers())
+@on.text("writeup.why", kind=ForOthers(claims=states_objection))
 def preview_objection(turn: Turn, version_id: int) -> Screen:
     """Show the typed objection for confirmation."""
-    return view.confirm_objection(
-        _load_version(turn, version_id), require_reason(turn.text), turn.t
-    )
+    why = require_reason(strip_objection_opening(turn.text))
+    return view.confirm_objection(_load_version(turn, version_id), why, turn.t)
 
 
 @on.show("writeup.objection", holds=describe_kept_text(view.OBJECTION))
@@ -181,6 +181,13 @@ def write_news(turn: Turn, params: Params) -> Screen | None:
     sent = _load_version(turn, params["version"])
     if sent.state != params["state"]:
         return None
+    return update_news(turn, params, None)
+
+
+@on.follow_up(NEWS)
+def update_news(turn: Turn, params: Params, _told: object) -> Screen:
+    """Rewrite such a message, so that it says how its version stands now."""
+    sent = _load_version(turn, params["version"])
     render = view.render_state if sent.by == turn.me.person_id else view.render_receipt
     return render(turn, sent, read_checkpoint(params))
 

@@ -36,7 +36,7 @@ from models.voting.queries.write_up import (
     list_answering_units,
 )
 from models.voting.queries.write_up_plans import find_occasion_agreement
-from models.voting.rules.write_up_outcome import Outcome
+from models.voting.rules.write_up_outcome import Outcome, list_losses
 from models.voting.tables import WriteUpState
 
 OBJECTION = "write-up-objection"
@@ -70,12 +70,16 @@ def format_lines(
         lines = changed or lines
     elif keys is not None:
         lines = {key: line for key, line in lines.items() if key in keys}
-    cluster = turn.session.get_one(Cluster, sent.occasion.cluster_id)
     labelled = (
-        Markup("{}: {}").format(bold(name_line(key, cluster, sent.occasion.year, t)), line)
+        Markup("{}: {}").format(bold(_name_line(turn, sent, key)), line)
         for key, line in lines.items()
     )
     return join_lines(*labelled)
+
+
+def _name_line(turn: Turn, sent: SentWriteUp, key: str) -> str:
+    cluster = turn.session.get_one(Cluster, sent.occasion.cluster_id)
+    return name_line(key, cluster, sent.occasion.year, turn.t)
 
 
 def _recall_replaced(old: Markup, new: Markup, t: Translator) -> Markup:
@@ -161,6 +165,7 @@ def render_notice(
         and has_attended
         and t("Where your unit is not named, its hand counts for the first answer."),
         list_objections(turn, sent),
+        is_asked and _explain_declared(turn, sent),
     )
     layout = Layout(
         sent.title,
@@ -181,6 +186,18 @@ def render_notice(
     return compose(layout, rows)
 
 
+def _explain_declared(turn: Turn, sent: SentWriteUp) -> Markup:
+    """State the majority of those present, since the papers say that a unit has confirmed it."""
+    matters = dict.fromkeys(vote.matter for vote in sent.outcome.votes if vote.is_declared)
+    if not matters:
+        return Markup()
+    return turn.t(
+        "%(matters)s: the result counts the majority of those present, not of all units. You "
+        "confirm that too.",
+        matters=", ".join(_name_line(turn, sent, matter) for matter in matters),
+    )
+
+
 def _offer_signing(turn: Turn, sent: SentWriteUp, own: Collection[int]) -> Button | None:
     agreement = _find_agreement(turn, sent)
     if agreement is None or all(x.signed is not None for x in agreement.units if x.unit_id in own):
@@ -189,16 +206,36 @@ def _offer_signing(turn: Turn, sent: SentWriteUp, own: Collection[int]) -> Butto
 
 
 def render_receipt(turn: Turn, sent: SentWriteUp, checkpoint: ChainHead | None) -> Screen:
-    """Tell a unit that has confirmed a version how it stands."""
+    """Tell a unit that has answered a version, or loses something by it, how it stands."""
     t = turn.t
     layout = Layout(
         sent.title,
         status=_name_state(turn, sent),
-        body=_explain_lapse(turn, sent),
+        body=_explain_lapse(turn, sent) or _explain_losses(turn, sent),
         footnote=describe_checkpoint(checkpoint, turn.today, t),
     )
     whole = button(t("See the write-up"), "writeup.sent", *sent.occasion, role="link")
     return compose(layout, make_rows(whole))
+
+
+def _explain_losses(turn: Turn, sent: SentWriteUp) -> Markup:
+    """Say which of the reader's offices and honours a correction has taken, and what holds now."""
+    if sent.before is None or sent.state is not WriteUpState.APPLIED:
+        return Markup()
+    t = turn.t
+    own = list_own_unit_ids(turn.me, sent.occasion.cluster_id)
+    losses = [loss for loss in list_losses(sent.before, sent.outcome) if loss.unit_id in own]
+    sentences = (
+        t("After the correction, your unit is no longer proposed for: %(name)s.", name=x.honour)
+        if x.honour
+        else t(
+            "After the correction, your unit is no longer %(office)s.",
+            office=_name_line(turn, sent, x.matter),
+        )
+        for x in losses
+    )
+    lines = format_lines(turn, sent, own, keys={loss.matter for loss in losses})
+    return join_paragraphs(join_lines(*sentences), lines)
 
 
 def ask_objection(sent: SentWriteUp, t: Translator) -> Screen:
@@ -281,7 +318,7 @@ def _explain_state(turn: Turn, sent: SentWriteUp) -> Markup:
             "It is recorded once another unit confirms, or after %(day)s if none objects.",
             day=t.day(sent.answer_by, turn.now),
         )
-    return join_lines(*list_needs(turn, needs))
+    return join_lines(*list_needs(turn, sent.outcome, needs))
 
 
 def _offer_sending_page(turn: Turn, sent: SentWriteUp) -> Button | None:

@@ -104,7 +104,7 @@ def list_turnout(result: Result, t: Translator) -> list[tuple[Markup, int]]:
     ]
     if result.form is VotingForm.OPEN:
         figures.append((t("Units that voted"), count.sizes.cast))
-    else:
+    elif not result.are_slips_confirmed:  # a write-up tells only what the slips said
         figures.append((t("Ballots issued"), result.issued))
         figures.append((t("Ballots collected"), count.sizes.cast))
     if not result.few:

@@ -10,7 +10,7 @@ from handlers.toolkit.formatting import bold, office_name
 from handlers.toolkit.i18n import Translator
 from handlers.toolkit.screen import join_lines, shorten_names, to_plain_text
 from handlers.toolkit.turn import Turn
-from handlers.voting.wording.majority_words import describe_votes_of
+from handlers.voting.wording.results_words import name_threshold_base
 from handlers.voting.wording.step_words import list_step_names
 from models.elections.queries.election import OFFICE_OF
 from models.meetings.queries.past_meeting import Occasion
@@ -18,7 +18,7 @@ from models.people.queries.members import map_unit_names
 from models.people.tables import Cluster, Office
 from models.shared.dates import get_local_date
 from models.voting.rules.conference import StepKind
-from models.voting.rules.motion import ABSTAIN, NO, YES, Base
+from models.voting.rules.motion import ABSTAIN, NO, YES
 from models.voting.rules.paper_count_and_lots import BLANK, INVALID
 from models.voting.rules.usual_motions import make_unit_option
 from models.voting.rules.write_up import ELECTIONS, HallMatter
@@ -128,9 +128,7 @@ def _say_agreed(t: Translator) -> Markup:
 def _describe_table(
     outcome: Outcome, names: Names, ranked_ids: Collection[int] | None, t: Translator
 ) -> Markup:
-    results = [
-        _describe_vote(outcome, vote, names, t) for vote in _list_votes(outcome, HallMatter.TABLE)
-    ]
+    results = [_describe_vote(vote, names, t) for vote in _list_votes(outcome, HallMatter.TABLE)]
     if HallMatter.TABLE in outcome.agreed:
         results.append(_say_agreed(t))
     if not results:
@@ -164,9 +162,7 @@ def _describe_honours(outcome: Outcome, names: Names, t: Translator) -> Markup:
         units[honour.name, _say_agreed(t)].append(honour.unit_id)
     for vote in outcome.votes:
         if vote.honour:
-            units[vote.honour.name, _describe_vote(outcome, vote, names, t)].append(
-                vote.honour.unit_id
-            )
+            units[vote.honour.name, _describe_vote(vote, names, t)].append(vote.honour.unit_id)
     if not units and HallMatter.HONOURS in outcome.agreed:
         return t("No unit is proposed.")
     lines = (
@@ -179,7 +175,7 @@ def _describe_honours(outcome: Outcome, names: Names, t: Translator) -> Markup:
 def _describe_office(outcome: Outcome, matter: HallMatter, names: Names, t: Translator) -> Markup:
     if unit_id := dict(outcome.named).get(matter):
         return Markup("{}. {}").format(bold(names[unit_id]), _say_agreed(t))
-    rounds = [_describe_vote(outcome, vote, names, t) for vote in _list_votes(outcome, matter)]
+    rounds = [_describe_vote(vote, names, t) for vote in _list_votes(outcome, matter)]
     if len(rounds) > 1:
         rounds = [
             t("Round %(number)s: %(result)s", number=number, result=result)
@@ -191,14 +187,14 @@ def _describe_office(outcome: Outcome, matter: HallMatter, names: Names, t: Tran
 # -- one vote -------------------------------------------------------------------------------------
 
 
-def _describe_vote(outcome: Outcome, vote: VoteOutcome, names: Names, t: Translator) -> Markup:
+def _describe_vote(vote: VoteOutcome, names: Names, t: Translator) -> Markup:
     """Give the verdict, the manner and the figures."""
     verdict = bold(_name_verdict(vote, names, t))
     if vote.is_declared:
         verdict = t("%(verdict)s, by a majority of those present", verdict=verdict)
     elif not vote.is_won and _count_best(vote) < vote.needed:
         verdict = t("%(verdict)s (%(needed)s votes needed)", verdict=verdict, needed=vote.needed)
-    figures = Markup(", ").join(_list_figures(vote, len(outcome.present), names, t))
+    figures = Markup(", ").join(_list_figures(vote, names, t))
     if vote.is_on_slips:
         return t("%(verdict)s. Slips: %(figures)s.", verdict=verdict, figures=figures)
     return t("%(verdict)s. Hands: %(figures)s.", verdict=verdict, figures=figures)
@@ -219,7 +215,7 @@ def _name_verdict(vote: VoteOutcome, names: Names, t: Translator) -> Markup:
     return t("Nobody is elected")
 
 
-def _list_figures(vote: VoteOutcome, present: int, names: Names, t: Translator) -> list[Markup]:
+def _list_figures(vote: VoteOutcome, names: Names, t: Translator) -> list[Markup]:
     """List the votes for each answer. The hands of all but the first are named."""
     counts = dict(vote.figures)
     labels: dict[str, str] = {YES: t("in favour"), NO: t("against"), ABSTAIN: t("no opinion")}
@@ -229,14 +225,13 @@ def _list_figures(vote: VoteOutcome, present: int, names: Names, t: Translator) 
     always_shown = [*labels] if is_choice else [YES]
     labels |= {BLANK: t("blank") if vote.is_on_slips else t("no opinion"), INVALID: t("invalid")}
 
-    base = Base.PRESENT if vote.cast == present else Base.CAST
     figures = []
     for mark, label in labels.items():
         count = counts.get(mark, 0)
         units = [unit_id for unit_id, hand in vote.hands if (hand or BLANK) == mark]
         if mark == always_shown[0]:
-            share = describe_votes_of(count, vote.cast, base, t)
-            figures.append(Markup("{} {}").format(label, share))
+            base = name_threshold_base(vote.base, t)
+            figures.append(Markup("{} {}/{} {}").format(label, count, vote.base_size, base))
         elif units:
             figures.append(Markup("{} {} ({})").format(label, count, _list_units(units, names)))
         elif count or mark in always_shown:
@@ -276,24 +271,25 @@ def describe_needs(turn: Turn, outcome: Outcome) -> Markup:
     """Say before the sending whose word a write-up needs."""
     if not outcome.needs:
         return turn.t("It is recorded at once, and each unit is told.")
-    return join_lines(
-        turn.t("Nothing is recorded until it is confirmed."), *list_needs(turn, outcome.needs)
-    )
+    needs = list_needs(turn, outcome, outcome.needs)
+    return join_lines(turn.t("Nothing is recorded until it is confirmed."), *needs)
 
 
-def list_needs(turn: Turn, needs: Collection[Need]) -> list[Markup]:
+def list_needs(turn: Turn, outcome: Outcome, needs: Collection[Need]) -> list[Markup]:
     """Say who has to confirm. A teller or an impartial unit is the witness too."""
     has_stricter = any(need.role in (NeedRole.TELLER, NeedRole.CORRECTION) for need in needs)
     stated = (need for need in needs if not (has_stricter and need.role is NeedRole.WITNESS))
-    return [*dict.fromkeys(_describe_need(turn, need) for need in stated)]
+    return [*dict.fromkeys(_describe_need(turn, outcome, need) for need in stated)]
 
 
-def _describe_need(turn: Turn, need: Need) -> Markup:
+def _describe_need(turn: Turn, outcome: Outcome, need: Need) -> Markup:
     t = turn.t
     if need.role is NeedRole.SECOND_OFFICE:
+        if len(need.unit_ids) > len(Office):
+            barred = sorted({*outcome.present, *outcome.absent}.difference(need.unit_ids))
+            units = _list_units(barred, _map_names(turn, outcome))
+            return t("One unit other than %(units)s has to confirm.", units=units)
         names = map_unit_names(turn.session, need.unit_ids, turn.today)
-        if len(names) > len(Office):
-            return t("Another unit has to confirm in place of a second office.")
         units = " / ".join(short_name for _, short_name in names.values())
         return t("%(units)s has to confirm; after three working days any unit can.", units=units)
     if need.role is NeedRole.CORRECTION:

@@ -53,11 +53,16 @@ class SentWriteUp:
     sent_at: datetime
     applied: WriteUp | None
     """The version in force, which may be this one."""
-    is_correction: bool
-    """An earlier version had been applied."""
+    before: Outcome | None
+    """The outcome of the last earlier version that had been applied."""
     confirmed: tuple[int, ...]
     objections: tuple[Objection, ...]
     """Also those to earlier versions, unless the unit has confirmed since."""
+
+    @property
+    def is_correction(self) -> bool:
+        """Whether an earlier version had been applied."""
+        return self.before is not None
 
     @property
     def answer_by(self) -> datetime:
@@ -151,6 +156,7 @@ def read_version(session: Session, version: WriteUpVersion) -> SentWriteUp:
     last_words = {answer.unit_id: answer for answer in answers}
     confirmed = (x.unit_id for x in answers if x.version_id == version.id and not x.why)
     applied = next((other for other in versions if other.state is WriteUpState.APPLIED), None)
+    corrected = next((other for other in reversed(earlier) if other.applied_at), None)
     return SentWriteUp(
         version_id=version.id,
         occasion=occasion,
@@ -161,7 +167,7 @@ def read_version(session: Session, version: WriteUpVersion) -> SentWriteUp:
         by=version.by,
         sent_at=version.at,
         applied=DOCUMENT_JSON.validate_python(applied.document) if applied else None,
-        is_correction=any(other.applied_at for other in earlier),
+        before=OUTCOME_JSON.validate_python(corrected.outcome) if corrected else None,
         confirmed=tuple(dict.fromkeys(confirmed)),
         objections=tuple(
             Objection(answer.unit_id, answer.why, is_earlier=answer.version_id not in alike_ids)

@@ -11,6 +11,7 @@ from enum import StrEnum
 from hashlib import sha256
 from typing import NamedTuple
 
+from models.voting.rules.motion import Base
 from models.voting.rules.write_up import HallMatter, StatedHonour
 
 
@@ -59,7 +60,9 @@ class VoteOutcome:
     """The votes for each mark, and the blank and invalid slips; none that is 0."""
     hands: tuple[tuple[int, str], ...]
     """Each unit's mark, unless it was in favour; empty for no candidate."""
-    cast: int
+    base: Base
+    base_size: int
+    """The units or slips of which the papers give its shares."""
     needed: int
     is_won: bool
     winner_id: int
@@ -156,6 +159,21 @@ def list_gaining_units(before: Outcome, after: Outcome) -> set[int]:
         if place.points > old.points or place.rank == 1 < old.rank:
             gaining.add(place.unit_id)
     return gaining
+
+
+class Loss(NamedTuple):
+    """An office or an honour that a correction takes from a unit."""
+
+    unit_id: int
+    matter: HallMatter
+    honour: str = ""
+
+
+def list_losses(before: Outcome, after: Outcome) -> list[Loss]:
+    """List the offices and honours that only the earlier version gives."""
+    offices = [Loss(unit_id, matter) for matter, unit_id in before.offices - after.offices]
+    honours = [Loss(x.unit_id, HallMatter.HONOURS, x.name) for x in before.honours - after.honours]
+    return sorted([*offices, *honours])
 
 
 def prefer_joined(choices: Sequence[set[int]], joined: set[int], count: int = 1) -> tuple[int, ...]:

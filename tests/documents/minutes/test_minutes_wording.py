@@ -200,7 +200,7 @@ def test_an_open_vote_names_who_was_against_however_it_voted(flat):
 
     assert "“Không đồng ý”: Cục Hải quan Thanh Hóa." in conference.read_count_minutes()[0]
     assert (
-        "với 6/8 đơn vị đồng ý, đạt 75%. "
+        "với 6/8 đơn vị đồng ý, đạt 75% trên tổng số 8 đơn vị có quyền biểu quyết. "
         "Không đồng ý: 1 đơn vị (Cục Hải quan Thanh Hóa); Vắng mặt khi biểu quyết: 1 đơn vị.\n"
     ) in conference.read_minutes()[0]
 

@@ -63,10 +63,12 @@ async def test_a_write_up_of_the_same_afternoon_prints_only_the_start(stage):
     assert "Ngày họp: 15/12/2026." in counted
     assert re.findall(r"\S+ \S+ \d\d:\d\d", counted) == ["xong lúc 15:50"]
     assert "Số liệu phiếu giấy được ghi lại sau cuộc họp" in counted
+    assert "có mặt: 7; phiếu hợp lệ: 7;" in counted
 
     [slips] = stage.rows(Motion, form=VotingForm.PAPER)
     await show(head, f"results.show:{slips.id}")
     assert "Đơn vị xác nhận số liệu:" in head.card
+    assert re.findall("phát ra|thu về", minutes + counted + head.card) == []
 
 
 def test_whoever_confirms_the_slips_is_not_named_as_their_teller(flat):
@@ -101,7 +103,7 @@ async def test_seven_slips_of_eight_units_are_not_printed_as_eight_ballots(stage
     await show(head, "dossier.draft:1:2026:report")
 
     assert "6 phiếu đồng ý, đạt 75% trên tổng số 8 đơn vị có quyền biểu quyết (" in minutes
-    assert "7/8 đơn vị đồng ý, đạt 87,5%" in minutes
+    assert "7/8 đơn vị đồng ý, đạt 87,5% trên tổng số 8 đơn vị có quyền biểu quyết (" in minutes
     assert "/8 phiếu" not in minutes
     assert "(6/8 đơn vị đồng ý)" in words(head.files[-1][1])
 

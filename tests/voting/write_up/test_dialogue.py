@@ -176,7 +176,7 @@ async def test_a_mid_year_meeting_takes_four_messages(stage, request_):
 async def test_the_suggestions_and_the_read_back_store_nothing(stage):
     head, _ = await begin(stage, *TO_READ_BACK)
 
-    assert f"{FLAG}: Cục Thống kê. Thông qua. Giơ tay: đồng ý 7/7 đơn vị có mặt." in head.text
+    assert f"{FLAG}: Cục Thống kê. Thông qua. Giơ tay: đồng ý 7/8 đơn vị có quyền" in head.text
     assert [stage.rows(x) for x in (Presence, Motion, HonourProposal, Agreement)] == [[]] * 4
     assert not stage.rows(Period)[0].stage.is_open
     assert not stage.rows(Cluster, id=1)[0].honour_level

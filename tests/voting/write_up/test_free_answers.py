@@ -34,11 +34,25 @@ async def test_a_text_on_votes_answers_the_question_and_begins_no_vote(stage):
     await head.tell("nhất trí")
     assert "Bot chưa ghi tin này" in head.text
     await head.tell("giơ tay nhất trí", "chưa")
-    assert "Ngân hàng Nhà nước trúng cử. Giơ tay: đồng ý 7/7" in head.text
+    assert "Ngân hàng Nhà nước trúng cử. Giơ tay: đồng ý 7/8" in head.text
     await head.tell("biểu quyết bầu cụm phó Hải quan")
 
     assert "Chưa sửa gì" in head.text
     assert stage.rows(Motion) == []
+
+
+async def test_a_bracketed_reason_and_the_slips_of_one_office_are_taken(stage):
+    head, _, past = await begin_in_zalo(stage)
+
+    await head.tell("họp xong rồi", "Vắng Bảo hiểm (đi công tác)", "[UBND tỉnh]", f"[{UNANIMOUS}]")
+    await head.tell("Cụm trưởng bỏ phiếu kín: Kho bạc 5, Hải quan 2; Cụm phó: Ngân hàng, 7 phiếu")
+    assert ("Bầu thế nào?" in head.text, "Kho bạc" in head.text) == (True, False)
+    await head.tell(f"[{SLIPS}]", "chưa", "GHI")
+
+    draft = find_sent_draft(past)
+    assert draft.excused == {past.units[7]: "đi công tác"}
+    rivals = {f"u{past.units[2]}": 5, f"u{past.units[4]}": 2}
+    assert draft.slips == {"head": rivals, "deputy": {"yes": 7}}
 
 
 async def test_a_typed_label_about_votes_still_chooses_its_answer(stage):

@@ -1,5 +1,6 @@
 """What the units, the head and the group read of a write-up, and how a unit answers."""
 
+import re
 from dataclasses import replace
 
 import pytest
@@ -8,10 +9,11 @@ from models.voting.rules.motion import NO
 from models.voting.rules.write_up import HallMatter, Way
 from models.voting.tables import WriteUpState
 from tests.voting.corrections.repair_helpers import join_deputy
-from tests.voting.write_up.write_up_helpers import PastConference, ZaloConference
+from tests.voting.write_up.write_up_helpers import CERTIFICATE_NAME, PastConference, ZaloConference
 
 TABLE, HONOURS, HEAD, DEPUTY = HallMatter
 QUESTION = "Có đúng như đồng chí thấy"
+REASON = "Sở tôi chỉ nộp chậm báo cáo quý III thôi, đề nghị ghi rõ"
 OCCASION = "1:year_end:2026:1"
 
 
@@ -23,7 +25,7 @@ async def test_in_zalo_units_object_and_confirm_and_read_only_what_was_changed(s
     await past.wait()
 
     assert (
-        "Thông qua. Giơ tay: đồng ý 6/7 đơn vị có mặt, không đồng ý 1 (Cục Dự trữ Nhà nước)."
+        "Giơ tay: đồng ý 6/8 đơn vị có quyền biểu quyết, không đồng ý 1 (Cục Dự trữ Nhà nước)."
         in member.last
     )
     assert (
@@ -32,8 +34,7 @@ async def test_in_zalo_units_object_and_confirm_and_read_only_what_was_changed(s
     )
     assert (QUESTION in member.last, QUESTION in absent.last, group.posts) == (True, False, [])
 
-    await absent.choose("Chưa đúng")
-    await absent.send("Đơn vị tôi đến muộn, có ký giao ước")
+    await absent.send("Chưa đúng, Đơn vị tôi đến muộn, có ký giao ước")
     await absent.choose("Gửi người ghi")
     await past.wait()
     assert "báo chưa đúng: “Đơn vị tôi đến muộn, có ký giao ước”" in head.last
@@ -42,6 +43,7 @@ async def test_in_zalo_units_object_and_confirm_and_read_only_what_was_changed(s
     await past.wait()
     assert ("Phòng họp số 1" in member.last, "trúng cử" in member.last) == (True, False)
     assert f"(Trước ghi là: {draft.place})" in member.last
+    assert "Cụm trưởng 2027: kết quả tính theo đa số đơn vị có mặt" in member.last
 
     await member.choose("Đúng")
     past.confirm()
@@ -114,3 +116,80 @@ async def test_the_heads_screens_say_what_a_write_up_waits_for(stage):
     await head.tap_data(f"writeup.sent:{OCCASION}")
     assert "Quản lý thị trường xác nhận; quá ba ngày" in head.card
     assert "xác nhận số phiếu" in head.card
+
+
+async def test_a_deputy_that_is_elected_is_named_as_unable_to_confirm_the_majority(stage):
+    head = await stage.head()
+    past = PastConference(stage)
+    winner, loser = past.units[5], past.units[4]
+    slips = {HEAD: {f"u{winner}": 4, f"u{loser}": 3}}
+    past.send(
+        past.draft_contest(nominees={HEAD: (winner, loser), DEPUTY: past.units[3:4]}, slips=slips)
+    )
+    await past.wait()
+
+    await head.tap_data(f"writeup.sent:{OCCASION}")
+
+    assert re.search(
+        r"một đơn vị xác nhận, trừ [^,]*Thuế[^,]*, [^,]*Quản lý thị trường\.", head.card
+    )
+    past.confirm(5)
+    assert past.sent.state is WriteUpState.WAITING
+    past.confirm(6)
+    assert past.sent.state is WriteUpState.APPLIED
+
+
+@pytest.mark.by_page_too
+async def test_a_typed_objection_is_read_back_and_its_notice_ends_with_its_version(either_stage):
+    head, member = await either_stage.head(), await either_stage.joins("Dự trữ")
+    past = PastConference(either_stage)
+    past.send(past.draft(ways={HEAD: Way.UNANIMOUS}))
+    await past.wait()
+    await member.tap_data(f"writeup.sent:{OCCASION}")
+
+    await member.send(f"Chưa đúng, {REASON}")
+    assert past.sent.objections == ()
+    await member.tap("Gửi người ghi")
+    await past.wait()
+    assert [objection.why for objection in past.sent.objections] == [REASON]
+    assert len([text for text in head.texts if "Chờ người ghi gửi lại" in text]) == 1
+
+    past.send(past.draft(ways={HEAD: Way.UNANIMOUS}, place="Phòng họp số 1"))
+    await past.wait()
+    assert [text for text in head.texts if "Chờ người ghi gửi lại" in text] == []
+
+
+async def test_an_objection_is_read_below_the_request_to_confirm(stage):
+    member = await stage.joins("Dự trữ")
+    past = PastConference(stage)
+    past.send()
+    await past.wait()
+
+    await member.send("Chưa đúng")
+    assert "Gửi ý kiến này?" not in member.card
+    past.send(past.draft(place="Phòng họp số 1"))
+    await past.wait()
+    await member.send(f"Chưa đúng, {REASON}")
+
+    assert (REASON in member.card, "Gửi ý kiến này?" in member.card) == (True, True)
+
+
+async def test_a_unit_hears_once_what_a_correction_takes_from_it(stage):
+    loser, other = [await stage.joins(unit) for unit in ("Ngân hàng", "Kho bạc")]
+    past = PastConference(stage)
+    first = past.draft()
+    past.record(first)
+    await past.wait()
+    honours = tuple(honour for honour in first.honours if honour.unit_id != past.units[3])
+    past.send(past.draft(honours=honours, nominees={**first.nominees, DEPUTY: past.units[4:5]}))
+    await past.wait()
+    assert [text for text in loser.texts if "mình không còn" in text] == []
+
+    past.confirm()
+    await past.wait()
+
+    [news] = [text for text in (*loser.texts, *other.texts) if "mình không còn" in text]
+    assert news in loser.texts
+    assert "không còn là Cụm phó 2027." in news
+    assert f"không còn được đề nghị tặng {CERTIFICATE_NAME}." in news
+    assert "Cục Hải quan trúng cử" in news

@@ -13,6 +13,7 @@ from models.people.outbox import (
     enqueue_group_letter,
     invalidate_screens,
     mark_letters_outdated,
+    outdate_letters,
     recheck_reminders,
 )
 from models.people.queries.members import list_other_people, list_reachable_people
@@ -30,6 +31,7 @@ from models.voting.queries.write_up import (
     read_version,
 )
 from models.voting.rules.write_up import ELECTIONS
+from models.voting.rules.write_up_outcome import list_losses
 from models.voting.tables import WriteUpState, WriteUpVersion
 
 SENT = "write-up-sent"
@@ -41,10 +43,11 @@ NEWS = "write-up-news"
 def note_change(
     session: Session, me: Actor | None, version: WriteUpVersion, verb: str, now: datetime
 ) -> None:
-    """Log a change to a version, and have its screens and the units' letters rewritten."""
+    """Log a change to a version, and have its screens and letters rewritten."""
     cluster_id = version.cluster_id
     log_action(session, me, cluster_id, f"write-up:{version.id}", verb, now)
     mark_letters_outdated(session, col(Letter.key).startswith(f"{SENT}:{version.id}:"))
+    outdate_letters(session, NEWS, version.id)
     invalidate_screens(session, make_cluster_topic(cluster_id), but=me.chat if me else None)
     recheck_reminders(session, cluster_id, now)
 
@@ -110,27 +113,39 @@ def announce_applied(
     told: int,
     now: datetime,
 ) -> None:
-    """Give the checkpoint to the group, the sender and the confirmers, and tell the elected."""
+    """Tell the group, the sender, the confirmers, the elected, and who loses by a correction."""
     params = _make_params(session, version)
+    today = get_local_date(now)
     key = f"{version.meeting_id}:{version.id}"
     since = {"since": replaced.id} if replaced else {}
     enqueue_group_letter(
         session, now, "meeting-summary", key, version.cluster_id, **params, **since
     )
     confirmers = {answer.person_id for answer in list_answers(session, [version]) if not answer.why}
-    people = {version.by, *confirmers} - {told}
-    state = version.state.value
-    enqueue_daytime_letters(session, now, NEWS, key, people, state=state, **params)
-
-    offices = OUTCOME_JSON.validate_python(version.outcome).offices
+    people = {version.by, *confirmers}
+    outcome = OUTCOME_JSON.validate_python(version.outcome)
+    offices = outcome.offices
     if replaced:
-        offices -= OUTCOME_JSON.validate_python(replaced.outcome).offices
+        before = OUTCOME_JSON.validate_python(replaced.outcome)
+        offices -= before.offices
+        losers = frozenset(loss.unit_id for loss in list_losses(before, outcome))
+        people.update(list_reachable_people(session, version.cluster_id, losers, today))
+    enqueue_daytime_letters(
+        session,
+        now,
+        NEWS,
+        f"{version.id}:applied",
+        people - {told},
+        state=version.state.value,
+        **params,
+    )
+
     won = map_won_elections(session, version.cluster_id, version.year)
     for matter, unit_id in sorted(offices):
         motion = won.get(ELECTIONS[matter])
         if motion and find_term_of_vote(session, motion.id):
             winners = list_reachable_people(
-                session, version.cluster_id, frozenset({unit_id}), get_local_date(now), version.by
+                session, version.cluster_id, frozenset({unit_id}), today, version.by
             )
             enqueue_daytime_letters(
                 session, now, "elected", str(motion.id), winners, motion=motion.id

@@ -176,7 +176,7 @@ def check_minutes(meeting, facts, *, is_corrected):
     for vote in facts.votes:
         for pattern in _list_result_patterns(facts, vote):
             assert re.search(pattern, results), results
-    figures = re.findall(r"\d+/\d+ (?:đơn vị|phiếu)|trên tổng số \d+ đơn vị", results)
+    figures = re.findall(r"đạt [\d,]+%", results)
     assert len(figures) == sum(len(facts.list_rivals(vote)) or 1 for vote in facts.votes), results
     for office in (f.HEAD, f.DEPUTY):
         title = office.removesuffix(" 2027")
