@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Sequence
+from itertools import dropwhile
 
 from models.criteria.rules.transcript.vocabulary import (
     BONUS,
@@ -103,13 +104,13 @@ def _names_second_score_column(headings: str) -> bool:
 
 
 def _has_bare_score_heading(lines: Sequence[str]) -> bool:
-    """Return whether “Kết quả”, or “Điểm” besides the maxima, heads a column other than hers."""
+    """Return whether “Kết quả”, or “Điểm” after the maxima, heads a column other than hers."""
     names = [fold_text(name) for line in lines for name in _split_at_capitals(line)]
     others = [name for name in names if not _OWN_HEADING.search(name)]
     if len(others) in (1, len(names)):  # one other may be the upper row of her own heading
         return False
-    names_maxima = any(map(_OTHER_FIGURES.search, others))
-    return any(map(_BARE_RESULT.fullmatch, others)) or (names_maxima and "diem" in others)
+    from_maxima = dropwhile(lambda name: not _OTHER_FIGURES.search(name), others)
+    return any(map(_BARE_RESULT.fullmatch, others)) or "diem" in from_maxima
 
 
 def _split_at_capitals(line: str) -> list[str]:
