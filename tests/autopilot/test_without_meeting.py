@@ -244,7 +244,7 @@ async def test_the_reminder_to_close_is_done_by_the_vote_too(stage, is_voted):
 
 
 @pytest.mark.parametrize("days_off", [0, 1, 7])
-async def test_the_advice_to_close_outlasts_an_outage_and_is_not_repeated(stage, days_off):
+async def test_the_advice_to_close_outlasts_an_outage_and_is_repeated_once(stage, days_off):
     head = await stage.head()
     set_conference(stage, date(2026, 12, 18))
     PeriodDriver(stage).submit_all()
@@ -257,12 +257,13 @@ async def test_the_advice_to_close_outlasts_an_outage_and_is_not_repeated(stage,
     when = "Cần làm" if days_off else "hôm nay · Dự kiến: thứ Tư 25/11"
     assert advice == f"Chốt tự chấm điểm Tổng kết năm 2026 · ⏳ {when}"
 
-    told = len(head.texts)
-    await run_on(stage, 2026, 12, 17)
-    await stage.later(minutes=1)
-    [later] = [text for text in head.texts[told:] if "Kính nhắc" in text]
-    assert Year(stage, 2026).rung_for("close") == [duty]
-    assert "Chốt tự chấm điểm" not in later
+    for day, is_repeated in ((9, True), (17, False)):
+        told = len(head.texts)
+        await run_on(stage, 2026, 12, day)
+        await stage.later(minutes=1)
+        [later] = [text for text in head.texts[told:] if "Kính nhắc" in text]
+        assert Year(stage, 2026).rung_for("close") == [duty]
+        assert ("Chốt tự chấm điểm" in later) is is_repeated
 
 
 async def test_home_gives_the_day_to_close_as_expected_like_its_reminder(stage):
