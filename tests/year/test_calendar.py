@@ -196,22 +196,25 @@ async def test_a_step_out_of_order_is_warned_of_before_and_after_it_is_moved(sta
     assert warning in head.card
     assert not stage.rows(CalendarStep)
 
-    await head.tap("✅ Đổi ngày")
+    await head.tap("✅ Chốt ngày họp")
 
     assert warning in head.card
     assert year.state(YearStep.MID_REVIEW).at == compute_day_end(date(2028, 1, 20))
 
 
 @pytest.mark.parametrize(
-    ("step", "day", "hour"),
-    [("mid_review", "15/07/2027", "14:00"), ("plan", "20/01/2027", "17:00")],
+    ("step", "day", "hour", "label"),
+    [
+        ("mid_review", "15/07/2027", "14:00", "✅ Chốt ngày họp"),
+        ("plan", "20/01/2027", "17:00", "✅ Đổi ngày"),
+    ],
 )
-async def test_an_afternoon_begins_a_meeting_and_ends_a_deadline(stage, step, day, hour):
+async def test_an_afternoon_begins_a_meeting_and_ends_a_deadline(stage, step, day, hour, label):
     year, head = Year(stage), await stage.head()
     await opens(head, year, "move", step)
 
     await head.send(f"chiều {day}")
-    await head.tap("✅ Đổi ngày")
+    await head.tap(label)
 
     assert f"{convert_to_local(year.state(YearStep(step)).at):%H:%M %d/%m/%Y}" == f"{hour} {day}"
 

@@ -180,7 +180,7 @@ async def test_the_answer_to_an_explanation_is_read_back_before_it_is_sent(stage
     await head.tap("Gửi trả lời")
 
     assert stage.rows(Exchange)[0].accepted is True
-    assert list_points(stage, way)["I.2.2"] == (12, "Thiếu quyết định; đã có quyết định")
+    assert list_points(stage, way)["I.2.2"] == (12, "Thiếu quyết định → đã có quyết định")
 
 
 async def test_a_question_is_read_by_the_askers_office_and_pending_work(stage):
