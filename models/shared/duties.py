@@ -61,6 +61,8 @@ class Duty:
     """Whether its deadline has passed and its review has ended. It can still be done."""
     reminder_days: tuple[date, ...] | None = None
     """The only days on which it is reminded; None if it follows its kind's schedule."""
+    repeated_on: date | None = None
+    """The day on which the one reminder of a suggested date comes once more."""
     accepted_at: datetime | None = None
     """When the unit said that it would attend the meeting."""
     missing_reply: str = ""

@@ -336,12 +336,13 @@ def _iterate_period_duties(survey: Survey, row: Row[Any]) -> Iterator[Duty]:
         "has_sheets": row.submitted_at is not None,
     }
     reminder_days = None
+    repeated_on = None
     last_day = due_at
     if is_done_by_vote and what is StageToBegin.OPEN:
         reminder_days = _list_days_to_open_table(row, schedule, due_at)
     elif is_done_by_vote and row.to_appraise:
         last_day = _find_appraisal_day(schedule, due_at) or due_at
-        reminder_days = _list_days_to_close(due_at, last_day)
+        repeated_on = _find_second_day_to_close(due_at, last_day)
 
     for unit_id, _ in survey.list_heads(row.cluster_id, row.year):
         yield Duty(
@@ -356,18 +357,19 @@ def _iterate_period_duties(survey: Survey, row: Row[Any]) -> Iterator[Duty]:
             is_suggested=is_done_by_vote,
             is_done_by_vote=is_done_by_vote,
             reminder_days=reminder_days,
+            repeated_on=repeated_on,
         )
 
 
-def _list_days_to_close(due_at: datetime, appraise_by: datetime) -> tuple[date, ...] | None:
-    """Return the day to close and the eve of the appraisal's day; None if there is no second day.
+def _find_second_day_to_close(due_at: datetime, appraise_by: datetime) -> date | None:
+    """Return the day for a second reminder to close: the eve of the appraisal's day, if in time.
 
     A head who overlooks both is next asked for the table, when the days to explain are gone.
     """
     first = find_working_day_by(get_local_date(due_at))
     eve = find_working_day_by(get_local_date(appraise_by) - timedelta(days=1))
     second = max(eve, add_working_days(first, 1))
-    return (first, second) if second <= get_local_date(appraise_by) else None
+    return second if second <= get_local_date(appraise_by) else None
 
 
 def _list_days_to_open_table(

@@ -92,6 +92,8 @@ def _drop_needless_times(
         return fit_to_vote(needed, duty.since, duty.due_at, zone)
     if duty.is_suggested:
         needed = _pick_advice(duty, needed)
+        if duty.repeated_on:
+            needed += list_times_on(schedule, [duty.repeated_on], duty.due_at, zone)
     return needed[-1:] if _is_weekly(duty) else needed  # the next week's comes in seven days
 
 
