@@ -248,7 +248,7 @@ def test_an_import_says_whether_the_review_scores_an_added_unit(flat, capsys, fi
     added = {"code": "so-moi", "name": NEWCOMER, "short_name": NEWCOMER, "from": first_day}
     roster["units"].append(added)
 
-    Take(yes=True, check=False, same_people=False, same_units=False).files(
+    Take(yes=True, check=False, same_people=False, same_units=False).import_files(
         flat.database, [roster], flat.clock()
     )
 
