@@ -13,7 +13,7 @@ import bot.timing.clock
 # Imported first, the scheduler keeps the machine's clock, and so does not pause after each step.
 import bot.timing.scheduler
 
-read_machine_clock = bot.timing.clock.system_clock
+read_machine_clock = bot.timing.clock.read_system_clock
 
 
 def read_moved_clock():
@@ -22,7 +22,7 @@ def read_moved_clock():
 
 
 if __name__ == "__main__":
-    bot.timing.clock.system_clock = read_moved_clock
+    bot.timing.clock.read_system_clock = read_moved_clock
     from bot.jobs import presence
     from bot.timing.service_clock import ServiceClock
 
