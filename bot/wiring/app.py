@@ -475,7 +475,7 @@ class App:
         if effects.files:
             self._start_task(self._send_files(effects))
         shown = None
-        if effects.delivery and not effects.files:
+        if effects.delivery and not (effects.files or len(effects.secrets) > 1):
             shown = self.card_sender.deliver(effects.delivery)
         if effects.secrets:
             self._start_task(self._send_secrets(shown, effects))
@@ -547,7 +547,7 @@ class App:
         page.wake_requests(effects.update_id)
 
     async def _send_secrets(self, shown: asyncio.Task[None] | None, effects: Effects) -> None:
-        """Send secrets after their card, even if that failed; repeat the card below several."""
+        """Send one secret after its card, even if that failed; the card of several follows them."""
         if shown is not None:
             await asyncio.wait([shown])
         for secret in effects.secrets:
