@@ -373,6 +373,8 @@ class YearCalendar:
         coming = {x.step for x in ahead if not (x.done or self.is_optional(x))}
         if moved & _SHEETS_OF.keys():  # expected dates will follow the conference
             coming -= {x.step for x in self.steps if x.is_suggested and x.step not in _SHEETS_OF}
+        if moved and self.planned_at is None:  # choosing the year's first date is its planning
+            coming.discard(YearStep.PLAN)
         ignored = {*YearStep} - coming - moved | find_unordered(plan)
         return find_disorder(plan, moved or coming, ignored)
 
