@@ -89,7 +89,7 @@ class Reminder:
 
 def render_reminder(state: Reminder, now: datetime, t: Translator) -> Screen:
     """Draw the most urgent duty as a card and list the others. A calm reminder makes no sound."""
-    state = replace(state, items=sort_by_urgency(state.items, now))
+    state = replace(state, items=sort_by_urgency(_drop_called_signing(state.items), now))
     own = state.own
     late = state.late
     if late and not any(late < duty.due_at < now for duty in own if not duty.is_done_by_vote):
@@ -123,6 +123,18 @@ def render_reminder(state: Reminder, now: datetime, t: Translator) -> Screen:
             tells=tuple(_list_mentioned_duties(state, t)),
         ),
     )
+
+
+def _drop_called_signing(items: Sequence[ReminderItem]) -> list[ReminderItem]:
+    """Leave out the calendar's step of signing where its meeting is in the same reminder."""
+    duties = (item.duty for item in items)
+    meetings = {(x.cluster_id, x.due_at) for x in duties if x.kind is DutyKind.MEETING}
+    return [
+        item
+        for item in items
+        if item.duty.about.get("code") != YearStep.SIGNING
+        or (item.duty.cluster_id, item.duty.due_at) not in meetings
+    ]
 
 
 def _lay_out_tasks(state: Reminder, now: datetime, t: Translator) -> tuple[Layout, list[Entry]]:
@@ -420,6 +432,15 @@ def join_unit_names(units: Sequence[str], t: Translator) -> str:
     )
 
 
+def _offer_following_up(duty: Duty, style: str, t: Translator) -> Button:
+    """Lead to a period's progress board, or else to the reminders, which can be sent early."""
+    label = t("See and remind the units")
+    subject, _, period_id = duty.thing.partition(":")
+    if subject == "sheet":
+        return button(label, "board.show", period_id, style=style)
+    return button(label, "reminders.list", duty.cluster_id, style=style)
+
+
 def _make_rows(state: Reminder, now: datetime, t: Translator) -> Iterable[tuple[Button, ...]]:
     duties = [duty for duty in state.own if not duty.is_expected]
     if state.main_duty:
@@ -427,8 +448,7 @@ def _make_rows(state: Reminder, now: datetime, t: Translator) -> Iterable[tuple[
     if state.behind:
         duty = next(iter(state.behind.values()))[0]
         style = "" if state.items[0].own else "primary"
-        label = t("See and remind the units")
-        yield (button(label, "reminders.list", duty.cluster_id, style=style),)
+        yield (_offer_following_up(duty, style, t),)
     ends = (
         (t("⏰ In 3 hours"), "hours", now + timedelta(hours=SNOOZE_HOURS)),
         (t("⏰ Tomorrow morning"), "morning", find_next_morning(now, ZONE.key)),
