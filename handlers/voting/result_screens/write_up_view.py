@@ -173,7 +173,7 @@ def render_notice(
         status=None if is_asked else _name_state(turn, sent),
         body=body,
         footnote=describe_checkpoint(checkpoint, turn.today, t),
-        question=t("Is that what you saw in the hall?") if is_asked else "",
+        question=_ask_if_right(t, has_attended=has_attended) if is_asked else "",
     )
     may_object = is_open and answering
     shows_part = before is not None or sent.state is WriteUpState.REPLACED
@@ -196,6 +196,12 @@ def _explain_declared(turn: Turn, sent: SentWriteUp) -> Markup:
         "confirm that too.",
         matters=", ".join(_name_line(turn, sent, matter) for matter in matters),
     )
+
+
+def _ask_if_right(t: Translator, *, has_attended: bool) -> Markup:
+    if has_attended:
+        return t("Is that what you saw in the hall?")
+    return t("Is that right, as far as your unit knows?")
 
 
 def _offer_signing(turn: Turn, sent: SentWriteUp, own: Collection[int]) -> Button | None:
