@@ -1,20 +1,15 @@
 """One plain mid-year review of five units, run as the READMEs say, and the year-end after it."""
 
-import re
 from datetime import datetime, timedelta
 
 from bot.files import import_export
-from bot.jobs.calendar_run import CalendarJob
-from bot.playground.zalo.bot_platform import BOT_NAME
 from handlers.toolkit.i18n import translator
 from models.people.actions.bulk_invitations import Whom, invite_people
 from models.shared.dates import ZONE, convert_to_local, get_local_date
 from tests.bot.group_helpers import Group
 from tests.journeys.people_helpers import READING, TelegramUser, ZaloUser
 from tests.journeys.transcript_helpers import Transcript, record_telegram, record_zalo
-from tests.journeys.year_helpers import wait_for_news
-from tests.reminders.reminding_helpers import find_next_work
-from tests.zalo.zalo_bot_helpers import sees
+from tests.journeys.year_helpers import let_bot_work_until, post_code_in_group, wait_for_news
 
 POINTS = ("1=47 2=28 3=20", "1=46 2=30 3=18", "1=50 2=29 3=18", "1=44 2=27 3=19", "1=45 2=26 3=17")
 """What the head, the prompt member, two others and the late member send."""
@@ -146,7 +141,7 @@ class PlainReview:
     async def date_year_end(self):
         """Let the head type the meeting's day below the letter that asks for it."""
         await self.act(self.head, self.reminders)
-        await self.let_bot_work_until(in_2027(19, 10, 8))
+        await let_bot_work_until(self.stage, in_2027(19, 10, 8))
         await self.wait_until(in_2027(18, 10, 10, 30))
         await self.act(self.head, *self.dating)
 
@@ -157,25 +152,12 @@ class PlainReview:
 
     async def answer_year_end_reminder(self):
         """Let the prompt member type her points below the first reminder, and submit."""
-        await self.let_bot_work_until(in_2027(20, 11, 8))
+        await let_bot_work_until(self.stage, in_2027(20, 11, 8))
         await self.wait_until(in_2027(19, 11, 15, 30))
         await self.act(self.prompt_member, YEAR_END_POINTS, self.submitting)
 
     async def wait_through_year_end(self):
-        await self.let_bot_work_until(YEAR_END_MEETING)
-
-    async def let_bot_work_until(self, moment):
-        """Let the bot work alone, up to the last morning before a moment. Idle days are skipped."""
-        stage = self.stage
-        calendar_job = CalendarJob(stage.database, stage.clock)
-        morning = convert_to_local(stage.clock()).replace(hour=8, minute=0, second=0)
-        while (morning := morning + timedelta(days=1)) < moment:
-            while (at := stage.do(find_next_work)) < morning:
-                stage.clock.set(max(at, stage.clock()))
-                await stage.later(seconds=1)
-                await stage.later(seconds=45)
-            stage.clock.set(morning)
-            await calendar_job.run_calendars()
+        await let_bot_work_until(self.stage, YEAR_END_MEETING)
 
     def write_transcript(self):
         return self.transcript.write(
@@ -273,15 +255,9 @@ units: [Sở Tài chính, Sở Tư pháp, Sở Nội vụ, Sở Xây dựng, S�
             await person.send(text)
 
     async def link_group(self):
-        zalo, received = self.installation.zalo, self.installation.door.received
         await self.head.send("nhóm Zalo")
         await self.head.choose("Nối nhóm Zalo")
-        code = re.findall(r"\b\w{4}-\w{4}\b", "\n".join(self.head.texts))[-1]
-        zalo.groups.add(self.group_address)
-        await sees(lambda: zalo.open_polls)
-        zalo.write_in_group(self.group_address, self.head.name, f"@{BOT_NAME} {code}")
-        await sees(received.qsize)
-        received.get_nowait()
+        await post_code_in_group(self.head, self.group_address)
 
     def start_recording(self):
         record_zalo(self.installation.zalo, self.transcript, self.monkeypatch)

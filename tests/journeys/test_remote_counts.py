@@ -81,9 +81,10 @@ async def test_the_verb_of_news_still_leads_to_the_count_after_an_earlier_menu(r
     stage, people = review
     head = people[0]
     await wait_for_news(stage)
-    for person in people:
-        await person.choose(YES)
+    await head.choose(YES)
     await head.go_home()
+    for person in people[1:]:
+        await person.choose(YES)
     await wait_for_news(stage)
 
     assert head.screen.endswith(COUNT)
@@ -136,10 +137,9 @@ async def test_the_receipt_of_one_count_offers_the_others(review):
     await finish_honours_and_open_election(stage, people)
     for person in people:
         await person.choose(YES)
+    await wait_for_news(stage)
     await head.go_home()
     await head.choose("Kiểm phiếu")
-    await wait_for_news(stage)
-    await head.send("chốt")
 
     assert FLAG in head.screen
     assert count_open_votes(stage) == 3

@@ -1,11 +1,17 @@
 """The steps with which a year in chat begins, and the waiting between its steps."""
 
 import re
+from datetime import timedelta
 
 from bot.admin.links import ROOT, SIGN_IN
+from bot.jobs.calendar_run import CalendarJob
+from bot.playground.zalo.bot_platform import BOT_NAME
+from models.shared.dates import convert_to_local
 from tests.admin.clerk import new_secret
 from tests.criteria.own_tables import word_file
 from tests.journeys.people_helpers import OfficePC
+from tests.reminders.reminding_helpers import find_next_work
+from tests.zalo.zalo_bot_helpers import sees
 
 SAMPLE_TABLE = object()
 
@@ -49,6 +55,18 @@ async def join(people, invitations):
         await person.send(person.name)
 
 
+async def post_code_in_group(head, address):
+    """Add the bot to a Zalo group, and send it there the code that the head has just got."""
+    zalo = head.installation.zalo
+    received = head.installation.door.received
+    code = re.findall(r"\b\w{4}-\w{4}\b", "\n".join(head.texts))[-1]
+    zalo.groups.add(address)
+    await sees(lambda: zalo.open_polls)
+    zalo.write_in_group(address, head.name, f"@{BOT_NAME} {code}")
+    await sees(received.qsize)
+    received.get_nowait()
+
+
 async def wait_for_news(stage):
     """Let the letters be sent, and then the notifications that gather them."""
     await stage.later(seconds=10)
@@ -59,6 +77,24 @@ async def let_days_pass(stage, days):
     for _ in range(days):
         await stage.later(days=1)
     await wait_for_news(stage)
+
+
+async def let_bot_work_until(stage, moment):
+    """Let the bot work alone, up to the last morning before a moment. Idle days are skipped."""
+    calendar_job = CalendarJob(stage.database, stage.clock)
+    morning = convert_to_local(stage.clock()).replace(hour=8, minute=0, second=0)
+    while (morning := morning + timedelta(days=1)) < moment:
+        await send_what_is_due(stage, morning)
+        await calendar_job.run_calendars()
+
+
+async def send_what_is_due(stage, moment):
+    """Move the clock to a moment, and stop wherever a reminder or a letter is due before it."""
+    while (at := stage.do(find_next_work)) < moment:
+        stage.clock.set(max(at, stage.clock()))
+        await stage.later(seconds=1)
+        await stage.later(seconds=45)
+    stage.clock.set(moment)
 
 
 async def take_task(stage, person, *labels):
