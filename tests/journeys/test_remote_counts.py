@@ -82,7 +82,7 @@ async def test_the_verb_of_news_still_leads_to_the_count_after_an_earlier_menu(r
     head = people[0]
     await wait_for_news(stage)
     await head.choose(YES)
-    await head.go_home()
+    await head.send("lịch năm")
     for person in people[1:]:
         await person.choose(YES)
     await wait_for_news(stage)

@@ -39,8 +39,9 @@ async def answer(review):
     if review.running_vote:
         await review.head.go_home()
         await review.head.send("kiểm phiếu")
-    if review.running_vote:  # these words count at once where home's button has them
-        await review.head.choose(next(filter(review.head.is_offered, ("Kết thúc", "Kiểm phiếu"))))
+    if review.running_vote:  # these words count at once where home's main button has them
+        labels = ("Kết thúc", "Kiểm phiếu", "xác nhận")
+        await review.head.choose(next(filter(review.head.is_offered, labels)))
     assert review.running_vote is None, "the vote has not ended"
     review.decisions.counts.append(count)
 
