@@ -18,6 +18,7 @@ import pytest
 from sqlalchemy import Engine, event
 
 from bot.database import Database
+from bot.playground.telegram.state import DEFAULT_TOKEN
 from bot.sending import paper_rendering
 from bot.sending.file_sender import FileSender
 from bot.zalo.quota import Quota
@@ -37,6 +38,7 @@ PAID_PLAN = 100_000
 TURNS, LETTERS, JOBS, PAPERS, COMMANDS = "turns", "letters", "other jobs", "papers", "commands"
 TRANSACTIONS = {
     "Dispatcher.handle_next_update": TURNS,
+    "Talk.show.<locals>.open_screen": TURNS,
     "PageReader.run.<locals>.<lambda>": TURNS,
     "LetterSender._claim_with_lease": LETTERS,
     "NotificationSender._claim_with_lease": LETTERS,
@@ -116,6 +118,7 @@ async def play_year(meter, folder, units, items):
         patch.chdir(folder)
         patch.setenv("XDG_STATE_HOME", str(folder / "state"))
         patch.setenv("ZALO_BOT_TOKEN", TOKEN)
+        patch.setenv("TELEGRAM_TOKEN", DEFAULT_TOKEN)
         async with install(url, folder, patch) as installation:
             stage = installation.stage
             stage.quota = Quota(monthly=PAID_PLAN)

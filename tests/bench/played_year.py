@@ -9,9 +9,9 @@ from models.dossier.tables import Dossier
 from models.meetings.tables import Meeting
 from models.people.actions.signing_in.start_codes import make_start_code
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import Entry, Period, Sheet
-from models.voting.tables import OpenVote
-from tests.journeys.people_helpers import READING, PageUser, ZaloUser
+from models.scoring.tables import Entry, Period, ProxySheet, Sheet
+from models.voting.tables import OpenVote, WriteUpState, WriteUpVersion
+from tests.journeys.people_helpers import READING, PageUser, TelegramUser, ZaloUser
 from tests.journeys.year_helpers import chair, let_days_pass, wait_for_news
 from tests.meetings.signer_helpers import let_leaders_sign
 from tests.scoring.sheets.pasting_helpers import FIELDS, TASKS
@@ -31,7 +31,8 @@ ITEM_POINTS = 10
 class PlayedYear:
     """The story. It tells `name_step` what is about to happen.
 
-    Its conference is played twice from the same state: written up afterwards, and in the chat.
+    The head's dates, totals, appraisal and write-up are played from the same state in each channel.
+    The year then goes on without the write-up: its conference is held in the chat.
     """
 
     def __init__(self, installation, units, items, name_step):
@@ -42,23 +43,47 @@ class PlayedYear:
         self.name_step = name_step
         self.people = [ZaloUser(installation, f"Nguyễn {place}") for place in self.places]
         self.head, *self.members = self.people
+        self.telegram = TelegramUser(installation, self.head.name)
+        self.punctual = units - units // 4
+        """How many units submit their sheets."""
+        self.channel = "Zalo"
 
     async def play(self):
         await self.start_cluster()
+        await self.play_in_each_channel(self.set_dates)
         await self.open_review()
         await self.submit_sheets()
-        await self.appraise()
+        await self.play_in_each_channel(self.enter_totals)
+        await self.play_in_each_channel(self.appraise)
+        await self.appraise_head()
         restore = self.installation.take_snapshot()
-        await self.write_up()
+        await self.wait(3)
+        await self.play_in_each_channel(self.write_up)
         restore()
         await self.hold_conference()
         async with self.sit_at_pc() as pc:
             await self.fetch_papers(pc)
 
+    async def play_in_each_channel(self, part):
+        """Play a part of the head in Telegram and in the browser, undo both, and then in Zalo."""
+        restore = self.installation.take_snapshot()
+        self.channel = "Telegram"
+        await self.act("signing in", self.telegram, await self.fetch_sign_in_code(), "[Đúng]")
+        await part(self.telegram)
+        restore()
+        self.channel = "browser"
+        async with self.sit_at_pc() as pc:
+            await part(pc)
+        restore()
+        self.channel = "Zalo"
+        await part(self.head)
+
     async def act(self, step, person, *messages):
         """Send each text, and choose each `[label]`."""
         for message in messages:
-            self.name_step(f"{step}: {message}" if message.startswith("[") else step)
+            first_line = message.partition("\n")[0]
+            is_alike = step in ("joining", "sheet") and not message.startswith("[")
+            self.name_step(step if is_alike else f"{step}, {self.channel}: {first_line:.36}")
             await (person.choose(message[1:-1]) if message[0] == "[" else person.send(message))
 
     async def lead(self, step, *messages):
@@ -86,12 +111,15 @@ class PlayedYear:
             lines += (f"{number}\t{next(names)}\t{ITEM_POINTS}" for number in range(1, count + 1))
         return "\n".join(lines).encode()
 
+    async def fetch_sign_in_code(self):
+        await self.act("signing in", self.head, "đăng nhập")
+        return re.search(r"\w{4}-\w{4}", self.head.screen)[0]
+
     @asynccontextmanager
     async def sit_at_pc(self):
         """Let the head sign in at the office PC, and close its page afterwards."""
-        await self.act("signing in", self.head, "đăng nhập")
         pc = PageUser(self.installation, self.head.name)
-        await pc.send(re.search(r"\w{4}-\w{4}", self.head.screen)[0])
+        await pc.send(await self.fetch_sign_in_code())
         yield pc
         self.stage.page_phones.remove(pc.phone)
         await pc.phone.wire.aclose()
@@ -115,45 +143,77 @@ class PlayedYear:
             await self.act("joining", member, code, "[Đúng]", member.name)
         await stage.later(hours=5)
 
+    async def set_dates(self, head):
+        await self.act("dates", head, "menu", "[Chọn ngày hội nghị]")
+        await self.act("dates", head, "hạn nộp 16/11, họp 8h ngày 27/11 tại Hội trường UBND xã")
+        await self.act("dates", head, "họp 7h30", "[gửi giấy mời]")
+        await wait_for_news(self.stage)
+        assert [bool(meeting.called_at) for meeting in self.stage.rows(Meeting)] == [True]
+
     async def open_review(self):
-        await self.lead("dates", "menu", "[Chọn ngày hội nghị]", "27/11/2026", "[Dùng các]")
-        await self.lead("opening", "menu", "[Mở đợt]", "[Mở đợt]")
-        await self.lead("calling", "menu", "[Mời họp]", "[Theo lịch]", "Hội trường", "[Triệu tập]")
         for member in self.members:
             await self.act("invitation", member, "[Dự họp]")
+        await self.lead("opening", "menu", "[Mở đợt]", "[Mở đợt]")
 
     async def submit_sheets(self):
-        """Each unit pastes its column, and falls shorter than the unit before it."""
+        """Each punctual unit pastes its column, and falls shorter than the unit before it."""
         await self.wait(4)
-        for place, person in enumerate(self.people):
+        for place, person in enumerate(self.people[: self.punctual]):
             short = (str(9 - place // 10), f"9,{9 - place % 10}")
             column = "\n".join((*short, *[str(ITEM_POINTS)] * (self.items - len(short))))
             await self.act("sheet", person, "/tucham", column, "[Lưu]", "[Nộp]")
-        assert len(self.stage.rows(Entry)) == len(self.people) * self.items
+        assert len(self.stage.rows(Entry)) == self.punctual * self.items
+        await self.wait(7)
 
-    async def appraise(self):
+    async def enter_totals(self, head):
+        """Let the head type the totals of all other units in one message, and correct one."""
+        missing = self.places[self.punctual :]
+        best = self.items * ITEM_POINTS - 20
+        totals = ", ".join(f"{place} {best - number}" for number, place in enumerate(missing))
+        await self.act("totals", head, "menu", "[Nhập thay]", f"{totals}, nhận 16/11")
+        await self.act("totals", head, f"{missing[0]} {best},5", f"[ưu {len(missing)} bảng]")
         await wait_for_news(self.stage)
-        await self.lead("closing", "menu", "[Chốt tự chấm]", "[Chốt tự chấm]")
-        await self.act("appraisal", self.head, "menu", "[Thẩm định điểm]", "[Duyệt lần lượt]")
-        await self.act("appraisal", self.head, "II.1=9,99 vì thiếu minh chứng", "[Lưu mục]")
-        await self.lead("appraisal", *["[Công nhận]"] * len(self.members))
+        assert len(self.stage.rows(ProxySheet)) == len(missing)
+
+    async def appraise(self, head):
+        """Let the head cut one item, and accept all sheets, page by page."""
+        await self.act("closing", head, "menu", "[Chốt tự chấm]", "[Chốt tự chấm]")
+        await self.act("appraisal", head, "menu", "[Thẩm định điểm]")
+        cut = f"{self.places[1]} mục II.1 còn 9,99 điểm vì thiếu minh chứng"
+        await self.act("appraisal", head, cut, "[ưu]", "[Các bảng còn lại]")
+        while head.is_offered("bảng ở trang này"):
+            await self.act("appraisal", head, "[bảng ở trang này]")
+        await self.act("appraisal", head, "[bảng đang chờ]")
+        await wait_for_news(self.stage)
+        assert sum(bool(x.appraised_at) for x in self.stage.rows(Sheet)) == len(self.members)
+
+    async def appraise_head(self):
         deputy = self.members[0]
-        await self.act("appraisal", deputy, "menu", "[Thẩm định điểm]", "[Duyệt lần lượt]")
-        await self.act("appraisal", deputy, "[Công nhận]")
-        await self.wait(14)
+        await self.act("appraisal", deputy, "menu", "[Thẩm định điểm]", "[bảng đang chờ]")
+        await self.wait(7)
 
-    async def write_up(self):
-        """Let the head record the conference three days later, and a witness confirm it."""
-        absentee, *nominees = (f"Xã {self.places[place]}" for place in (-1, 1, 2))
-        await self.wait(3)
-        await self.act("write-up", self.head, "menu", "[Đã họp rồi]", "Nguyễn An, Chủ tịch")
-        await self.act("write-up", self.head, absentee, "[UBND tỉnh]", "[Giơ tay, đồng ý hết]")
-        await self.act("write-up", self.head, ", ".join(nominees), "[Giơ tay, đồng ý hết]")
-        await self.act("write-up", self.head, "1. Hoàn thành nhiệm vụ\n2. Giữ gìn đoàn kết")
-        await self.head.send_photo()
-        await self.lead("write-up", "[ghi cuộc họp]")
-        await self.act("witness of the write-up", self.members[2], "[Đúng]")
+    async def write_up(self, head):
+        """Let the head record the conference with changed points and honours, and correct it."""
+        absentee, next_head, next_deputy, other = (self.places[x] for x in (-1, 1, 2, 4))
+        change = f"{other} mục III.2 còn 9,95 vì báo cáo chậm"
+        await self.act("write-up", head, "menu", "[Đã họp rồi]", "Nguyễn An, Chủ tịch", absentee)
+        await self.act("write-up", head, "[UBND tỉnh]", change, f"{other} bằng khen")
+        await self.act("write-up", head, "[Giơ tay, đồng ý hết]", f"{next_head}, {next_deputy}")
+        await self.act("write-up", head, "[Giơ tay, đồng ý hết]")
+        await self.act("write-up", head, "1. Hoàn thành nhiệm vụ\n2. Giữ gìn đoàn kết")
+        self.name_step(f"write-up, {self.channel}: the photo, and the read-back")
+        await head.send_photo()
+        await self.act("write-up", head, "[hi cuộc họp]")
+        await self.confirm_write_up("confirmation")
+        await self.act("correction", head, "nhầm", f"8 {other}", "[hi bản đã sửa]")
+        await self.confirm_write_up("confirmation of the correction")
+
+    async def confirm_write_up(self, step):
         await wait_for_news(self.stage)
+        self.name_step(step)
+        await self.members[0].choose("Đúng")
+        await wait_for_news(self.stage)
+        assert self.stage.rows(WriteUpVersion)[-1].state is WriteUpState.APPLIED
         self.check_end()
 
     async def hold_conference(self):
