@@ -4,13 +4,14 @@ import re
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 from typing import NamedTuple
 
 from handlers.intents.facts import Facts
 from handlers.intents.score_sentence import ItemChange, ScoreSentence, read_score_sentence
 from handlers.scoring.score_table.stage_changes import load_scores, load_unit_scores
 from handlers.toolkit.turn import Turn
-from handlers.write_up.draft import PastMeeting
+from handlers.write_up.draft import DRAFT_JSON, PastMeeting
 from handlers.write_up.honour_readers import REST, KnownHonour, TypedHonours
 from models.honours.actions.honour_plan import choose_honour
 from models.honours.queries.honour_plan import HonourPlan, Stand
@@ -19,6 +20,7 @@ from models.honours.rules.honours import strip_honour_prefix
 from models.scoring.queries.score_table.scores import ScoreTable
 from models.scoring.rules.appraiser_replies import names_points
 from models.shared.grammar.reasons import BECAUSE
+from models.shared.kept_reads import read_until_written
 from models.shared.points import ZERO
 from models.shared.refusals import WordsLeftOver
 from models.shared.text import require_reason
@@ -59,13 +61,16 @@ class Ranking(NamedTuple):
 
 def load_ranking(meeting: PastMeeting) -> Ranking | None:
     """Rehearse the table and its honours; None if the meeting decides neither."""
-    has_honours = HallMatter.HONOURS in meeting.decided
-    if not (has_honours or HallMatter.TABLE in meeting.decided):
+    if not (HallMatter.HONOURS in meeting.decided or HallMatter.TABLE in meeting.decided):
         return None
 
-    with rehearse_table(meeting.recorder, meeting.occasion, meeting.final_draft) as period:
-        plan = _plan_honours(meeting) if has_honours else None
-        table = load_scores(meeting.turn, period)
+    # A typed answer needs it thrice: to be recognised, to be read, and for the next question.
+    turn = meeting.turn
+    draft = DRAFT_JSON.dump_json(meeting.final_draft)
+    key = ("ranking", turn.me.person_id, turn.now, meeting.occasion, *meeting.decided, draft)
+    table, plan = read_until_written(turn.session, key, partial(_rehearse_ranking, meeting, {}))
+    if plan and (choices := _map_choices_in_ties(meeting, plan)):
+        table, plan = _rehearse_ranking(meeting, choices)
     if plan is None or meeting.draft.honours is not None:
         return Ranking(table, plan, (meeting.draft.honours or ()) if plan else (), ())
 
@@ -84,19 +89,31 @@ def load_unchanged_table(meeting: PastMeeting) -> ScoreTable:
         return load_scores(meeting.turn, period)
 
 
-def _plan_honours(meeting: PastMeeting) -> HonourPlan:
-    """Suggest honours; for the other units of a tie, by what she has said of one of them."""
-    recorder = meeting.recorder
-    plan = plan_honours(recorder, meeting.occasion, meeting.final_draft)
+def _rehearse_ranking(
+    meeting: PastMeeting, choices: Mapping[int, str]
+) -> tuple[ScoreTable, HonourPlan | None]:
+    with rehearse_table(meeting.recorder, meeting.occasion, meeting.final_draft) as period:
+        plan = _plan_honours(meeting, choices) if HallMatter.HONOURS in meeting.decided else None
+        return load_scores(meeting.turn, period), plan
+
+
+def _map_choices_in_ties(meeting: PastMeeting, plan: HonourPlan) -> dict[int, str]:
+    """Map the tied units of which she has said something to the codes of their honours."""
     typed = meeting.progress.honours
     chosen = sorted({unit_id for tie in plan.ties for unit_id in tie.unit_ids} & typed.keys())
-    if not chosen:
+    codes = {strip_honour_prefix(honour.vi): honour.code for honour in plan.ground.table.honours}
+    return {x: next((codes[name] for name in typed[x] if name in codes), "") for x in chosen}
+
+
+def _plan_honours(meeting: PastMeeting, choices: Mapping[int, str]) -> HonourPlan:
+    """Suggest honours; for the other units of a tie, by what she has chosen for one of them."""
+    recorder = meeting.recorder
+    plan = plan_honours(recorder, meeting.occasion, meeting.final_draft)
+    if not choices:
         return plan
 
-    codes = {strip_honour_prefix(honour.vi): honour.code for honour in plan.ground.table.honours}
-    for unit_id in chosen:
-        code = next((codes[name] for name in typed[unit_id] if name in codes), "")
-        key = (plan.cluster_id, plan.year)
+    key = (plan.cluster_id, plan.year)
+    for unit_id, code in choices.items():
         choose_honour(recorder.session, recorder.me, *key, [unit_id], code, recorder.now)
     return plan_honours(recorder, meeting.occasion, meeting.final_draft)
 

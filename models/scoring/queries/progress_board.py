@@ -5,6 +5,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from decimal import Decimal
 from enum import Enum, auto
+from functools import partial
 from typing import Any
 
 from sqlalchemy import bindparam
@@ -42,6 +43,8 @@ from models.scoring.rules.proxy import Proxy, ProxyEntry
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import NOT_CANCELLED, NOT_EXCUSED, Entry, Period, Sheet, SheetState
 from models.scoring.visibility import Reader, build_reader
+from models.shared.kept_reads import read_until_written, watch_statements
+from models.shared.memo import Memo
 from models.shared.points import ZERO
 from models.shared.tables import TODAY, fetch_prepared, select_columns
 
@@ -353,13 +356,17 @@ class PeriodSheets:
     targets: Mapping[int, Targets]
     proven: Mapping[int, frozenset[str]]
     """Sheet id -> the items that have evidence."""
-    entries: Mapping[int, ProxyEntry] = field(default_factory=dict)
+    entries: Mapping[int, ProxyEntry]
     """Sheet id -> what was entered on its unit's behalf."""
+    memo: Memo = field(compare=False)
+    """The transaction's, so that a change of one sheet does not add up all others again."""
 
     def get_criteria(self, sheet: Sheet) -> LoadedCriteria:
         """Return the table that a sheet is scored by."""
         entry = self.entries.get(sheet.id)
-        return adapt_table(self.loaded, entry.answers) if entry else self.loaded
+        if entry is None:
+            return self.loaded
+        return self.memo.compute(sheet.id, adapt_table, self.loaded, entry.answers)
 
     @property
     def handed_in(self) -> tuple[Sheet, ...]:
@@ -388,13 +395,15 @@ class PeriodSheets:
 
     def compute_totals(self, sheet: Sheet) -> Totals:
         """Add up a sheet's self-scores, including the points from comparing all units."""
-        return add_up_answers(
+        return self.memo.compute(
+            sheet.id,
+            add_up_answers,
             self.get_criteria(sheet),
             self.get_answers(sheet),
             self.get_targets(sheet),
             sheet.late_days,
             self.period,
-            sheet.computed,
+            dict(sheet.computed),
             self.get_unproven(sheet),
         )
 
@@ -416,14 +425,16 @@ class PeriodSheets:
 
 def load_period_sheets(session: Session, period: Period) -> PeriodSheets:
     """Load all sheets of a period with their answers, targets and proxy entries."""
+    load_answers = partial(_map_answers, session, period)
     return PeriodSheets(
         period=period,
         loaded=load_period_criteria(session, period),
         sheets=tuple(list_sheets(session, period)),
-        answers=_map_answers(session, period),
+        answers=read_until_written(session, ("answers", period.id), load_answers, Entry),
         targets=_map_targets(session, period),
         proven=map_proven_items(session, period.id),
         entries=list_entries(session, period.id),
+        memo=watch_statements(session).memo,
     )
 
 

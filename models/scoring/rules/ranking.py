@@ -26,6 +26,7 @@ from models.scoring.rules.ties_and_honours import (
     find_barred_honours,
     propose_honours,
 )
+from models.shared.memo import Memo
 from models.shared.points import round_points
 
 
@@ -66,15 +67,20 @@ class Ranking:
 
 
 def rank_cluster(
-    table: CriteriaTable, units: Sequence[UnitScores], *, with_honours: bool = True
+    table: CriteriaTable,
+    units: Sequence[UnitScores],
+    *,
+    with_honours: bool = True,
+    memo: Memo | None = None,
 ) -> Ranking:
     """Put a cluster's units in order of merit, and propose the best for the table's honours.
 
     Highest final score first; equals share a rank and the next is skipped (1, 2, 2, 4); inside a
     tie, and among the unranked at the end, the order is that of `units`. A unit without a rank
-    takes none from the others.
+    takes none from the others. With a `memo`, only the units that have changed are scored again.
     """
-    scored = [(unit, _score_unit(unit.collapsed or table, unit)) for unit in units]
+    compute = (memo or Memo()).compute
+    scored = [(x, compute(x.unit_id, _score_unit, x.collapsed or table, x)) for x in units]
     candidates = _list_candidates(table, scored)
 
     ranks = _map_ranks([candidate.final for candidate in candidates])

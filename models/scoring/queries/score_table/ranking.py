@@ -85,7 +85,7 @@ def load_score_table(
     ]
     table = scores.declared.loaded.table
     with_honours = _suggests_honours(session, period)
-    ranking = rank_cluster(table, units, with_honours=with_honours)
+    ranking = rank_cluster(table, units, with_honours=with_honours, memo=scores.declared.memo)
     whole = all(_list_needed_layers(table, scores) <= layers for layers in seen.values())
     names = map_unit_names(session, [unit.unit_id for unit in units], today)
     sheets = {sheet.unit_id: sheet for sheet in scores.declared.sheets}
@@ -142,7 +142,8 @@ def compute_unfiltered_score_table(
         for sheet in scores.declared.sheets
     ]
     with_honours = _suggests_honours(session, period)
-    ranking = rank_cluster(scores.declared.loaded.table, units, with_honours=with_honours)
+    table = scores.declared.loaded.table
+    ranking = rank_cluster(table, units, with_honours=with_honours, memo=scores.declared.memo)
     return scores, units, ranking
 
 
@@ -258,10 +259,7 @@ def _build_row(
 ) -> TableRow:
     was_cross_scored = is_cross_closed and bool(scores.asked)
     entry = scores.declared.entries.get(sheet.id)
-    totals = {
-        layer: _compute_total_of_layer(unit.collapsed or table, unit, layer)
-        for layer in unit.layers
-    }
+    totals = scores.declared.memo.compute(sheet.id, _sum_layers, unit.collapsed or table, unit)
     kept = {layer: total for layer, total in totals.items() if total is not None}
     if _has_agreed(scores) and Layer.AGREED in unit.layers and standing.final is not None:
         kept[Layer.AGREED] = standing.sums.final
@@ -291,6 +289,10 @@ def _build_row(
         lacks_cross_scores=was_cross_scored and unit.submitted and not unit.asked_of_peers,
         of_periods=is_of_periods(scores.declared.period),
     )
+
+
+def _sum_layers(table: CriteriaTable, unit: UnitScores) -> Mapping[Layer, Decimal | None]:
+    return {layer: _compute_total_of_layer(table, unit, layer) for layer in unit.layers}
 
 
 def _compute_total_of_layer(table: CriteriaTable, unit: UnitScores, layer: Layer) -> Decimal | None:

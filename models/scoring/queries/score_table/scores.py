@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from datetime import date, datetime
 from decimal import Decimal
 from enum import Enum, auto
-from functools import lru_cache
+from functools import lru_cache, partial
 from typing import Any
 
 from sqlalchemy import Text, bindparam, cast
@@ -17,7 +17,7 @@ from sqlmodel import Session, col
 
 from models.criteria.rules.answers import Answer, parse_stored_answer
 from models.criteria.rules.kinds.rule import Compared
-from models.criteria.rules.points import HeldBack
+from models.criteria.rules.points import HeldBack, Totals
 from models.criteria.rules.settings import FinalScore, Layer
 from models.criteria.rules.table import CriteriaTable
 from models.scoring.queries.period import PeriodState, load_agreed_units
@@ -35,6 +35,7 @@ from models.scoring.tables import (
     Period,
     Sheet,
 )
+from models.shared.kept_reads import read_until_written
 from models.shared.points import ZERO
 from models.shared.tables import fetch_prepared, select_columns
 
@@ -89,20 +90,20 @@ def gather_scores(session: Session, period: Period, results: Results | None = No
     `results` are tried in place of the appraised ones, as if their units had been told them.
     """
     declared = load_period_sheets(session, period)
-    recognised = load_period_appraisals(session, period)
+    load_appraisals = partial(load_period_appraisals, session, period)
+    stored = read_until_written(session, ("appraisals", period.id), load_appraisals, Appraisal)
+    recognised = dict(stored)
     for (sheet_id, code), result in (results or {}).items():
-        recognised.setdefault(sheet_id, {})[code] = result
+        recognised[sheet_id] = {**recognised.get(sheet_id, {}), code: result}
     peers = _load_peer_scores(session, period)
     agreed = _load_agreed_points(session, period)
-    totals = {sheet.id: declared.compute_totals(sheet) for sheet in declared.handed_in}
     standing = _load_appraised_points(declared, recognised, results or {})
     layers: dict[int, dict[Layer, Points]] = {}
-    for sheet_id, total in totals.items():
-        own = {
-            code: working.points
-            for code, working in total.workings.items()
-            if working.points is not None and not working.not_assigned
-        }
+    not_assigned: dict[int, frozenset[str]] = {}
+    for sheet in declared.handed_in:
+        sheet_id = sheet.id
+        totals = declared.compute_totals(sheet)
+        own, not_assigned[sheet_id] = declared.memo.compute(sheet_id, _split_self_scores, totals)
         layers[sheet_id] = {
             Layer.SELF: own,
             Layer.CROSS: _aggregate_peer_scores(declared, peers.get(sheet_id, {})),
@@ -116,12 +117,7 @@ def gather_scores(session: Session, period: Period, results: Results | None = No
     return PeriodScores(
         declared=declared,
         layers=layers,
-        not_assigned={
-            sheet_id: frozenset(
-                code for code, working in total.workings.items() if working.not_assigned
-            )
-            for sheet_id, total in totals.items()
-        },
+        not_assigned=not_assigned,
         reasons=_pick_last_reasons([*recognised, *agreed], layer_reasons),
         grounds=_load_grounds(session, period),
         peers=peers,
@@ -129,6 +125,13 @@ def gather_scores(session: Session, period: Period, results: Results | None = No
         layer_reasons=layer_reasons,
         uncounted=_map_uncounted(session, declared, standing, asked),
     )
+
+
+def _split_self_scores(totals: Totals) -> tuple[Points, frozenset[str]]:
+    """Return a sheet's points by item, and the items that were not assigned to its unit."""
+    workings = totals.workings.items()
+    points = {code: x.points for code, x in workings if x.points is not None and not x.not_assigned}
+    return points, frozenset(code for code, working in workings if working.not_assigned)
 
 
 def _map_uncounted(

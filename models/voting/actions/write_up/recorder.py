@@ -10,6 +10,7 @@ from sqlmodel import Session
 
 from models.people.access import Actor
 from models.scoring.access import forget_sheets
+from models.shared.kept_reads import watch_statements
 from models.shared.savepoint import open_savepoint
 from models.voting.actions.agenda import Wording
 
@@ -36,6 +37,7 @@ class Recorder:
 @contextmanager
 def rehearse_changes(session: Session) -> Iterator[None]:
     """Undo whatever the block writes, so that a screen can show what a draft would do."""
+    watch_statements(session)  # the scores that it only reads are still good afterwards
     try:
         with open_savepoint(session) as savepoint:
             yield
