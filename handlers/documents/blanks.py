@@ -19,9 +19,19 @@ def shorten_dots(text: str) -> str:
     return _DOTS.sub("…", text)
 
 
-def _count(part: Any) -> int:
-    if isinstance(part, str):
-        return len(_DOTS.findall(part))
-    if isinstance(part, dict):
-        return 1 if part.get("block") == "blank" else sum(map(_count, part.values()))
-    return sum(map(_count, part)) if isinstance(part, list | tuple) else 0
+def _count(wording: Any) -> int:
+    blanks = 0
+    texts = []
+    parts = [wording]
+    while parts:
+        part = parts.pop()
+        if isinstance(part, str):
+            texts.append(part)
+        elif isinstance(part, dict) and part.get("block") == "blank":
+            blanks += 1
+        elif isinstance(part, dict):
+            parts += part.values()
+        elif isinstance(part, list | tuple):
+            parts += part
+    # One search for all: a large score table has tens of thousands of cells.
+    return blanks + len(_DOTS.findall("\n".join(texts)))

@@ -235,8 +235,7 @@ class Translator:
 
     def _format_number(self, value: Decimal, pattern: str) -> str:
         """Format a number rounded half up, like all points; Babel would round half to even."""
-        unsigned_zero = round_points(value) + 0
-        return _format_number(unsigned_zero, pattern, self.locale)
+        return _format_number(value, pattern, self.locale)
 
 
 class _NumericDates(Translator):
@@ -280,7 +279,8 @@ def _has_title(message: str) -> bool:
 @lru_cache(maxsize=4096)
 def _format_number(value: Decimal, pattern: str, locale: str) -> str:
     """Format a number; cached, because screens repeat the same few dozen."""
-    return str(format_decimal(value, pattern, _load_locale(locale)))
+    unsigned_zero = round_points(value) + 0
+    return str(format_decimal(unsigned_zero, pattern, _load_locale(locale)))
 
 
 @lru_cache(maxsize=4096)

@@ -29,6 +29,8 @@ def _convert_to_plain_value(value: Any) -> Any:
     if isinstance(value, str):
         return unicodedata.normalize("NFC", value)
     if isinstance(value, dict):
+        if _has_only_plain_text(value):  # as the points by item, which are most of a score table
+            return value
         return {
             _convert_to_plain_value(str(key)): _convert_to_plain_value(child)
             for key, child in value.items()
@@ -38,6 +40,11 @@ def _convert_to_plain_value(value: Any) -> Any:
     if value is None or isinstance(value, bool | int):
         return value
     raise TypeError(f"{type(value).__name__} has no canonical form")
+
+
+def _has_only_plain_text(mapping: dict[Any, Any]) -> bool:
+    parts = [*mapping, *mapping.values()]
+    return {*map(type, parts)} == {str} and unicodedata.is_normalized("NFC", " ".join(parts))
 
 
 def hash_entry(before: str, body: str) -> str:

@@ -208,6 +208,8 @@ def _explain_gaps(table: ScoreTable, row: TableRow, t: Translator) -> list[Marku
 
 
 def _list_gaps(row: TableRow, gap: PeriodGap) -> list[str]:
+    if not row.of_periods:
+        return []
     return [code for code, item in row.items.items() if item.gap is gap]
 
 
