@@ -275,7 +275,7 @@ def send_signed_page(turn: Turn, agreement_id: int, unit_id: int) -> Screen:
 @on.act("agreement.forget")
 def remove_paper_signature(turn: Turn, agreement_id: int, unit_id: int) -> Screen:
     """Remove a signature on paper that was recorded by mistake."""
-    act.delete_paper_signature(turn.session, turn.me, agreement_id, unit_id, turn.now)
+    act.delete_paper_signatures(turn.session, turn.me, agreement_id, [unit_id], turn.now)
     store_signed_agreement_edition(turn, agreement_id)
     notice = turn.t("↩️ Taken back. The unit is asked to sign again.")
     return list_signatures(turn, agreement_id).with_notice(notice)

@@ -4,13 +4,15 @@ from collections.abc import Mapping
 from datetime import UTC, datetime
 from typing import Any
 
-from sqlmodel import Session, col, select
+from sqlalchemy import Row, bindparam
+from sqlmodel import Session, col
 
 from models.people.access import Actor, Right, has_right
 from models.people.outbox import invalidate_screens
 from models.people.tables import Cluster, Unit
 from models.record.rules import FIRST, hash_entry, serialize_canonically
 from models.record.tables import RecordEntry
+from models.shared.tables import select_columns
 from models.shared.topic_names import make_cluster_topic
 
 
@@ -67,22 +69,35 @@ def reserve_entry_time(
     return _choose_time(_find_last_entry(session, cluster_id, year), now, deadline)
 
 
-def _choose_time(last: RecordEntry | None, now: datetime, deadline: datetime | None) -> datetime:
+def _choose_time(last: Row[Any] | None, now: datetime, deadline: datetime | None) -> datetime:
     # Verifiers refuse an entry that misses its deadline, and no clock may move an announced one.
     if last is None or (deadline is not None and last.at >= deadline):
         return now
-    return max(now, last.at)
+    last_at: datetime = last.at
+    return max(now, last_at)
+
+
+_LOCK = (
+    select_columns(Cluster.code)
+    .where(col(Cluster.id) == bindparam("cluster"))
+    .with_for_update(key_share=True)
+)
+_LAST_ENTRY = (
+    select_columns(RecordEntry.seq, RecordEntry.hash, RecordEntry.at)
+    .filter_by(cluster_id=bindparam("cluster"), year=bindparam("year"))
+    .order_by(col(RecordEntry.seq).desc())
+    .limit(1)
+)
 
 
 def _lock_chain(session: Session, cluster_id: int) -> str:
     """Wait for others who add to the cluster's record, and return the cluster's code."""
-    query = select(Cluster.code).where(Cluster.id == cluster_id)
-    return session.exec(query.with_for_update(key_share=True)).one()
+    code: str = session.execute(_LOCK, {"cluster": cluster_id}).scalar_one()
+    return code
 
 
-def _find_last_entry(session: Session, cluster_id: int, year: int) -> RecordEntry | None:
-    entries = select(RecordEntry).filter_by(cluster_id=cluster_id, year=year)
-    return session.exec(entries.order_by(col(RecordEntry.seq).desc()).limit(1)).first()
+def _find_last_entry(session: Session, cluster_id: int, year: int) -> Row[Any] | None:
+    return session.execute(_LAST_ENTRY, {"cluster": cluster_id, "year": year}).first()
 
 
 def _describe_actor(

@@ -9,7 +9,13 @@ from models.criteria.rules.settings import Honour
 from models.dossier.actions.dossier import lock_dossier
 from models.honours.actions.honours import name_proposal, note_honours
 from models.honours.queries.honour_list import list_honour_motions, list_honours
-from models.honours.queries.honour_plan import HonourPlan, Stand, draft_plan, load_plan
+from models.honours.queries.honour_plan import (
+    HonourPlan,
+    Stand,
+    draft_plan,
+    load_plan,
+    read_choices,
+)
 from models.honours.queries.honours import require_honour_planner
 from models.honours.rules.honour_plan import LEVELS, NAME_AT_MOST, UNNAMED, find_same, make_honour
 from models.honours.rules.honours import strip_honour_prefix
@@ -49,8 +55,9 @@ def choose_honour(
         raise UnknownButton
     if honour and code not in plan.ground.stated:
         _keep_name(session, cluster_id, year, honour)
+    choices = read_choices(session, cluster_id, year)
     for unit_id in unit_ids:
-        _store_choice(session, me, plan, unit_id, honour, now)
+        _store_choice(session, me, plan, choices, unit_id, honour, now)
 
 
 def name_honour(
@@ -115,6 +122,7 @@ def _store_choice(
     session: Session,
     me: Actor,
     plan: HonourPlan,
+    choices: dict[int, str],
     unit_id: int,
     honour: Honour | None,
     now: datetime,
@@ -131,11 +139,15 @@ def _store_choice(
     if honour and UNNAMED.code in proposed:
         name_proposal(session, me, proposed[UNNAMED.code], honour, now)
         return
-    choice = session.get(HonourChoice, (plan.cluster_id, plan.year, unit_id))
-    if choice is None or choice.code != code:
-        session.merge(
-            HonourChoice(cluster_id=plan.cluster_id, year=plan.year, unit_id=unit_id, code=code)
+    if choices.get(unit_id) != code:
+        choice = HonourChoice(
+            cluster_id=plan.cluster_id, year=plan.year, unit_id=unit_id, code=code
         )
+        if unit_id in choices:
+            session.merge(choice)
+        else:
+            session.add(choice)
+        choices[unit_id] = code
         key = (plan.cluster_id, plan.year)
         note_honours(session, me, key, "honour-chosen", now, unit_id=unit_id, new=code)
 

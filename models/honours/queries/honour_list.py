@@ -125,10 +125,16 @@ def _read_tables(
     return first, tuple(replace(honour, needs_grade=None) for honour in later)
 
 
+_PROPOSALS = (
+    select(HonourProposal)
+    .filter_by(cluster_id=bindparam("cluster"), year=bindparam("year"))
+    .order_by(col(HonourProposal.id))
+)
+
+
 def _read_proposed(session: Session, cluster_id: int, year: int) -> list[Honour]:
     """Return the honours of a year's proposals, each with the number that were not withdrawn."""
-    query = select(HonourProposal).filter_by(cluster_id=cluster_id, year=year)
-    rows = session.exec(query.order_by(col(HonourProposal.id))).all()
+    rows = session.scalars(_PROPOSALS, {"cluster": cluster_id, "year": year}).all()
     counts = Counter(row.code for row in rows if row.state is not HonourState.WITHDRAWN)
     return [
         make_honour(row.vi, counts[code], code=code, english=row.en)

@@ -9,8 +9,9 @@ from models.meetings.actions.meeting import add_meeting, log_meeting_change
 from models.meetings.actions.rollcall import (
     list_stays,
     lock_ongoing_meeting,
-    mark_unit_present,
+    mark_units_present,
     strike_stay,
+    strike_stays,
 )
 from models.meetings.queries.meeting import list_invited_ids
 from models.meetings.queries.past_meeting import (
@@ -102,15 +103,13 @@ def reopen_past_meeting(
 ) -> None:
     """Open a written-up meeting again without these stays. The caller has checked the right."""
     meeting.closed_at = None
-    for stay in list_stays(session, meeting.id):
-        if stay.id in stay_ids:
-            strike_stay(session, me, meeting, stay, now)
+    if stays := [stay for stay in list_stays(session, meeting.id) if stay.id in stay_ids]:
+        strike_stays(session, me, meeting, stays, now)
 
 
 def mark_others_present(
     session: Session, me: Actor, meeting: Meeting, absent: Collection[int], now: datetime
 ) -> None:
     """Note all invited units but these as present. Who and refusals: as `mark_unit_present`."""
-    for unit_id in list_invited_ids(session, meeting):
-        if unit_id not in absent:
-            mark_unit_present(session, me, meeting.id, unit_id, 0, now)
+    if present := [x for x in list_invited_ids(session, meeting) if x not in absent]:
+        mark_units_present(session, me, meeting.id, present, now)

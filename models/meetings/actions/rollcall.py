@@ -8,12 +8,13 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from sqlalchemy import func
-from sqlmodel import Session, col, select
+from sqlmodel import Session, select
 
 from models.meetings.actions.checkpoint import send_checkpoint
 from models.meetings.actions.meeting import invalidate_meeting_screens, log_meeting_change
 from models.meetings.actions.stand_in_consent import put_requests_to_hall
 from models.meetings.queries.begun_meeting import is_of_present_sitting
+from models.meetings.queries.rollcall import list_stays, list_unit_stays
 from models.meetings.refusals import (
     MeetingCancelled,
     MeetingEnded,
@@ -112,12 +113,6 @@ def find_check_in_window(meeting: Meeting) -> tuple[datetime, datetime]:
     return opened_at, until
 
 
-def list_stays(session: Session, meeting_id: int) -> Sequence[Presence]:
-    """List all stays at the meeting, in the order of arrival."""
-    query = select(Presence).where(Presence.meeting_id == meeting_id)
-    return session.exec(query.order_by(col(Presence.came_at), col(Presence.id))).all()
-
-
 def find_stay(session: Session, meeting: Meeting, presence_id: int) -> Presence | None:
     """Return a stay at this meeting; None if it was deleted or belongs to another meeting."""
     stay = session.get(Presence, presence_id)
@@ -141,7 +136,7 @@ def begin_stay(
     the actor had seen, so that an old button cannot check it in again. Raises RollNotOpened.
     """
     opened_at, _ = find_check_in_window(meeting)
-    stays = [row for row in list_stays(session, meeting.id) if row.unit_id == unit_id]
+    stays = list_unit_stays(session, meeting.id, unit_id)
     if stays and (stays[-1].left_at is None or len(stays) != before):
         return _describe_stay(stays[-1], new=False)
     # A clock that has stepped back must not bring anybody in before roll call, or before they left.
@@ -154,12 +149,20 @@ def begin_stay(
         came_at=came_at,
         by=me.person_id,
     )
-    session.add(stay)
-    session.flush()  # the screen that follows names the stay by its id
-    note_stay(session, me, meeting, stay, "came", now, new=serialize_stay(stay))
+    _add_stays(session, me, meeting, [stay], now)
+    return _describe_stay(stay, new=True)
+
+
+def _add_stays(
+    session: Session, me: Actor, meeting: Meeting, stays: Sequence[Presence], now: datetime
+) -> None:
+    session.add_all(stays)
+    session.flush()  # the screen that follows names a stay by its id
+    for stay in stays:
+        _log_stay(session, me, meeting, stay, "came", now, new=serialize_stay(stay))
+    _announce_roll(session, me, meeting, now)
     # A unit that has come no longer needs to answer the invitation.
     recheck_reminders(session, meeting.cluster_id, now)
-    return _describe_stay(stay, new=True)
 
 
 def end_stay(
@@ -189,8 +192,18 @@ def strike_stay(
 
     The caller has checked the right.
     """
-    note_stay(session, me, meeting, stay, "struck", now, old=serialize_stay(stay))
-    session.delete(stay)
+    strike_stays(session, me, meeting, [stay], now)
+
+
+def strike_stays(
+    session: Session, me: Actor, meeting: Meeting, stays: Sequence[Presence], now: datetime
+) -> None:
+    """Do `strike_stay` for several stays."""
+    for stay in stays:
+        _log_stay(session, me, meeting, stay, "struck", now, old=serialize_stay(stay))
+    _announce_roll(session, me, meeting, now)
+    for stay in stays:
+        session.delete(stay)
 
 
 def serialize_stay(stay: Presence) -> dict[str, str | None]:
@@ -209,9 +222,25 @@ def note_stay(
     **values: object,
 ) -> None:
     """Log a change to a stay, and bring the screens and requests that rest on it up to date."""
+    _log_stay(session, me, meeting, stay, verb, now, **values)
+    _announce_roll(session, me, meeting, now)
+
+
+def _log_stay(
+    session: Session,
+    me: Actor,
+    meeting: Meeting,
+    stay: Presence,
+    verb: str,
+    now: datetime,
+    **values: object,
+) -> None:
     log_meeting_change(
         session, me, meeting, verb, now, part=f"unit:{stay.unit_id}", unit_id=stay.unit_id, **values
     )
+
+
+def _announce_roll(session: Session, me: Actor, meeting: Meeting, now: datetime) -> None:
     put_requests_to_hall(session, meeting, now)
     invalidate_meeting_screens(session, me, meeting)
 
@@ -460,9 +489,40 @@ def mark_unit_present(
     invitee = session.get(Invitee, (meeting_id, unit_id))
     if invitee is None:
         raise NotInvited
-    own_name = me.name if access.speaks_for(me, meeting.cluster_id, unit_id) else ""
-    name = invitee.delegate if invitee.reply is Reply.SUBSTITUTE else own_name
+    name = _name_attendee(me, meeting, invitee)
     return begin_stay(session, me, meeting, unit_id, before, name, now, own=False)
+
+
+def mark_units_present(
+    session: Session, me: Actor, meeting_id: int, unit_ids: Sequence[int], now: datetime
+) -> None:
+    """Do `mark_unit_present` for those of these invited units that have had no stay yet."""
+    meeting = _lock_called_meeting(session, me, meeting_id)
+    opened_at, _ = find_check_in_window(meeting)
+    noted = {stay.unit_id for stay in list_stays(session, meeting_id)}
+    invitees = {
+        x.unit_id: x for x in session.exec(select(Invitee).filter_by(meeting_id=meeting_id))
+    }
+    stays = [
+        Presence(
+            meeting_id=meeting_id,
+            unit_id=unit_id,
+            person_id=None,
+            name=_name_attendee(me, meeting, invitees[unit_id]),
+            came_at=max(now, opened_at),
+            by=me.person_id,
+        )
+        for unit_id in unit_ids
+        if unit_id not in noted
+    ]
+    if stays:
+        _add_stays(session, me, meeting, stays, now)
+
+
+def _name_attendee(me: Actor, meeting: Meeting, invitee: Invitee) -> str:
+    if invitee.reply is Reply.SUBSTITUTE:
+        return invitee.delegate
+    return me.name if access.speaks_for(me, meeting.cluster_id, invitee.unit_id) else ""
 
 
 def mark_unit_departed(

@@ -1,6 +1,6 @@
 """Load a meeting's roll call: each unit's attendance, and the quorum."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, date, datetime
 from functools import cached_property
@@ -208,6 +208,7 @@ _STAYS = (
     .where(col(Presence.meeting_id) == bindparam("meeting"))
     .order_by(col(Presence.came_at), col(Presence.id))
 )
+_UNIT_STAYS = _STAYS.where(col(Presence.unit_id) == bindparam("unit"))
 
 
 def _lies_ahead(moment: datetime | None) -> ColumnElement[bool]:
@@ -239,6 +240,16 @@ def list_present_units(
 def count_attending_units(session: Session, meeting_id: int) -> int:
     """Count the units that have attended the meeting at any time."""
     return len({row.unit_id for row in fetch_prepared(session, _STAYS, meeting=meeting_id)})
+
+
+def list_stays(session: Session, meeting_id: int) -> Sequence[Presence]:
+    """List all stays at the meeting, in the order of arrival."""
+    return session.scalars(_STAYS, {"meeting": meeting_id}).all()
+
+
+def list_unit_stays(session: Session, meeting_id: int, unit_id: int) -> Sequence[Presence]:
+    """List one unit's stays at the meeting, in the order of arrival."""
+    return session.scalars(_UNIT_STAYS, {"meeting": meeting_id, "unit": unit_id}).all()
 
 
 def load_roll_call(session: Session, me: Actor, meeting_id: int, today: date) -> Roll:
@@ -301,9 +312,11 @@ def list_roll_units(session: Session, meeting: Meeting, today: date) -> tuple[Ro
     given = {"meeting": meeting.id, "day": day}
     invited = {invitee.unit_id: invitee for invitee in session.scalars(_INVITED, given).all()}
     names = map_unit_names(session, list(invited), held_on)
-    people = list_representatives(session, meeting.cluster_id, day)
+    people: dict[int | None, list[Speaker]] = {}
+    for speaker in list_representatives(session, meeting.cluster_id, day):
+        people.setdefault(speaker.unit_id, []).append(speaker)
     stays: dict[int, list[Presence]] = {}
-    for row in session.scalars(_STAYS, {"meeting": meeting.id}).all() if called else ():
+    for row in list_stays(session, meeting.id) if called else ():
         stays.setdefault(row.unit_id, []).append(row)
     # Nobody is late for a roll call that has not begun, or has noted nobody yet.
     first = min((rows[0].came_at for rows in stays.values()), default=meeting.starts_at)
@@ -313,7 +326,7 @@ def list_roll_units(session: Session, meeting: Meeting, today: date) -> tuple[Ro
             invitee,
             names.get(invitee.unit_id, ("", "")),
             stays.get(invitee.unit_id, ()),
-            [speaker for speaker in people if speaker.unit_id == invitee.unit_id],
+            people.get(invitee.unit_id, ()),
             began_at,
         )
         for invitee in invited.values()

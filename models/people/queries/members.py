@@ -143,10 +143,14 @@ def map_unit_names(
     return {row.unit_id: (row.name, row.short_name) for row in rows}
 
 
+_CODES = select_columns(Unit.id, Unit.code).where(
+    col(Unit.id).in_(bindparam("units", expanding=True))
+)
+
+
 def map_unit_codes(session: Session, unit_ids: Sequence[int]) -> dict[int, str]:
     """Map each unit's id to its code, which names it in the record."""
-    query = select_columns(Unit.id, Unit.code).where(col(Unit.id).in_(list(unit_ids)))
-    return {row.id: row.code for row in session.execute(query).all()}
+    return {row.id: row.code for row in fetch_prepared(session, _CODES, units=list(unit_ids))}
 
 
 def _map_offices(session: Session, cluster_id: int, today: date) -> dict[int, frozenset[Office]]:

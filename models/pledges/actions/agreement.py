@@ -1,10 +1,10 @@
 """The year's agreement: put up by the head, signed by the leader of each unit."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import datetime
 
 from sqlalchemy import update
-from sqlmodel import Session, col
+from sqlmodel import Session, col, select
 
 from models.consultation.queries import find_open_consultation
 from models.consultation.rules.consultation import ConsultedKind
@@ -16,7 +16,7 @@ from models.pledges.queries.agreement import (
     AgreementState,
     find_agreement_by_key,
     find_current_agreement_id,
-    is_signed_by_all,
+    list_asked_units,
     load_agreement,
     require_signing_leader,
 )
@@ -132,7 +132,7 @@ def sign_or_decline(
         words = require_reason(text)
     elif text.strip():
         words = clean_lines(text)
-    _store_word(session, me, agreement, unit_id, now, signed=signed, text=words)
+    _store_words(session, me, agreement, [unit_id], now, signed=signed, text=words)
 
 
 def record_paper_signature(
@@ -168,38 +168,34 @@ def record_signed_page(
 ) -> None:
     """Record that these units have signed one page; otherwise like `record_paper_signature`."""
     require_signing_leader(me, agreement.cluster_id, agreement.year)
-    for unit_id in unit_ids:
-        _store_word(
-            session, me, agreement, unit_id, now, signed=True, sha256=sha256, file_name=file_name
+    if unit_ids:
+        _store_words(
+            session, me, agreement, unit_ids, now, signed=True, sha256=sha256, file_name=file_name
         )
 
 
-def delete_paper_signature(
-    session: Session, me: Actor, agreement_id: int, unit_id: int, now: datetime
+def delete_paper_signatures(
+    session: Session, me: Actor, agreement_id: int, unit_ids: Iterable[int], now: datetime
 ) -> None:
-    """Remove a signature on paper that was recorded by mistake.
+    """Remove these units' signatures on paper, which were recorded by mistake.
 
-    Who: the cluster's head. When: the text has not been replaced. Does: the unit is asked to sign
+    Who: the cluster's head. When: the text has not been replaced. Does: each unit is asked to sign
     again; a signature that it gave in the bot stays. Repeating it changes nothing. Refuses:
     NotForYou, NotYourCluster, AgreementReplaced.
     """
     agreement = load_agreement(session, me, agreement_id, get_local_date(now))
     require_signing_leader(me, agreement.cluster_id, agreement.year)
     _lock_current(session, agreement_id)
-    word = session.get(AgreementWord, (agreement_id, unit_id), populate_existing=True)
-    if word is not None and word.sha256:
-        session.delete(word)
-        thing = f"agreement:{agreement_id}"
-        log_duty_change(
-            session,
-            me,
-            agreement.cluster_id,
-            thing,
-            "paper taken back",
-            now,
-            unit_id=unit_id,
-            old=word.sha256,
-        )
+    words = _map_words(session, agreement_id)
+    thing = f"agreement:{agreement_id}"
+    for unit_id in unit_ids:
+        word = words.pop(unit_id, None)
+        if word is not None and word.sha256:
+            session.delete(word)
+            facts = {"unit_id": unit_id, "old": word.sha256}
+            log_duty_change(
+                session, me, agreement.cluster_id, thing, "paper taken back", now, **facts
+            )
 
 
 def _lock_current(session: Session, agreement_id: int) -> Agreement:
@@ -210,11 +206,17 @@ def _lock_current(session: Session, agreement_id: int) -> Agreement:
     return row
 
 
-def _store_word(
+def _map_words(session: Session, agreement_id: int) -> dict[int, AgreementWord]:
+    """Read each unit's answer anew, as the agreement's lock may have been waited for."""
+    query = select(AgreementWord).filter_by(agreement_id=agreement_id)
+    return {x.unit_id: x for x in session.exec(query.execution_options(populate_existing=True))}
+
+
+def _store_words(
     session: Session,
     me: Actor,
     agreement: AgreementState,
-    unit_id: int,
+    unit_ids: Sequence[int],
     now: datetime,
     *,
     signed: bool,
@@ -223,31 +225,31 @@ def _store_word(
     file_name: str = "",
 ) -> None:
     row = _lock_current(session, agreement.agreement_id)
-    agreement.get_unit(unit_id)
-    before = session.get(AgreementWord, (agreement.agreement_id, unit_id), populate_existing=True)
-    if before is not None and before.signed:
-        if signed and (before.said, before.sha256) == (text, sha256):
-            return
-        raise SignedAlready
-    word = before or AgreementWord(
-        agreement_id=agreement.agreement_id,
-        unit_id=unit_id,
-        signed=signed,
-        person_id=me.person_id,
-        at=now,
-    )
-    word.signed = signed
-    word.said = text
-    word.person_id = me.person_id
-    word.at = now
-    word.sha256 = sha256
-    word.file_name = file_name
-    session.add(word)
-    session.flush()  # the query below must see this answer
-    if is_signed_by_all(session, row, get_local_date(now)):
-        _complete_signing(session, me, agreement, unit_id, now)
+    words = _map_words(session, row.id)
+    asked = list_asked_units(session, row, get_local_date(now))
     verb = "signed" if signed else "declined"
-    log_duty_change(session, me, row.cluster_id, f"agreement:{row.id}", verb, now, unit_id=unit_id)
+    for unit_id in unit_ids:
+        agreement.get_unit(unit_id)
+        before = words.get(unit_id)
+        if before is not None and before.signed:
+            if signed and (before.said, before.sha256) == (text, sha256):
+                continue
+            raise SignedAlready
+        word = before or AgreementWord(
+            agreement_id=row.id, unit_id=unit_id, signed=signed, person_id=me.person_id, at=now
+        )
+        word.signed = signed
+        word.said = text
+        word.person_id = me.person_id
+        word.at = now
+        word.sha256 = sha256
+        word.file_name = file_name
+        session.add(word)
+        words[unit_id] = word
+        if asked and all(x in words and words[x].signed for x in asked):
+            _complete_signing(session, me, agreement, unit_id, now)
+        thing = f"agreement:{row.id}"
+        log_duty_change(session, me, row.cluster_id, thing, verb, now, unit_id=unit_id)
 
 
 def settle_agreement(session: Session, me: Actor, cluster_id: int, now: datetime) -> None:

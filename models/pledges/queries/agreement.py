@@ -103,7 +103,7 @@ def build_agreement_state(session: Session, row: Agreement, today: date) -> Agre
             .where(AgreementWord.agreement_id == row.id)
         )
     }
-    members = _list_asked_units(session, row, today)
+    members = list_asked_units(session, row, today)
     gone = [unit for unit, (word, _) in words.items() if word.signed and unit not in members]
     names = map_unit_names(session, [*members, *gone], today)
     signed_on = {unit: get_local_date(word.at) for unit, (word, _) in words.items() if word.signed}
@@ -149,17 +149,11 @@ def build_agreement_state(session: Session, row: Agreement, today: date) -> Agre
     )
 
 
-def _list_asked_units(session: Session, row: Agreement, today: date) -> list[int]:
+def list_asked_units(session: Session, row: Agreement, today: date) -> list[int]:
+    """List the ids of the units that must all sign before an agreement is complete."""
     cluster = session.get_one(Cluster, row.cluster_id)
     day = min(today, cluster.year_kind.get_last_day(row.year))
     return [unit.unit_id for unit in list_member_units(session, row.cluster_id, day)]
-
-
-def is_signed_by_all(session: Session, row: Agreement, today: date) -> bool:
-    """Say whether an agreement's state is `complete`, without building that state."""
-    signers = select_columns(AgreementWord.unit_id).filter_by(agreement_id=row.id, signed=True)
-    members = set(_list_asked_units(session, row, today))
-    return bool(members) and members.issubset(session.scalars(signers).all())
 
 
 _PRESENT = (

@@ -14,6 +14,7 @@ from models.people.outbox import (
     enqueue_group_letter,
     enqueue_letters,
     invalidate_screens,
+    is_silenced,
     recheck_reminders,
 )
 from models.people.queries.members import list_reachable_people, map_unit_codes
@@ -264,6 +265,8 @@ def queue_results(
         key = f"{key}:{motion.id}"
         params = {**params, "motion": motion.id}
     params |= arrange_checkpoint(session, motion, now, alone=alone)
+    if is_silenced(session):
+        return
     readers = list_result_readers(session, motion, now)
     by_hand = [] if alone else _list_people_counted_by_hand(session, motion, now)
     others = [person for person in readers if person not in (*by_hand, but)]

@@ -6,6 +6,7 @@ from datetime import datetime
 from typing import NamedTuple
 
 from pydantic import TypeAdapter
+from sqlalchemy import bindparam
 from sqlmodel import Session, col, select
 
 from models.honours.tables import HonourProposal, HonourState
@@ -95,16 +96,27 @@ def get_occasion(version: WriteUpVersion) -> Occasion:
     return Occasion(version.cluster_id, version.kind, version.year, version.meeting_id or 0)
 
 
+_VERSIONS = (
+    select(WriteUpVersion)
+    .filter_by(cluster_id=bindparam("cluster"), kind=bindparam("kind"), year=bindparam("year"))
+    .order_by(col(WriteUpVersion.id))
+)
+_IS_OF_MEETING = col(WriteUpVersion.meeting_id) == bindparam("meeting")
+_THEMATIC_VERSIONS = _VERSIONS.where(_IS_OF_MEETING)
+_REGULAR_VERSIONS = _VERSIONS.where(_IS_OF_MEETING | col(WriteUpVersion.meeting_id).is_(None))
+
+
 def list_versions(session: Session, occasion: Occasion) -> Sequence[WriteUpVersion]:
     """List all versions of a meeting's write-up, the oldest first."""
     meeting = find_occasion_meeting(session, occasion)
-    is_own = col(WriteUpVersion.meeting_id) == (meeting.id if meeting else 0)
-    if occasion.kind is not MeetingKind.THEMATIC:
-        is_own |= col(WriteUpVersion.meeting_id).is_(None)
-    query = select(WriteUpVersion).filter_by(
-        cluster_id=occasion.cluster_id, kind=occasion.kind, year=occasion.year
-    )
-    return session.exec(query.where(is_own).order_by(col(WriteUpVersion.id))).all()
+    query = _THEMATIC_VERSIONS if occasion.kind is MeetingKind.THEMATIC else _REGULAR_VERSIONS
+    values = {
+        "cluster": occasion.cluster_id,
+        "kind": occasion.kind,
+        "year": occasion.year,
+        "meeting": meeting.id if meeting else 0,
+    }
+    return session.scalars(query, values).all()
 
 
 def list_cancelled_versions(session: Session, occasion: Occasion) -> Sequence[WriteUpVersion]:

@@ -11,8 +11,8 @@ from models.meetings.actions.past_meeting import (
     move_past_meeting,
     open_past_roll,
 )
-from models.meetings.actions.rollcall import list_stays
 from models.meetings.queries.past_meeting import Occasion
+from models.meetings.queries.rollcall import list_stays
 from models.meetings.tables import REVIEWED, Meeting
 from models.people.outbox import silence_letters
 from models.people.rules.consent import ConsentKind

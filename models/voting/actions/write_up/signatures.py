@@ -6,7 +6,7 @@ from sqlmodel import select
 
 from models.meetings.queries.past_meeting import Occasion
 from models.pledges.actions.agreement import (
-    delete_paper_signature,
+    delete_paper_signatures,
     publish_agreement,
     record_signed_page,
 )
@@ -65,8 +65,8 @@ def strike_agreement(
     words = session.exec(select(AgreementWord).filter_by(agreement_id=agreement_id)).all()
     pages = Counter(word.sha256 for word in words)
     on_joint_page = {word.unit_id for word in words if pages[word.sha256] > 1}
-    for unit_id in {*entries.signer_ids, *on_joint_page.intersection(corrected.absent or ())}:
-        delete_paper_signature(session, recorder.me, agreement_id, unit_id, recorder.now)
+    if struck := {*entries.signer_ids, *on_joint_page.intersection(corrected.absent or ())}:
+        delete_paper_signatures(session, recorder.me, agreement_id, struck, recorder.now)
     entries.signer_ids = ()
 
     agreement = session.get_one(Agreement, agreement_id)

@@ -43,6 +43,8 @@ class Sitting:
     """A witness's silence does not suffice: a unit has objected, or this is a correction."""
     struck_terms: Sequence[StruckTerm]
     votes: list[VoteOutcome] = field(default_factory=list)
+    has_quorum: bool = False
+    """The attendance has been found enough, which holds for all of its votes."""
 
     @property
     def former_days(self) -> dict[tuple[Office, int], tuple[date, date]]:

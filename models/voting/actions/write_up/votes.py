@@ -25,11 +25,10 @@ from models.voting.actions.tellers import put_count
 from models.voting.actions.write_up.sitting import Sitting
 from models.voting.ballot_sealing import NoKeys
 from models.voting.queries.conferences.conference_plan import NextVotes
-from models.voting.queries.deciding.decisions import find_unnamed_vote
+from models.voting.queries.deciding.decisions import find_unnamed_vote, replaces_result
 from models.voting.queries.deciding.voted_criteria import describe_lowering
 from models.voting.queries.hall.show_of_hands import WITNESSED
 from models.voting.queries.hall.tellers import count_tellers_needed, find_teller_units
-from models.voting.queries.hall.witnessing import load_hand_list
 from models.voting.queries.motion import list_named_votes, list_roll, list_session_motions
 from models.voting.queries.preparing.opening import load_voting_rules
 from models.voting.queries.write_up import DOCUMENT_JSON, list_versions
@@ -86,7 +85,9 @@ def plan_vote(sitting: Sitting, vote: HallVote) -> MotionDraft:
     """
     session = sitting.recorder.session
     occasion = sitting.occasion
-    check_quorum(session, occasion, sitting.draft)
+    if not sitting.has_quorum:
+        check_quorum(session, occasion, sitting.draft)
+        sitting.has_quorum = True
     ballot = load_voting_rules(session, occasion.cluster_id, occasion.year)
     terms = build_hall_terms(vote.matter, ballot, sitting.recorder.source)
     is_on_slips = sitting.draft.get_way(vote.matter) is Way.SLIPS
@@ -214,8 +215,8 @@ def _enter_hands(sitting: Sitting, motion: Motion, hands: Mapping[int, str]) -> 
     usual = [YES] if _get_method(motion) is Method.APPROVE else []
     enter_hands_in_all(session, me, [motion.id], usual, now)
 
-    hand_list = load_hand_list(session, motion, now)
-    witnesses = sitting.ask_witness(is_required=hand_list is not None and hand_list.replaces_result)
+    is_required = replaces_result(session, motion, get_local_date(now))
+    witnesses = sitting.ask_witness(is_required=is_required)
     check = HandCheck(
         motion_id=motion.id, asked_by=me.person_id, asked_at=sitting.confirmers.asked_at
     )

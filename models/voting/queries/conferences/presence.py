@@ -5,6 +5,7 @@ from datetime import datetime
 
 from sqlmodel import Session, col, select
 
+from models.meetings.queries.rollcall import list_stays
 from models.meetings.rules import is_among_guests
 from models.meetings.tables import Invitee, Meeting, Presence, is_after_last_day
 from models.people.queries.members import list_review_speakers
@@ -42,8 +43,7 @@ def map_stays_of_others(
     A unit that was ticked in without a name counts as represented by its voter.
     """
     stays: dict[int, Presence] = {}
-    query = select(Presence).filter_by(meeting_id=meeting_id)
-    for stay in session.exec(query.order_by(col(Presence.came_at), col(Presence.id))):
+    for stay in list_stays(session, meeting_id):
         if stay.unit_id in voters and (stay.came_at <= at or stay.unit_id not in stays):
             stays[stay.unit_id] = stay
     named = {

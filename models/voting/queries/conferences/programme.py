@@ -6,9 +6,12 @@ numbered within its step (3.1, 3.2) and keeps that number from its opening on.
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime
+from functools import cache
 from itertools import count
 
+from sqlalchemy import bindparam
 from sqlmodel import Session, col, select
+from sqlmodel.sql.expression import SelectOfScalar
 
 from models.dossier.queries.paper_details import load_details
 from models.dossier.rules.paper_details import REPORT_TEXTS
@@ -81,9 +84,17 @@ def find_report_cutoff(session: Session, meeting_id: int) -> datetime | None:
 
 def list_motions(session: Session, **of_sessions: int | None) -> Sequence[Motion]:
     """List the motions of the sessions with these column values, except sessions given up."""
-    sessions = select(ReviewSession.id).filter_by(dropped_at=None, **of_sessions)
+    given = {name: value for name, value in of_sessions.items() if value is not None}
+    empty = tuple(name for name in of_sessions if name not in given)
+    return session.scalars(_select_motions(tuple(given), empty), given).all()
+
+
+@cache
+def _select_motions(given: tuple[str, ...], empty: tuple[str, ...]) -> SelectOfScalar[Motion]:
+    values = {name: bindparam(name) if name in given else None for name in (*given, *empty)}
+    sessions = select(ReviewSession.id).filter_by(dropped_at=None, **values)
     query = select(Motion).where(col(Motion.session_id).in_(sessions))
-    return session.exec(query.order_by(col(Motion.session_id), col(Motion.place))).all()
+    return query.order_by(col(Motion.session_id), col(Motion.place))
 
 
 def group_by_step(

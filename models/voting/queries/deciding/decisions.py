@@ -3,6 +3,7 @@
 from datetime import date
 from typing import NamedTuple
 
+from sqlalchemy import bindparam
 from sqlmodel import Session, col, select
 
 from models.elections.queries.election import OFFICE_OF, find_term_of_vote
@@ -61,6 +62,14 @@ def list_matters(session: Session, motion: Motion) -> set[Matter]:
     return {Matter(motion.kind, motion.subject[key])} if key in motion.subject else set()
 
 
+_COUNTED = (
+    select(Motion)
+    .filter_by(cluster_id=bindparam("cluster"), state=MotionState.CLOSED)
+    .order_by(col(Motion.closed_at), col(Motion.id))
+)
+_COUNTED_OF_KIND = _COUNTED.filter_by(kind=bindparam("kind"))
+
+
 def list_deciding_votes(session: Session, cluster_id: int, matters: set[Matter]) -> list[Motion]:
     """List the standing votes on one motion's matters, passed or rejected, the latest last."""
     if not matters:
@@ -68,21 +77,19 @@ def list_deciding_votes(session: Session, cluster_id: int, matters: set[Matter])
     first = min(matters)
     kind = first.kind
     year = first.year
-    counted = (
-        select(Motion)
-        .filter_by(cluster_id=cluster_id, state=MotionState.CLOSED)
-        .order_by(col(Motion.closed_at), col(Motion.id))
-    )
     if kind is MotionKind.HONOUR:
         motion_ids = [
             vote.motion_id
             for (unit_id, code), vote in map_years_votes(session, cluster_id, year).items()
             if Matter(kind, year, unit_id, code) in matters and not (vote.waits or vote.is_replaced)
         ]
-        return [*session.exec(counted.where(col(Motion.id).in_(motion_ids)))] if motion_ids else []
+        if not motion_ids:
+            return []
+        query = _COUNTED.where(col(Motion.id).in_(motion_ids))
+        return [*session.scalars(query, {"cluster": cluster_id})]
     votes = [
         motion
-        for motion in session.exec(counted.filter_by(kind=kind)).all()
+        for motion in session.scalars(_COUNTED_OF_KIND, {"cluster": cluster_id, "kind": kind}).all()
         if list_matters(session, motion) & matters
     ]
     if first.item_code:  # a vote on the table has decided each of its items

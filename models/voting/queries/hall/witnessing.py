@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
-from sqlalchemy import func
+from sqlalchemy import bindparam, func
 from sqlmodel import Session, col, select
 
 from models.meetings.rules import is_among_guests
@@ -112,6 +112,11 @@ class HandList:
         return min((unit for unit in mine if self.witnesses[unit] == me.person_id), default=None)
 
 
+_OBJECTORS = select(HandDispute.unit_id).filter_by(
+    motion_id=bindparam("motion"), list_hash=bindparam("hash")
+)
+
+
 @mark_common_fact
 def load_hand_list(session: Session, motion: Motion, now: datetime) -> HandList | None:
     """Load what was entered in a vote; None if nothing was, or it has ended for good."""
@@ -144,7 +149,7 @@ def load_hand_list(session: Session, motion: Motion, now: datetime) -> HandList 
             entered_by,
         ]
     list_hash = hash_value(listed)
-    objectors = select(HandDispute.unit_id).filter_by(motion_id=motion.id, list_hash=list_hash)
+    objectors = session.scalars(_OBJECTORS, {"motion": motion.id, "hash": list_hash}).all()
     is_second = not is_counted and replaces_result(session, motion, get_local_date(now))
     has_other_voters = any(codes[unit] not in entering_codes for unit in voters)
     to_witness = {*codes} if is_second and has_other_voters else {*voters}
@@ -176,7 +181,7 @@ def load_hand_list(session: Session, motion: Motion, now: datetime) -> HandList 
         },
         asked_at=check.asked_at if check else None,
         asked_by=check.asked_by if check else None,
-        objectors=tuple(sorted(session.exec(objectors))),
+        objectors=tuple(sorted(objectors)),
         is_counted=is_counted,
         subjects=list_unit_ids_on_ballot(motion),
         replaces_result=is_second,
@@ -295,6 +300,13 @@ def find_session_to_witness(session: Session, me: Actor, now: datetime) -> int |
     return None
 
 
+_BALLOT_CARDS = (
+    select(col(Card.kept))
+    .join(Elector, col(Elector.person_id) == Card.person_id)
+    .where(Elector.motion_id == bindparam("motion"), col(Card.route).startswith("ballot."))
+)
+
+
 def find_unconfirmed_choices(
     session: Session, motion_id: int, since: datetime | None = None
 ) -> dict[int, Sequence[str]]:
@@ -302,14 +314,9 @@ def find_unconfirmed_choices(
 
     `since` leaves out voters who have done nothing from then on.
     """
-    cards = (
-        select(col(Card.kept))
-        .join(Elector, col(Elector.person_id) == Card.person_id)
-        .where(Elector.motion_id == motion_id, col(Card.route).startswith("ballot."))
-    )
-    if since is not None:
-        cards = cards.where(col(Card.used_at) >= since)
-    choices = (kept["uncast"] for kept in session.exec(cards) if "uncast" in kept)
+    query = _BALLOT_CARDS if since is None else _BALLOT_CARDS.where(col(Card.used_at) >= since)
+    cards = session.scalars(query, {"motion": motion_id})
+    choices = (kept["uncast"] for kept in cards if "uncast" in kept)
     return {
         choice["of"][2]: choice["marks"]
         for choice in choices
