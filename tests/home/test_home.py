@@ -123,7 +123,7 @@ async def test_a_new_head_sees_what_the_year_needs_and_opens_the_next_of_it(stag
 
     await head.tap("Chọn ngày hội nghị")
 
-    assert head.card.startswith("Hạn nộp và ngày họp\n")
+    assert head.card.startswith("Ngày hội nghị\nKý kết giao ước")
 
 
 async def test_the_head_reads_which_step_the_year_has_come_to(stage):

@@ -65,7 +65,8 @@ async def test_the_head_enters_a_word_table_and_the_unit_confirms_when_it_joins(
 async def test_the_head_pastes_the_table(stage):
     sheet_id, head = open_with(stage, own_document()), await stage.head()
     await head.tap_data(f"proxy.show:{sheet_id}")
-    await head.send("\n".join("\t".join(row) for row in (*HEADINGS, *fill())))
+    rows = ((*row, "") for row in fill())  # the appraisal's column is empty
+    await head.send("\n".join("\t".join(row) for row in (*HEADINGS, *rows)))
 
     assert head.points == "86"
 
