@@ -91,7 +91,8 @@ def list_motions(session: Session, **of_sessions: int | None) -> Sequence[Motion
 
 @cache
 def _select_motions(given: tuple[str, ...], empty: tuple[str, ...]) -> SelectOfScalar[Motion]:
-    values = {name: bindparam(name) if name in given else None for name in (*given, *empty)}
+    values: dict[str, object] = {name: bindparam(name) for name in given}
+    values |= dict.fromkeys(empty)
     sessions = select(ReviewSession.id).filter_by(dropped_at=None, **values)
     query = select(Motion).where(col(Motion.session_id).in_(sessions))
     return query.order_by(col(Motion.session_id), col(Motion.place))
