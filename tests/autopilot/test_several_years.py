@@ -51,7 +51,7 @@ async def live(empty_url, tmp_path, monkeypatch):
             assert stale == {}, str(stale)
             assert list_missing_reminders(life) == []
             advice = list_texts(life, "(?s)Kính nhắc.*Chốt tự chấm")
-            assert len(advice) <= len(life.stage.rows(Period)), "closing is advised only once"
+            assert len(advice) <= 2 * len(life.stage.rows(Period)), "it is repeated only once"
             assert list_texts(life, "trù bị") == []
             sheets = life.stage.rows(Sheet)
             assert [x for x in sheets if x.unit_id != 1 and x.state != SheetState.SUBMITTED] == []

@@ -7,7 +7,6 @@ from sqlmodel import Session
 from models.meetings.actions.rollcall import (
     begin_stay,
     find_check_in_window,
-    list_stays,
     lock_called_meeting,
     note_stay,
     strike_stay,
@@ -18,6 +17,7 @@ from models.meetings.queries.chair import (
     can_add_unit_of_chair,
     find_last_naming,
 )
+from models.meetings.queries.rollcall import list_stays
 from models.meetings.refusals import MeetingEnded, NotInvited
 from models.meetings.rules import NAME_LIMIT, is_among_guests, split_guest_names
 from models.meetings.tables import Invitee, Meeting, Presence

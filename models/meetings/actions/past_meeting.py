@@ -7,7 +7,6 @@ from sqlmodel import Session
 
 from models.meetings.actions.meeting import add_meeting, log_meeting_change
 from models.meetings.actions.rollcall import (
-    list_stays,
     lock_ongoing_meeting,
     mark_units_present,
     strike_stay,
@@ -19,6 +18,7 @@ from models.meetings.queries.past_meeting import (
     find_meeting_to_write_up,
     find_occasion_meeting,
 )
+from models.meetings.queries.rollcall import list_stays
 from models.meetings.rules import MeetingField, clean_meeting_text
 from models.meetings.tables import Meeting, has_current_roll
 from models.people.access import Actor, Right

@@ -8,7 +8,6 @@ from sqlmodel import Session
 from models.meetings.actions.meeting import create_draft, log_meeting_change, require_chair
 from models.meetings.actions.rollcall import (
     begin_stay,
-    list_stays,
     lock_ongoing_meeting,
     mark_unit_present,
     open_roll,
@@ -16,7 +15,7 @@ from models.meetings.actions.rollcall import (
 )
 from models.meetings.queries.meeting import find_unfinished, list_invited_ids, load_meeting
 from models.meetings.queries.meeting_year import choose_meeting_year
-from models.meetings.queries.rollcall import load_roll_call
+from models.meetings.queries.rollcall import list_stays, load_roll_call
 from models.meetings.refusals import MeetingOfNobody
 from models.meetings.rules import is_roll_time
 from models.meetings.tables import MeetingKind

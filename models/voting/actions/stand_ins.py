@@ -6,13 +6,9 @@ from random import Random
 from sqlmodel import Session
 
 from models.meetings.actions.attendee_names import correct_attendee_name
-from models.meetings.actions.rollcall import (
-    list_stays,
-    lock_ongoing_meeting,
-    mark_unit_present,
-    name_guest,
-)
+from models.meetings.actions.rollcall import lock_ongoing_meeting, mark_unit_present, name_guest
 from models.meetings.actions.stand_in_consent import put_requests_to_hall
+from models.meetings.queries.rollcall import list_stays
 from models.meetings.rules import is_among_guests
 from models.people.access import Actor, Right, require_right
 from models.people.actions.consent import ask_consent

@@ -7,13 +7,13 @@ from sqlmodel import Session, col, select
 from models.meetings.actions.meeting import invalidate_meeting_screens, log_meeting_change
 from models.meetings.actions.rollcall import (
     check_in,
-    list_stays,
     lock_ongoing_meeting,
     mark_unit_present,
     name_guest,
     open_roll,
 )
 from models.meetings.queries.chair import CHAIR_TAKEN, CHAIR_TAKEN_BACK, is_chair_vacant
+from models.meetings.queries.rollcall import list_stays
 from models.meetings.refusals import ChairNotVacant
 from models.meetings.rules import compute_roll_call_end, is_among_guests
 from models.meetings.tables import Meeting, is_after_last_day
