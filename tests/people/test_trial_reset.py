@@ -35,7 +35,7 @@ NEXT = f"{CLUSTER}-2"
 ARCHIVED = """agreement alarm announcement audit consultation dossier dossierdraft dossierfact
 dossierpaper goalitem goalreport grouppost handover honourchoice honourproposal inquiry issuedpaper
 letter meeting motion movement period practice recordentry registration reminderhold reviewsession
-calendarnotice stepdone transcription unitreport"""
+calendarnotice stepdone transcription unitreport writeupversion"""
 
 
 def restart(units, by=None):

@@ -272,7 +272,7 @@ class Hall:
         assert {proposal.state for proposal in self.stage.rows(HonourProposal)} == {
             HonourState.PROPOSED
         }
-        row = r"\n(\d+)\. (.*?): .*đã đề nghị.*\((\d+/\d+) phiếu"
+        row = r"\n(\d+)\. (.*?): .*đã đề nghị.*\((\d+/\d+) (?:phiếu|đơn vị)"
         rows = re.findall(row, self.head.card)
         today = get_local_date(self.stage.clock())
         units = self.stage.do(lambda s: list_member_units(s, self.cluster_id(s), today))

@@ -356,7 +356,7 @@ def test_an_answer_to_a_question_that_does_not_apply_is_refused(flat):
             lambda: answers.apply_choice(meeting, Question(Topic.PLACE), "later"),
             lambda: answers.apply_choice(meeting, Question(Topic.PLACE), "nobody"),
             lambda: answers.apply_choice(hands, Question(Topic.COUNT, "table"), "declared"),
-            lambda: ask_line_again(turn, *past.occasion, Topic.COUNT, "table"),
+            lambda: ask_line_again(turn, past.occasion, Topic.COUNT, "table"),
         )
         for attempt in attempts:
             with pytest.raises(UnknownButton):
