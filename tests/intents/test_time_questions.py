@@ -213,6 +213,8 @@ async def test_any_other_text_leaves_an_invitation_unused(stage, answer):
     await guest.send(f"/start {stage.code_for('Kho bạc')}")
 
     await guest.send(answer)
+    if answer in ("no", "không đúng"):
+        await guest.tap_data("join.again")
 
     assert guest.data(guest.buttons[0]).startswith("join.accept")
 
