@@ -91,6 +91,13 @@ def _check_figures(text, facts, vote):
 # -- the rows -------------------------------------------------------------------------------------
 
 
+def _find_holder(facts, matter):
+    """As in a live meeting, the deputy stays beside a head who is named without a vote."""
+    head, deputy = facts.find_winner(f.HEAD), facts.units[1]
+    stays = matter == f.DEPUTY and facts.ways.get(f.HEAD) == f.AGREED and head not in (None, deputy)
+    return facts.find_winner(matter) or (deputy if stays else None)
+
+
 def check_rows(meeting, facts):
     stage = meeting.stage
     names = {meeting.unit(unit): unit for unit in facts.units}
@@ -109,7 +116,7 @@ def check_rows(meeting, facts):
     terms = [x for x in stage.rows(OfficeTerm) if x.from_on <= date(2027, 7, 1) <= x.to_on]
     for office, matter in ((Office.HEAD, f.HEAD), (Office.DEPUTY, f.DEPUTY)):
         holders = [names[term.unit_id] for term in terms if term.office is office]
-        assert holders == [*filter(None, [facts.find_winner(matter)])]
+        assert holders == [*filter(None, [_find_holder(facts, matter)])]
 
     signed = {names[word.unit_id] for word in stage.rows(AgreementWord)}
     assert signed == {*facts.present} - facts.unsigned
