@@ -162,7 +162,7 @@ async def test_a_year_in_which_only_the_head_has_joined(stage):
         "2",
     ]
     assert all(PAGE in post for post in reminders)
-    assert sum(TITLE in post for post in group.posts) == 3
+    assert sum(TITLE in post for post in group.posts) == 2, "the invitation, and the eve"
     assert any(re.search(r"🏆 .*\n1\. Cục Thuế.*\n2\. .*: 983", post) for post in group.posts)
     (ranking,) = [post for post in group.posts if "🏆" in post]
     assert "Mã đối chiếu" not in ranking.partition("🏆")[2], "the vote's code covers it"
