@@ -93,7 +93,7 @@ async def test_a_reminder_reaches_only_the_units_that_have_not_submitted(environ
         await send(head, "/open", "review")
         for label in ("Year-end review", "Nov", "Open the period"):
             await press(head, label)
-        await expect(find_messages(punctual, "Nov")).to_be_visible()
+        await expect(find_messages(punctual, "Self-scoring is open")).to_be_visible()
         await send(punctual, "/score", "Plan fulfilled")
         await send(punctual, "1=55 2=35", "90")
         await clicks(card(punctual).get_by_role("button", name="Submit"))

@@ -6,6 +6,7 @@ import pytest
 
 from handlers.criteria.transcript_view import render_reading
 from handlers.toolkit.i18n import translator
+from handlers.toolkit.turn import Installation
 from models.criteria import actions
 from models.criteria.queries import open_transcript
 from models.criteria.rules.transcript.review import review_file
@@ -44,7 +45,8 @@ async def test_a_correction_is_taken_back_only_from_the_version_that_shows_it(st
 async def test_a_chat_links_to_the_grid_and_offers_a_code_for_the_page(stage):
     transcript = open_transcript(stage.rows(Transcription)[0], (2026,))
     review = review_file(transcript.rows, (), 2026)
-    turn = SimpleNamespace(t=translator("vi"), by_page=False, page="https://thidua.example")
+    installation = Installation(page="https://thidua.example")
+    turn = SimpleNamespace(t=translator("vi"), by_page=False, installation=installation)
 
     screen = render_reading(transcript, review.draft, review, turn, needs_code=True, page=0)
     targets = [button.url or button.to for row in screen.rows for button in row]
