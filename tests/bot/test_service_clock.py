@@ -267,7 +267,7 @@ async def ask_zalo_bot(url, calls):
 async def ask_official_account(url, calls):
     account = OfficialAccount(OaApp("1", "s", "k", "r"), None, None, url)
     account.calls = calls
-    account._tokens.access = partial(asyncio.sleep, 0, "token")
+    account._tokens.get_access_token = partial(asyncio.sleep, 0, "token")
     try:
         await account.ask_time()
     finally:

@@ -190,7 +190,7 @@ async def test_with_a_revoked_token_the_bot_is_not_ready(stage, receive):
             bot,
             Callbacks(
                 app.accept,
-                app.on_alive,
+                app.note_telegram_answer,
                 app.is_ready,
                 app.use_telegram,
                 on_token,

@@ -130,7 +130,7 @@ def types_a_lot(phone, stage, lines=40):
 
 
 async def test_a_full_disk_keeps_polling_where_it_is(at_work, stage, disk):
-    poller = Poller(stage.bot, stage.app.accept, stage.app.on_alive)
+    poller = Poller(stage.bot, stage.app.accept, stage.app.note_telegram_answer)
     poller._offset = stage.offset
     types_a_lot(at_work, stage)
     with disk.full():
