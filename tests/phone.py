@@ -45,7 +45,7 @@ class Phone:
         mime="application/octet-stream",
         settle=True,
     ):
-        """Send a document, or a photo; files of an `album` (stage.world.next_album()) together."""
+        """Send a document, or a photo; files of an `album` (`take_next_album`) together."""
         stored = self.stage.world.files.keep(Upload(name, mime, content), kind)
         send_file(self.stage.world, self.person, self.chat, stored, caption, album)
         if settle:
