@@ -406,7 +406,7 @@ async def test_a_reminder_is_skipped_before_its_period_opens(stage, head, is_res
     await head.tap("14/12")
     assert "📨 Nhắc ngay" not in head.buttons
 
-    await head.tap("Giữ lại")
+    await head.tap("Bỏ lần nhắc")
     await run_on(stage, 2026, 11, 30)
     await run_on(stage, 2026, 12, 7)
     await head.send("/lichnhac")

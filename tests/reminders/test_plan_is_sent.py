@@ -171,7 +171,7 @@ def draw_requests(stage, rng, member_id):
 async def skip_one(head, rng):
     await presses(head, "reminders.list:1")
     await head.tap(rng.choice([x for x in head.buttons if "reminders.slot" in head.data(x)]))
-    await head.tap("Giữ lại")
+    await head.tap("Bỏ lần nhắc")
 
 
 def submit_one_sheet(session):

@@ -65,8 +65,8 @@ async def test_a_held_back_reminder_is_sent_only_if_it_is_released(either_stage)
     stage = either_stage
     head, officers = await begun(stage)
     await head.tap("16/11")
-    again = head.data("Giữ lại")
-    await head.tap("Giữ lại")
+    again = head.data("Bỏ lần nhắc")
+    await head.tap("Bỏ lần nhắc")
 
     assert "Đã giữ lại lần nhắc này" in head.toast
     assert "Đang giữ lại" in head.card
@@ -84,7 +84,7 @@ async def test_a_held_back_reminder_is_sent_only_if_it_is_released(either_stage)
 
     await to_plan(stage, head)
     await head.tap("20/11")
-    await head.tap("Giữ lại")
+    await head.tap("Bỏ lần nhắc")
     await head.tap("Bỏ giữ lại")
 
     assert "sẽ được gửi theo lịch" in head.card
@@ -98,7 +98,7 @@ async def test_a_held_back_reminder_is_sent_only_if_it_is_released(either_stage)
 async def test_a_reminder_that_has_gone_out_is_not_held_back(stage):
     head, _ = await begun(stage)
     await head.tap("16/11")
-    late = head.data("Giữ lại")
+    late = head.data("Bỏ lần nhắc")
     await until(stage, 16, 9)
     await presses(head, late)
 
@@ -109,7 +109,7 @@ async def test_a_reminder_that_has_gone_out_is_not_held_back(stage):
 async def test_a_reminder_whose_date_has_moved_is_said_to_be_gone(stage):
     head, _ = await begun(stage)
     await head.tap("16/11")
-    mark = head.data("Giữ lại").split(":")[-1]
+    mark = head.data("Bỏ lần nhắc").split(":")[-1]
     for verb in ("hold", "release", "slot"):
         await presses(head, f"reminders.{verb}:{cluster_id(stage)}:20261117T0200Z:{mark}")
 
@@ -172,7 +172,7 @@ async def test_nobody_is_reminded_of_what_nobody_owes(stage):
 async def test_the_secretary_sees_the_plan_and_changes_nothing(stage):
     head, _ = await begun(stage)
     await head.tap("16/11")
-    forged = [head.data("Giữ lại"), head.data("Nhắc ngay")]
+    forged = [head.data("Bỏ lần nhắc"), head.data("Nhắc ngay")]
     secretary = await at_secretary(stage)
     await to_plan(stage, secretary)
     await secretary.tap("16/11")
