@@ -30,6 +30,7 @@ from handlers.intents.period_requests import link_named_period, link_opened_peri
 from handlers.intents.rulebook.questions import NO_ARTICLE, RuleTopic, link_rules
 from handlers.intents.rulebook.subjects import find_item_subject
 from handlers.scoring.sheets.answer_confirmation_view import TO_EDIT
+from handlers.scoring.sheets.sheet_routes import takes_unit_totals
 from handlers.toolkit.grammar.dates_and_times import TIMES
 from handlers.toolkit.grammar.examples import ITEM, UNIT
 from handlers.toolkit.grammar.sentence import Sentence
@@ -243,7 +244,7 @@ def _offer_target(
     dictated = _quote_after_item(sentence) if link.to.startswith(_DICTATED_TO) else ""
     if link.to.startswith("appraisal.item") and (stated := find_stated_points(sentence)):
         dictated = " because ".join(filter(None, (stated.points, stated.reason)))
-    if link.to.startswith("proxy.units") and sentence.find(UNIT) and not plain.is_question:
+    if takes_unit_totals(link.to) and sentence.find(UNIT) and not plain.is_question:
         dictated = _drop_opening_remarks(sentence)
     return replace(
         plain,

@@ -23,3 +23,8 @@ def is_own_sheet_route(route: str) -> bool:
 def asks_for_item_of_file(asks: str) -> bool:
     """Say whether a screen's field takes the item under which a file is to be filed."""
     return get_route_name(asks) in ("filing.typed", "evidence.moved")
+
+
+def takes_unit_totals(route: str) -> bool:
+    """Say whether a route is the list at which the head types other units' totals."""
+    return get_route_name(route) == "proxy.units"
