@@ -14,6 +14,7 @@ MAY_READ_DATES = {
     "handlers/documents/list_workbook/layout.py",
     "handlers/documents/readers/excel.py",
     "handlers/toolkit/i18n.py",
+    "handlers/intents/readers/reminders/schedule_days.py:_count_days_before",
     "handlers/reminders/overview_view.py:_Wording",
     "models/scoring/actions/sheets/proxy.py:preview_sheet",
     "models/scoring/rules/evidence.py",
@@ -35,7 +36,7 @@ MAY_READ_DATES = {
     "models/year/rules/expected_dates.py:add_a_year",
     "models/year/rules/steps.py:parse_in_year",
     # They work on a file, without a cluster.
-    "bot/commands/import_export.py:criteria_template",
+    "bot/commands/import_export.py:write_criteria_template",
     "bot/files/criteria_conversion.py:convert_own_table",
 }
 """Modules and functions that take a date apart for another purpose than finding its year."""
