@@ -72,7 +72,7 @@ NEWS = """
     code-exposed dossier-answered dossier-sent lot-drawn moved movement-proposed objection-answered
     plan-moved points-agreed proxy-entered proxy-removed proxy-replaced reopening-declined replied
     seat-given stage:agreed stage:opened-table stage:published stage:reopened table-corrected
-    table-swapped time-declined time-granted withdrawn write-up-closed write-up-news
+    table-swapped time-declined time-granted withdrawn write-up-closed
     write-up-waits
 """
 """The letters whose main button only shows what they tell, and so is never out of date."""
@@ -309,7 +309,7 @@ class LetterPlay(QuickPlay):
         chat = write_letter(replace(turn, chat_id=letter.person_id), letter.kind, letter.params)
         if chat is None:
             return
-        alert = sum_up_letters(turn, [(letter.kind, letter.params)], dict(chat.tells))
+        alert = sum_up_letters(turn, [(letter.kind, letter.params)], dict(chat.letter.tells))
         units = map_unit_names(session, [*self.leaders], turn.today).values()
         self.wordings[name] = Wording(
             chat.text.striptags(),

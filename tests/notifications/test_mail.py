@@ -182,7 +182,7 @@ async def test_an_overdue_sheet_is_called_so_to_its_unit_and_to_the_head(stage, 
 
     assert re.search(r"Kính nhắc: Đơn vị mình chưa nộp.* 23/11/2026 \(quá hạn 2 ngày", to_unit)
     assert "23:59 ngày 23/11/2026 (quá hạn 2 ngày) · 7 đơn vị chưa hoàn thành" in to_head
-    assert f"{PAGE}/s/reminders.list:" in to_head
+    assert f"{PAGE}/s/board.show:" in to_head
 
 
 async def test_a_person_with_an_address_need_not_be_told_by_hand(stage, url, post):
