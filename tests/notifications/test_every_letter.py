@@ -72,8 +72,7 @@ NEWS = """
     code-exposed dossier-answered dossier-sent lot-drawn moved movement-proposed objection-answered
     plan-moved points-agreed proxy-entered proxy-removed proxy-replaced reopening-declined replied
     seat-given stage:agreed stage:opened-table stage:published stage:reopened table-corrected
-    table-swapped time-declined time-granted withdrawn write-up-closed
-    write-up-waits
+    table-swapped time-declined time-granted withdrawn write-up-closed write-up-waits
 """
 """The letters whose main button only shows what they tell, and so is never out of date."""
 ACTS = {*on.ACTS, *on.IDEMPOTENT_ACTS}
