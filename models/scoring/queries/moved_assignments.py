@@ -24,7 +24,8 @@ def plan_assignments(
     Adoption moves most of them. The swap adds those that only its `matches` can place, such as
     those of reworded items.
     """
-    old, new = get_table(session, own), get_table(session, criteria)
+    old = get_table(session, own)
+    new = get_table(session, criteria)
     current = load_current_criteria(session, own.cluster_id, own.year)
     present = load_assignments(session, current)
     if criteria.id != current.id:  # a draft, which is adopted with the swap
