@@ -5,4 +5,4 @@ import os
 # Durations from python-telegram-bot as timedelta: the form that its next version keeps.
 os.environ.setdefault("PTB_TIMEDELTA", "true")
 
-__version__ = "0.10.0"
+__version__ = "0.11.0"

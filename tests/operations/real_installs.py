@@ -25,7 +25,7 @@ from tests.bench.programs import ROOT, free_port
 from tests.databases import CLUSTER
 
 BEFORE_RELOCATION = "4870f88c"  # 0.3.0, the last to keep its data in the tools' folders
-LAST_RELEASE = "229ba660"  # 0.9.5
+LAST_RELEASE = "23a80eec"  # 0.10.0
 ROSTER = SAMPLES / "clusters" / f"{CLUSTER}.yaml"
 SEAL = "5" * 32
 WAYS = {  # how to install a wheel, run it, and then remove all that the tool may remove
