@@ -4,12 +4,16 @@ from itertools import pairwise
 
 from sqlmodel import Session, col, select
 
-from models.criteria.queries import get_table, load_assignments, load_current_criteria
+from models.criteria.queries import (
+    get_table,
+    load_assignments,
+    load_current_criteria,
+    load_inherited_assignments,
+)
 from models.criteria.rules.assignments import (
     Assignments,
     Unmatched,
     find_unmatched,
-    move_assignments,
     recover_assignments,
 )
 from models.criteria.rules.item_matching import match_items
@@ -29,7 +33,7 @@ def plan_assignments(
     current = load_current_criteria(session, own.cluster_id, own.year)
     present = load_assignments(session, current)
     if criteria.id != current.id:  # a draft, which is adopted with the swap
-        present = move_assignments(present, get_table(session, current), new)
+        present = load_inherited_assignments(session, current, new)
 
     former = load_assignments(session, own)
     moved = _trace_items(session, own, criteria)

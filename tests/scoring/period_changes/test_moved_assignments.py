@@ -70,9 +70,11 @@ def open_with_assignments(stage):
     return way
 
 
-def swap(way):
-    fingerprint = way.stage.do(lambda s: plan_swap(s, s.get(Period, way.period_id)).fingerprint)
-    as_head(way, partial(swap_table, same=()), way.period_id, fingerprint, WHY, november(30, 17))
+def swap(way, same=()):
+    fingerprint = way.stage.do(
+        lambda s: plan_swap(s, s.get(Period, way.period_id), same=same).fingerprint
+    )
+    as_head(way, partial(swap_table, same=same), way.period_id, fingerprint, WHY, november(30, 17))
 
 
 def read_assignments(stage):
@@ -205,6 +207,30 @@ def test_the_swap_recovers_what_a_mistaken_table_lacked(stage):
 
     assert read_period_targets(way) == {"II.2": 200, "II.1": 50}
     assert read_period_items(way) == (["II.2"], ["II.2"])
+
+
+def test_going_back_after_a_mistaken_table_restores_them_without_a_swap(either_stage):
+    stage = either_stage
+    link_taxes(open_with_assignments(stage))
+    adopt(stage, {"Kinh tế": [SPORTS, JOBS], "Hành chính": [REPORTS]})
+    adopt(stage, ROTATED)
+    later = PeriodDriver(stage, code=PeriodCode.MID_YEAR)
+
+    assert read_period_targets(later) == {"II.2": 200, "II.1": 50}
+    assert read_period_items(later) == (["II.2"], ["II.2"])
+
+
+def test_a_former_wording_does_not_bring_back_a_target_that_was_corrected_since(stage):
+    way = open_with_assignments(stage)
+    adopt(stage, FIRST, **{TAXES: {"name_vi": f"{TAXES} nhà nước"}})
+    swap(way, same=[0])
+    where = stage.period().cluster_id, YEAR, read_sheet(way).unit_id
+    stage.do(lambda session: assign_target(session, *where, "I.1", Decimal(300)))
+    adopt(stage, ROTATED)
+
+    swap(way, same=[0])
+
+    assert read_period_targets(way) == {"II.2": 300, "II.1": 50}
 
 
 async def test_the_question_before_an_adoption_names_what_has_no_match(stage):
