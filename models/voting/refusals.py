@@ -396,6 +396,13 @@ class VoteRestored(Refusal):
     )
 
 
+class VotePaused(Refusal):
+    words = (
+        "This vote is paused: the bot cannot reach the key of its secret ballots. No ballot has "
+        "been lost. The vote will go on once the administrator has brought the key back."
+    )
+
+
 class PaperOnly(Refusal):
     words = "This vote is by paper ballot, not in the chat."
 

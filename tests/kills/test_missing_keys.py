@@ -7,7 +7,7 @@ import pytest
 from handlers.toolkit.route import pack
 from models.people.tables import ConsentRequest
 from models.voting.actions.counting import close_due
-from models.voting.refusals import KeysUnavailable
+from models.voting.refusals import KeysUnavailable, VotePaused
 from models.voting.rules.motion import VotingForm
 from models.voting.tables import NO_QUORUM, Envelope, MotionState
 from tests.kills.absence_helpers import HOUR, MINUTE, ZaloLine, open_vote, run_for, switch_off
@@ -168,3 +168,15 @@ async def test_a_voter_reads_that_the_vote_is_paused_rather_than_closed(stage):
     await member.tap_data(pack("ballot.show", vote.id, vote.sitting.unit("Kho bạc")))
 
     assert "tạm dừng" in member.card
+
+
+async def test_a_late_ballot_or_reminder_is_told_of_the_pause_rather_than_of_a_result(stage):
+    head = await stage.head()
+    vote = SecretVote(stage)
+    await vote.lose_key(HOUR)
+    await head.send("nhắc các đơn vị chưa bỏ phiếu")
+    await head.tap("Gửi lời nhắc")
+
+    assert "tạm dừng" in head.card
+    with pytest.raises(VotePaused):
+        vote.sitting.cast_all(vote.id, None, None, "no")

@@ -28,7 +28,6 @@ from handlers.toolkit.shortening import shorten_among
 from handlers.voting.wording.correction_words import state_reason
 from handlers.voting.wording.motion_words import (
     as_links,
-    explain_missing_key,
     explain_restored_vote,
     format_numbered_title,
     format_title,
@@ -40,6 +39,7 @@ from handlers.voting.wording.score_words import describe_ranking, describe_voted
 from models.scoring.tables import Sheet
 from models.shared.topic_names import make_ballot_topic
 from models.voting.queries.running.ballot import BallotState, RollLine, Vote, list_joint_votes
+from models.voting.refusals import VotePaused
 from models.voting.rules.motion import ABSTAIN, NO, YES, BallotReceipt, Method, VotingForm
 from models.voting.tables import MotionState
 
@@ -387,7 +387,7 @@ def _describe_end(state: BallotState, t: Translator) -> Markup:
     if state.is_restored:
         return explain_restored_vote(t)
     if state.is_key_away:
-        return explain_missing_key(t)
+        return VotePaused().describe(t)
     return t("Voting closed at %(when)s. The result will follow after the count.", when=when)
 
 

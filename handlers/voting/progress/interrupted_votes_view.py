@@ -20,13 +20,13 @@ from handlers.toolkit.screen import (
 )
 from handlers.voting.wording.motion_words import (
     explain_missing_ballots,
-    explain_missing_key,
     explain_restored_vote,
     format_title,
     join_unit_names,
 )
 from models.shared.topic_names import make_turnout_topic
 from models.voting.queries.running.open_votes import VoteBoard, VoteProgress
+from models.voting.refusals import VotePaused
 
 _VOTES_NAMED = 5
 _TITLE_LENGTH = 120
@@ -37,7 +37,7 @@ def explain_interruption(votes: Sequence[VoteProgress], t: Translator) -> Markup
     if votes[0].is_restored:
         return explain_restored_vote(t)
     if votes[0].awaits_key:
-        return explain_missing_key(t)
+        return VotePaused().describe(t)
 
     units = {unit.unit_id: unit for vote in votes for unit in vote.unheard}
     if not units:
@@ -89,7 +89,9 @@ def render_votes_without_keys(votes: Sequence[VoteProgress], t: Translator) -> S
     advice = t("Please tell the administrator. If the key cannot be found, cancel the vote.")
     layout = Layout(
         t("The secret vote is paused"),
-        body=join_paragraphs(_list_turnouts(votes, t), join_lines(explain_missing_key(t), advice)),
+        body=join_paragraphs(
+            _list_turnouts(votes, t), join_lines(VotePaused().describe(t), advice)
+        ),
     )
 
     cancel = button(t("Cancel the vote"), "voting.voiding", first.motion_id)

@@ -333,14 +333,6 @@ def explain_restored_vote(t: Translator) -> Markup:
     )
 
 
-def explain_missing_key(t: Translator) -> Markup:
-    """Say why a secret vote stands still, and what will become of it."""
-    return t(
-        "This vote is paused: the bot cannot reach the key of its secret ballots. No ballot has "
-        "been lost. The vote will go on once the administrator has brought the key back."
-    )
-
-
 # -- what is missing or unwise ---------------------------------------------------------------------
 
 
