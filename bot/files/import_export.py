@@ -283,9 +283,7 @@ def import_criteria(
     """Add a version of a cluster's table, adopted at once if asked."""
     cluster = load_cluster_by_code(session, code)
     version = add_version(session, cluster.id, data, now)
-    if adopted:
-        adopt_version(session, version, now)
-    return version
+    return adopt_version(session, version, now) if adopted else version
 
 
 def load_latest_criteria(session: Session, code: str, year: int) -> Mapping[str, Any]:
@@ -327,8 +325,7 @@ def adopt_newest(session: Session, code: str, year: int, now: datetime) -> Crite
     ).first()
     if newest is None:
         raise NoCriteria(year)
-    adopt_version(session, newest, now)
-    return newest
+    return adopt_version(session, newest, now)
 
 
 def export_roster_data(session: Session, code: str, year: int) -> dict[str, Any]:

@@ -6,7 +6,7 @@ from functools import partial
 import pytest
 
 from bot.files.import_export import import_criteria
-from models.criteria.queries import map_links
+from models.criteria.queries import find_current, map_links
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.item_matching import match_items, move_codes
 from models.criteria.rules.table import read_table
@@ -231,6 +231,18 @@ def test_a_former_wording_does_not_bring_back_a_target_that_was_corrected_since(
     swap(way, same=[0])
 
     assert read_period_targets(way) == {"II.2": 300, "II.1": 50}
+
+
+def test_an_older_draft_that_the_command_adopts_replaces_a_table_in_use(stage):
+    document = write_table(ROTATED)
+    stage.do(lambda s: import_criteria(s, CLUSTER, document, stage.clock(), adopted=False))
+    way = open_with_assignments(stage)
+    way.submit_all({find_place(way): {"I.1": Answer(Decimal(100)), "I.2": Answer(Decimal(50))}})
+    for _ in range(2):
+        adopt(stage, ROTATED)
+
+    assert stage.do(lambda session: find_current(session, 1, YEAR).version) == 4
+    assert read_assignments(stage) == ({"II.2": 200, "II.1": 50}, ["II.2"])
 
 
 async def test_the_question_before_an_adoption_names_what_has_no_match(stage):
