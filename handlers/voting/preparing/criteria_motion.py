@@ -1,15 +1,16 @@
 """Put a year's criteria to the vote, at any meeting or outside one."""
 
 from handlers.criteria.criteria import list_editable_years, show_criteria_table
+from handlers.criteria.unmatched_view import warn_of_unmatched
 from handlers.criteria.version_words import summarize_criteria_changes
 from handlers.toolkit import on
-from handlers.toolkit.screen import Screen
+from handlers.toolkit.screen import Screen, join_lines
 from handlers.toolkit.turn import Turn
 from handlers.voting.open_votes.opening import preview_drafts
 from handlers.voting.preparing.motion import show_motion
 from handlers.voting.wording.motion_words import make_motion_wording, make_session_title
 from models.consultation.actions.consulted_table import ensure_table
-from models.criteria.queries import find_newest_version
+from models.criteria.queries import find_dropped_by_adoption, find_newest_version
 from models.people.access import Right, require_right
 from models.people.tables import Cluster
 from models.shared.refusals import UnknownButton
@@ -48,4 +49,5 @@ def put_criteria_to_vote(turn: Turn, cluster_id: int, year: int, session_id: int
         show_motion(turn, motion_id) if session_id else preview_drafts(turn, review_id, motion_id)
     )
     changes = compare_versions(version, find_base_version(session, version))
-    return screen.with_notice(summarize_criteria_changes(changes, turn.t))
+    dropped = warn_of_unmatched(find_dropped_by_adoption(session, version), turn.t)
+    return screen.with_notice(join_lines(summarize_criteria_changes(changes, turn.t), *dropped))

@@ -245,7 +245,8 @@ def test_an_older_draft_that_the_command_adopts_replaces_a_table_in_use(stage):
     assert read_assignments(stage) == ({"II.2": 200, "II.1": 50}, ["II.2"])
 
 
-async def test_the_question_before_an_adoption_names_what_has_no_match(stage):
+@pytest.mark.parametrize("is_voted", [False, True])
+async def test_the_question_before_an_adoption_names_what_has_no_match(stage, is_voted):
     head = await stage.head()
     link_taxes(open_with_assignments(stage))
     document = write_table({"Kinh tế": [JOBS, SPORTS], "Hành chính": [REPORTS]})
@@ -253,7 +254,9 @@ async def test_the_question_before_an_adoption_names_what_has_no_match(stage):
         lambda s: import_criteria(s, CLUSTER, document, stage.clock(), adopted=False).id
     )
     await stage.settle()
-    await head.tap_data(f"criteria.adopting:{draft}")
+    await head.tap_data(f"criteria.{'preview' if is_voted else 'adopting'}:{draft}")
+    if is_voted:
+        await head.tap("Đưa ra biểu quyết")
 
     assert f"chỉ tiêu đã giao: I.1 {TAXES}." in head.card
     assert f"không chấm nữa: I.1 {TAXES}." in head.card
