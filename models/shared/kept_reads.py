@@ -87,6 +87,11 @@ def read_until_written[T](
     return result
 
 
+def forget_reads(session: Session) -> None:
+    """Have everything read anew, since others may have committed after it was kept."""
+    watch_statements(session).results = {}
+
+
 @event.listens_for(Session, "after_transaction_end")
 def _stop_watching(session: Session, transaction: SessionTransaction) -> None:
     if transaction.parent is None and (kept := session.info.pop(_KEPT, None)):

@@ -11,6 +11,8 @@ from sqlalchemy import Engine, event, inspect
 from sqlalchemy.util import LRUCache
 from sqlmodel import Session, SQLModel
 
+from models.shared.kept_reads import forget_reads
+
 _SHARING = "shared reads"
 MOST_VERSIONS = 4
 """The versions that are kept of a database. A large score table takes some megabytes."""
@@ -77,6 +79,7 @@ def read_version_once[T](session: Session, version: Hashable, load: Callable[[],
     kept = _VERSIONS.setdefault(session.get_bind().engine, LRUCache(MOST_VERSIONS))
     result: T | None = kept.get(version)
     if result is None:
+        forget_reads(session)  # they may be older than the version
         result = load()
         kept[version] = result
     return result

@@ -2,10 +2,12 @@
 
 import re
 from dataclasses import replace
+from decimal import Decimal
 from functools import partial
 from unittest.mock import Mock
 
 import pytest
+from sqlalchemy import update
 
 from bot.sending.outbox import claim_due_letters
 from handlers.scoring.papers import score_table_words
@@ -13,7 +15,8 @@ from handlers.scoring.papers.score_paper import _describe_steps
 from handlers.toolkit.i18n import translator
 from models.scoring.queries.period import parse_agreed_table
 from models.scoring.queries.score_table.published import list_open_places
-from models.scoring.tables import Period
+from models.scoring.queries.score_table.ranking import rank_open_table
+from models.scoring.tables import Appraisal, Period
 from models.shared.messaging_tables import Letter
 from models.shared.shared_reads import share_reads
 from tests.scoring.score_table.agreeing_helpers import under_review
@@ -112,3 +115,26 @@ async def test_a_common_fact_is_shared_only_inside_its_block(stage):
         return first is second, first is load(), first == load()
 
     assert stage.do(work) == (True, False, True)
+
+
+async def test_a_version_is_not_ranked_by_what_was_read_before_it(postgresql_stage):
+    stage = postgresql_stage
+    way = await under_review(stage)
+
+    def rank_units(session):
+        period = session.get_one(Period, way.period_id, populate_existing=True)
+        return rank_open_table(session, period).ranking
+
+    def change_points(session):
+        session.execute(update(Appraisal).values(points=Decimal(0)))
+        session.get_one(Period, way.period_id).version += 1
+
+    def rank_around_change(session):
+        with share_reads(session):
+            before = rank_units(session)
+            stage.do(change_points)
+            return before, rank_units(session)
+
+    before, after = stage.do(rank_around_change)
+
+    assert after == stage.do(rank_units) != before
