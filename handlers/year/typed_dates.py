@@ -56,6 +56,7 @@ _CLAUSE_BREAK = ",|;|và|còn|and"
 _MOVING = "lùi|dời|đổi|chuyển|hoãn|thêm|move|postpone"
 _NO_DATE = rf"(?<!{DAY} )(?<!{DAY} năm )20[0-9]{{2}}(?:-20[0-9]{{2}})?|6 tháng|kỳ [12]"
 """The figures in a review's name."""
+_SPACED_DATE = re.compile(r"(?<![0-9/])[0-9]{1,2} ?/ ?[0-9]{1,2}(?: ?/ ?20[0-9]{2})?(?![0-9/])")
 _RESPELLINGS = (
     (r"(?<![\w./])([0-9]{1,2})\.(0?[1-9]|1[0-2])\.([0-9]{2,4})\b", r"\1/\2/\3"),
     (r"(?<![\w./])(?<!lúc )([0-9]{1,2})\.(0?[1-9]|1[0-2])\b", r"\1/\2"),
@@ -112,13 +113,13 @@ def read_dates(text: str, alone: str = MEETING) -> TypedDates:
         moments = {part.name: _read_moment(part) for part in parts}
 
     if not (moments or venue or conference):
-        moments = {alone: TypedMoment(text)}
+        moments = {_find_name(sentence) or alone: TypedMoment(text)}
     return TypedDates(moments.get(DUE), moments.get(MEETING), venue, conference)
 
 
 def _mark_words(text: str) -> Sentence:
     """Put slots in place of the times and their names. A conference's slot holds its step."""
-    text = normalize("NFC", text)
+    text = _SPACED_DATE.sub(lambda date: date[0].replace(" ", ""), normalize("NFC", text))
     respelt = text
     for pattern, spelling in _RESPELLINGS:
         respelt = re.sub(pattern, spelling, respelt)
