@@ -2,6 +2,7 @@
 
 import sys
 from collections.abc import Callable, Mapping, Sequence
+from datetime import datetime
 from enum import StrEnum
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
@@ -21,6 +22,7 @@ from bot.commands.terminal import (
 from models.shared.dates import get_local_date
 
 if TYPE_CHECKING:
+    from bot.database import Database
     from models.criteria.tables import CriteriaSet
 
 
@@ -228,10 +230,12 @@ def import_criteria_file(
             if year:
                 data = move_to_year(data, year)
             row = database.do(
-                lambda session: import_criteria(session, cluster, data, now, adopted=adopt)
+                lambda session: import_criteria(session, cluster, data, now, adopted=False)
             )
-    for line in report_import(data, t):
-        print_line(line)
+            for line in report_import(data, t):
+                print_line(line)
+            if adopt:
+                row = _adopt_table(database, row.id, now, config.language)
     _say_version(cluster, row)
 
 
@@ -252,13 +256,26 @@ def adopt_criteria_table(cluster: Cluster, year: TableYear = None) -> None:
     config = load_config_or_exit()
     now = read_time()
     with exit_on_error(), open_migrated_database(config) as database:
-        from bot.files.import_export import adopt_newest, choose_criteria_year
+        from bot.files.import_export import choose_criteria_year, load_newest_criteria
 
         chosen = database.do(
             lambda session: choose_criteria_year(session, cluster, year, get_local_date(now))
         )
-        row = database.do(lambda session: adopt_newest(session, cluster, chosen, now))
+        newest = database.read(lambda session: load_newest_criteria(session, cluster, chosen))
+        row = _adopt_table(database, newest.id, now, config.language)
     _say_version(cluster, row)
+
+
+def _adopt_table(database: Database, set_id: int, now: datetime, language: str) -> CriteriaSet:
+    """Adopt a version, and name the items that lose their targets, outside bodies or links."""
+    from bot.files.import_export import adopt_criteria
+    from handlers.criteria.unmatched_view import warn_of_unmatched
+    from handlers.toolkit.i18n import translator
+
+    row, dropped = database.do(lambda session: adopt_criteria(session, set_id, now))
+    for warning in warn_of_unmatched(dropped, translator(language)):
+        print_line(warning.striptags())
+    return row
 
 
 @criteria.command("export")

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import yaml
-from sqlmodel import Session, col, select
+from sqlmodel import Session, select
 
 from bot.files.cluster_lookup import load_cluster_by_code
 from bot.files.criteria_conversion import Ask, ClosingYear, convert_own_table
@@ -32,11 +32,18 @@ from handlers.toolkit.i18n import Translator, translator
 from models.admin.queries.clusters import find_year
 from models.admin.rules.roster_defaults import RosterDefaults, complete_roster
 from models.criteria.actions import add_version, adopt_version
-from models.criteria.queries import load_current_criteria, load_latest_content, read_table_document
+from models.criteria.queries import (
+    find_dropped_by_adoption,
+    find_newest_version,
+    load_current_criteria,
+    load_latest_content,
+    read_table_document,
+)
 from models.criteria.refusals import NoCriteria
+from models.criteria.rules.assignments import Unmatched
 from models.criteria.rules.numbering import assign_unique_codes
 from models.criteria.rules.validation import check_table
-from models.criteria.tables import CriteriaSet
+from models.criteria.tables import CriteriaSet, SetState
 from models.people.actions.roster import take_roster
 from models.people.actions.roster_units import KnownUnit, list_known_units
 from models.people.queries.members import list_member_units
@@ -315,17 +322,21 @@ def choose_year(session: Session, code: str, given: int | None, today: date) -> 
     return given or find_present_year(session, load_cluster_by_code(session, code).id, today)
 
 
-def adopt_newest(session: Session, code: str, year: int, now: datetime) -> CriteriaSet:
-    """Adopt the year's newest version. Raises NoCriteria if the year has none."""
-    cluster = load_cluster_by_code(session, code)
-    newest = session.exec(
-        select(CriteriaSet)
-        .where(CriteriaSet.cluster_id == cluster.id, CriteriaSet.year == year)
-        .order_by(col(CriteriaSet.version).desc())
-    ).first()
+def load_newest_criteria(session: Session, code: str, year: int) -> CriteriaSet:
+    """Load the year's newest version. Raises NoCriteria if the year has none."""
+    newest = find_newest_version(session, load_cluster_by_code(session, code).id, year)
     if newest is None:
         raise NoCriteria(year)
-    return adopt_version(session, newest, now)
+    return newest
+
+
+def adopt_criteria(session: Session, set_id: int, now: datetime) -> tuple[CriteriaSet, Unmatched]:
+    """Adopt a version; return it, and the items whose assignments it has no place for."""
+    version = session.get_one(CriteriaSet, set_id)
+    if version.state != SetState.DRAFT:
+        return version, Unmatched()
+    dropped = find_dropped_by_adoption(session, version)
+    return adopt_version(session, version, now), dropped
 
 
 def export_roster_data(session: Session, code: str, year: int) -> dict[str, Any]:

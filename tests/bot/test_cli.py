@@ -279,6 +279,28 @@ def test_a_table_is_drafted_adopted_exported_and_copied_into_the_next_year(place
     assert run("criteria", "copy", *cluster, "2020", "2021").exit_code == 1
 
 
+@pytest.mark.parametrize("at_once", [True, False])
+def test_adopting_a_table_names_the_items_that_lose_their_targets(filled, place, at_once):
+    target = "targets: [{unit: thanh-hoa-cuc-thue, criterion: I.1.3, value: 90}]\n"
+    (place / "roster.yaml").write_text(ROSTER.read_text("utf-8") + target, "utf-8")
+    assert run("cluster", "import", "roster.yaml").exit_code == 0
+
+    def adopt_without(words):
+        (place / "new.yaml").write_text(TABLE.read_text("utf-8").replace(words, "Khác"), "utf-8")
+        importing = ("criteria", "import", "new.yaml", "--cluster", CLUSTER)
+        if at_once:
+            return run(*importing, "--adopt").stdout
+        run(*importing)
+        return run("criteria", "adopt", "--cluster", CLUSTER, "--year", 2026).stdout
+
+    assert adopt_without("Đợt thi đua chuyên đề").splitlines() == [
+        f"{CLUSTER} 2026: version 2, adopted"
+    ]
+    warning, outcome = adopt_without("Nhiệm vụ theo văn bản giao").splitlines()
+    assert "bỏ chỉ tiêu đã giao: I.1.3 Nhiệm vụ theo văn bản giao" in warning
+    assert outcome == f"{CLUSTER} 2026: version 3, adopted"
+
+
 def test_a_table_goes_out_as_a_workbook_and_comes_back_the_same(filled):
     cluster = ("--cluster", CLUSTER)
     made = run("criteria", "export", *cluster, "--year", "2026", "-o", "out.xlsx")
