@@ -12,7 +12,7 @@ from handlers.toolkit import on
 from handlers.toolkit.screen import NO_WORDS, Screen
 from handlers.toolkit.turn import Turn
 from handlers.year.calendar import load_editable_calendar, show_calendar
-from handlers.year.planned_venue import VENUE
+from handlers.year.planned_venue import get_typed_venue
 from models.meetings.actions.meeting import change_meeting, create_draft
 from models.meetings.actions.review_deadlines import move_called_meeting
 from models.meetings.rules import MeetingField
@@ -28,7 +28,7 @@ def call_planned_meeting(
 ) -> Markup:
     """Invite the units if the screen keeps a venue, and say so. Nobody is invited twice."""
     session = turn.session
-    venue = turn.get_kept_text(VENUE)
+    venue = get_typed_venue(turn)
     if not venue:
         return NO_WORDS
     lock_year(session, cluster_id, conference.year)
@@ -62,7 +62,7 @@ def reschedule_calendar_step(
 
     starts_at = compute_meeting_start(at)
     if step is YearStep.SIGNING and (link := calendar.get_conference(step).link):
-        venue = turn.get_kept_text(VENUE)
+        venue = get_typed_venue(turn)
         move_called_meeting(turn.session, turn.me, link.ref, starts_at, venue, turn.now)
         notice = turn.t("✅ The meeting has been changed. The units are being notified.")
     elif step is YearStep.SIGNING:

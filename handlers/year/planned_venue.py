@@ -22,7 +22,8 @@ VENUE = "typed_venue"
 class PlannedVenue:
     """The venue that the head has just typed, and the one in the invitation."""
 
-    typed: str
+    typed: str | None
+    """Empty if she has withdrawn it, and None if she has not spoken of it."""
     called: str | None
     """None until the units are invited."""
 
@@ -34,11 +35,11 @@ class PlannedVenue:
     @property
     def kept(self) -> dict[str, str]:
         """What the screen passes on."""
-        return {VENUE: self.typed} if self.typed else {}
+        return {} if self.typed is None else {VENUE: self.typed}
 
     def list_entries(self, t: Translator) -> tuple[Entry, ...]:
         """Return the line that names the venue, if there is one."""
-        venue = self.typed or self.called
+        venue = self.called if self.typed is None else self.typed
         return (Entry(t("Venue"), venue),) if venue else ()
 
     def describe_invitation(self, step: YearStep, t: Translator) -> Markup:
@@ -49,15 +50,23 @@ class PlannedVenue:
             )
         if self.called is None:
             return t("To send the invitation now, type the venue too.")
-        is_new = self.typed and self.typed != self.called
-        return t("The invited units will be told of the new venue.") if is_new else NO_WORDS
+        if self.typed in (None, self.called):
+            return NO_WORDS
+        if not self.typed:
+            return t("The venue will be taken out of the invitation.")
+        return t("The invited units will be told of the new venue.")
+
+
+def get_typed_venue(turn: Turn) -> str | None:
+    """Return the venue that the screen keeps, as in `PlannedVenue.typed`."""
+    return turn.get_kept_text(VENUE) if VENUE in turn.kept else None
 
 
 def load_planned_venue(turn: Turn, calendar: YearCalendar, step: YearStep) -> PlannedVenue:
     """Load the venue of a conference whose dates are read back."""
     link = calendar.get_conference(step).link
     called = load_meeting(turn.session, turn.me, link.ref).place if link else None
-    return PlannedVenue(turn.get_kept_text(VENUE), called)
+    return PlannedVenue(get_typed_venue(turn), called)
 
 
 def find_invitation_time(turn: Turn, calendar: YearCalendar, step: YearStep) -> datetime | None:

@@ -122,9 +122,9 @@ def take_step_dates(
 
 
 def _keep_venue(turn: Turn, typed: TypedDates) -> Turn:
-    if not typed.venue:
+    if typed.venue is None:
         return turn
-    venue = clean_meeting_text(MeetingField.PLACE, typed.venue)
+    venue = typed.venue and clean_meeting_text(MeetingField.PLACE, typed.venue)
     return replace(turn, kept={**turn.kept, VENUE: venue})
 
 

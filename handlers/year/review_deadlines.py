@@ -13,9 +13,9 @@ from handlers.toolkit.screen import Screen
 from handlers.toolkit.turn import Turn
 from handlers.year import review_deadlines_view as view
 from handlers.year.planned_venue import (
-    VENUE,
     PlannedVenue,
     find_invitation_time,
+    get_typed_venue,
     load_planned_venue,
 )
 from models.meetings.actions.review_deadlines import propose_schedule
@@ -119,7 +119,7 @@ def ask_which_conference(
 
     is_new = can_correct_beginning(turn.session, cluster_id, turn.today)
     screen = view.ask_which_conference(cluster_id, conferences, at, due_at, turn.t, is_new=is_new)
-    return replace(screen, kept=PlannedVenue(turn.get_kept_text(VENUE), None).kept)
+    return replace(screen, kept=PlannedVenue(get_typed_venue(turn), None).kept)
 
 
 def list_reviews(turn: Turn, cluster_id: int, day: date) -> list[YearConference]:

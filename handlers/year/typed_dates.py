@@ -75,11 +75,12 @@ class TypedMoment(NamedTuple):
 
 
 class TypedDates(NamedTuple):
-    """What a text says of a review; empty for whatever it leaves out."""
+    """What a text says of a review; None for whatever it leaves out."""
 
     due: TypedMoment | None = None
     meeting: TypedMoment | None = None
-    venue: str = ""
+    venue: str | None = None
+    """Empty if the text says that there is none yet."""
     conference: YearStep | None = None
     """The meeting that it calls by its own name, such as “sơ kết”."""
 
@@ -112,7 +113,7 @@ def read_dates(text: str, alone: str = MEETING) -> TypedDates:
         parts = _name_parts(_join_parts(_list_parts(sentence)), alone)
         moments = {part.name: _read_moment(part) for part in parts}
 
-    if not (moments or venue or conference):
+    if venue is None and not (moments or conference):
         moments = {_find_name(sentence) or alone: TypedMoment(text)}
     return TypedDates(moments.get(DUE), moments.get(MEETING), venue, conference)
 
@@ -280,7 +281,7 @@ def answers_for_dates(text: str) -> bool:
     except UnclearDates:
         return False
     sentence = _mark_words(text)
-    if not sentence.find(f"{DAY}|{HOUR}") and typed.venue:
-        return resembles_venue(text)
+    if not sentence.find(f"{DAY}|{HOUR}") and typed.venue is not None:
+        return not typed.venue or resembles_venue(text)
     is_named = typed.venue or sentence.find(f"{DUE}|{MEETING}")
     return bool(is_named and sentence.find(f"{DAY}|{HOUR}")) or is_only_time(text)

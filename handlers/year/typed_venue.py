@@ -15,23 +15,32 @@ _LEAD_IN = (
 )
 _BEFORE_PLACE = (*BREAKS, DAY, HOUR, "sang", "in")
 """After these, a venue needs no word that leads to it, if it looks like one."""
-_NO_PLACE = "^(?:(?:chỗ|nơi|như) cũ|đâu|chưa|the same)|(?:báo|tính|chốt) sau|chủ trì"
+_NO_PLACE = "^(?:(?:chỗ|nơi|như) cũ|đâu|the same)|chủ trì"
 """These stand where a venue would, and name none."""
+_LATER = "^chưa|(?:báo|tính|chốt) sau|^(?:later|to follow)"
+"""These stand where a venue would, and say that there is none yet."""
+_WITHDRAWAL = "(?:chưa (?:có|chốt|rõ|biết)|bỏ|xóa) (?:địa điểm|nơi họp)|no venue"
 _TIME_LEAD = "vào|lúc|hồi|từ|ngày|buổi|sáng|chiều|on|at|from"
 _STREET = "đường|phố|số|ngõ|hẻm|kiệt|phòng|quảng trường|công viên"
 _NEXT_CLAUSE = "và|còn|thì|sẽ|dự kiến|(?:các )?đơn vị|and|the"
 _TAIL = rf"(?:(?:{_TIME_LEAD}|{_NEXT_CLAUSE}|{CLOSING}|{THANKS}|,|;|\?)(?: |$))+$"
 
 
-def cut_out_venue(sentence: Sentence, due: str, meeting: str) -> tuple[Sentence, str]:
-    """Return a marked sentence without its venue, and the venue as it was typed.
+def cut_out_venue(sentence: Sentence, due: str, meeting: str) -> tuple[Sentence, str | None]:
+    """Return a marked sentence without its venue, and the venue as in `TypedDates`.
 
     `due` and `meeting` are the slots that name the two dates. Raises UnclearDates for a place that
     may be where the sheets are handed in, and for a date that may or may not be part of its name.
     """
+    if sentence.find(_WITHDRAWAL):
+        rest, other = cut_out_venue(sentence.drop(_WITHDRAWAL), due, meeting)
+        if other:  # it may be the withdrawn venue, or the new one
+            raise UnclearDates(sentence.text)
+        return rest, ""
+
     span = _find_start(sentence, (due, meeting))
     if span is None:
-        return sentence, ""
+        return sentence, None
 
     first, start = span
     before = sentence.cut(0, first)
@@ -47,8 +56,13 @@ def cut_out_venue(sentence: Sentence, due: str, meeting: str) -> tuple[Sentence,
         elif not has_day or rest.find(rf"^(?:[^,; ]+ )*(?:{due}|{meeting})"):
             raise UnclearDates(sentence.text)
     after = sentence.tokens[start + len(venue.tokens) :]
-    typed = "" if venue.find(_NO_PLACE) else venue.typed
-    return replace(sentence, tokens=(*before.tokens, *after)), typed
+    return replace(sentence, tokens=(*before.tokens, *after)), _read_venue(venue)
+
+
+def _read_venue(words: Sentence) -> str | None:
+    if words.find(_LATER):
+        return ""
+    return words.typed if words.tokens and not words.find(_NO_PLACE) else None
 
 
 def _find_loose_date(venue: Sentence) -> int | None:

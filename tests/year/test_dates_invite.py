@@ -61,6 +61,19 @@ async def test_without_a_venue_nobody_is_invited_until_she_adds_one(stage):
     assert list_called(stage) == [(MeetingKind.YEAR_END, "08:00 25/12", HALL)]
 
 
+@pytest.mark.by_page_too
+@pytest.mark.parametrize("text", ["địa điểm báo sau", "họp 25/12, chưa có địa điểm"])
+async def test_a_withdrawn_venue_invites_nobody(stage, text):
+    head = await type_dates(stage, WHOLE, text)
+
+    assert HALL not in head.card
+
+    await head.tap(ADOPT)
+
+    assert read_days(stage) == "08/12 10/12 23/12 25/12"
+    assert not stage.rows(Meeting)
+
+
 @pytest.mark.in_ci
 async def test_a_confirmation_that_comes_twice_invites_once(either_stage):
     stage = either_stage
@@ -83,6 +96,7 @@ async def test_a_confirmation_that_comes_twice_invites_once(either_stage):
         ("họp 28/12", "14:00 28/12", HALL),
         ("họp 15h", "15:00 25/12", HALL),
         ("họp 28/12 tại Sở Nội vụ", "14:00 28/12", "Sở Nội vụ"),
+        ("họp 28/12, địa điểm báo sau", "14:00 28/12", ""),
     ],
 )
 async def test_a_called_meeting_moves_without_a_second_invitation(stage, text, start, venue):
@@ -92,6 +106,7 @@ async def test_a_called_meeting_moves_without_a_second_invitation(stage, text, s
     await head.send(text)
 
     assert venue in head.card
+    assert (HALL in head.card) == (venue == HALL)
     assert "giấy mời" not in head.card
     assert "Đổi sang" not in " ".join(head.buttons)
 

@@ -25,7 +25,7 @@ def write(moment):
 
 def read(text):
     typed = read_dates(text)
-    return f"{write(typed.due)}|{write(typed.meeting)}|{typed.venue}"
+    return f"{write(typed.due)}|{write(typed.meeting)}|{typed.venue or ''}"
 
 
 READINGS = {
@@ -134,11 +134,28 @@ def test_a_sentence_gives_its_dates_and_its_venue(text, meant):
         "sơ kết 9/7, tổng kết 28/12",
         "Nhà văn hóa 2/9",
         "không họp 28/12 nữa",
+        "bỏ địa điểm hội trường A",
     ],
 )
 def test_a_sentence_that_could_mean_something_else_is_refused(text):
     with pytest.raises(UnclearDates):
         read_dates(text)
+
+
+@pytest.mark.parametrize(
+    ("text", "venue"),
+    [
+        ("địa điểm thông báo sau", ""),
+        ("họp 28/12, nơi họp chưa chốt", ""),
+        ("chưa có địa điểm, họp 28/12", ""),
+        ("bỏ địa điểm", ""),
+        ("họp 28/12", None),
+        ("họp 9h, vẫn ở chỗ cũ", None),
+        ("họp 28/12, Sở Nội vụ chủ trì", None),
+    ],
+)
+def test_a_withdrawn_venue_differs_from_one_that_is_left_out(text, venue):
+    assert read_dates(text).venue == venue
 
 
 @pytest.mark.parametrize(

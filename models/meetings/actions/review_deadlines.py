@@ -304,7 +304,7 @@ def adopt_schedule(
     year: int | None,
     instead_of: YearStep | None = None,
     due_at: datetime | None = None,
-    venue: str = "",
+    venue: str | None = None,
 ) -> None:
     """Adopt the proposed deadlines whose fingerprint was `shown`.
 
@@ -351,11 +351,16 @@ def adopt_schedule(
 
 
 def move_called_meeting(
-    session: Session, me: Actor, meeting_id: int, starts_at: datetime, venue: str, now: datetime
+    session: Session,
+    me: Actor,
+    meeting_id: int,
+    starts_at: datetime,
+    venue: str | None,
+    now: datetime,
 ) -> None:
-    """Give a meeting a start and, unless it is empty, a venue. The units get one letter of both."""
+    """Give a meeting a start and, unless it is None, a venue. The units get one letter of both."""
     changes: dict[MeetingField, Value] = {MeetingField.STARTS: starts_at}
-    if venue:
+    if venue is not None:
         changes[MeetingField.PLACE] = venue
     version = lock_movable_meeting(session, me, meeting_id, now).version
     meeting.change_meeting(session, me, meeting_id, changes, version, now)
