@@ -20,7 +20,7 @@ from handlers.toolkit.screen import File, Screen
 from handlers.toolkit.steering import require_name
 from handlers.toolkit.turn import Turn
 from handlers.toolkit.unsaved_input import describe_kept_text
-from handlers.year.review_deadlines import list_dates_for_invitation
+from handlers.year.review_deadlines import list_dates_for_meeting_letter
 from models.meetings.actions import invitation_reply as act
 from models.meetings.queries.meeting import (
     InvitedUnit,
@@ -388,7 +388,8 @@ def write_invitation_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | N
     state, own = invitation
     meeting = turn.session.get_one(Meeting, state.meeting_id)
     is_author = meeting.made_by == turn.me.person_id
-    letter = letters.render_invitation(state, own, list_dates_for_invitation(turn, meeting), turn.t)
+    deadlines = list_dates_for_meeting_letter(turn, meeting, params)
+    letter = letters.render_invitation(state, own, deadlines, turn.t)
     if is_author and own.stands:  # her copy asks for no answer
         return replace(letter, rows=letters.make_paper_rows(state, turn.t)).with_letter(silent=True)
     return letter
@@ -413,7 +414,9 @@ def write_change_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
         return None
     former_start = datetime.fromisoformat(params["was"]) if params["was"] else None
     parts = [MeetingField(name) for name in params["changed"]]
-    return letters.render_meeting_change_letter(*invitation, parts, former_start, turn.t)
+    meeting = turn.session.get_one(Meeting, params["meeting"])
+    deadlines = list_dates_for_meeting_letter(turn, meeting, params)
+    return letters.render_meeting_change_letter(*invitation, parts, former_start, deadlines, turn.t)
 
 
 @on.letter("meeting-papers", daytime=True)
@@ -496,7 +499,7 @@ def update_invitation_letter(
     invitation = _find_invitation(turn, meeting, params)
     if invitation is None:
         raise NotInvited
-    deadlines = list_dates_for_invitation(turn, meeting)
+    deadlines = list_dates_for_meeting_letter(turn, meeting, params)
     return letters.render_follow_up(*invitation, deadlines, turn.now, turn.t)
 
 

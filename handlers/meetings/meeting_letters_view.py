@@ -348,6 +348,7 @@ def render_meeting_change_letter(
     own: InvitedUnit,
     parts: Sequence[MeetingField],
     was: datetime | None,
+    deadlines: Sequence[Entry],
     t: Translator,
 ) -> Screen:
     """Render the letter that tells an invited unit what has changed."""
@@ -368,6 +369,7 @@ def render_meeting_change_letter(
             *list_time_and_place(state, t),
             (moved or MeetingField.ANSWER_BY in parts) and make_deadline_entry(state, t),
             *(() if moved else list_answer_entries(own, t)),
+            *deadlines,
         ),
         details=fold_programme(state, t) if MeetingField.PROGRAMME in parts else None,
         question=t("Please answer again for the new time.") if moved else "",

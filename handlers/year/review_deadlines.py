@@ -188,7 +188,7 @@ def get_other_conference(code: PeriodCode) -> YearStep:
 
 @on.letter("schedule")
 def write_schedule_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
-    """Tell of adopted deadlines, unless others have been adopted since or an invitation does."""
+    """Tell of adopted deadlines, unless others followed, or a letter of the meeting has them."""
     seat = access.get_seat(turn.me, params["cluster"])
     year = params["year"]
     code = PeriodCode(params["code"])
@@ -196,7 +196,8 @@ def write_schedule_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | Non
     schedule = _get_told_schedule(calendar, code)
     if schedule.adopted_at != datetime.fromisoformat(params["at"]):
         return None
-    if find_invitation_time(turn, calendar, REVIEW_OF[code].conference) == schedule.adopted_at:
+    invited_at = find_invitation_time(turn, calendar, REVIEW_OF[code].conference)
+    if invited_at and (invited_at == schedule.adopted_at or params.get("has_notice")):
         return None
     return view.render_adopted_deadlines_letter(
         seat.cluster_name,
@@ -209,15 +210,18 @@ def write_schedule_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | Non
     )
 
 
-def list_dates_for_invitation(turn: Turn, meeting: Meeting) -> Sequence[Entry]:
-    """List the deadlines that were adopted with a meeting's call, and so have no letter."""
+def list_dates_for_meeting_letter(
+    turn: Turn, meeting: Meeting, params: Mapping[str, Any]
+) -> Sequence[Entry]:
+    """List the deadlines that were adopted with the call or the change that a letter tells of."""
     code = next((code for code, review in REVIEW_OF.items() if review.kind == meeting.kind), None)
     if code is None:
         return ()
     key = (meeting.cluster_id, meeting.year)
     unit_id = access.get_seat(turn.me, meeting.cluster_id).unit_id
     schedule = _get_told_schedule(load_year_calendar(turn.session, *key, turn.now, unit_id), code)
-    if schedule.adopted_at != meeting.called_at:
+    told_at = datetime.fromisoformat(params["at"]) if "at" in params else meeting.called_at
+    if schedule.adopted_at != told_at:
         return ()
     is_derived = _is_derived(turn, *key, code)
     return view.list_dates_before_conference(code, schedule, turn.t, is_derived=is_derived)

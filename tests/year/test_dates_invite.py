@@ -233,6 +233,35 @@ async def test_a_unit_gets_one_message_whose_deadlines_outlast_its_answer(either
     assert any("GIẤY MỜI" in text and "10/12" in text for text in unit.texts)
 
 
+@pytest.mark.parametrize(
+    ("text", "title"),
+    [
+        ("nộp 11/12, họp 28/12", "THÔNG BÁO THAY ĐỔI"),
+        ("nộp 11/12, họp tại Sở Nội vụ", "THÔNG BÁO THAY ĐỔI"),
+        ("nộp 11/12", "Các thời hạn"),
+    ],
+)
+async def test_a_change_of_a_called_review_is_one_message_with_its_deadlines(stage, text, title):
+    head = await invite(stage)
+    unit = await stage.joins("Kho bạc")
+    await stage.later(minutes=1)
+    await head.tap_data("calendar.move:1:2026:year_review")
+    await head.send(text)
+    told = len(unit.texts)
+    await head.tap(ADOPT)
+    await stage.later(minutes=1)
+
+    [letter] = unit.texts[told:]
+    assert letter.startswith(title)
+    assert "11/12" in letter
+
+    message_id = unit.from_bot[-1].id
+    await unit.tap("Dự họp")
+    await stage.later(minutes=1)
+
+    assert "11/12" in unit.at(message_id).data["text"]
+
+
 async def test_a_first_date_of_the_signing_is_no_change_and_is_told_once(stage):
     jump_to(stage, 2026, 2, 2)
     unit = await stage.joins("Kho bạc")

@@ -492,6 +492,7 @@ def _tell_change(session: Session, meeting: Meeting, old: Changes, now: datetime
         "version": meeting.version,
         "changed": told,
         "was": before.isoformat() if isinstance(before, datetime) else "",
+        "at": now.isoformat(),
     }
     soon = is_soon([before, meeting.starts_at], now)
     for unit_id, people in iterate_recipients(

@@ -333,8 +333,9 @@ def adopt_schedule(
         lock_year(session, cluster_id, year).closing_chosen_on = None
     if period and proposal.moves_period:
         _move_limits(session, me, period, proposal.deadlines, now)
+    has_notice = False
     if link := calendar.get_state(review.conference).link:
-        move_called_meeting(session, me, link.ref, conference_at, venue, now)
+        has_notice = move_called_meeting(session, me, link.ref, conference_at, venue, now)
     is_new = _store_dates(session, me, calendar, _list_dates(calendar, code, proposal), now)
     if due_at:
         sheets = review.steps[Milestone.SCORING]
@@ -345,7 +346,7 @@ def adopt_schedule(
         session.get_one(CalendarStep, (cluster_id, year, review.conference.value)).is_chosen = True
     start_calendar(session, cluster_id, year, now)
 
-    _tell_members(session, me, calendar, code, proposal, now)
+    _tell_members(session, me, calendar, code, proposal, now, has_notice=has_notice)
     invalidate_year_screens(session, me, cluster_id)
     recheck_reminders(session, cluster_id, now)
 
@@ -357,13 +358,16 @@ def move_called_meeting(
     starts_at: datetime,
     venue: str | None,
     now: datetime,
-) -> None:
-    """Give a meeting a start and, unless it is None, a venue. The units get one letter of both."""
+) -> bool:
+    """Give a meeting a start and, unless it is None, a venue; return whether either is new.
+
+    The invited units get one notice of both.
+    """
     changes: dict[MeetingField, Value] = {MeetingField.STARTS: starts_at}
     if venue is not None:
         changes[MeetingField.PLACE] = venue
     version = lock_movable_meeting(session, me, meeting_id, now).version
-    meeting.change_meeting(session, me, meeting_id, changes, version, now)
+    return meeting.change_meeting(session, me, meeting_id, changes, version, now)
 
 
 def move_review_deadline(
@@ -383,7 +387,10 @@ def _tell_members(
     code: PeriodCode,
     proposal: ScheduleProposal,
     now: datetime,
+    *,
+    has_notice: bool,
 ) -> None:
+    """Queue the letter of the new dates. If the meeting `has_notice` of a change, that has them."""
     cluster_id = before.cluster_id
     year = proposal.year
     conference_at = proposal.conference_at
@@ -395,6 +402,7 @@ def _tell_members(
     old = before.get_state(step)
     was_known = before.is_dated(old) or before.find_status(step, now) is ConferenceStatus.PAST
     facts["moved"] = was_known and old.starts_at != conference_at
+    facts["has_notice"] = has_notice
     if old.starts_at != conference_at or old.is_called_off:
         tell_groups_of_change(session, before, step, now)
 
