@@ -148,10 +148,17 @@ def list_answers(session: Session, versions: Sequence[WriteUpVersion]) -> Sequen
 
 
 def find_write_up(session: Session, occasion: Occasion) -> SentWriteUp | None:
-    """Find the latest version of a meeting's write-up that has not been replaced."""
+    """Find a write-up's latest version that neither another nor a postponement has replaced."""
     versions = list_versions(session, occasion)
     standing = [version for version in versions if version.state is not WriteUpState.REPLACED]
-    return read_version(session, standing[-1]) if standing else None
+    sent = read_version(session, standing[-1]) if standing else None
+    return None if sent is None or _is_postponed(session, sent) else sent
+
+
+def _is_postponed(session: Session, sent: SentWriteUp) -> bool:
+    """Say whether a meeting was put off to a later day while its first write-up waited."""
+    meeting = None if sent.applied else find_occasion_meeting(session, sent.occasion)
+    return bool(meeting and meeting.postponed_at and meeting.postponed_at > sent.sent_at)
 
 
 def read_version(session: Session, version: WriteUpVersion) -> SentWriteUp:
@@ -200,12 +207,14 @@ def is_year_settled(session: Session, cluster_id: int, year: int) -> bool:
 def is_correctable(session: Session, sent: SentWriteUp) -> bool:
     """Say whether a write-up can still be answered, applied or told again.
 
-    One that was never applied ends if its meeting is cancelled, or closed from the chair's screen.
+    One that was never applied ends if its meeting is postponed, cancelled or closed in the hall.
     """
     if sent.applied:
         return not is_year_settled(session, sent.occasion.cluster_id, sent.occasion.year)
     meeting = find_occasion_meeting(session, sent.occasion)
-    return meeting is None or not (meeting.cancelled_at or meeting.closed_at)
+    return meeting is None or not (
+        meeting.cancelled_at or meeting.closed_at or _is_postponed(session, sent)
+    )
 
 
 def has_lapsed(session: Session, sent: SentWriteUp) -> bool:

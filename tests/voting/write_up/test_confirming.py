@@ -8,6 +8,7 @@ import pytest
 from bot import verify
 from bot.jobs.unattended_votes import settle_unattended_votes
 from models.meetings.actions.meeting import cancel_meeting
+from models.meetings.rules import MeetingField
 from models.meetings.tables import Presence
 from models.people.refusals import NotForYou
 from models.people.tables import Office
@@ -316,3 +317,19 @@ def test_the_write_up_of_a_cancelled_meeting_waits_no_longer(flat):
 
     [version] = flat.rows(WriteUpVersion)
     assert (version.applied_at, version.remind_at) == (None, None)
+
+
+def test_the_write_up_of_a_postponed_meeting_gives_way_to_that_of_its_new_day(flat):
+    past = PastConference(flat)
+    version_id = past.send(past.draft(ways=ELECTED)).version_id
+    flat.clock.advance(timedelta(minutes=5))
+    new_start = past.row.starts_at + timedelta(days=13)
+    past.change({MeetingField.STARTS: new_start})
+
+    with pytest.raises(CorrectionTooLate):
+        past.act(confirm_write_up, version_id, who=past.names[5])
+    past.let_days_pass(11)
+    assert (past.sent, past.row.starts_at, past.row.closed_at) == (None, new_start, None)
+
+    past.record(past.draft(ways=ELECTED, held_at=new_start))
+    assert past.new_offices[Office.HEAD] == past.units[2]
