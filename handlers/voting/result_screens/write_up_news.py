@@ -42,6 +42,7 @@ from models.voting.queries.write_up import (
     has_lapsed,
     is_awaited,
     list_answering_units,
+    list_own_losses,
     read_version,
 )
 from models.voting.refusals import CorrectionTooLate, NothingToConfirm, WriteUpReplaced
@@ -179,7 +180,8 @@ def update_notice(turn: Turn, params: Params, _told: object) -> Screen:
 def write_news(turn: Turn, params: Params) -> Screen | None:
     """Tell the head, and who has confirmed, what has become of a version, while that holds."""
     sent = _load_version(turn, params["version"])
-    if sent.state != params["state"]:
+    tells_loss = sent.by != turn.me.person_id and list_own_losses(turn.session, turn.me, sent)
+    if sent.state != params["state"] and not tells_loss:
         return None
     return update_news(turn, params, None)
 

@@ -31,12 +31,15 @@ from models.pledges.queries.agreement import AgreementState, load_agreement, may
 from models.record.queries import ChainHead
 from models.voting.queries.write_up import (
     SentWriteUp,
+    find_applied_version,
     has_lapsed,
     is_correctable,
     list_answering_units,
+    list_own_losses,
+    read_version,
 )
 from models.voting.queries.write_up_plans import find_occasion_agreement
-from models.voting.rules.write_up_outcome import Outcome, list_losses
+from models.voting.rules.write_up_outcome import Outcome
 from models.voting.tables import WriteUpState
 
 OBJECTION = "write-up-objection"
@@ -226,11 +229,12 @@ def render_receipt(turn: Turn, sent: SentWriteUp, checkpoint: ChainHead | None) 
 
 def _explain_losses(turn: Turn, sent: SentWriteUp) -> Markup:
     """Say which of the reader's offices and honours a correction has taken, and what holds now."""
-    if sent.before is None or sent.state is not WriteUpState.APPLIED:
+    losses = list_own_losses(turn.session, turn.me, sent)
+    in_force = find_applied_version(turn.session, sent.occasion)
+    if not (losses and in_force):
         return Markup()
     t = turn.t
     own = list_own_unit_ids(turn.me, sent.occasion.cluster_id)
-    losses = [loss for loss in list_losses(sent.before, sent.outcome) if loss.unit_id in own]
     sentences = (
         t("After the correction, your unit is no longer proposed for: %(name)s.", name=x.honour)
         if x.honour
@@ -240,7 +244,8 @@ def _explain_losses(turn: Turn, sent: SentWriteUp) -> Markup:
         )
         for x in losses
     )
-    lines = format_lines(turn, sent, own, keys={loss.matter for loss in losses})
+    matters = {loss.matter for loss in losses}
+    lines = format_lines(turn, read_version(turn.session, in_force), own, keys=matters)
     return join_paragraphs(join_lines(*sentences), lines)
 
 

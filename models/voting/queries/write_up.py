@@ -17,7 +17,7 @@ from models.people.rules.consent import ANSWER_DAYS
 from models.shared.audit import Audit
 from models.shared.dates import compute_working_day_end, get_local_date
 from models.voting.rules.write_up import WriteUp
-from models.voting.rules.write_up_outcome import Entries, Need, Outcome
+from models.voting.rules.write_up_outcome import Entries, Loss, Need, Outcome, list_losses
 from models.voting.tables import Motion, WriteUpAnswer, WriteUpState, WriteUpVersion
 from models.year.queries.half_years import find_dossier_sent_day
 
@@ -287,6 +287,17 @@ def list_answering_units(session: Session, me: Actor, sent: SentWriteUp) -> froz
 def is_awaited(session: Session, me: Actor, sent: SentWriteUp, now: datetime) -> bool:
     """Say whether a version waits for a confirmation that the actor can give."""
     return not sent.list_awaited_units(now).isdisjoint(list_answering_units(session, me, sent))
+
+
+def list_own_losses(session: Session, me: Actor, sent: SentWriteUp) -> list[Loss]:
+    """List what a correction has taken from the actor's units, and no later one has given back."""
+    was_applied = session.get_one(WriteUpVersion, sent.version_id).applied_at is not None
+    in_force = find_applied_version(session, sent.occasion)
+    if not (sent.before and was_applied and in_force):
+        return []
+    own = list_own_unit_ids(me, sent.occasion.cluster_id)
+    lasting = list_losses(sent.before, OUTCOME_JSON.validate_python(in_force.outcome))
+    return [x for x in list_losses(sent.before, sent.outcome) if x.unit_id in own and x in lasting]
 
 
 def list_entry_times(

@@ -193,3 +193,19 @@ async def test_a_unit_hears_once_what_a_correction_takes_from_it(stage):
     assert "không còn là Cụm phó 2027." in news
     assert f"không còn được đề nghị tặng {CERTIFICATE_NAME}." in news
     assert "Cục Hải quan trúng cử" in news
+
+
+@pytest.mark.parametrize("is_given_back", [False, True])
+async def test_a_loss_is_told_after_a_second_correction_unless_that_undoes_it(stage, is_given_back):
+    loser = await stage.joins("Ngân hàng")
+    past = PastConference(stage)
+    first = past.draft(ways={HEAD: Way.UNANIMOUS, DEPUTY: Way.UNANIMOUS})
+    past.record(first)
+    await past.wait()
+    second = replace(first, draft_id="second", nominees={**first.nominees, DEPUTY: past.units[4:5]})
+    past.record(second)
+    past.record(replace(first if is_given_back else second, draft_id="third", place="Phòng số 1"))
+    await past.wait()
+
+    news = [text for text in loser.texts if "không còn là Cụm phó 2027." in text]
+    assert len(news) == (0 if is_given_back else 1)
