@@ -1,6 +1,7 @@
 """The head writes a meeting up, and corrects it, in Telegram, in Zalo and in the web app."""
 
 import re
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
@@ -10,6 +11,7 @@ from bot import verify
 from bot.jobs.job_turn import make_job_turn
 from handlers.write_up import answers
 from handlers.write_up.dialogue import ask_line_again
+from handlers.write_up.draft import DRAFT_JSON, KEY
 from handlers.write_up.loading import load_past_meeting
 from handlers.write_up.questions import Question, Topic
 from models.elections.actions.succession import name_successor
@@ -809,3 +811,14 @@ async def test_the_list_of_meetings_offers_a_conference_that_only_the_calendar_h
 
     await head.tap("Đã họp rồi")
     assert "Ghi lại: " in head.text
+
+
+async def test_the_same_write_up_from_her_other_chat_is_not_sent_again(stage):
+    head, past = await begin(stage, *TO_READ_BACK)
+    [card] = stage.rows(Card, chat_id=head.device.user_id)
+    draft = DRAFT_JSON.validate_python(card.kept[KEY])
+    first = past.send(replace(draft, draft_id="other-chat"))
+
+    await head.tell(f"[{RECORD}]")
+
+    assert (past.sent.version_id, past.sent.state) == (first.version_id, first.state)

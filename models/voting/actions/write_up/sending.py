@@ -17,6 +17,7 @@ from models.voting.queries.write_up import (
     UNAPPLIED,
     SentWriteUp,
     find_applied_version,
+    find_write_up,
     list_versions,
     read_version,
 )
@@ -32,8 +33,9 @@ def send_write_up(
 
     Who: the head. When: it comes out as it was read back, which `stamp` names. Does: replaces a
     version that waits; applies the new one at once if it needs nobody's word. Telling the version
-    in force again withdraws a waiting correction. The same draft again changes nothing. Refuses:
-    OutcomeChanged, NothingCorrected, a matter's obstacle, and what `rehearse_write_up` refuses.
+    in force again withdraws a waiting correction. The same draft again changes nothing, nor does
+    what is waiting already. Refuses: OutcomeChanged, NothingCorrected, a matter's obstacle, and
+    what `rehearse_write_up` refuses.
     """
     session = recorder.session
     me = recorder.me
@@ -49,6 +51,9 @@ def send_write_up(
     outcome = rehearsal.outcome
     if outcome.stamp != stamp:
         raise OutcomeChanged
+    last = find_write_up(session, occasion)
+    if last and last.state is WriteUpState.WAITING and last.outcome == outcome:
+        return last
 
     waiting = [x for x in list_versions(session, occasion) if x.state in UNAPPLIED]
     for version in waiting:
