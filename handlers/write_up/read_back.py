@@ -33,12 +33,12 @@ def render_read_back(meeting: PastMeeting) -> Screen:
     sent = meeting.sent
     if sent and meeting.is_unchanged and sent.state in (WriteUpState.WAITING, WriteUpState.APPLIED):
         lines = describe_lines(turn, meeting.occasion, sent.outcome)
-        return _compose(meeting, _lay_out(meeting, lines), None)
+        return _compose(meeting, _lay_out(meeting, lines, is_as_sent=True), None)
 
     try:
         rehearsal = rehearse_write_up(meeting.recorder, meeting.occasion, draft)
     except Refusal as refusal:
-        layout = _lay_out(meeting, {key: Markup() for key in _KEYS})
+        layout = _lay_out(meeting, {key: Markup() for key in _KEYS}, is_as_sent=False)
         return _compose(meeting, replace(layout, body=_WARNING + refusal.describe(t)), None)
 
     lines = describe_lines(turn, meeting.occasion, rehearsal.outcome)
@@ -48,13 +48,14 @@ def render_read_back(meeting: PastMeeting) -> Screen:
         lines[matter] = _WARNING + obstacle.describe(t)
     if warnings := [_WARNING + word_doubt(doubt, t) for doubt in rehearsal.doubts]:
         lines[HallMatter.HONOURS] = join_lines(lines.get(HallMatter.HONOURS), *warnings)
-    layout = _lay_out(meeting, lines)
+    is_as_sent = sent is not None and sent.outcome == rehearsal.outcome
+    layout = _lay_out(meeting, lines, is_as_sent=is_as_sent)
     if rehearsal.obstacles:
         advice = t("Please correct the marked line, or leave its matter undecided.")
         return _compose(meeting, replace(layout, footnote=advice), None)
 
     label = t("Record the correction") if sent else t("Record the meeting")
-    if meeting.is_unchanged:
+    if is_as_sent:
         label = t("Record it again, unchanged")
     stamp = rehearsal.outcome.stamp
     send = button(label, "writeup.record", *meeting.occasion, stamp, style="primary")
@@ -76,7 +77,7 @@ def _compose(meeting: PastMeeting, layout: Layout, send: Button | None) -> Scree
     )
 
 
-def _lay_out(meeting: PastMeeting, lines: Mapping[str, Markup]) -> Layout:
+def _lay_out(meeting: PastMeeting, lines: Mapping[str, Markup], *, is_as_sent: bool) -> Layout:
     turn = meeting.turn
     t = turn.t
     numbered = {line.line_key: (number, line) for number, line in list_lines(meeting).items()}
@@ -95,7 +96,7 @@ def _lay_out(meeting: PastMeeting, lines: Mapping[str, Markup]) -> Layout:
     return Layout(
         meeting.recorder.title,
         body=join_lines(
-            meeting.is_unchanged and t("This is what you sent. Nothing has been changed yet."),
+            is_as_sent and t("This is what you sent. Nothing has been changed yet."),
             meeting.sent and list_objections(turn, meeting.sent),
         ),
         entries=tuple(entries),

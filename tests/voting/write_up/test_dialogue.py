@@ -24,14 +24,17 @@ from models.people.tables import Cluster, Office, OfficeTerm
 from models.pledges.actions.agreement import publish_agreement
 from models.pledges.rules.agreement import read_contents
 from models.pledges.tables import Agreement, AgreementWord
+from models.scoring.actions.score_table.review import record_agreed_points
+from models.scoring.actions.stage_changes import close_and_open_table
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import Period, PeriodCode
+from models.scoring.tables import Period, PeriodCode, Sheet
 from models.shared.messaging_tables import Card
 from models.shared.refusals import UnknownButton
 from models.voting.actions.write_up.answering import confirm_write_up
 from models.voting.refusals import WriteUpReplaced
+from models.voting.rules.write_up import HallMatter, Way
 from models.voting.tables import Motion
-from tests.meetings.meetings import STARTS, Gathering
+from tests.meetings.meetings import STARTS, Gathering, living
 from tests.one_person.decided_states import reject_table_without_a_meeting
 from tests.record.record_helpers import exported
 from tests.scoring.way import PeriodDriver
@@ -822,3 +825,20 @@ async def test_the_same_write_up_from_her_other_chat_is_not_sent_again(stage):
     await head.tell(f"[{RECORD}]")
 
     assert (past.sent.version_id, past.sent.state) == (first.version_id, first.state)
+
+
+async def test_the_read_back_does_not_call_changed_points_those_that_she_has_sent(stage):
+    head, past = await begin(stage)
+    past.send(past.draft(ways={HallMatter.TABLE: Way.UNANIMOUS}))
+    past.object()
+    await past.wait()
+    await head.device.tap_data("writeup.show:1:year_end:2026:1")
+    assert "Đây là bản đã gửi" in living(head.device)
+
+    past.by(close_and_open_table, 1, ENTERED + timedelta(hours=5))
+    [sheet] = stage.rows(Sheet, unit_id=past.units[6])
+    past.by(record_agreed_points, sheet.id, "I.1.3", "5", "Báo cáo chậm")
+    await head.device.tap_data("writeup.show:1:year_end:2026:1")
+
+    text = living(head.device)
+    assert ("Dự trữ Nhà nước 929" in text, "Đây là bản đã gửi" in text) == (True, False)
