@@ -17,7 +17,10 @@ _CHANGE_OF_MIND = re.compile(
 _CHANGE = re.compile(r"\b(?:nham|doi|sua|change)\b")
 _CONDITION = r"nếu|nhưng|miễn là|với điều kiện|[0-9]\w*(?: \w+)? thì|if|but"
 AGREE = f"(?:{fold_text(AGREEING)})"
-_NOT = "(?:do|does|did|ca|could|wo|would)n.?t|cannot"
+_NOT = (
+    "(?:do|does|did|ca|could|wo|would|should|must)n.?t|cannot|no longer|no way|hardly|unable"
+    "|refuses?|declines?|tu choi|kho (?:ma|long|co the)"
+)
 DISAGREE = "disagree|(?:(?:do|does)(?:n.?t| not)|can(?:['’]?t| ?not)) agree"
 _OPINIONS = {
     YES: f"{AGREE}|agree",

@@ -156,6 +156,14 @@ def test_no_english_denial_is_taken_for_agreement():
     assert find_mentioned_opinion("we can agree") == "yes"
 
 
+def test_a_refusal_to_agree_is_no_agreement():
+    english = ["I no longer agree", "I refuse to agree", "I am unable to agree", "I hardly agree"]
+    refusals = [*english, "I shouldn't agree", "khó mà đồng ý", "tôi từ chối tán thành"]
+
+    assert [find_mentioned_opinion(text) for text in refusals] == [None] * 7
+    assert find_mentioned_opinion("Kho bạc đồng ý") == "yes"
+
+
 def test_a_question_is_named_only_by_words_that_no_other_has():
     titles = ["Có đồng ý tổ chức tham quan?", "Tổ chức hội thao?"]
 
