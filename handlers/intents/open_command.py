@@ -65,7 +65,9 @@ _BESIDE_END = (
     "|for|in|after|is|be|should|will|when|once|has|have|people|them|they|can|give|answers?|results?"
 )
 """All that a sentence about a vote's end is usually made of."""
-_DENIAL = "(?:đừng|không)(?= phải| đóng| chốt| khóa| kết thúc)|(?:do )?not|dont"
+_DENIAL = "(?:đừng|không)(?: phải|(?= đóng| chốt| khóa| kết thúc))|(?:do )?not|dont"
+_ASIDE = ",|mới|(?:kịp|vì|because) .*"
+"""What cannot change the time that a sentence about a vote's end names."""
 _ENDS_THE_VOTE = (
     rf"^(?:[^,;:? ]+ ){{0,4}}(?:{_ENDING_VERB})(?: the| this)? (?:{_THE_VOTE}|it(?= .*(?:{_TIME})))"
     rf"|^(?:the |this )?(?:vote|voting|poll)(?: should| will| must)? (?:{_ENDING_VERB})"
@@ -120,7 +122,7 @@ def _offers_ending_time(turn: Turn, sentence: Sentence, question: str) -> bool:
 
 def _speaks_of_end(sentence: Sentence, others: Sentence) -> bool:
     """Say whether a text says when the vote ends. `others` are its words about anything else."""
-    if others.tokens:
+    if others.drop(",|mới").tokens:
         is_question = sentence_types.is_question(sentence) and not sentence.find(_TIME)
         is_new_wording = is_question or "\n" in sentence.text
         return not is_new_wording and bool(sentence.find(_ENDS_THE_VOTE))
@@ -131,12 +133,13 @@ def _speaks_of_end(sentence: Sentence, others: Sentence) -> bool:
 
 def _serve_end(turn: Turn, place: TypingPlace, sentence: Sentence, others: Sentence) -> Reply:
     """Set the deadline that a sentence names, or ask for it. Raises WordsLeftOver."""
-    if not sentence.find(_TIME) or sentence.find(_DENIAL):
-        question = turn.t("Nothing has changed. Until when is the vote open? Type a day or a time.")
-        return place.redraw().with_notice(question)
+    if sentence.find(_TIME) and not sentence.find(_DENIAL):
+        refuse_leftovers(others.list_runs())
+        if not others.drop(_ASIDE).tokens:  # any other word may be a mistyped day
+            return _link_deadline(turn, place, sentence)
 
-    refuse_leftovers(others.list_runs())
-    return _link_deadline(turn, place, sentence)
+    question = turn.t("Nothing has changed. Until when is the vote open? Type a day or a time.")
+    return place.redraw().with_notice(question)
 
 
 def _serve_time(turn: Turn, place: TypingPlace, sentence: Sentence, question: str) -> Reply:
