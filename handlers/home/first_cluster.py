@@ -59,7 +59,8 @@ def _take_more_units(turn: Turn, draft: ClusterDraft, *, asks_for_unit: bool) ->
     names = draft.list_new_units(turn.text)
     if len(names) > 1 and all(map(sounds_like_unit, names)):
         return _add_units(turn, draft, turn.text)
-    if not (names and asks_for_unit):
+    units = map_choices("head", draft, turn.today, turn.t)  # her own is no choice for the deputy
+    if not (names and asks_for_unit) or find_choice(turn.text, units):
         raise NoSuchOption
 
     draft.add_units(turn.text)  # what would be refused is not offered

@@ -318,7 +318,11 @@ async def test_neither_a_greeting_nor_a_remark_is_stored_unasked(office, people)
     await act(head, "[Thêm vào danh sách]")
     assert "Danh sách hiện có 6 đơn vị" in head.screen
 
-    await act(head, "tư pháp", "không", "chưa biết, để hỏi lại, mai báo")
+    await act(head, "tư pháp", "tư pháp")
+    assert "chọn một trong các mục" in head.screen
+    assert not head.is_offered("Thêm vào danh sách")
+
+    await act(head, "không", "chưa biết, để hỏi lại, mai báo")
     assert "chọn một trong các mục" in head.screen
 
 
