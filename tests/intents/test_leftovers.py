@@ -319,6 +319,16 @@ async def test_the_overview_has_no_part_in_view(stage, period):
         assert expected in reply_to(stage, member, text), text
 
 
+async def test_no_figure_before_a_name_is_dropped_or_guessed_at(stage, period):
+    member = await stage.joins("Hải quan")
+    await member.tap_data(f"sheet.show:{period.sheet_of('Hải quan')}")
+    reply = partial(reply_to, stage, member)
+
+    assert reply("28 for I.1, 17 for trainig").text == "17 for trainig"
+    assert reply("I.1 trừ 2, 3 cho cải cách hành chính").startswith("Bot chưa lưu gì.")
+    assert "Cải cách hành chính: <b>3/20" in reply("I.1 được 28, 3 cho cải cách hành chính")
+
+
 async def test_neither_this_year_nor_too_many_points_are_called_unused(stage, period):
     member = await stage.joins("Hải quan")
     await member.tap_data(f"sheet.show:{period.sheet_of('Hải quan')}")

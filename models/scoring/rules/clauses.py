@@ -35,7 +35,7 @@ from models.scoring.rules.item_references import (
     find_references,
     join_parts_to_codes,
 )
-from models.shared.grammar.amounts import split_off_difference
+from models.shared.grammar.amounts import DIFFERENCE, split_off_difference
 from models.shared.grammar.leftovers import FIGURE, NAME, TIME, list_ignored
 from models.shared.grammar.reasons import BECAUSE, strip_because
 from models.shared.grammar.vocabulary import ENDING, strip_courtesies
@@ -78,7 +78,7 @@ _ASIDE = (
 )
 _EXPLAINED = re.compile(f"(?:{GROUNDS.pattern}).*|{allow_bare_letters(_ASIDE)}", re.IGNORECASE)
 """A reason, a worked sum, and a figure that is replaced, compared with or a date."""
-_ENDING = f"{ENDING}|điểm|đ|và|với|thôi|vì|do|được|đạt|cho|còn|trừ|cộng"
+_ENDING = f"{ENDING}|điểm|đ|và|với|thôi|vì|do|được|đạt|cho|còn|trừ|cộng|for|on|in"
 _DESCRIBED = re.compile(
     allow_bare_letters(rf"(?>{FIGURE}|{NAME}|{TIME})(?= (?!(?:{_ENDING})\b)[^\W\d])"), re.IGNORECASE
 )
@@ -313,7 +313,8 @@ def _list_mentions(
         has_words = JOINT.split(text[name.stop :])[0].strip(_EDGE)
         runs_on = last and not joints and not (is_closed and has_words)
         current = None if last and shown not in last.name.items else shown
-        if code or (not runs_on and _is_topic(text, cut, name, current)):
+        is_doubtful = runs_on or _may_continue_difference(text, cut, name)
+        if code or (not is_doubtful and _is_topic(text, cut, name, current)):
             close = tuple(item for item in name.items if item.code in nearby)
             items = (shown,) if shown and shown in name.items else close or name.items
             mentions.append(_Mention(cut, name._replace(items=items), code))
@@ -387,6 +388,13 @@ def _is_topic(text: str, cut: int, name: ItemName, shown: Item | None) -> bool:
         return name.is_clear and len(words) <= _LEAD_WORDS
     # Words that any answer may have are a weak name: “thu phí vượt kế hoạch”.
     return len({*words} - USUAL_WORDS) <= (1 if is_usual else _LEAD_WORDS)
+
+
+def _may_continue_difference(text: str, cut: int, name: ItemName) -> bool:
+    """Say whether a name's figure may be its points or a deduction: “trừ 2 ở A, 3 ở B”."""
+    lead = JOINT.sub(" ", text[cut : name.start])
+    is_bare = lead.lstrip()[:1].isdigit() and _LEADS_TO_NAME.search(lead)
+    return bool(is_bare and DIFFERENCE.search(text, 0, cut))
 
 
 def _follows_own_figure(lead: str, rest: str) -> bool:
