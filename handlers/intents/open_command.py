@@ -71,6 +71,7 @@ _ASIDE = ",|mới|(?:kịp|vì|because) .*"
 _ENDS_THE_VOTE = (
     rf"^(?:[^,;:? ]+ ){{0,4}}(?:{_ENDING_VERB})(?: the| this)? (?:{_THE_VOTE}|it(?= .*(?:{_TIME})))"
     rf"|^(?:the |this )?(?:vote|voting|poll)(?: should| will| must)? (?:{_ENDING_VERB})"
+    rf"|^(?:{_ENDING_VERB})(?: it)? (?:(?:vào )?lúc|at|yesterday|hôm qua)"
 )
 """Whatever else it says, such a sentence is no option; “đóng quỹ” (pay into the fund) may be."""
 _LONGEST_NAMED = 300

@@ -492,6 +492,8 @@ async def test_a_sentence_about_the_end_sets_it_and_is_no_option(stage):
         "khi nào đủ phiếu thì đóng": "Biểu quyết mở đến khi nào?",
         "close it on fridya at noon": "Biểu quyết mở đến khi nào?",
         "không phải thứ sáu, thứ năm mới đóng": "Biểu quyết mở đến khi nào?",
+        "close it yesterday": "Biểu quyết mở đến khi nào?",
+        "đóng lúc 25h": "Biểu quyết mở đến khi nào?",
         "thứ năm mới đóng": "Hạn 23:59 thứ Năm 12/11",
         "close the poll on friday if 3 units agree": "“if 3 units agree”",
     }
