@@ -325,6 +325,7 @@ async def test_no_figure_before_a_name_is_dropped_or_guessed_at(stage, period):
     reply = partial(reply_to, stage, member)
 
     assert reply("28 for I.1, 17 for trainig").text == "17 for trainig"
+    assert reply("We didn't get 28 for I.1").text == "We didn't get 28"
     assert reply("I.1 trừ 2, 3 cho cải cách hành chính").startswith("Bot chưa lưu gì.")
     assert "Cải cách hành chính: <b>3/20" in reply("I.1 được 28, 3 cho cải cách hành chính")
 

@@ -18,7 +18,10 @@ TIME = (
     "|(?:tuần|tháng|năm) (?:sau|tới)|(?:mỗi|hằng|hàng) (?:ngày|tuần)"
 )
 _SIGN = "(?:[-–−+]|(?<!tổng )(?:trừ|cộng|bớt|giảm|tăng)(?: thêm| cho| đi| mất)?)(?= ?[0-9])"
-_DENIAL = r"(?:không|ko|chưa|đừng)(?: phải| cho| gia hạn|(?=(?: \w+)? [0-9]))"
+_DENIAL = (
+    r"(?:không|ko|chưa|đừng)(?: phải| cho| gia hạn|(?=(?: \w+)? [0-9]))"
+    r"|(?:not|never|didn.?t|don.?t)(?=(?: \w+)? [0-9])"
+)
 _AMOUNT = "(?:cao|thấp|nhiều|ít)"
 _OBJECTION = f"(?:là|thì|(?<=[0-9] )điểm,?) (?:(?:hơi|quá) {_AMOUNT}|{_AMOUNT} quá)"
 """A figure that is called too high or too low is not the one that its writer wants."""
