@@ -65,9 +65,7 @@ CI = {
         "voting/casting": "ballot_machine casting double_taps one_tap said_once show_of_hands",
         "voting/conference": "table_vote",
         "voting/corrections": "decision_guard score_table_votes unsettled_votes",
-        "voting/deciding": """
-            ordered_terms remote_votes roll_first texts_beside_votes typed_orders vote_messages
-        """,
+        "voting/deciding": "ordered_terms remote_votes roll_first texts_beside_votes typed_orders",
         "voting/open_votes": "group_vote opening_warnings voting",
         "voting/outcome": "counting tellers",
         "voting/preparing": "everyday_questions",
@@ -79,8 +77,8 @@ CI = {
         "secrecy": "secrecy secrecy_attacks secrecy_schema secrecy_talks",
     },
     "somebody acts or reads without the right": {
-        "admin": "sign_in start_in_chat",
-        "authorization": "admin_pages grids matrix pin_tries text_fields",
+        "admin": "sign_in",
+        "authorization": "admin_pages grids matrix pin_tries",
         "bot/backups": "sign_outs",
         "page/server": "http",
         "page/signing_in": "pin_guessing",
@@ -114,7 +112,7 @@ CI = {
         "zalo": "counted_faults zalo_sheet",
     },
     "a reminder does not come": {
-        "autopilot": "conference_status conferences ending opening without_meeting",
+        "autopilot": "conference_status conferences ending opening",
         "bot": "scheduler supervisor",
         "bot/sending": "delivery outbox",
         "notifications": "quiet_hours",
@@ -125,13 +123,12 @@ CI = {
         "year/rules": "review_deadlines year_steps",
     },
     "a main journey breaks; the first use runs in a browser": {
-        "admin": "beginning",
         "bot": "first_start layer_rules",
-        "intents": "deadline_times opening_requests running_vote slash_commands",
+        "intents": "deadline_times opening_requests slash_commands",
         "scoring/score_table": "published_ranking",
         "journeys": """
-            english_first_use english_year remote_counts troubled_reviews vote_command
-            plain_review readme_chats roster_steps zalo_year
+            english_first_use remote_counts troubled_reviews vote_command readme_chats roster_steps
+            zalo_year
         """,
     },
     "a translation, the manual or a check is wrong": {

@@ -10,6 +10,9 @@ from tests.authorization.cast import postpone_change_of_head
 from tests.authorization.matrix import RULES, list_guarded_routes, list_tables
 from tests.authorization.scenarios import SCENARIOS
 
+IN_CI = {"seats", "sheet", "proxy", "appraisal", "vote", "slip", "tellers", "hands", "write_up"}
+"""The scenarios in which a wrong right could take a seat, or change a sheet or a vote."""
+
 
 def test_every_route_that_writes_or_hands_out_a_file_has_a_row():
     missing = list_guarded_routes() - RULES.keys()
@@ -21,7 +24,13 @@ def test_every_section_of_the_matrix_has_a_scenario():
     assert {rule.scenario for rule in RULES.values()} == SCENARIOS.keys()
 
 
-@pytest.mark.parametrize("scenario", SCENARIOS)
+@pytest.mark.parametrize(
+    "scenario",
+    [
+        name if name in IN_CI else pytest.param(name, marks=pytest.mark.before_release)
+        for name in SCENARIOS
+    ],
+)
 def test_a_request_takes_effect_for_those_who_may_and_for_nobody_else(play, scenario):
     SCENARIOS[scenario](play)
 
@@ -31,6 +40,7 @@ def test_a_request_takes_effect_for_those_who_may_and_for_nobody_else(play, scen
     assert not untried, f"the scenario has no step for {sorted(untried)}"
 
 
+@pytest.mark.before_release
 @pytest.mark.parametrize(
     "scenario",
     [

@@ -96,6 +96,7 @@ def _send_message(screen, asks, text, turn):
     return handle_event(turn, event, card).screen
 
 
+@pytest.mark.in_ci
 def test_every_text_field_belongs_to_a_scenario():
     assert on.ANSWERS.keys() <= RULES.keys()
     assert STORED_DRAFTS.keys() <= on.ANSWERS.keys()

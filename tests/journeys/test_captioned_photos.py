@@ -51,7 +51,6 @@ async def send_together(clerk, *captions, pause=READING):
     await installation.stage.later(seconds=4)
 
 
-@pytest.mark.in_ci
 @in_both_chats
 async def test_ten_photos_for_six_items_cost_two_further_messages(installation, user):
     clerk = await fill_sheet(installation, user)

@@ -25,7 +25,6 @@ from tests.journeys.year_helpers import let_days_pass, wait_for_news
 from tests.zalo.reading_helpers import find_key
 from tests.zalo.vote_helpers import list_doubted, list_votes
 
-pytestmark = pytest.mark.in_ci
 QUESTION = "khi nào hết hạn nộp?"
 ASKED_AGAIN = "Bot chưa làm gì. Đồng chí xem lại"
 
@@ -385,6 +384,7 @@ async def test_corrections_below_a_file_are_saved_with_it(installation):
     assert [*points.values()] == [Decimal("2.5")] * 16
 
 
+@pytest.mark.in_ci
 async def test_an_order_comes_before_a_remark_on_her_vote(installation):
     head, _ = await open_scoring(installation, ZaloUser)
     await head.send("lấy ý kiến việc góp quỹ cụm 2 triệu")
@@ -409,6 +409,7 @@ async def test_an_order_comes_before_a_remark_on_her_vote(installation):
         restore()
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize(
     ("text", "says", "offer"),
     [
@@ -445,6 +446,7 @@ async def test_a_wish_to_object_is_no_answer_to_a_call_about_something_else(inst
     assert list_votes(installation.stage) == {}
 
 
+@pytest.mark.in_ci
 async def test_the_code_of_an_ended_vote_brings_the_one_that_is_open(installation):
     head, clerk = await open_scoring(installation, ZaloUser)
 
@@ -497,6 +499,7 @@ async def test_the_count_that_publishes_a_corrected_table_says_so(installation):
     assert installation.stage.rows(Period)[0].stage is Stage.PUBLISHED
 
 
+@pytest.mark.in_ci
 async def test_a_ballot_takes_no_signed_copy_and_a_greeting_doubts_no_vote(installation):
     head, clerk = await open_scoring(installation, ZaloUser, TABLE)
     await send(clerk, "CHẤM", "ĐẠT HẾT", "ĐẠT HẾT 2", "NỘP")
@@ -523,6 +526,7 @@ def make_long_table():
     return (*rows, ("", "Tổng cộng", "100"))
 
 
+@pytest.mark.in_ci
 @pytest.mark.parametrize(("has_photos", "messages"), [(False, 16), (True, 21)])
 async def test_the_messages_of_a_sheet_of_36_items(installation, has_photos, messages):
     _, clerk = await open_scoring(installation, ZaloUser, make_long_table())

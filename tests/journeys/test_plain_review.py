@@ -46,9 +46,7 @@ async def test_a_plain_review_reads_as_approved(chat, empty_url, tmp_path, monke
     assert transcript == approved.read_text("utf-8")
 
 
-@pytest.mark.parametrize(
-    "chat", ["telegram", pytest.param("zalo", marks=pytest.mark.before_release)]
-)
+@pytest.mark.parametrize("chat", ["telegram", "zalo"])
 async def test_a_vote_without_a_reminder_is_three_messages(chat, empty_url, tmp_path, monkeypatch):
     async with prepare_review(chat, empty_url, tmp_path, monkeypatch) as review:
         await review.play(is_reminder_needed=False)

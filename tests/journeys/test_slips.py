@@ -35,11 +35,7 @@ async def test_a_slip_changes_no_fact(user, empty_url, tmp_path, monkeypatch, py
     assert {*+trials.tried} == {*trials.slips, "news that arrived"}
 
 
-@pytest.mark.parametrize(
-    "user",
-    [pytest.param(ZaloUser, marks=pytest.mark.in_ci), TelegramUser],
-    ids=["zalo", "telegram"],
-)
+@pytest.mark.parametrize("user", [ZaloUser, TelegramUser], ids=["zalo", "telegram"])
 async def test_a_harmless_message_changes_no_key(
     user, empty_url, tmp_path, monkeypatch, pytestconfig
 ):

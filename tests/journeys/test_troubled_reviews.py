@@ -41,13 +41,13 @@ from tests.journeys.troubled.story import (
 
 SEEDS = (
     64,  # the clerk chairs; a unit leaves; the flag is refused, and the election has no winner
-    856,  # the table is never agreed, and the chair tries to lock it
-    1354,  # a substitute chairs; a vote from the eve; a correction exchanges the honours
     2104,  # a table changes during its vote; a tied election on paper goes by the totals
 )
 RELEASE_SEEDS = (
     681,  # a merger; the deputy chairs until the head comes; the flag goes by lot after the meeting
+    856,  # the table is never agreed, and the chair tries to lock it
     1063,  # no meeting; the vote on honours is void, and a second office confirms them
+    1354,  # a substitute chairs; a vote from the eve; a correction exchanges the honours
     8411,  # the deputy chairs, and chooses the level of the honours by the vote command
 )
 APPROVED = Path(__file__).with_name("zalo_troubled_review.txt")

@@ -89,6 +89,7 @@ def _deputy(session):
     return unit.id
 
 
+@pytest.mark.before_release
 async def test_no_role_sees_in_any_state_on_any_surface_what_is_not_for_it(stage, people):
     way = PeriodDriver(stage)
     sheet_id = way.sheet_of(UNIT)

@@ -4,8 +4,6 @@ import re
 from dataclasses import replace
 from datetime import timedelta
 
-import pytest
-
 from models.people.tables import Person
 from models.pledges.actions.agreement import record_paper_signature
 from models.pledges.tables import Agreement, AgreementWord
@@ -162,7 +160,6 @@ async def test_both_offices_that_were_agreed_without_a_vote_are_named(stage):
     assert named == [(conference.names[2], "Cụm trưởng"), (conference.names[3], "Cụm phó")]
 
 
-@pytest.mark.in_ci
 def test_a_page_that_is_sent_after_the_write_up_signs_only_for_those_present(flat):
     conference = PastConference(flat)
     conference.record(conference.draft(page=None))
@@ -228,7 +225,6 @@ async def test_a_majority_of_those_present_is_one_round_and_lowers_no_rule(stage
         assert re.findall("thấp hơn|[Vv]òng", paper) == []
 
 
-@pytest.mark.in_ci
 async def test_corrected_papers_give_the_right_facts_and_no_second_vote(stage):
     head = await stage.head()
     conference = PastConference(stage)
