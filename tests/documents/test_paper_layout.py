@@ -68,7 +68,7 @@ def test_all_signatures_share_a_page_with_the_last_sentence(tmp_path):
         for _ in range(length):
             paper.say("Nội dung.")
         paper.say("Hết./.", before_signing=True)
-        paper.signatures([{"for": "", "as": "KÝ", "name": f"Tên {n}"} for n in range(5)])
+        paper.add_signatures([{"for": "", "as": "KÝ", "name": f"Tên {n}"} for n in range(5)])
         (tmp_path / f"word{length}.docx").write_bytes(render_docx(paper, VI))
         (tmp_path / f"{length}.pdf").write_bytes(render_pdf(paper, VI, MONDAY))
     convert(tmp_path.glob("*.docx"), tmp_path, "pdf")

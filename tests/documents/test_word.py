@@ -85,7 +85,7 @@ def test_every_kind_of_block_is_tried():
     kinds = {name for name in vars(Paper) if not name.startswith("_")}
 
     # A picture needs the file store, and is tried in test_paper_layout.
-    assert {kind for kind, _ in every_block().blocks} == kinds - {"foot", "picture", "to_bytes"}
+    assert {kind for kind, _ in every_block().blocks} == kinds - {"picture", "to_bytes"}
 
 
 @pytest.mark.parametrize("locale", ["vi", "en"])

@@ -108,7 +108,6 @@ async def hold_secret_vote(members, installation):
             await member.tap(label)
         assert f"Đã ghi nhận phiếu của {unit}" in member.text, member.text
     await head.go_home()
-    await head.press(head.main_button)
     await head.tap("Kiểm phiếu")
     wait_until(lambda: not list(installation.state.rglob("*.key")), "the key is destroyed")
 
