@@ -265,13 +265,14 @@ def names_only_deadline(text: str) -> bool:
 
 
 def names_both_dates(text: str) -> bool:
-    """Say whether a text gives the deadline by its name, and the meeting's day."""
+    """Say whether a text gives both the deadline and the meeting's day by their names."""
     try:
         typed = read_dates(text)
     except UnclearDates:
         return False
     has_days = typed.due and typed.due.day and typed.meeting and typed.meeting.day
-    return bool(has_days and _mark_words(text).find(DUE))
+    sentence = _mark_words(text)
+    return bool(has_days and sentence.find(DUE) and sentence.find(MEETING))
 
 
 def answers_for_dates(text: str) -> bool:

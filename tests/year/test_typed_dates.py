@@ -6,7 +6,7 @@ from datetime import date
 
 import pytest
 
-from handlers.year.typed_dates import answers_for_dates, read_dates
+from handlers.year.typed_dates import answers_for_dates, names_both_dates, read_dates
 from models.shared.dates import parse_day
 from models.shared.text import fold_text
 from models.year.refusals import UnclearDates
@@ -186,6 +186,11 @@ def test_a_meeting_is_known_by_its_name(text, conference):
 )
 def test_a_request_is_not_taken_for_the_answer(text, is_answer):
     assert answers_for_dates(text) is is_answer
+
+
+def test_away_from_the_question_both_dates_need_their_names():
+    assert names_both_dates("nộp 10/12, họp 28/12")
+    assert not names_both_dates("xin lùi hạn nộp đến 30/11, cả cụm trả lời trong hôm nay")
 
 
 def invent_sentence(rng):
