@@ -214,7 +214,7 @@ def test_user_text_is_escaped_in_every_part():
             "fields": (InputField("a", text, value=text),),
             "table": WideTable((text,), (WideRow((text,)),)),
         }
-        for screen in (compose(layout, rows, **more), Screen(layout.to_text(), rows)):
+        for screen in (compose(layout, rows).with_page(**more), Screen(layout.to_text(), rows)):
             page = draw(screen, typed=text, toast=text, bubbles=[Bubble(text, True)])
 
             assert not page.xpath("//em | //@x | //@style")

@@ -22,7 +22,11 @@ from tests.page.tab import IN_PLACE
 from tests.page.visitor import served
 from tests.statements import record_statements
 
-READS = ("JOIN criteriaset", "FROM entry JOIN person", "INSERT INTO mark")
+READS = (
+    "cluster_id JOIN criteriaset ON criteriaset.id",
+    "FROM entry JOIN person",
+    "INSERT INTO mark",
+)
 """In the SQL that opens a sheet, reads all its answers, and has its screens redrawn."""
 
 
