@@ -5,11 +5,12 @@ from dataclasses import replace
 from handlers.consultation.words import name_document
 from handlers.criteria.criteria import show_criteria_table
 from handlers.criteria.outline import show_row_list
+from handlers.criteria.unmatched_view import warn_of_unmatched
 from handlers.criteria.version_words import summarize_criteria_changes
 from handlers.toolkit import on
 from handlers.toolkit.layout import Entry, Layout, Status
 from handlers.toolkit.route import pack
-from handlers.toolkit.screen import Button, Screen
+from handlers.toolkit.screen import Button, Screen, join_lines
 from handlers.toolkit.turn import Turn
 from handlers.voting.chair_screen.panel import Panel, StepContext
 from handlers.voting.chair_screen.vote_panels import offer_rules
@@ -17,7 +18,11 @@ from handlers.voting.chair_screen.voting_method import offer_voting_methods
 from models.consultation.actions.consulted_table import ensure_table
 from models.consultation.queries import ConsultationState, find_consultation
 from models.consultation.rules.consultation import ConsultedKind
-from models.criteria.queries import find_newest_version, find_previous_adopted_table
+from models.criteria.queries import (
+    find_dropped_by_adoption,
+    find_newest_version,
+    find_previous_adopted_table,
+)
 from models.meetings.queries.meeting import load_meeting
 from models.people.access import Right
 from models.voting.queries.deciding.voted_criteria import find_base_version
@@ -70,7 +75,8 @@ def _describe_table(context: StepContext) -> str:
         return summarize_criteria_changes(changes, t) if changes else ""
     if version := find_newest_version(session, *key):
         changes = compare_versions(version, find_base_version(session, version))
-        return summarize_criteria_changes(changes, t)
+        dropped = warn_of_unmatched(find_dropped_by_adoption(session, version), t)
+        return join_lines(summarize_criteria_changes(changes, t), *dropped)
     earlier = find_previous_adopted_table(session, *key)
     return t("The %(year)s table is kept unchanged.", year=earlier.year) if earlier else ""
 

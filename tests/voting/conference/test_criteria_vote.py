@@ -1,11 +1,16 @@
 """A vote on next year's criteria adopts exactly the version that its ballot shows."""
 
+import json
+from decimal import Decimal
+
 import pytest
 
+from bot.files.import_export import import_criteria
 from models.autopilot.actions.opening import keep_last_table
 from models.criteria.actions import add_version, adopt_version
 from models.criteria.tables import SetState
 from models.meetings.tables import Meeting, MeetingKind
+from models.people.actions.roster import assign_target
 from models.people.tables import ConsentRequest
 from models.voting.actions import witnessing
 from models.voting.actions.opening import repeat_motion
@@ -18,6 +23,7 @@ from models.voting.queries.hall.witnessing import (
 )
 from models.voting.queries.preparing.criteria_changes import VOTED_SET
 from models.voting.tables import Motion, MotionState, is_set_aside
+from tests.databases import CLUSTER
 from tests.documents.papers import text_of
 from tests.late_starter.late_starter_helpers import read_word
 from tests.meetings.meetings import living
@@ -39,14 +45,38 @@ from tests.voting.room import Room
 from tests.voting.sessions import SessionDriver
 
 
-async def test_the_chair_edits_a_row_and_the_meeting_adopts_it(stage):
-    member = await stage.joins("Hải quan")
+async def reach_criteria_step(stage):
     hall = Hall(stage, await stage.head(), everybody_joins=False)
     kind = {"kind": MeetingKind.PREPARATORY}
     stage.do(lambda session: session.get_one(Meeting, hall.meeting.id).sqlmodel_update(kind))
     await hall.arrive()
     await hall.follow("Có mặt đủ 8")
     await hall.tap("Bỏ qua bước")
+    return hall
+
+
+@pytest.mark.parametrize("is_reworded", [False, True])
+async def test_the_chair_hears_which_targets_the_vote_would_drop(stage, is_reworded):
+    name = "Nhiệm vụ theo văn bản giao"
+    table = make_table("Bảng năm 2027")
+    revised = json.loads(json.dumps(table, ensure_ascii=False).replace(name, "Khác"))
+
+    def prepare(session):
+        import_criteria(session, CLUSTER, table, stage.clock(), adopted=True)
+        assign_target(session, 1, 2027, 3, "I.1.3", Decimal(90))
+        draft = revised if is_reworded else make_table("Bảng sửa")
+        import_criteria(session, CLUSTER, draft, stage.clock(), adopted=False)
+
+    stage.do(prepare)
+    hall = await reach_criteria_step(stage)
+
+    assert "Bản 2 sửa đổi" in hall.text
+    assert (f"bỏ chỉ tiêu đã giao: I.1.3 {name}" in hall.text) == is_reworded
+
+
+async def test_the_chair_edits_a_row_and_the_meeting_adopts_it(stage):
+    member = await stage.joins("Hải quan")
+    hall = await reach_criteria_step(stage)
     assert "Giữ nguyên bảng tiêu chí năm 2026" in hall.text
 
     await hall.tap("Sửa bảng tiêu chí")
