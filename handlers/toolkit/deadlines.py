@@ -30,7 +30,6 @@ from models.shared.dates import (
     round_up_to_minute,
 )
 from models.shared.refusals import NotADate, Refusal
-from models.year.rules.steps import USUAL_HOUR
 
 _OF_DAYS = "|".join(word for word in REMINDER_TIMES if word not in (HOUR, PART))
 _NEEDS_NO_DEADLINE = rf"{DAY}|[0-9]\S*|nay|(?:in|sau) (?:{SPAN}|{MINUTES})|from now"
@@ -115,7 +114,7 @@ def rewrite_end(text: str, start: datetime, now: datetime) -> str:
 
 def rewrite_start(text: str, now: datetime) -> str:
     """Do what `rewrite_deadline` does, but take a part of the day for its beginning."""
-    return _rewrite(text, now, {"sang": USUAL_HOUR, **MEETING_HOURS})
+    return _rewrite(text, now, MEETING_HOURS)
 
 
 def _rewrite(text: str, now: datetime, hours: dict[str, time]) -> str:

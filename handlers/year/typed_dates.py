@@ -18,6 +18,7 @@ from handlers.toolkit.grammar.dates_and_times import (
     HOUR,
     MEETING_HOURS,
     MINUTES,
+    MOVING,
     SPAN,
     VAGUE,
     WEEKDAY,
@@ -29,13 +30,13 @@ from handlers.toolkit.grammar.venues import resembles_venue
 from handlers.year.typed_venue import cut_out_venue
 from models.meetings.rules import PLACE_LIMIT
 from models.year.refusals import UnclearDates
-from models.year.rules.steps import USUAL_HOUR, YearStep
+from models.year.rules.steps import YearStep
 
 DUE = "xdue"
 MEETING = "xmeeting"
 
 _LONGEST = 2 * PLACE_LIMIT
-_HOURS_OF = {DUE: DEADLINE_HOURS, MEETING: {"sang": USUAL_HOUR, **MEETING_HOURS}}
+_HOURS_OF = {DUE: DEADLINE_HOURS, MEETING: MEETING_HOURS}
 _DUE_NAMES = "hạn|nộp|tự chấm|gửi|deadline|due|sheets?|submit|submissions?"
 _MEETING_NAMES = (
     "(?<!phòng )(?<!trung tâm )(?<!nơi )(?<!điểm )(?:họp|hội nghị)|tổ chức"
@@ -53,7 +54,6 @@ _OTHER_MATTER = (
 )
 """Beside these words, a date is not the deadline or the start that is asked for."""
 _CLAUSE_BREAK = ",|;|và|còn|and"
-_MOVING = "lùi|dời|đổi|chuyển|hoãn|thêm|move|postpone"
 _NO_DATE = rf"(?<!{DAY} )(?<!{DAY} năm )20[0-9]{{2}}(?:-20[0-9]{{2}})?|6 tháng|kỳ [12]"
 """The figures in a review's name."""
 _SPACED_DATE = re.compile(r"(?<![0-9/])[0-9]{1,2} ?/ ?[0-9]{1,2}(?: ?/ ?20[0-9]{2})?(?![0-9/])")
@@ -148,7 +148,7 @@ def _mark_days(timed: Sentence) -> Sentence:
         DAY,
         lambda match: match[0],
     )
-    if dated.find(_MOVING):  # a length is then not counted from today
+    if dated.find(MOVING):  # a length is then not counted from today
         return dated
     return dated.mark(
         f"{SPAN} nữa|in {SPAN}", DAY, lambda match: f"+{dated.extract(match).list_values(SPAN)[0]}"
@@ -243,13 +243,11 @@ def _name_parts(parts: list[_Part], alone: str) -> list[_Part]:
 def _read_moment(part: _Part) -> TypedMoment:
     """Read one time. Of “từ 28/12 sang 30/12” the last counts, and of a meeting's end nothing."""
     words = part.words
-    is_moved = bool(words.find(_MOVING))
+    is_moved = bool(words.find(MOVING))
     until = "|đến|tới|to" if is_moved or part.name == DUE else ""
     change = words.find(rf"(?:{DAY}|{HOUR}) (?:sang|thành|qua|xuống|lên{until})(?= .*x)")
     if change and (is_moved or words.find("từ|from")):
         words = words.cut(words.locate(change)[1])
-    # Without its accent, “sang” (to) looks like “sáng” (morning).
-    words = words.drop(f"(?:{_MOVING}) sang")
 
     days = words.list_values(DAY)
     hour = find_hour(words, _HOURS_OF[part.name])

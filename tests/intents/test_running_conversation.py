@@ -1,5 +1,7 @@
 """In a running conversation a draft stays, and is about the unit that its writer named."""
 
+from datetime import timedelta
+
 import pytest
 from markupsafe import Markup
 from sqlmodel import select
@@ -11,7 +13,7 @@ from models.meetings.tables import Meeting
 from models.people.tables import UnitName
 from models.scoring.tables import Appraisal, Exchange, PeriodCode, Sheet
 from tests.intents.commands_helpers import CUSTOMS, TREASURY, confirm, read_draft, route_of, running
-from tests.meetings.meetings import Gathering
+from tests.meetings.meetings import STARTS, Gathering
 from tests.scoring.appraising.appraisal_helpers import closed, to_item
 from tests.scoring.attachments.evidence_helpers import proven
 from tests.scoring.score_table.agreeing_helpers import under_review
@@ -160,6 +162,29 @@ async def test_a_further_place_is_added_to_the_new_time(stage):
 
     assert "08:30 thứ Tư 16/12" in head.card
     assert read_draft(stage, head)["place"] == "Thư viện"
+
+
+async def test_sang_is_the_morning_only_where_it_cannot_mean_to(stage):
+    head, _ = await running(stage)
+    meeting = Gathering(stage)
+    afternoon = {"starts_at": STARTS + timedelta(hours=6)}
+    stage.do(lambda session: session.get_one(Meeting, meeting.id).sqlmodel_update(afternoon))
+    await stage.settle()
+
+    for text, hour in {
+        "gia hạn sang 16/12": "23:59",
+        "lui han nop sang 16/12": "23:59",
+        "gia han den het sang 16/12": "11:30",
+        "gia hạn sang sáng 16/12": "11:30",
+        "doi hop sang 16/12": "14:00",
+        "doi cuoc hop sang 2h ngay 16/12": "14:00",
+        "doi hop sang sang 16/12": "08:00",
+        "dời họp sang sáng 16/12": "08:00",
+        "dời cuộc họp sang trưa 16/12": "11:30",
+    }.items():
+        await head.send("/start")
+        await head.send(text)
+        assert f"{hour} thứ Tư 16/12" in head.card, text
 
 
 async def test_an_announcement_is_corrected_rewritten_and_dropped(stage):

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Callable
 from dataclasses import replace
-from datetime import date, datetime
+from datetime import date, datetime, time
 from functools import partial
 from itertools import chain
 
@@ -243,14 +243,7 @@ def fill_time(facts: Facts, command: Command, sentence: Sentence) -> Command:
     day = _find_present_day(facts, command)
     sentence = sentence.drop(_INSTEAD_OF)
     if command.verb in (Verb.CALL_MEETING, Verb.MOVE_MEETING):
-        hours = {"": USUAL_HOUR, **MEETING_HOURS}
-        if command.at:
-            hours[""] = convert_to_local(command.moment).time()
-        elif start := _find_start_to_move(facts, command):
-            hours[""] = convert_to_local(start).time()
-        if [fold_text(typed) for typed in sentence.list_typed(DAY)] == ["hom nay"]:
-            start = choose_start(facts.turn.today, facts.turn.now, hours[""])
-            hours[""] = convert_to_local(start).time()
+        hours = _choose_meeting_hours(facts, command, sentence)
     try:
         moment = read_moment(sentence, facts.turn.written, hours, day)
     except Refusal as refusal:
@@ -264,6 +257,22 @@ def fill_time(facts: Facts, command: Command, sentence: Sentence) -> Command:
     for words in sentence.list_typed(VAGUE, MINUTES):
         command = command.with_remark(t("I need an exact day for “%(words)s”.", words=words))
     return command
+
+
+def _choose_meeting_hours(facts: Facts, command: Command, sentence: Sentence) -> dict[str, time]:
+    """Return a meeting's hour for each part of the day, and under "" the one that it keeps."""
+    hour = USUAL_HOUR
+    if command.at:
+        hour = convert_to_local(command.moment).time()
+    elif start := _find_start_to_move(facts, command):
+        hour = convert_to_local(start).time()
+    if [fold_text(typed) for typed in sentence.list_typed(DAY)] == ["hom nay"]:
+        hour = convert_to_local(choose_start(facts.turn.today, facts.turn.now, hour)).time()
+
+    hours = {**MEETING_HOURS, "": hour}
+    if hour.hour < _NOON:
+        hours["sang"] = hour
+    return hours
 
 
 def _find_present_day(facts: Facts, command: Command) -> date | None:

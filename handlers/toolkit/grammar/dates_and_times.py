@@ -11,6 +11,7 @@ from models.shared.grammar.time_parsing import LAST_SECOND, Hour
 from models.shared.grammar.vocabulary import ENDING
 from models.shared.refusals import DateInPast, NoSuchDay, NotADate
 from models.shared.text import fold_text
+from models.year.rules.steps import USUAL_HOUR
 
 DAY = "xday"
 HOUR = "xhour"
@@ -22,8 +23,11 @@ TIMES = (DAY, HOUR, SPAN, MINUTES, VAGUE)
 
 DEADLINE_HOURS = {"sang": time(11, 30), "trua": time(12), "chieu": time(17)}
 """When a deadline ends that names only a part of the day."""
-MEETING_HOURS = {"chieu": time(14), "toi": time(19)}
-"""When a meeting begins that names only the afternoon or the evening."""
+MEETING_HOURS = {"sang": USUAL_HOUR, "trua": time(11, 30), "chieu": time(14), "toi": time(19)}
+"""When a meeting begins that names only a part of the day."""
+MOVING = "lùi|dời|đổi|chuyển|hoãn|thêm|gia hạn|move|postpone"
+_BEFORE_MORNING = ("sang", "qua", "đến", "tới", "vào", "trước", "trong", "hết", "thành", "buổi")
+_SANG_AS_TO = "".join(f"(?<!{word} )" for word in _BEFORE_MORNING) + "sang"
 
 NUMBER = rf"[0-9]{{1,3}}|{SMALL_NUMBER}"
 _PART = "sáng|trưa|chiều|tối|đêm"
@@ -166,6 +170,10 @@ def _find_part_of_day(sentence: Sentence) -> str:
     """Return the part of the day that stands beside a day or an hour, as “sang”; else nothing."""
     if named := sentence.find(f"(?:{DAY}|in the) ({'|'.join(english.PARTS)})"):
         return english.PARTS[named[1].lower()]
+
+    # Without its accent, “sáng” (morning) looks like “sang” (to).
+    if sentence.find(MOVING) or not sentence.text.isascii():
+        sentence = sentence.drop(_SANG_AS_TO)
 
     match = sentence.find(
         rf"(?P<part>{_PART}) (?:{DAY}|{HOUR})|{DAY} (?:buổi |vào buổi )?(?P<after>sáng|chiều)"
