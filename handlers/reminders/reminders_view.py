@@ -436,7 +436,7 @@ def _offer_following_up(duty: Duty, style: str, t: Translator) -> Button:
     """Lead to a period's progress board, or else to the reminders, which can be sent early."""
     label = t("See and remind the units")
     subject, _, period_id = duty.thing.partition(":")
-    if subject == "sheet":
+    if subject == "sheet" and period_id.isdecimal():  # a period that is only planned has no id
         return button(label, "board.show", period_id, style=style)
     return button(label, "reminders.list", duty.cluster_id, style=style)
 

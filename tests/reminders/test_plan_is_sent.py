@@ -234,3 +234,21 @@ async def test_the_card_shows_exactly_what_is_sent_if_nobody_acts(set_days_off, 
     member_days = {x[:2] for phone in members for x in shown[phone] if x[2].endswith(":00")}
     own_days = {x[:2] for x in list_sent(stage, get_person_id(stage, head), shown_at)}
     assert member_days <= head_days <= member_days | own_days
+
+
+@pytest.mark.in_ci
+async def test_the_head_reads_the_reminders_of_a_period_that_has_not_opened(stage):
+    stage.clock.advance(make_moment_at_hour(date(2027, 6, 1), time(10)) - stage.clock())
+    head = await stage.head()
+    await stage.joins("Kho bạc")
+    change_cluster(stage, opening_mode=OpeningMode.AUTOMATIC)
+    set_conference(stage, date(2027, 7, 5), PeriodCode.MID_YEAR)
+    await presses(head, "reminders.list:1")
+
+    samples = []
+    for slot in [x for x in map(head.data, head.buttons) if "reminders.slot" in x]:
+        await head.tap_data(slot)
+        samples.append(head.card)
+        assert any("Bỏ lần nhắc" in label for label in head.buttons), head.text
+
+    assert any("chưa hoàn thành" in sample for sample in samples), samples
