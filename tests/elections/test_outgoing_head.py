@@ -272,3 +272,21 @@ async def test_home_leads_her_to_her_dossier_and_not_her_successor(stage):
 
     assert is_led(head)
     assert not is_led(successor)
+
+
+@pytest.mark.in_ci
+@pytest.mark.parametrize("is_hers", [True, False])
+async def test_home_offers_her_only_the_count_of_her_own_years_vote(stage, is_hers):
+    head = await stage.head()
+    sitting = SessionDriver(stage)
+    hand_over(sitting)
+    if not is_hers:
+        sitting = SessionDriver(stage, head="Thống kê")
+    motion_id = sitting.add()
+    sitting.open(motion_id)
+    sitting.cast_all(motion_id, *["yes"] * 8)
+
+    ways = [way.to for way in list_buttons(draw(stage, head, "home.show"))]
+
+    about_votes = [way for way in ways if way.startswith("voting.")]
+    assert about_votes == ([f"voting.count:{motion_id}"] if is_hers else [])

@@ -49,7 +49,7 @@ from models.voting.queries.running.open_votes import (
 )
 from models.voting.rules.conference import StepKind
 from models.voting.rules.paper_count_and_lots import is_counted_by_hand
-from models.voting.tables import MotionState, ReviewSession
+from models.voting.tables import Motion, MotionState, ReviewSession
 from models.year.queries.calendar_state import MEETING_OF
 from models.year.queries.review_deadlines import REVIEW_OF
 
@@ -276,9 +276,10 @@ def _list_votes_to_follow(situation: Situation) -> Iterator[Task]:
     if not situation.survey.has.open_vote:
         return
     t = situation.t
-    for vote in list_open_vote_progress(
-        situation.turn.session, situation.cluster_id, situation.now
-    )[:1]:
+    votes = list_open_vote_progress(situation.turn.session, situation.cluster_id, situation.now)
+    if situation.seat.finishes:
+        votes = [vote for vote in votes if _may_follow(situation.turn, vote)]
+    for vote in votes[:1]:
         if vote.is_interrupted:
             action = button(t("Decide on the vote"), "voting.show", vote.motion_id)
             yield make_task_from_button(action, body=vote.title)
@@ -293,6 +294,12 @@ def _list_votes_to_follow(situation: Situation) -> Iterator[Task]:
                 action = button(t("Count the votes now"), "voting.count", vote.motion_id)
             progress = ProgressBar(vote.voted, len(vote.roll))
             yield make_task_from_button(action, body=vote.title, progress=progress)
+
+
+def _may_follow(turn: Turn, vote: VoteProgress) -> bool:
+    """Say whether the reader may see a vote's board. An outgoing head has only her year's."""
+    motion = turn.session.get_one(Motion, vote.motion_id)
+    return may_in_vote(turn.session, turn.me, motion, Right.SEE_BOARD)
 
 
 def _is_ready_to_count(turn: Turn, vote: VoteProgress) -> bool:
