@@ -17,7 +17,7 @@ TIME_FOR_PAPERS = timedelta(days=130)
 TIME_TO_ANSWER = timedelta(days=21)
 AT_REST = ("calendar.show", "ranking.show", "ranking.own")
 """With nothing to do, home shows the calendar or the last result."""
-DURING_VOTE = ("voting.show", "ranking.unit")
+DURING_VOTE = ("voting.show", "voting.count", "ranking.unit")
 ON_PERIOD = ("board", "agreeing", "appraisal", "proxy")
 ON_SHEET = ("sheet", "extension")
 BEFORE_CONFERENCE = ("period", "schedule", "meeting", "invited", "chair", "criteria")
