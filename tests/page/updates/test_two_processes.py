@@ -32,6 +32,15 @@ async def hold_request(grid):
     raise AssertionError("no request was held")
 
 
+async def follow_news(grid, held):
+    """Ask again as the script does. A letter, which may come after the start, ends a wait too."""
+    answer = await held
+    for _ in range(2):
+        if answer.status_code == 204:
+            answer = await grid.ask_for_news()
+    return answer
+
+
 async def test_a_cell_saved_in_one_process_ends_the_wait_in_the_other(postgresql_url, tmp_path):
     stage = Stage(postgresql_url)
     stage.moment = read_system_clock()
@@ -57,5 +66,4 @@ async def test_a_cell_saved_in_one_process_ends_the_wait_in_the_other(postgresql
 
             assert await (await saving.load()).save(FIRST, result=value) is None
 
-            assert (await held).status_code == 204
-            assert (await waiting.ask_for_news()).status_code == 200
+            assert (await follow_news(waiting, held)).status_code == 200
