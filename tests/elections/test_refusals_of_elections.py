@@ -73,6 +73,17 @@ def test_neither_a_former_member_nor_the_next_deputy_is_named_head(flat):
     assert [row.incoming_id for row in flat.rows(Handover)] == [sitting.unit(NEW)]
 
 
+def test_one_unit_is_not_named_both_head_and_deputy(flat):
+    finish_year(flat, elected=None)
+    sitting = SparseSitting(flat)
+
+    with refused(flat, SameUnitTwice):
+        sitting.by(name_successor, 1, 2026, sitting.unit(NEW), sitting.unit(NEW))
+
+    sitting.by(name_successor, 1, 2026, sitting.unit(NEW), sitting.unit(MEMBER))
+    assert [row.incoming_id for row in flat.rows(Handover)] == [sitting.unit(NEW)]
+
+
 def test_a_handover_list_needs_a_successor(flat):
     sitting = SparseSitting(flat)
 

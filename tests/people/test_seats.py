@@ -11,10 +11,11 @@ from handlers.people.second_office import give_consent
 from handlers.toolkit.i18n import translator
 from models.people.actions.consent import ask_consent
 from models.people.actions.signing_in import pins
-from models.people.refusals import ChangeBuiltOn, ConsentNeeded, RequestOver
+from models.people.refusals import ChangeBuiltOn, ConsentNeeded, InvitationOver, RequestOver
 from models.people.rules.consent import ConsentState
+from models.people.rules.invitation_expiry import VALID_FOR
 from models.people.rules.unit_change import ChangeKind, UnitRequest
-from models.people.tables import AddressKind, ConsentRequest, Mandate, Role, UnitChange
+from models.people.tables import Account, AddressKind, ConsentRequest, Mandate, Role, UnitChange
 from models.voting.actions.units.membership import change_units, undo_change
 from tests.databases import CLUSTER, OTHER_CLUSTER
 from tests.notifications.notifications_helpers import GATHERED_BY, with_bells
@@ -203,6 +204,24 @@ async def test_a_pin_brings_the_holder_back_at_once_and_a_former_holder_only_by_
     await answer(successor)
 
     assert seat(leader).mandate_id == mandate
+
+
+async def test_a_former_holders_pin_opens_her_page_only_until_the_code_expires(stage):
+    head, leader = await stage.head(), await stage.joins("Kho bạc")
+    person, mandate = actor(leader).person_id, seat(leader).mandate_id
+    await use(stage.stranger(), stage.code_for("Kho bạc"))
+    code = invite(head, mandate)
+
+    def enter_pin(session):
+        return pins.restore_seat_by_pin(session, code, person, stage.clock(), stage.rng)
+
+    number = stage.do(enter_pin)
+
+    assert number in [account.user_id for account in stage.rows(Account, person_id=person)]
+
+    stage.clock.advance(VALID_FOR)
+    with pytest.raises(InvitationOver):
+        stage.do(enter_pin)
 
 
 async def test_without_a_deputy_the_operator_confirms_a_lost_phone(stage, monkeypatch):

@@ -18,7 +18,7 @@ from models.honours.actions.honours import (
     withdraw_proposal,
 )
 from models.honours.tables import HonourProposal
-from models.meetings.tables import Presence
+from models.meetings.tables import Invitee, Presence
 from models.people.tables import Office, OfficeTerm, Person
 from models.pledges.actions.agreement import publish_agreement, record_paper_signature
 from models.pledges.rules.agreement import read_contents
@@ -281,6 +281,21 @@ def test_a_later_correction_of_points_leaves_the_other_lines_correctable(flat):
             past.rehearse(replace(draft, **other))
     with pytest.raises(AttendanceOvertaken):
         past.rehearse(replace(draft, absent=()))
+
+
+def test_an_overtaken_vote_is_not_kept_under_another_list_of_units(flat):
+    past = PastConference(flat)
+    draft = past.draft(ways={TABLE: Way.UNANIMOUS})
+    past.record(draft)
+    correct_points_later(past)
+    moved = replace(draft, draft_id="again", place="Phòng họp số 1")
+    assert past.rehearse(moved).outcome.present == past.units[:7]
+
+    invitee = (past.row.id, past.units[4])
+    flat.do(lambda session: session.delete(session.get_one(Invitee, invitee)))
+
+    with pytest.raises(AttendanceOvertaken):
+        past.rehearse(moved)
 
 
 def test_the_attendance_is_corrected_if_what_was_overtaken_had_no_vote(flat):

@@ -25,6 +25,7 @@ from models.scoring.tables import PeriodCode, Reopening, ScoreChange
 from models.shared.messaging_tables import Letter
 from models.shared.refusals import DateInFuture, UnknownButton
 from models.voting.actions.score_table_votes import lock_table
+from models.voting.actions.write_up.honours import load_level_plan
 from models.voting.actions.write_up.rehearsal import (
     list_suggested_honours,
     plan_honours,
@@ -221,6 +222,16 @@ def test_a_rejected_table_stays_open_and_gives_no_honours(flat):
     past.record(past.draft(ways=ways, hands=hands))
 
     assert (past.table_stage, past.proposals) == (Stage.REVIEW, [])
+
+
+def test_honours_have_a_plan_only_once_the_table_is_agreed(flat):
+    past = PastConference(flat)
+
+    with pytest.raises(HonoursNeedTable):
+        past.act(load_level_plan, past.occasion, "province")
+
+    past.record(past.draft(ways={TABLE: Way.UNANIMOUS}))
+    assert past.act(load_level_plan, past.occasion, "province").year == 2026
 
 
 async def vote_remotely(stage, answer, at):
