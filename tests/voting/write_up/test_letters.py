@@ -159,6 +159,7 @@ async def test_a_typed_objection_is_read_back_and_its_notice_ends_with_its_versi
     assert [text for text in head.texts if "Chờ người ghi gửi lại" in text] == []
 
 
+@pytest.mark.telegram  # on the page, a text answers the open screen and not a letter
 async def test_an_objection_is_read_below_the_request_to_confirm(stage):
     member = await stage.joins("Dự trữ")
     past = PastConference(stage)

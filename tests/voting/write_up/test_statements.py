@@ -12,6 +12,8 @@ from tests.voting.write_up.telling_helpers import (
 )
 from tests.voting.write_up.write_up_helpers import PastConference
 
+pytestmark = pytest.mark.telegram  # they count one turn; the page draws its screen again
+
 ALL_ANSWERS = r"SELECT entry.sheet_id, entry.code, .*JOIN sheet"
 ALL_APPRAISALS = r"SELECT appraisal.sheet_id, appraisal.code, appraisal.points, CAST"
 TO_RANKING = UNANIMOUS_CONFERENCE[:4]
