@@ -132,7 +132,9 @@ async def test_the_outgoing_head_is_reminded_though_it_is_head_no_more(stage):
 
 
 @pytest.mark.parametrize(("route", "asks"), [("note", "noted"), ("more", "added")])
-async def test_an_answer_to_a_question_of_the_old_checklist_stores_nothing(stage, route, asks):
+async def test_an_answer_to_a_question_of_the_old_checklist_stores_nothing(
+    stage, by_page, route, asks
+):
     going = await stage.head()
     handing = Handing(stage).store_checklist(ticked=["pennant"])
     await presses(going, "handover.show:1:2026")
@@ -142,7 +144,7 @@ async def test_an_answer_to_a_question_of_the_old_checklist_stores_nothing(stage
 
     await going.send("6 = chưa có")
 
-    assert "không còn" in going.card
+    assert ("không cần nhập chữ" if by_page else "không còn") in going.card
     assert not any(line.note or line.title for line in stage.rows(HandoverItem))
     await presses(going, "handover.show:1:2026")
     await going.tap("✅ Xác nhận đã bàn giao")
