@@ -32,12 +32,11 @@ async def hold_request(grid):
     raise AssertionError("no request was held")
 
 
-async def follow_news(grid, held):
-    """Ask again as the script does. A letter, which may come after the start, ends a wait too."""
-    answer = await held
-    for _ in range(2):
-        if answer.status_code == 204:
-            answer = await grid.ask_for_news()
+async def fetch_changed_rows(grid):
+    """Ask for news, and again if a letter, which may come after the start, ended that wait."""
+    answer = await grid.ask_for_news()
+    if answer.status_code == 204:
+        answer = await grid.ask_for_news()
     return answer
 
 
@@ -66,4 +65,5 @@ async def test_a_cell_saved_in_one_process_ends_the_wait_in_the_other(postgresql
 
             assert await (await saving.load()).save(FIRST, result=value) is None
 
-            assert (await follow_news(waiting, held)).status_code == 200
+            assert (await held).status_code == 204
+            assert (await fetch_changed_rows(waiting)).status_code == 200
