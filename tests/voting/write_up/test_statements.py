@@ -12,8 +12,6 @@ from tests.voting.write_up.telling_helpers import (
 )
 from tests.voting.write_up.write_up_helpers import PastConference
 
-pytestmark = pytest.mark.telegram  # they count one turn; the page draws its screen again
-
 ALL_ANSWERS = r"SELECT entry.sheet_id, entry.code, .*JOIN sheet"
 ALL_APPRAISALS = r"SELECT appraisal.sheet_id, appraisal.code, appraisal.points, CAST"
 TO_RANKING = UNANIMOUS_CONFERENCE[:4]
@@ -34,6 +32,7 @@ async def record_last_turn(stage, *answers):
 
 
 @pytest.mark.in_ci
+@pytest.mark.telegram  # it counts one turn; the page draws its screen again
 async def test_a_typed_honour_tries_the_table_once_and_holds_no_vote(stage):
     head, statements = await record_last_turn(stage, *TO_RANKING, CHANGE, "Hải quan bằng khen")
 
@@ -43,6 +42,7 @@ async def test_a_typed_honour_tries_the_table_once_and_holds_no_vote(stage):
     assert count(statements, ALL_ANSWERS) == count(statements, ALL_APPRAISALS) == 1
 
 
+@pytest.mark.telegram  # it counts one turn; the page draws its screen again
 async def test_the_read_back_repeats_nothing_for_each_vote_or_unit(stage):
     answers = (*TO_RANKING, CHANGE, *UNANIMOUS_CONFERENCE[4:])
     head, statements = await record_last_turn(stage, *answers)
