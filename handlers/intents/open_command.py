@@ -17,13 +17,13 @@ from handlers.intents.commands.vote_question import VOTE_VERB
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import Reply, TypingPlace, reply_aside
 from handlers.intents.facts import Facts
-from handlers.intents.fields.unconfirmed_text import read_draft
+from handlers.intents.fields.unconfirmed_text import read_draft, submit_text
 from handlers.intents.follow_ups import LastQuestion
 from handlers.intents.interpretation import Request
 from handlers.intents.parsing import sentence_types
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.parsing.splitting import read_message
-from handlers.intents.readers.voting.vote_steps import FILLERS
+from handlers.intents.readers.voting.vote_steps import FILLERS, read_step_order
 from handlers.intents.repair_requests import find_repair
 from handlers.intents.replies import serve_requests
 from handlers.intents.reply_view import render_reply
@@ -45,6 +45,7 @@ from handlers.toolkit.screen import NoticeCue, Screen
 from handlers.toolkit.turn import Turn
 from models.shared.grammar.leftovers import refuse_leftovers
 from models.voting.rules.further_options import is_choice, split_draft
+from models.voting.rules.quick_vote import strip_bullet
 
 _FOR_GOOD = r"^(?:\S+ ){0,2}thôi(?: ,)? (?:không|khỏi|đừng|hủy)|(?:không|khỏi|đừng) .+ nữa"
 _NOT_AFTER_ALL = r"^thôi(?: ,)? (?:không|khỏi) \S+ nữa"
@@ -106,7 +107,23 @@ def _serve_beside_question(turn: Turn, place: TypingPlace, sentence: Sentence) -
     is_time = not (others.tokens or sentence.find(_DENIAL)) or read_time_alone(turn.text)
     if is_time and sentence.find(_TIME) and (question or sentence.find(MARKS_DEADLINE)):
         return _serve_time(turn, place, sentence, question)
-    return _serve_new_order(turn, place)
+    if served := _serve_new_order(turn, place):
+        return served
+    if question and _is_at_preview(place) and _may_order_step(sentence):
+        return _ask_purpose(turn, place)
+    return ""
+
+
+def _may_order_step(sentence: Sentence) -> bool:
+    """Say whether a text may be an order about a vote, such as “count it”. A list never is."""
+    is_list = "\n" in sentence.text or strip_bullet(sentence.text) != sentence.text
+    return not is_list and read_step_order(sentence, votes=()) is not None
+
+
+def _ask_purpose(turn: Turn, place: TypingPlace) -> Screen:
+    """Ask what a text is for, by giving it to the preview's field that takes no options."""
+    cluster_id, minutes, *_ = unpack(place.asks)[1]
+    return submit_text(turn, place.route, pack("quick.typed", cluster_id, minutes))
 
 
 def _is_at_preview(place: TypingPlace) -> bool:

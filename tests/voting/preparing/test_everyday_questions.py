@@ -187,6 +187,44 @@ async def test_the_choice_to_replace_a_draft_says_what_is_lost(stage, draft, lab
     assert "Sen" not in head.card
 
 
+@pytest.mark.by_page_too
+@pytest.mark.parametrize(
+    "order", ["gia hạn thêm 1 ngày", "rút lại cuộc biểu quyết này", "kiểm phiếu", "chase the rest"]
+)
+async def test_an_order_about_the_vote_becomes_an_option_only_if_she_says_so(stage, order):
+    head = await stage.head()
+    await head.send(f"/bieuquyet {OUTING}")
+    await head.send(order)
+    await head.tap("Không")
+
+    assert "3. Cửa Lò\nHạn" in head.card
+
+    await head.send("Huế")
+    await head.send(order)
+    await head.tap("Thêm vào")
+
+    assert f"4. Huế\n5. {order}\nHạn" in head.card
+
+
+@pytest.mark.parametrize("text", ["Nhắc nhở\nPhê bình", "- Nhắc nhở"])
+async def test_a_list_of_options_is_no_order_about_the_vote(stage, text):
+    head = await stage.head()
+    await head.send("/bieuquyet Xử lý nộp muộn thế nào?\nTrừ điểm\nKhông nhận")
+    await head.send(text)
+
+    assert "2. Không nhận\n3. Nhắc nhở\n" in head.card
+
+
+async def test_in_zalo_an_order_about_the_vote_stays_off_the_ballot(stage):
+    (head,) = await join_without_page(stage, "Cục Thuế")
+    SessionDriver(stage)
+    for text in ("/bieuquyet Họp ở đâu?", "Huế", "Vinh", "gia hạn thêm 1 ngày", "không", "mở"):
+        await head.send(text)
+    [motion] = stage.rows(Motion)
+
+    assert [option["label"] for option in motion.options] == ["Huế", "Vinh"]
+
+
 async def test_an_option_is_added_and_removed_and_outlives_a_new_wording(stage):
     head = await stage.head()
     await head.send("/bieuquyet Quà tặng")
