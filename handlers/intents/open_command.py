@@ -17,13 +17,13 @@ from handlers.intents.commands.vote_question import VOTE_VERB
 from handlers.intents.conversation_keys import Conversation
 from handlers.intents.current_screen import Reply, TypingPlace, reply_aside
 from handlers.intents.facts import Facts
-from handlers.intents.fields.unconfirmed_text import read_draft, submit_text
+from handlers.intents.fields.unconfirmed_text import read_draft
 from handlers.intents.follow_ups import LastQuestion
 from handlers.intents.interpretation import Request
 from handlers.intents.parsing import sentence_types
 from handlers.intents.parsing.slots import mark_slots
 from handlers.intents.parsing.splitting import read_message
-from handlers.intents.readers.voting.vote_steps import FILLERS, read_step_order
+from handlers.intents.readers.voting.vote_steps import FILLERS
 from handlers.intents.repair_requests import find_repair
 from handlers.intents.replies import serve_requests
 from handlers.intents.reply_view import render_reply
@@ -44,8 +44,7 @@ from handlers.toolkit.route import pack, unpack
 from handlers.toolkit.screen import NoticeCue, Screen
 from handlers.toolkit.turn import Turn
 from models.shared.grammar.leftovers import refuse_leftovers
-from models.voting.rules.further_options import is_choice, split_draft
-from models.voting.rules.quick_vote import strip_bullet
+from models.voting.rules.further_options import is_choice, may_name_person, split_draft
 
 _FOR_GOOD = r"^(?:\S+ ){0,2}thôi(?: ,)? (?:không|khỏi|đừng|hủy)|(?:không|khỏi|đừng) .+ nữa"
 _NOT_AFTER_ALL = r"^thôi(?: ,)? (?:không|khỏi) \S+ nữa"
@@ -75,6 +74,7 @@ _ENDS_THE_VOTE = (
     rf"|^(?:{_ENDING_VERB})(?: it)? (?:(?:vào )?lúc|at|yesterday|hôm qua)"
 )
 """Whatever else it says, such a sentence is no option; “đóng quỹ” (pay into the fund) may be."""
+_MORE_TIME = "thêm|gia hạn|lùi|extend|more"
 _LONGEST_NAMED = 300
 """The most characters in a text that names an item, units or a time."""
 _LONGEST_VALUE = 6
@@ -101,29 +101,15 @@ def _serve_beside_question(turn: Turn, place: TypingPlace, sentence: Sentence) -
         return ""
 
     others = sentence.drop(f"{_DENIAL}|{_BESIDE_END}|{PADDING}")
+    if question and _asks_for_more_time(turn, place, sentence, others):
+        return _ask_for_end(turn, place)
     if question and _speaks_of_end(sentence, others):
         return _serve_end(turn, place, sentence, others)
 
     is_time = not (others.tokens or sentence.find(_DENIAL)) or read_time_alone(turn.text)
     if is_time and sentence.find(_TIME) and (question or sentence.find(MARKS_DEADLINE)):
         return _serve_time(turn, place, sentence, question)
-    if served := _serve_new_order(turn, place):
-        return served
-    if question and _is_at_preview(place) and _may_order_step(sentence):
-        return _ask_purpose(turn, place)
-    return ""
-
-
-def _may_order_step(sentence: Sentence) -> bool:
-    """Say whether a text may be an order about a vote, such as “count it”. A list never is."""
-    is_list = "\n" in sentence.text or strip_bullet(sentence.text) != sentence.text
-    return not is_list and read_step_order(sentence, votes=()) is not None
-
-
-def _ask_purpose(turn: Turn, place: TypingPlace) -> Screen:
-    """Ask what a text is for, by giving it to the preview's field that takes no options."""
-    cluster_id, minutes, *_ = unpack(place.asks)[1]
-    return submit_text(turn, place.route, pack("quick.typed", cluster_id, minutes))
+    return _serve_new_order(turn, place)
 
 
 def _is_at_preview(place: TypingPlace) -> bool:
@@ -136,6 +122,19 @@ def _offers_ending_time(turn: Turn, sentence: Sentence, question: str) -> bool:
     if not verb or sentence.find(f"{_THE_VOTE}|it|hạn|deadline"):
         return False
     return bool(Sentence.read(question).find(verb[0])) and _takes_time_as_option(turn, question)
+
+
+def _asks_for_more_time(
+    turn: Turn, place: TypingPlace, sentence: Sentence, others: Sentence
+) -> bool:
+    """Say whether a text only adds a span to the deadline, and so names no end: “thêm 1 ngày”."""
+    if not (sentence.find(_MORE_TIME) and sentence.find(f"{SPAN}|{MINUTES}")):
+        return False
+    draft = read_draft(turn, place.asks)
+    may_be_option = Sentence.read(draft).find(_MORE_TIME) or _takes_time_as_option(turn, draft)
+    if may_be_option and _is_at_preview(place):
+        return False
+    return not others.drop(f"{_MORE_TIME}|nữa|by").tokens
 
 
 def _speaks_of_end(sentence: Sentence, others: Sentence) -> bool:
@@ -155,7 +154,10 @@ def _serve_end(turn: Turn, place: TypingPlace, sentence: Sentence, others: Sente
         refuse_leftovers(others.list_runs())
         if not others.drop(_ASIDE).tokens:  # any other word may be a mistyped day
             return _link_deadline(turn, place, sentence)
+    return _ask_for_end(turn, place)
 
+
+def _ask_for_end(turn: Turn, place: TypingPlace) -> Screen:
     question = turn.t("Nothing has changed. Until when is the vote open? Type a day or a time.")
     return place.redraw().with_notice(question)
 
@@ -183,7 +185,8 @@ def _takes_time_as_option(turn: Turn, draft: str) -> bool:
     _, options = split_draft(draft)
     if len(options) <= 1:
         return is_choice(draft)
-    return bool(mark_slots(Facts(turn), options[-1]).find(_TIME))
+    others = [option for option in options if not may_name_person(option)]  # “Mai” is no day here
+    return bool(others and mark_slots(Facts(turn), others[-1]).find(_TIME))
 
 
 def _serve_new_order(turn: Turn, place: TypingPlace) -> Reply:

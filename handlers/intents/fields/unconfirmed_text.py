@@ -30,7 +30,7 @@ from handlers.toolkit.arguments import with_args
 from handlers.toolkit.errands import strip_return_route
 from handlers.toolkit.field_kinds import ForOthers, Kind, OwnDraft, OwnValue
 from handlers.toolkit.route import get_route_name, unpack
-from handlers.toolkit.screen import NO_WORDS, Screen
+from handlers.toolkit.screen import NO_WORDS, Screen, to_plain_text
 from handlers.toolkit.turn import Turn
 from models.scoring.access import forget_sheets
 from models.shared.refusals import Refusal, StaleCard
@@ -278,6 +278,16 @@ def join_pending_text(turn: Turn, asks: str) -> str:
     lines = pending.text.splitlines()
     is_rewrite = any(_repeats_most(turn.text, part) for part in (pending.text, *lines[:1]))
     return turn.text if is_rewrite else f"{pending.text}\n{turn.text}"
+
+
+def name_dropped_text(turn: Turn, asks: str, reply: Screen) -> Screen:
+    """Say that a text which waited to join a draft's options was passed over for the turn's."""
+    kind = get_kind(asks)
+    pending = Conversation.load(turn.kept).proposal
+    has_options = isinstance(kind, OwnDraft) and kind.name_replacing is not None
+    if not has_options or pending is None or pending.text in turn.text:
+        return reply
+    return reply.with_notice(turn.t("“%(text)s” was not saved.", text=to_plain_text(pending.text)))
 
 
 def _continue_long_text(beginning: str, text: str) -> str:

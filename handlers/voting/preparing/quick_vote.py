@@ -41,6 +41,8 @@ from models.voting.rules.closing_time import choose_closing_time
 from models.voting.rules.further_options import (
     add_options,
     keep_options,
+    may_be_order,
+    may_name_person,
     read_further_options,
     split_draft,
 )
@@ -153,9 +155,18 @@ def _name_replacing(draft: str, t: Translator) -> Markup:
     return t("Replace question and options") if options else t("Replace the question")
 
 
+def _offers_person(
+    turn: Turn, _cluster: int, _minutes: int = 0, _is_new: bool = False, takes_options: bool = False
+) -> bool:
+    """Say whether a text may offer a person, though “Anh Huy” is spelt like “I cancel”."""
+    return takes_options and may_name_person(turn.text)
+
+
 @on.text(
     "quick.typed",
-    kind=OwnDraft(_read_question, takes_questions=True, name_replacing=_name_replacing),
+    kind=OwnDraft(
+        _read_question, takes_questions=True, name_replacing=_name_replacing, claims=_offers_person
+    ),
 )
 def preview_typed_question(
     turn: Turn, cluster_id: int, minutes: int = 0, is_new: bool = False, takes_options: bool = False
@@ -183,7 +194,9 @@ def _revise_draft(turn: Turn, draft: str, *, is_new: bool, takes_options: bool) 
     text = turn.text
     if holds_only_terms(text, turn.now):
         return f"{draft}\n{text}"
-    if draft and takes_options and (further := read_further_options(draft, text)):
+    # She is asked about a doubtful text, unless it answers “What are the options?”.
+    may_add = takes_options and (is_new or not may_be_order(text))
+    if draft and may_add and (further := read_further_options(draft, text)):
         return add_options(draft, further)
 
     # Options that came one by one need not be sent again for a slip in the question.

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 from models.shared.grammar.confirmations import is_confirmation
 from models.shared.grammar.vocabulary import ENDING, OK, OPENING, is_acknowledgement
-from models.shared.text import fold_text
+from models.shared.text import fold_text, match_any
 from models.voting.rules.quick_vote import (
     amend_question,
     asks_which,
@@ -18,13 +18,23 @@ from models.voting.rules.quick_vote import (
 _LONGEST_OPTION = 15
 """A line of more words may as well be a remark, so its writer is asked what it is for."""
 _SPOKEN = re.compile(
-    rf"^(?:{OPENING}|{OK}|à|chào|thôi|để|đợi|hello|wait|please)\b|\b(?:tôi|mình|bot)\b"
+    rf"^(?:{OPENING}|{OK}|à|chào|thôi|không phải|để|đợi|hello|wait|please)\b|\b(?:tôi|mình|bot)\b"
     rf"|\b(?:{ENDING}|nhỉ|ơi|quá|đã|rồi|xong|hết|mở đi|mo di|done)\W*$",
     re.IGNORECASE,
 )
 """So may a line with one of these words of conversation."""
 _NAMES_OPTION = re.compile(r"\w (?:phuong an|option) (?:so )?[0-9]{1,2}\b")
 """And so may one that speaks of an option by its number: “bỏ phương án 1” (drop option 1)."""
+_TITLE = match_any("anh|chị|em|cô|chú|bác|thầy|ông|bà|đồng chí|đ/c")
+_TITLED_NAME = re.compile(rf"{_TITLE} (?P<name>[^\W\d]+)\.?", re.IGNORECASE)
+_NAME_OR_ORDER = re.compile(rf"(?:Huy|Mai|(?i:{_TITLE} (?:huy|mai)))(?: (?:{ENDING}))?\W*")
+"""These given names also say “cancel” and “tomorrow”."""
+_ORDER_VERB = match_any(
+    "hủy|huỷ|rút lại|gia hạn|kéo dài|lùi hạn|dời hạn|cho thêm|thêm [0-9]+|nhắc(?! nhở$)|giục"
+    "|đôn đốc|cancel|scrap|extend|count|remind|chase"
+)
+_ABOUT_VOTE = match_any("biểu quyết|kiểm phiếu|đếm phiếu|vote")
+_LIKE_ORDER = re.compile(f"^{_ORDER_VERB}|{_ABOUT_VOTE}", re.IGNORECASE)
 
 
 def split_draft(draft: str) -> tuple[str, list[str]]:
@@ -40,6 +50,24 @@ def is_choice(draft: str) -> bool:
     return bool(options) or asks_which(question) or has_unclear_options(draft)
 
 
+def names_person(text: str) -> bool:
+    """Say whether a text is a title and a given name: “Chị Dung”, but not “chị đúng”."""
+    titled = _TITLED_NAME.fullmatch(text.strip())
+    return bool(titled and titled["name"].istitle())
+
+
+def may_name_person(text: str) -> bool:
+    """Say whether a text is a person's name, or may be one: “Mai”, “anh huy”."""
+    return names_person(text) or bool(_NAME_OR_ORDER.fullmatch(text.strip()))
+
+
+def may_be_order(text: str) -> bool:
+    """Say whether a text may be an order as well as an option: “kiểm phiếu”. A list never is."""
+    if "\n" in text or strip_bullet(text) != text or names_person(text):
+        return False
+    return bool(_LIKE_ORDER.search(text)) or may_name_person(text)
+
+
 def read_further_options(draft: str, text: str) -> list[str]:
     """Return the options that a message adds to a draft; none if it may be anything else.
 
@@ -48,7 +76,7 @@ def read_further_options(draft: str, text: str) -> list[str]:
     is_appended = text.startswith(f"{draft}\n")
     lines = [line.strip() for line in text.removeprefix(f"{draft}\n").splitlines() if line.strip()]
     options = [strip_bullet(line) for line in lines]
-    if is_appended or not lines:
+    if is_appended or not lines or names_person(text):
         return options
 
     is_reply = is_confirmation(text) or is_acknowledgement(text) or _SPOKEN.search(text)

@@ -26,6 +26,7 @@ from tests.voting.sessions import SessionDriver
 from tests.zalo.zalo_chat_helpers import join_without_page
 
 OUTING = "Đi tham quan ở đâu?\nHạ Long\nSầm Sơn\nCửa Lò"
+SECRETARY = "Ai làm thư ký?\nLê Văn Bình\nTrần Thị Cúc"
 
 
 def parse(text):
@@ -189,9 +190,19 @@ async def test_the_choice_to_replace_a_draft_says_what_is_lost(stage, draft, lab
 
 @pytest.mark.by_page_too
 @pytest.mark.parametrize(
-    "order", ["gia hạn thêm 1 ngày", "rút lại cuộc biểu quyết này", "kiểm phiếu", "chase the rest"]
+    "order",
+    [
+        "không phải, đấy là hai nơi",
+        "rút lại cuộc biểu quyết này",
+        "kiểm phiếu",
+        "chase the rest",
+        "hủy biểu quyết bảng điểm vì còn sai",
+        "nhắc mấy đơn vị còn lại giúp chị",
+        "hủy giấy mời",
+        "xóa biểu quyết",
+    ],
 )
-async def test_an_order_about_the_vote_becomes_an_option_only_if_she_says_so(stage, order):
+async def test_an_order_or_a_correction_becomes_an_option_only_if_she_says_so(stage, order):
     head = await stage.head()
     await head.send(f"/bieuquyet {OUTING}")
     await head.send(order)
@@ -206,8 +217,8 @@ async def test_an_order_about_the_vote_becomes_an_option_only_if_she_says_so(sta
     assert f"4. Huế\n5. {order}\nHạn" in head.card
 
 
-@pytest.mark.parametrize("text", ["Nhắc nhở\nPhê bình", "- Nhắc nhở"])
-async def test_a_list_of_options_is_no_order_about_the_vote(stage, text):
+@pytest.mark.parametrize("text", ["Nhắc nhở", "Nhắc nhở\nPhê bình", "- Nhắc nhở"])
+async def test_a_warning_or_a_list_of_options_is_no_order_about_the_vote(stage, text):
     head = await stage.head()
     await head.send("/bieuquyet Xử lý nộp muộn thế nào?\nTrừ điểm\nKhông nhận")
     await head.send(text)
@@ -215,10 +226,95 @@ async def test_a_list_of_options_is_no_order_about_the_vote(stage, text):
     assert "2. Không nhận\n3. Nhắc nhở\n" in head.card
 
 
+@pytest.mark.by_page_too
+@pytest.mark.parametrize("name", ["Anh Huy", "Chị Dung", "Đ/c Được", "Chị Mai", "Quang Huy"])
+async def test_a_person_is_an_option_though_the_name_is_spelt_like_an_order(stage, name):
+    head = await stage.head()
+    await head.send(f"/bieuquyet {SECRETARY}")
+    await head.send(name)
+
+    assert f"2. Trần Thị Cúc\n3. {name}\nHạn 16:00" in head.card
+
+
+@pytest.mark.by_page_too
+@pytest.mark.parametrize("name", ["Huy", "Mai", "Anh huy", "Chị mai"])
+async def test_a_doubtful_name_neither_drops_the_draft_nor_moves_its_deadline(stage, name):
+    head = await stage.head()
+    await head.send(f"/bieuquyet {SECRETARY}")
+    await head.send(name)
+    await head.tap("Thêm vào")
+
+    assert f"2. Trần Thị Cúc\n3. {name}\nHạn 16:00" in head.card
+
+
+@pytest.mark.parametrize("name", ["Anh Huy", "Chị Dung", "Lan"])
+async def test_a_name_is_an_option_while_another_text_is_asked_about(stage, name):
+    head = await stage.head()
+    for text in (f"/bieuquyet {SECRETARY}", "kiểm phiếu", name):
+        await head.send(text)
+
+    assert f"2. Trần Thị Cúc\n3. {name}\nHạn 16:00" in head.card
+    assert "Chưa lưu “kiểm phiếu”" in head.card
+
+
+@pytest.mark.by_page_too
+@pytest.mark.parametrize(
+    "texts",
+    [
+        ["gia hạn thêm 1 ngày"],
+        ["cho thêm một ngày nữa"],
+        ["xin gia hạn 1 ngày"],
+        ["give them 2 more days"],
+        ["đổi hạn", "thêm 1 ngày"],
+    ],
+)
+async def test_she_who_asks_for_more_time_is_asked_until_when(stage, texts):
+    head = await stage.head()
+    for text in (f"/bieuquyet {SECRETARY}", *texts):
+        await head.send(text)
+
+    assert "Bot chưa đổi gì. Biểu quyết mở đến khi nào?" in head.card
+
+    await head.send("16h thứ tư")
+
+    assert "2. Trần Thị Cúc\nHạn 16:00 thứ Tư" in head.card
+
+
+async def test_more_time_may_be_an_option_of_a_vote_on_more_time(stage):
+    head = await stage.head()
+    await head.send("/bieuquyet Gia hạn nộp bao lâu?")
+    await head.send("Thêm 2 ngày")
+    await head.tap("Thêm vào")
+
+    assert "1. Thêm 2 ngày" in head.card
+
+
+@pytest.mark.parametrize(
+    ("text", "reply"), [("Hủy", "đã bỏ bản nháp"), ("huy", "đã bỏ bản nháp"), ("mai", "Hạn 23:59")]
+)
+async def test_an_order_that_is_not_spelt_as_a_name_is_obeyed(stage, text, reply):
+    head = await stage.head()
+    await head.send(f"/bieuquyet {SECRETARY}")
+    await head.send(text)
+
+    assert reply in head.card
+
+
+async def test_in_zalo_people_whose_names_are_spelt_like_orders_reach_the_ballot(stage):
+    (head,) = await join_without_page(stage, "Cục Thuế")
+    SessionDriver(stage)
+    names = ["Anh Huy", "Chị Mai", "Chị Dung"]
+    for text in ("/bieuquyet Ai làm thư ký?", *names, "Mai", "thêm vào", "16h thứ tư", "mở"):
+        await head.send(text)
+    [motion] = stage.rows(Motion)
+
+    assert [option["label"] for option in motion.options] == [*names, "Mai"]
+
+
 async def test_in_zalo_an_order_about_the_vote_stays_off_the_ballot(stage):
     (head,) = await join_without_page(stage, "Cục Thuế")
     SessionDriver(stage)
-    for text in ("/bieuquyet Họp ở đâu?", "Huế", "Vinh", "gia hạn thêm 1 ngày", "không", "mở"):
+    for text in ("/bieuquyet Họp ở đâu?", "Huế", "Vinh", "kiểm phiếu", "không", "mở"):
         await head.send(text)
     [motion] = stage.rows(Motion)
 
